@@ -222,6 +222,9 @@ static struct entries find_open(const struct search *search)
 
 /* ---- settled requests ---- */
 
+/* The index is ordered by the time of closing, so these queries also bound that by the first day of
+ * the filter. They allow a week for a kiosk whose clock was ahead. */
+
 /* In no order, and no more than one beyond what is counted. */
 static void find_some_settled(const struct search *search, bool is_done, struct entries *found)
 {
@@ -229,7 +232,7 @@ static void find_some_settled(const struct search *search, bool is_done, struct 
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.closed_at FROM request r INDEXED BY request_listed WHERE" OF_STATION
-        " AND r.state IN(?7, ?8, ?9) AND r.closed_at IS NOT NULL" FILTERED,
+        " AND r.state IN(?7, ?8, ?9) AND r.closed_at >= ?2 - 604800" FILTERED,
         FILTER_TYPES "sss", FILTER_VALUES(search), is_done ? "done" : "confirmed",
         is_done ? "" : "refused", is_done ? "" : "withdrawn");
     while (found->n < most && query_next(query)) {
@@ -247,7 +250,7 @@ static void find_latest_settled(const struct search *search, bool is_done_only, 
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.closed_at FROM request r INDEXED BY request_listed WHERE" OF_STATION
-        " AND r.state IN('done', ?7, ?8, ?9) AND r.closed_at IS NOT NULL" FILTERED
+        " AND r.state IN('done', ?7, ?8, ?9) AND r.closed_at >= ?2 - 604800" FILTERED
         " ORDER BY r.closed_at DESC LIMIT ?10",
         FILTER_TYPES "sssi", FILTER_VALUES(search), is_done_only ? "" : "confirmed",
         is_done_only ? "" : "refused", is_done_only ? "" : "withdrawn", (int64_t)most);

@@ -1,11 +1,15 @@
 """The list of requests and a request's pages in a real browser, at the PC and on a phone."""
 
+import io
 import json
 import os
+import re
+import zipfile
 
 from pages import Clerk, Form, PageTest
 
-import ending  # pages knows where it is
+import ending  # pages knows where these are
+from stage import PATIENCE_S
 
 MARKUP = "<img src=x onerror='window.bad=1'><script>window.bad=1</script>\"&amp;"
 PC, PHONE, NARROWEST = (1366, 768), (390, 844), (320, 640)
@@ -30,6 +34,7 @@ class RequestsTest(PageTest):
         self.write_while_the_page_changes(ticket)
         self.print_the_page()
         self.filter_the_list()
+        self.export_the_list()
         self.check_in_english(ticket)
 
     def resize(self, size):
@@ -122,6 +127,9 @@ class RequestsTest(PageTest):
         self.assertIn("十一点到&lt;img", told)
         self.assertNotIn("她耳背", told)
         self.assertNotIn("十一点到", self.hub.get("/T/" + ticket)[1])
+        kiosk = self.stage.start_kiosk()
+        shown = kiosk.scan_until(self.slips[ticket], lambda tree: "十一点到" in tree.text())
+        self.assertNotIn("她耳背", shown.text())
 
     def print_the_page(self):
         self.browser.ask("Emulation.setEmulatedMedia", media="print")
@@ -144,6 +152,18 @@ class RequestsTest(PageTest):
         browser.wait(count % 2)
         self.assertEqual(browser.value("location.search"), "?view=settled&who=li")
         self.check("settled")
+
+    def export_the_list(self):
+        address = self.page + self.browser.value("document.querySelector('.export').pathname"
+                                                 " + document.querySelector('.export').search")
+        with self.colleague.opener.open(address, timeout=PATIENCE_S) as answer:
+            book = zipfile.ZipFile(io.BytesIO(answer.read()))
+        text = "".join(book.read(name).decode() for name in book.namelist())
+        numbers = set(re.findall(r">(\w{3}-\w{4}-\w{3})<", text))
+        self.assertEqual({number.replace("-", "") for number in numbers},
+                         {row["ticket"] for row in self.hub.report("request", state="done")})
+        self.assertIn("已经办好了。", text)
+        self.assertNotIn("window.bad", text)
 
     def check_in_english(self, ticket):
         for path in ("/requests?view=all&date=own&lang=en", "/matter/" + ticket,

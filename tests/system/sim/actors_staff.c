@@ -1,8 +1,10 @@
 #include "actors.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/envelope.h"
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
@@ -45,7 +47,8 @@ static bool pick_open_request(struct hub_node *hub, struct rng *rng, char ticket
     return has_one;
 }
 
-static void staff_submit(struct world *world, struct told told, const char *body)
+static void staff_submit_with(struct world *world, struct told told, const char *body,
+                              const struct envelope *envelope)
 {
     struct hub_node *hub = &world->hub;
     const struct env *env = &hub->env.env;
@@ -54,7 +57,7 @@ static void staff_submit(struct world *world, struct told told, const char *body
     struct op_id op;
     struct verdict verdict;
     size_t position = model_add_told(&world->model, &told);
-    enum status status = store_submit(hub->ctl, told.kind, body, NULL, &context, &op, &verdict);
+    enum status status = store_submit(hub->ctl, told.kind, body, envelope, &context, &op, &verdict);
     world->operations++;
     if (status == OK) {
         model_made(&world->model, position, &op);
@@ -68,6 +71,11 @@ static void staff_submit(struct world *world, struct told told, const char *body
           told.ticket, verdict_code_word(verdict.code));
     hub->has_changed = true;
     hub_step_at(world, world->now_ms + 1000);
+}
+
+static void staff_submit(struct world *world, struct told told, const char *body)
+{
+    staff_submit_with(world, told, body, NULL);
 }
 
 void actors_say_at_hub(struct world *world, enum op_kind kind, const char *ticket, const char *body)
@@ -100,6 +108,38 @@ static void staff_moves(struct world *world, struct rng *rng)
     told.kind = actors_staff_move(rng, state);
     actors_staff_say(&body, told.ticket, "officer-1", "officer-2", env->wall(env->ctx));
     staff_submit(world, told, body.data);
+    buf_fini(&body);
+}
+
+/* An internal note, a reply or a call back, about a request in any state. */
+static void staff_writes(struct world *world, struct rng *rng)
+{
+    static const enum op_kind kinds[] = {OP_REQUEST_NOTE, OP_REPLY, OP_CALL_BACK};
+    struct store *store = world->hub.ctl;
+    struct told told = {
+        .kiosk = "hub", .at_ms = world->now_ms, .kind = kinds[rng_range(rng, 0, 2)]};
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT ticket FROM request WHERE ?1 = 0 OR rating <= 2 ORDER BY op DESC LIMIT 1 OFFSET ?2",
+        "ii", (int64_t)(told.kind == OP_CALL_BACK),
+        told.kind == OP_CALL_BACK ? 0 : rng_range(rng, 0, 5));
+    bool is_found =
+        query_next(query) && str_copy(told.ticket, sizeof told.ticket, query_text(query, 0));
+    query_end(query);
+    db_clear(store_db(store));
+    struct buf note = {0}, body = {0};
+    struct envelope envelope = {0};
+    unsigned char *box = NULL;
+    buf_puts(&note, "{\"note\":\"for staff\"}");
+    buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"officer-1\",\"result\":\"reached\"%s}",
+               told.ticket, told.kind == OP_REPLY ? ",\"note\":\"tomorrow\"" : "");
+    if (is_found && envelope_seal(store, &world->hub.env.env, &contact_cost_least, &note, "", &box,
+                                  &envelope) == OK) {
+        envelope.erase_days = 1;
+        staff_submit_with(world, told, body.data, told.kind != OP_REPLY ? &envelope : NULL);
+    }
+    free(box);
+    buf_fini(&note);
     buf_fini(&body);
 }
 
@@ -188,6 +228,10 @@ void actors_staff(struct world *world)
             staff_tell(world, &rng);
         } else {
             staff_moves(world, &rng);
+        }
+        struct rng writing = rng_fork(&world->rng, 12000000 + (uint64_t)world->now_ms);
+        if (hub_stands(world) && rng_chance(&writing, 150)) {
+            staff_writes(world, &writing);
         }
         if (hub_stands(world)) {
             departures_act(world);

@@ -451,7 +451,7 @@ static void check_taken(struct world *world, struct db *db)
     expect_no_rows(world, db,
                    "SELECT ticket, 'by two, one after the other' FROM (SELECT ticket, kind,"
                    "  lag(kind) OVER (PARTITION BY ticket ORDER BY turn) AS before"
-                   "  FROM ticket_event WHERE kind NOT IN('delay', 'agree', 'rate',"
+                   "  FROM ticket_event WHERE kind NOT IN('delay', 'agree', 'rate', 'reply',"
                    "  'hand_over', 'join', 'posted', 'posting_step'))"
                    " WHERE kind = 'take' AND before = 'take'",
                    "an order was taken twice");
@@ -503,6 +503,11 @@ void checker_conclude(struct world *world)
     community_check(world, world->tally);
     sightings_check(world);
     departures_check(world);
+    expect_no_rows(world, store_db(world->hub.ctl),
+                   "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"
+                   " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"
+                   " AND (e.erase_at IS NULL) <> (r.closed_at IS NULL)",
+                   "a note's time to be erased does not follow its request");
     messages_check(world);
     checker_things(world);
     checker_agree(world);

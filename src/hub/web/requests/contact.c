@@ -121,6 +121,18 @@ json_t *request_open_person(const struct request_view *view)
                : NULL;
 }
 
+/* The search lists the residents who have this phone number, and their other tickets. */
+static void put_search(const struct request_view *view)
+{
+    const char *phone = row_text(view->person, "phone");
+    if (phone[0] != '\0') {
+        html_form(view->html, "/search", "end");
+        html_hidden(view->html, "find", phone);
+        html_wrap(view->html, "<button class=\"btn plain little\">",
+                  text_get(view->html->lang, MSG_REQUESTS_FIND_RESIDENT), "</button></form>");
+    }
+}
+
 void request_put_contact(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -128,8 +140,9 @@ void request_put_contact(const struct request_view *view)
     bool has_person = row_int(view->details, "has_person") != 0;
     buf_printf(&html->out, "<section class=\"card contact%s\" id=\"contact\" data-live>",
                view->person != NULL ? " shown" : "");
-    html_wrap(html, "<header><h2>", text_get(html->lang, MSG_STAFF_WHO),
-              "</h2></header><div class=\"body stack close\">");
+    html_wrap(html, "<header><h2>", text_get(html->lang, MSG_STAFF_WHO), "</h2>");
+    put_search(view);
+    html_put(html, "</header><div class=\"body stack close\">");
     if (view->person != NULL) {
         put_person(view, view->person);
     } else if (has_person && may_open) {

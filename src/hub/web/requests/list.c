@@ -253,7 +253,7 @@ static void put_table_head(struct html *html, enum request_tab tab)
     static const enum msg of_settled[] = {
         MSG_REQUESTS_WHAT, MSG_REQUESTS_KIND,    MSG_REQUESTS_WHERE,
         MSG_COUNTER_GRID,  MSG_REQUESTS_HANDLER, MSG_REQUESTS_SETTLED,
-        MSG_REQUESTS_KEPT, MSG_REQUESTS_RATING,  MSG_COUNT};
+        MSG_REQUESTS_KEPT, MSG_REQUESTS_ENDING,  MSG_COUNT};
     html_put(html, "<table class=\"table stacks\"><caption class=\"unseen\">");
     html_word(html, "requests_tab", request_tab_word(tab));
     html_put(html, "</caption><thead><tr>");
@@ -263,7 +263,10 @@ static void put_table_head(struct html *html, enum request_tab tab)
                   *head == MSG_REQUESTS_DUE    ? "<th scope=\"col\" class=\"right\">"
                   : *head == MSG_REQUESTS_KIND ? "<th scope=\"col\" class=\"kind\">"
                                                : "<th scope=\"col\">",
-                  text_get(html->lang, *head), "</th>");
+                  text_get(html->lang, *head == MSG_REQUESTS_KEPT && tab == REQUEST_TAB_ALL
+                                           ? MSG_REQUESTS_LIMIT
+                                           : *head),
+                  "</th>");
     }
     html_put(html, "</tr></thead><tbody>\n");
 }

@@ -108,6 +108,9 @@ static void put_head(const struct request_view *view)
         html_wrap(html, "<span class=\"tag red\">", text_get(html->lang, MSG_REQUESTS_REOPENED),
                   "</span>");
     }
+    if (summary->needs_call_back) {
+        request_row_put_rating(html, summary);
+    }
     html_put(html, "</div></div>");
     put_actions(view);
     html_put(html, "</div>\n");
@@ -193,7 +196,8 @@ static void put_facts(const struct request_view *view)
     request_row_put_urgency(html, summary);
     html_put(html, "</dd></div>");
     put_due(view);
-    request_view_put_fact(html, MSG_COUNTER_OWNER, summary->handler);
+    request_view_put_fact(html, summary->closed_at != 0 ? MSG_REQUESTS_HANDLER : MSG_COUNTER_OWNER,
+                          summary->handler);
     request_view_put_fact(html, MSG_COUNTER_GRID, summary->grid);
     /* Those who may open a confidential request learn its true kind here. */
     request_view_put_fact(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");

@@ -1,0 +1,385 @@
+/* The list of requests and a request's page without a browser: filters, rights, notes and calls. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/envelope.h"
+#include "core/staff/member.h"
+#include "core/store/query.h"
+#include "hub/web/browser.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+#define TERM(id, hours)                                                                            \
+    "{\"id\":\"" id "\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":" #hours "}}"
+#define REQUEST(id, more)                                                                          \
+    ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"contact\":{\"phone\":"     \
+    "\"optional\"},\"urgencies\":[" TERM("now", 2) "," TERM("today", 8) "," TERM(                  \
+        "usual", 72) "]," more "}]"
+#define FIELDS                                                                                     \
+    "\"fields\":[{\"id\":\"what\",\"kind\":\"choice\",\"label\":\"Q\",\"options\":"                \
+    "[{\"id\":\"leak\",\"name\":\"A leak\"}]},{\"id\":\"words\",\"kind\":\"text\",\"label\":\"W\"}]"
+
+static const char content[] = REQUEST("repair", "\"name\":\"Repair\"," FIELDS)
+    REQUEST("harm", "\"name\":\"Violence\",\"confidential\":true,\"shown\":\"Meeting\"," FIELDS)
+        REQUEST("meet", "\"name\":\"Meeting\"," FIELDS);
+
+struct stage {
+    struct counter_world home;
+    struct store *hub;
+    struct browser greeter, head;
+    struct arena arena;
+    uint32_t filed;
+};
+
+static void begin(struct stage *s)
+{
+    char badge[BADGE_CODE_SIZE];
+    *s = (struct stage){.greeter = {.home = &s->home}, .head = {.home = &s->home}};
+    start(&s->home);
+    s->hub = s->home.world.hub.store;
+    fixture_publish_changed(s->hub, 2, NULL, NULL, content);
+    hire(&s->home, "wang", MEMBER_HEAD, badge);
+    world_settle(&s->home.world);
+    sign_in(&s->greeter, s->home.badge, pin);
+    sign_in(&s->head, badge, pin);
+    look(&s->greeter, "");
+    look(&s->head, "");
+}
+
+static void end(struct stage *s)
+{
+    close_browser(&s->greeter);
+    close_browser(&s->head);
+    arena_fini(&s->arena);
+    stop(&s->home);
+}
+
+/* A resident reports a leak in their own words, and leaves a phone number for 30 days. */
+static const char *file(struct stage *s, const char *kind, const char *urgency, const char *grid)
+{
+    struct buf personal = {0};
+    struct envelope envelope = {0};
+    struct verdict verdict;
+    unsigned char *box = NULL;
+    char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
+    struct apply_context context = {.arrived_at = ++s->home.world.clock.wall};
+    number_make(1, ++s->filed, ticket);
+    buf_puts(&personal, "{\"phone\":\"13800005678\",\"fields\":{\"words\":\"my kitchen\"}}");
+    CHECK_INT(envelope_seal(s->hub, &s->home.world.hub.env, &contact_cost_least, &personal,
+                            "13800005678", &box, &envelope),
+              OK);
+    envelope.erase_days = 30;
+    const char *body = arena_printf(&s->arena,
+                                    "{\"ticket\":\"%s\",\"request\":\"%s\",\"urgency\":\"%s\","
+                                    "\"grid\":\"%s\",\"fields\":{\"what\":\"leak\"}}",
+                                    ticket, kind, urgency, grid);
+    CHECK_INT(store_submit(s->home.world.kiosks[0].store, OP_FILE, body, &envelope, &context, NULL,
+                           &verdict),
+              OK);
+    world_settle(&s->home.world);
+    free(box);
+    buf_fini(&personal);
+    return ticket;
+}
+
+static void open_request(struct stage *s, struct browser *browser, const char *ticket)
+{
+    look(browser, arena_printf(&s->arena, "/matter/%s", ticket));
+}
+
+/* Sends a form of the request's pages, and shows the page that follows. */
+static void send(struct stage *s, struct browser *browser, const char *ticket, const char *fields)
+{
+    post(browser, arena_printf(&s->arena, "/matter/%s", ticket), fields);
+    follow(browser);
+}
+
+static void resident_does(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct test_kiosk *kiosk = &s->home.world.kiosks[0];
+    world_settle(&s->home.world);
+    world_do(kiosk->store, &kiosk->env, kind, ticket, more, PROOF_GENUINE);
+    world_settle(&s->home.world);
+}
+
+static bool lacks(const struct browser *browser, const char *text)
+{
+    return strstr(browser->html, text) == NULL;
+}
+
+/* The rows of a list, as the order in which they were filed: "0" is the stage's own request. */
+static const char *list(struct stage *s, struct browser *browser, const char *query)
+{
+    static const char link[] = "class=\"open\" href=\"/counter/matter/";
+    const char *rows = "";
+    look(browser, arena_printf(&s->arena, "/requests%s", query));
+    for (const char *at = browser->html; (at = strstr(at, link)) != NULL; at++) {
+        const char *ticket = arena_strndup(&s->arena, at + strlen(link), TICKET_SIZE - 1);
+        int64_t place = db_int(store_db(s->hub), -1,
+                               "SELECT count(*) FROM request WHERE op <"
+                               " (SELECT op FROM request WHERE ticket = ?1)",
+                               "s", ticket);
+        rows = arena_printf(&s->arena, "%s%d", rows, (int)place);
+    }
+    return rows;
+}
+
+static int64_t count_readings(struct stage *s, const char *member, const char *subject)
+{
+    return db_int(store_db(s->hub), 0,
+                  "SELECT count(*) FROM report_access WHERE staff = ?1 AND subject = ?2", "ss",
+                  member, subject);
+}
+
+/* ---- the list ---- */
+
+static void test_order_tabs_and_filters(struct stage *s)
+{
+    const char *usual = file(s, "repair", "usual", "g1"), *today = file(s, "repair", "today", "g2");
+    send(s, &s->head, s->home.ticket, "move=refuse&why=1");
+    send(s, &s->greeter, usual, "move=take");
+    /* Being late does not make a request urgent, and an urgent one comes first all the same. */
+    s->home.world.clock.wall += 9 * (instant)HOUR_S;
+    file(s, "repair", "now", "g1");
+    CHECK_STR(list(s, &s->greeter, ""), "321");
+    CHECK(says(&s->greeter, "紧急</span>") && says(&s->greeter, "尽快</span>"));
+    CHECK_STR(list(s, &s->greeter, "?view=overdue"), "2");
+    CHECK(says(&s->greeter, "超时 1 小时") && lacks(&s->greeter, "紧急</span>"));
+    CHECK_STR(list(s, &s->greeter, "?view=waiting"), "32");
+    CHECK_STR(list(s, &s->greeter, "?view=filed"), "32");
+    CHECK_STR(list(s, &s->greeter, "?view=mine"), "1");
+    CHECK_STR(list(s, &s->greeter, "?grid=g1"), "31");
+    CHECK_STR(list(s, &s->greeter, ""), "321"); /* No filter stays behind. */
+    send(s, &s->head, today, "move=take");
+    send(s, &s->head, today, "move=done&why=1");
+    CHECK_STR(list(s, &s->greeter, "?view=settled"), "20");
+    CHECK(says(&s->greeter, "晚了 1 小时"));
+    CHECK_STR(list(s, &s->greeter, "?view=all"), "3120");
+    CHECK_STR(list(s, &s->greeter, "?view=all&kind=hazard"), "0");
+    CHECK_STR(list(s, &s->greeter, "?view=all&who=wang"), "2");
+    CHECK_STR(list(s, &s->greeter, "?view=all&date=last_month"), "");
+    CHECK_STR(list(s, &s->greeter, "?view=all&date=own&from=2026-11-24&to=2026-11-24"), "3120");
+    CHECK_STR(list(s, &s->greeter, "?view=all&date=own&to=2026-11-23"), "");
+    CHECK_STR(list(s, &s->greeter, "?grid=%22%3E%3Cb%3E&page=0&date=own&from=2026-02-30"), "31");
+    CHECK(says(&s->greeter, "条件不对"));
+}
+
+static void test_own_words_need_the_right_and_are_recorded(struct stage *s)
+{
+    const char *ticket = file(s, "repair", "usual", "g1");
+    const char *page = arena_printf(&s->arena, "matter/%s", ticket);
+    list(s, &s->greeter, "");
+    CHECK(says(&s->greeter, ">A leak</a>") && lacks(&s->greeter, "my kitchen"));
+    open_request(s, &s->greeter, ticket);
+    CHECK(lacks(&s->greeter, "my kitchen") && lacks(&s->greeter, "5678"));
+    CHECK_INT(count_readings(s, "li", "requests") + count_readings(s, "li", page), 0);
+    list(s, &s->head, "");
+    CHECK(says(&s->head, "my kitchen"));
+    CHECK_INT(count_readings(s, "wang", "requests"), 1);
+    open_request(s, &s->head, ticket);
+    CHECK(lacks(&s->head, "5678") && says(&s->head, "为什么要看"));
+    send(s, &s->greeter, ticket, "move=take");
+    CHECK(says(&s->greeter, "href=\"tel:13800005678\""));
+    CHECK_INT(count_readings(s, "li", page), 1);
+    send(s, &s->greeter, ticket, "move=transfer&to=wang&why=5");
+    CHECK(says(&s->greeter, "<b>li</b> 转给 <b>wang</b>") && lacks(&s->greeter, "5678"));
+}
+
+static void test_a_confidential_request_looks_like_its_companion(struct stage *s)
+{
+    const char *harm = file(s, "harm", "now", "g1");
+    file(s, "meet", "now", "g1");
+    CHECK_STR(list(s, &s->head, "?kind=meet"), "12");
+    CHECK(lacks(&s->head, "Violence") && lacks(&s->head, "harm") && lacks(&s->head, "A leak"));
+    CHECK(lacks(&s->head, "紧急</span>"));
+    CHECK_STR(list(s, &s->head, "?kind=harm"), "12");
+    CHECK_STR(list(s, &s->head, "?grid=g1"), "0");
+    send(s, &s->greeter, harm, "move=transfer&to=li&why=5");
+    CHECK(says(&s->greeter, "notice bad"));
+    send(s, &s->head, harm, "move=take");
+    CHECK(lacks(&s->head, "5678"));
+    submit(&s->head, "/counter/open", "");
+    follow(&s->head);
+    CHECK(says(&s->head, "5678"));
+    send(s, &s->head, harm, "move=reply&text=come+on+Monday");
+    send(s, &s->greeter, harm, "move=request_note&text=curious");
+    CHECK(says(&s->greeter, "notice bad"));
+    CHECK(lacks(&s->greeter, "Monday") && lacks(&s->greeter, "Violence"));
+}
+
+static int64_t count_steps(struct stage *s)
+{
+    return world_int(s->hub, "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0");
+}
+
+/* Copies the stage's request as settled ones, one an hour into the past. */
+static void pile_up(struct stage *s, int64_t first, int64_t last)
+{
+    db_run(store_db(s->hub),
+           "WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n WHERE i < ?2)"
+           " INSERT INTO request(op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at,"
+           " closed_at) SELECT -i, 'P' || i, kiosk, kind, grid, urgency,"
+           " CASE i % 3 WHEN 0 THEN 'done' ELSE 'confirmed' END, filed_at - 86400 - i * 3600, 0,"
+           " filed_at - 86400 - i * 3600 FROM n, request WHERE ticket = ?3",
+           "iis", first, last, s->home.ticket);
+    CHECK_INT(db_status(store_db(s->hub)), OK);
+}
+
+static void test_the_work_does_not_grow_with_the_years(struct stage *s)
+{
+    static const char *const queries[] = {"", "?view=settled", "?view=all&page=3",
+                                          "?view=settled&date=today"};
+    int64_t steps[2][sizeof queries / sizeof queries[0]];
+    db_script(store_db(s->hub), "PRAGMA foreign_keys = OFF");
+    for (int round = 0; round < 2; round++) {
+        pile_up(s, round == 0 ? 1 : 12001, round == 0 ? 12000 : 100000);
+        for (size_t i = 0; i < sizeof queries / sizeof queries[0]; i++) {
+            int64_t before = count_steps(s);
+            look(&s->head, arena_printf(&s->arena, "/requests%s", queries[i]));
+            steps[round][i] = count_steps(s) - before;
+            CHECK(round == 0 || steps[1][i] < steps[0][i] * 11 / 10);
+        }
+    }
+    list(s, &s->head, "?view=settled&page=2");
+    CHECK(says(&s->head, "999+") && says(&s->head, "page=3") && says(&s->head, "上一页"));
+    look(&s->head, "/requests.xlsx?view=all");
+    CHECK_INT(s->head.status, 422);
+    db_run(store_db(s->hub), "DELETE FROM request WHERE op < 0", "");
+}
+
+/* ---- notes, replies and calls ---- */
+
+static int64_t count_kept_notes(struct stage *s)
+{
+    return world_int(s->hub, "SELECT count(e.box) FROM request_note n JOIN envelope e USING(op)");
+}
+
+static void let_days_pass(struct stage *s, int days)
+{
+    for (int i = 0; i < days; i++) {
+        pass(&s->home, 24 * 60 * (int64_t)MINUTE_MS);
+        world_hub_time(&s->home.world);
+    }
+}
+
+static void test_a_reply_reaches_the_kiosk_and_a_note_never(struct stage *s)
+{
+    struct buf told = {0};
+    const char *ticket = file(s, "repair", "usual", "g1");
+    send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
+    send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
+    send(s, &s->greeter, ticket, "move=request_note&text=other+tab&turn=1");
+    CHECK_INT(count_kept_notes(s), 2);
+    send(s, &s->greeter, ticket, "move=reply&text=not+hers");
+    CHECK(says(&s->greeter, "notice bad"));
+    send(s, &s->head, ticket, "move=request_note&text=+%0A");
+    CHECK(says(&s->head, "notice bad"));
+    send(s, &s->head, ticket, "move=reply&text=at+eleven");
+    send(s, &s->head, ticket, "move=take");
+    send(s, &s->head, ticket, "move=done&why=0&note=mended&text=hard+of+hearing");
+    CHECK(says(&s->head, "rang again") && says(&s->head, "hard of hearing"));
+    open_request(s, &s->greeter, ticket);
+    CHECK(says(&s->greeter, "rang again") && lacks(&s->greeter, "hard of hearing"));
+    world_settle(&s->home.world);
+    CHECK(query_ticket_json(s->home.world.kiosks[0].store, ticket, &told, NULL));
+    CHECK(strstr(told.data, "at eleven") != NULL && strstr(told.data, "mended") != NULL);
+    CHECK(strstr(told.data, "again") == NULL && strstr(told.data, "hearing") == NULL);
+    CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%hearing%'"), 0);
+    buf_fini(&told);
+}
+
+static void test_notes_are_erased_with_their_request(struct stage *s)
+{
+    const char *ticket = file(s, "repair", "usual", "g1");
+    send(s, &s->head, ticket, "move=take&text=first");
+    send(s, &s->head, ticket, "move=done&why=1&text=second");
+    let_days_pass(s, 20);
+    resident_does(s, OP_REOPEN, ticket, "");
+    let_days_pass(s, 40);
+    CHECK_INT(count_kept_notes(s), 2);
+    resident_does(s, OP_WITHDRAW, ticket, "");
+    let_days_pass(s, 29);
+    CHECK_INT(count_kept_notes(s), 2);
+    let_days_pass(s, 3);
+    CHECK_INT(count_kept_notes(s), 0);
+}
+
+static void test_a_refused_move_keeps_its_words(struct stage *s)
+{
+    const char *ticket = file(s, "repair", "usual", "g1");
+    send(s, &s->greeter, ticket, "move=take");
+    look(&s->greeter, arena_printf(&s->arena, "/matter/%s/done", ticket));
+    submit(&s->greeter, "value=\"done\"", "why=0&note=&text=for+us");
+    follow(&s->greeter);
+    CHECK(says(&s->greeter, "notice bad") && says(&s->greeter, "for us</textarea>"));
+    CHECK_INT(count_kept_notes(s), 0);
+    submit(&s->greeter, "value=\"done\"", "why=2&note=Ring+us.");
+    follow(&s->greeter);
+    CHECK(says(&s->greeter, "已上门处理好。Ring us."));
+    post(&s->greeter, arena_printf(&s->arena, "/matter/%s", ticket), "text=no+button");
+    CHECK_INT(s->greeter.status, 400);
+}
+
+static void test_a_bad_rating_asks_for_a_call_back(struct stage *s)
+{
+    const char *tickets[] = {file(s, "repair", "usual", "g1"), file(s, "repair", "usual", "g1"),
+                             s->home.ticket};
+    for (size_t i = 0; i < 3; i++) {
+        send(s, &s->head, tickets[i], "move=take");
+        send(s, &s->head, tickets[i], "move=done&why=1");
+        resident_does(s, OP_RATE, tickets[i], i == 1 ? ",\"rating\":3" : ",\"rating\":1");
+    }
+    /* The stage's own request has nobody to call. */
+    CHECK_STR(list(s, &s->head, "?view=call"), "1");
+    CHECK(says(&s->head, "很差，要回访"));
+    CHECK_STR(list(s, &s->greeter, "?view=call"), "");
+    send(s, &s->head, tickets[1], "move=call_back&result=reached");
+    CHECK(says(&s->head, "notice bad"));
+    open_request(s, &s->head, tickets[0]);
+    submit(&s->head, "value=\"call_back\"", "result=reached&text=still+drips");
+    follow(&s->head);
+    CHECK(says(&s->head, "<b>wang</b> 看到评价后回访了居民") && says(&s->head, "still drips"));
+    CHECK_STR(list(s, &s->head, "?view=call"), "");
+    resident_does(s, OP_REOPEN, tickets[0], "");
+    send(s, &s->head, tickets[0], "move=take&turn=again");
+    CHECK(says(&s->head, "重办之前评的"));
+    send(s, &s->head, tickets[0], "move=done&why=1&turn=again");
+    resident_does(s, OP_RATE, tickets[0], ",\"rating\":2");
+    CHECK_STR(list(s, &s->head, "?view=call"), "1");
+}
+
+static void test_an_export_is_recorded_first(struct stage *s)
+{
+    s->head.is_writer_busy = true;
+    look(&s->head, "/requests.xlsx?view=all");
+    CHECK_INT(s->head.status, 503);
+    s->head.is_writer_busy = false;
+    look(&s->head, "/requests.xlsx?view=all");
+    CHECK_INT(count_readings(s, "wang", "requests.xlsx?view=all"), 1);
+    follow(&s->head);
+    CHECK(s->head.status == 200 && str_starts(s->head.html, "PK"));
+}
+
+int main(void)
+{
+    static void (*const tests[])(struct stage * s) = {
+        test_order_tabs_and_filters,
+        test_own_words_need_the_right_and_are_recorded,
+        test_a_confidential_request_looks_like_its_companion,
+        test_the_work_does_not_grow_with_the_years,
+        test_a_reply_reaches_the_kiosk_and_a_note_never,
+        test_notes_are_erased_with_their_request,
+        test_a_refused_move_keeps_its_words,
+        test_a_bad_rating_asks_for_a_call_back,
+        test_an_export_is_recorded_first,
+    };
+    static struct stage stage;
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        begin(&stage);
+        tests[i](&stage);
+        end(&stage);
+    }
+    return check_done();
+}
