@@ -107,12 +107,10 @@ void counter_answer_later(struct counter_job *job, bool is_stored, struct arena 
 /* … appends NAME=VALUE to a link, with ? or & before it. */
 const char *counter_add_query(struct arena *arena, const char *link, const char *query);
 
-/* show.c: opens a slip that the query has as `find`. True: the answer is made. */
-bool counter_take_find(struct turn *turn);
-/* … the pages of the front desk. */
+/* desk_pages.c: the pages of the front desk. */
 turn_handler counter_show_guests, counter_show_slip, counter_show_tell, counter_show_shelf,
     counter_show_receipts, counter_show_sessions, counter_show_hand_over;
-/* … a ledger's page or file. */
+/* show.c: a ledger's page or file. */
 turn_handler counter_show_ledger;
 /* import_page.c: the page that imports a table, and its forms. */
 void counter_import_show(struct turn *turn);

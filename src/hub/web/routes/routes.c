@@ -20,7 +20,6 @@
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
 #include "hub/web/today/today.h"
-#include "hub/web/typed.h"
 
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
@@ -196,12 +195,7 @@ static enum counter_next show_page(struct turn *turn, const struct route *route)
         (turn->entry != NAV_TODAY && turn->entry != NAV_REQUESTS)) {
         return route->show(turn);
     }
-    if (counter_take_find(turn)) {
-        return COUNTER_ANSWERS;
-    }
-    const char *encrypted = typed_encrypt(turn, find);
-    return turn_go(turn, encrypted != NULL ? arena_printf(turn->arena, "/search?q=%s", encrypted)
-                                           : "/search?why=long");
+    return search_go(turn, find);
 }
 
 static enum counter_next dispatch(struct turn *turn)
