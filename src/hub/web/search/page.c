@@ -2,6 +2,7 @@
 #include <inttypes.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/crypto/ticket.h"
 #include "core/staff/member.h"
 #include "hub/web/frame.h"
@@ -9,7 +10,8 @@
 #include "hub/web/search/search.h"
 #include "hub/web/typed.h"
 
-enum { ROWS_OF_EACH = 6, ROWS_A_PAGE = 30, PAGES_MAX = 20 };
+/* Residents come first, and few of them leave room for requests on the first screen. */
+enum { ROWS_OF_EACH = 6, ROWS_OF_RESIDENTS = 3, ROWS_A_PAGE = 30, PAGES_MAX = 20 };
 _Static_assert(RECORD_KINDS *ROWS_OF_EACH <= ACCESS_SHOWN_MAX &&
                    (int)ROWS_A_PAGE <= ACCESS_SHOWN_MAX,
                "every row of a page is recorded");
@@ -30,13 +32,14 @@ struct asked {
     int64_t page;          /* from 1 */
 };
 
-enum counter_next search_take(struct turn *turn)
+enum counter_next search_go(struct turn *turn, const char *words)
 {
-    char *typed = arena_alloc(turn->arena, FIND_TYPED_SIZE);
+    char *typed = arena_strdup(turn->arena, words);
     char ticket[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
     struct right_matter matter;
-    bool is_whole = counter_take_typed(turn, "find", typed, FIND_TYPED_SIZE);
-    if (is_whole && typed[0] == '\0') {
+    utf8_strip_controls(typed, false);
+    utf8_tidy_typed(typed);
+    if (typed[0] == '\0') {
         return turn_go(turn, "/search");
     }
     if (ticket_parse_scan(typed, ticket, token)) {
@@ -49,9 +52,17 @@ enum counter_next search_take(struct turn *turn)
             number_show(ticket, typed);
         }
     }
-    const char *encrypted = is_whole ? typed_encrypt(turn, typed) : NULL;
+    const char *encrypted = typed_encrypt(turn, typed);
     return turn_go(turn, encrypted != NULL ? arena_printf(turn->arena, "/search?q=%s", encrypted)
                                            : "/search?why=long");
+}
+
+enum counter_next search_take(struct turn *turn)
+{
+    char *typed = arena_alloc(turn->arena, FIND_TYPED_SIZE);
+    return counter_take_typed(turn, "find", typed, FIND_TYPED_SIZE)
+               ? search_go(turn, typed)
+               : turn_go(turn, "/search?why=long");
 }
 
 static struct asked read_address(const struct turn *turn)
@@ -168,7 +179,8 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     struct record_search search = {turn->store, turn->counter->keys, &turn->member,
                                    html->now,   turn->arena,         {0}};
     for (int i = 0; i < RECORD_KINDS; i++) {
-        search.most[i] = asked->kind == RECORD_KINDS ? ROWS_OF_EACH
+        size_t few = i == RECORD_RESIDENT ? ROWS_OF_RESIDENTS : ROWS_OF_EACH;
+        search.most[i] = asked->kind == RECORD_KINDS ? few
                          : (int)asked->kind == i     ? (size_t)asked->page * ROWS_A_PAGE
                                                      : 0;
     }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/store/body.h"
 #include "features/lending/overdue.h"
@@ -157,8 +158,11 @@ static void put_booking(const struct results_page *page, const char *ticket, con
         guest_put_end(html, guest);
         html_put(html, "</div>");
     } else {
-        html_put(html, "<span class=\"tag\">");
-        html_word(html, "booking_state", row_text(guest, "state"));
+        const char *state = row_text(guest, "state");
+        html_put(html, str_equal(state, "booked")       ? "<span class=\"tag blue\">"
+                       : str_equal(state, "checked_in") ? "<span class=\"tag green\">"
+                                                        : "<span class=\"tag\">");
+        html_word(html, "booking_state", state);
         html_put(html, "</span>");
     }
     html_put(html, "</li>\n");

@@ -4,7 +4,9 @@
 
 #include "hub/web/counter_private.h"
 
-/* Takes the form's field "find", and leads to the results or straight to a scanned request. */
+/* Redirects to the results for these words, or straight to a request whose slip was scanned. */
+enum counter_next search_go(struct turn *turn, const char *words);
+/* The same for the form's field "find". */
 turn_handler search_take;
 /* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/typed.h). */
 turn_handler search_show;

@@ -95,7 +95,7 @@ class SearchTest(PageTest):
     def lists_go_on(self, browser):
         rows = "document.querySelectorAll('#found-residents li').length"
         self.search(browser, "#search", "纺机新村")
-        self.assertEqual(browser.value(rows), 6)
+        self.assertEqual(browser.value(rows), 3)
         browser.follow("#found-residents header a")
         self.assertEqual(browser.value(rows), 30)
         browser.follow(".results footer a")
