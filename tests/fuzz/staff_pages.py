@@ -38,6 +38,8 @@ TEXTS = ["", " ", "王", "王秀英", "13800000001", "8:30", "2400", "\"'<b>&\\"
 # or drops the connection without an answer. Each argument of the query takes room there too.
 NEARLY_TOO_LONG = 14000
 ARGUMENT_BYTES = 64
+# These forms would end the fuzzer's own logins, or change its roles.
+LOCKS_OUT = re.compile(r"^/counter/(out$|admin/(staff|renew|end)/fuzz-)")
 PLAUSIBLE = ["王", "楼道的灯不亮", "13800000001", "1", "3", "12", "830", "19410308"]
 
 
@@ -100,7 +102,7 @@ class Fuzzer:
         """A link or form of the page, preferring the kinds that this member has tried least."""
         offers = {shape_of(link): link for link in self.random.sample(page.links, len(page.links))}
         offers.update({shape_of(repr((form.action, form.fields.get("at"), form.buttons[:1]))): form
-                       for form in page.forms if form.action != "/counter/out"})
+                       for form in page.forms if not LOCKS_OUT.search(form.action)})
         shape = self.random.choices(
             list(offers), [1 / (1 + self.tried[name, one]) ** 2 for one in offers])[0]
         self.tried[name, shape] += 1
