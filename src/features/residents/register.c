@@ -68,8 +68,10 @@ bool people_find(struct store *store, const char *id, struct person *out)
 static struct query *query_people(struct db *db, const struct people_filter *filter)
 {
     if (filter->household != NULL) {
-        return db_query(db, PERSON_COLUMNS "WHERE household = ?2 AND station = ?1 ORDER BY number",
-                        "ss", filter->station, filter->household);
+        /* The || keeps SQLite from reading the whole station in the order of its numbers. */
+        return db_query(
+            db, PERSON_COLUMNS "WHERE household = ?2 AND station || '' = ?1 ORDER BY number", "ss",
+            filter->station, filter->household);
     }
     if (filter->estate != NULL) {
         return db_query(db,

@@ -86,6 +86,7 @@ class Intake(Station):
         self.bookings_follow_the_rules()
         self.a_room_is_booked_for_hours()
         self.every_form_opens_within_the_rights()
+        self.staff_of_all_stations_choose_one()
         self.assertEqual(find_in_clear(self.stage.folder, PHONE, "燃气味很重", "乐乐"), [])
         self.hub.ctl("rebuild")
 
@@ -218,6 +219,17 @@ class Intake(Station):
             self.assertTrue(errors(send(head, head.get(link + "?lang=en"), {})), link)
         for link in hidden:
             self.assertEqual(send(self.clerk, self.clerk.get("/counter/new"), {}, link).status, 404)
+
+    def staff_of_all_stations_choose_one(self):
+        client = Client(self.hub.port)
+        client.sign_in(self.hub.ctl("staff", "add", "--id", "wu", "--name", "吴", "--role", "head"))
+        values = {"what": "路灯", "f.a.how-urgent": "soon"}
+        without_kiosk = client.get("/counter/new?station=riverside")
+        with_kiosk = client.get("/counter/new?station=demo")
+        page = send(client, without_kiosk, values)
+        self.assertEqual(("还没有登记驿站机" in text(page), offered(page, "what")), (True, ["路灯"]))
+        self.assertIn("记下了", text(send(client, with_kiosk, values)))
+        self.assertEqual(self.last_request()["urgency"], "soon")
 
 
 if __name__ == "__main__":
