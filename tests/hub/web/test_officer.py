@@ -239,7 +239,7 @@ class OfficerTest(PageTest):
         self.browser.wait_for("#outbox .waiting")
         self.hub.ctl("request", ticket, "refuse", "--by", "wang", "--note", "No")
         self.set_signal(True)
-        self.browser.wait_for("#outbox .refused")
+        self.browser.wait_for("#outbox .refused a[href$='%s']" % ticket)
         self.check("refused-en")
         self.browser.click("#outbox .refused button:last-child")
         self.wait_until_sent()

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "features/requests/photos.h"
@@ -20,6 +21,9 @@
 static const char content[] =
     ",[\"estate\",\"e\",{\"id\":\"e\",\"station\":\"demo\",\"grid\":\"g1\",\"name\":\"E\","
     "\"buildings\":[{\"first\":1,\"last\":2,\"units\":1,\"floors\":1,\"rooms\":1}]}]"
+    ",[\"request\",\"legal\",{\"id\":\"legal\",\"station\":\"demo\",\"name\":\"L\","
+    "\"confidential\":true,"
+    "\"urgencies\":[{\"id\":\"u\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}]}]"
     ",[\"care\",\"c\",{\"id\":\"c\",\"station\":\"demo\",\"erase_days\":10,\"kinds\":["
     "{\"id\":\"week\",\"name\":\"Weekly\",\"way\":\"visit\",\"every_days\":7},"
     "{\"id\":\"blue\",\"name\":\"B\",\"way\":\"curtain\",\"every_days\":1,\"until\":\"23:00\","
@@ -158,6 +162,7 @@ static void test_a_shut_curtain_becomes_an_alert(void)
     submit(&stage.liu, "value=\"shut\"", "result=shut");
     follow(&stage.liu);
     CHECK(says(&stage.liu, text_get(LANG_ZH, MSG_CARE_STILL_SHUT)));
+    CHECK(says(&stage.liu, "/ledger/care/alerts")); /* The station's warnings are shown too. */
     submit(&stage.liu, "value=\"seen\"", "result=seen");
     follow(&stage.liu);
     CHECK(lacks(&stage.liu, text_get(LANG_ZH, MSG_CARE_STILL_SHUT)));
@@ -327,6 +332,34 @@ static void test_who_sees_a_photo_and_for_how_long(void)
     end(&stage);
 }
 
+static void test_a_confidential_request_gives_nothing_away(void)
+{
+    static struct stage stage;
+    struct arena arena = {0};
+    struct request_photo *photos = NULL;
+    struct test_kiosk *kiosk = &stage.home.world.kiosks[0];
+    const char *ticket = stage.home.ticket;
+    begin(&stage);
+    world_settle(&stage.home.world);
+    number_make(1, 4711, stage.home.ticket);
+    world_do(kiosk->store, &kiosk->env, OP_FILE, ticket,
+             ",\"request\":\"legal\",\"grid\":\"g1\",\"urgency\":\"u\"", PROOF_NONE);
+    world_settle(&stage.home.world);
+    look(&stage.liu, "");
+    CHECK(strstr(strstr(stage.liu.html, "<main"), ticket) ==
+          NULL); /* Her list would tell its grid. */
+    post(&stage.liu, arena_printf(&arena, "/matter/%s", ticket), "move=take");
+    settle(&stage, &stage.liu, "p", "");
+    CHECK_INT(request_photos_list(stage.hub, ticket, &arena, &photos), 1);
+    look_at_photo(&stage.liu, photos[0].id);
+    CHECK_INT(stage.liu.status, 404);
+    post(&stage.liu, "/open", arena_printf(&arena, "ticket=%s", ticket));
+    look_at_photo(&stage.liu, photos[0].id);
+    CHECK_INT(stage.liu.status, 200);
+    arena_fini(&arena);
+    end(&stage);
+}
+
 int main(void)
 {
     test_she_sees_only_her_own_work();
@@ -334,5 +367,6 @@ int main(void)
     test_an_entry_counts_once_and_for_its_own_day();
     test_a_form_with_photos();
     test_who_sees_a_photo_and_for_how_long();
+    test_a_confidential_request_gives_nothing_away();
     return check_done();
 }

@@ -3,8 +3,8 @@
    it. WeChat closes a page when the member goes back to a chat, and has no service workers on an
    iPhone, so every staff page of this browser goes on sending.
 
-   An entry is {name, member, at, label, subject, action, fields, photos}. It gets `why` when it
-   cannot be sent without the member's decision. Its label names no person. */
+   An entry is {name, member, at, label, subject, page, action, fields, photos}. It gets `why` when
+   it cannot be sent without the member's decision. Its label names no person. */
 "use strict";
 
 {
@@ -76,7 +76,8 @@
 
   function putRefused(entry) {
     const part = box.appendChild(make("div", "refused line", ""));
-    part.append(make("p", "grow text", words.refused + describe(entry) + " · " + entry.why));
+    const what = entry.page ? Object.assign(make("a", "", describe(entry)), {href: entry.page}) : describe(entry);
+    part.appendChild(make("p", "grow text", words.refused)).append(what, " · " + entry.why);
     const addButton = (text, act) => part.appendChild(make("button", "btn little", text)).addEventListener("click", () => {
       forget(entry);
       act();
@@ -226,7 +227,7 @@
     const row = form.closest("[data-subject]"), sheet = form.closest(".sheet");
     if (button.name) fields.set(button.name, button.value);
     const entry = {name: makeName(), member, at: Date.now(), label: button.dataset.entry, fields: String(fields), photos,
-                   subject: row ? row.dataset.subject : "",
+                   subject: row ? row.dataset.subject : "", page: button.dataset.onward,
                    action: photos.length ? button.getAttribute("formaction") : form.getAttribute("action")};
     keep(entry);
     /* A draft that arrived after the entry would bring the text back. */

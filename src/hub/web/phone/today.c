@@ -5,9 +5,9 @@
 #include "core/staff/member.h"
 #include "features/emergency/content.h"
 #include "features/escalation/on_duty.h"
-#include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
 #include "hub/web/frame.h"
+#include "hub/web/page_studio.h"
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
@@ -227,16 +227,17 @@ static void put_news(const struct officer_page *page)
     }
 }
 
-/* The line that tells of a visitor who calls the desk leads to this page. */
-static void put_calls(const struct officer_page *page)
+/* What concerns everybody at the station, such as an emergency response, and her unfinished forms.
+ * The alert for a visitor who calls the desk also leads here. */
+static void put_banners(const struct officer_page *page)
 {
+    json_t *overview = counter_ask_desk(page->turn, "overview", "", "");
     html_put(page->html, "<div id=\"banners\" data-live>");
-    if (call_count_open(page->html->store) > 0) {
-        json_t *list = counter_ask_desk(page->turn, "list", "", "");
-        page_calls(page->html, json_object_get(list, "calls"), "");
-        json_decref(list);
-    }
+    page_warnings(page->html, overview);
+    page_calls(page->html, json_object_get(overview, "calls"), "");
+    draft_put_list(page->html);
     html_put(page->html, "</div>");
+    json_decref(overview);
 }
 
 /* An alarm is never kept for later, so the phone on duty is beside it. */
@@ -273,7 +274,7 @@ enum counter_next phone_show_today(struct turn *turn)
     const char *station = put_head(&page);
     html_put(&html, "<div class=\"stack\">\n");
     put_news(&page);
-    put_calls(&page);
+    put_banners(&page);
     put_jobs(&page, &day.lists[OFFICER_TODAY]);
     put_list(&page, &day.lists[OFFICER_WAITING], true);
     phone_put_round(&html, &page.reader, ROUND_MAX, page.nonce);
