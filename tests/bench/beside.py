@@ -104,7 +104,8 @@ def work(yizhanctl, db, port):
     begin("-")
     await_census(db)
     begin("-")
-    link = next(link for link in head.get(LEDGER + "people").links if link.endswith("/search"))
+    link = next(link for link in head.get(LEDGER + "people").links
+                if link.startswith(LEDGER) and link.endswith("/search"))
     repeat("s", lambda: search(head, link))
 
 
