@@ -1,7 +1,7 @@
 # The files that the staff web page loads are compiled in, so the hub needs no folder beside it.
 set(generated ${PROJECT_BINARY_DIR}/generated/hub/web)
 file(MAKE_DIRECTORY ${generated})
-file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js web/*.webp
+file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js web/*.webp web/*.html
   ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
 add_custom_command(OUTPUT ${generated}/files.c
   COMMAND Python3::Interpreter web/files.py ${generated}/files.c ${files}

@@ -239,6 +239,7 @@ static void put_top(const struct turn *turn, struct html *html, bool has_intake)
     html_wrap(html, " data-off=\"", text_get(html->lang, MSG_WEB_SOUND_OFF), "\">");
     html_icon(html, "speaker");
     html_put(html, "<span></span></button>");
+    put_link(html, " class=\"btn plain\"", "/guide", "book", MSG_WEB_GUIDE_SHORT);
     if (has_intake) {
         put_link(html, " class=\"btn pc-only\"", INTAKE_PAGE, "pencil", MSG_WEB_INTAKE);
     }
@@ -276,7 +277,8 @@ static void put_outside(const struct turn *turn, struct html *html)
               text_get(html->lang, MSG_COUNTER_TITLE), "</b>");
     html_wrap(html, "<span class=\"grow pc-only muted\">",
               text_get(html->lang, MSG_COUNTER_FOR_STAFF), "</span>");
-    put_language(html, "btn plain end language");
+    put_link(html, " class=\"btn plain end\"", "/guide", "book", MSG_WEB_GUIDE_SHORT);
+    put_language(html, "btn plain language");
     html_put(html, "</div>\n");
     counter_put_alerts(turn, html);
     outbox_put_box(html);

@@ -24,8 +24,6 @@ struct session;
 #define COUNTER_ALERTS "/alerts"
 /* … and where it asks whether anything has changed. */
 #define COUNTER_PULSE "/pulse"
-/* … and the list of requests without a filter, as it is written in a link. */
-#define COUNTER_ALL_REQUESTS "/requests"
 /* Of a form that goes to the studio. The longest notice is 25 KB in both languages, each byte sent
  * as three; a whole article that was pasted instead must still arrive, to be refused and not lost.
  */

@@ -264,7 +264,7 @@ class CounterTest(PageTest):
         browser.wait_for(".notice.good")
         self.assertRegex(browser.text(), r"没打通\n")
         browser.click(".tell [value=told] ~ button")
-        browser.wait("document.querySelector('.matter') && !document.querySelector('.tell')")
+        browser.wait("document.querySelector('#live .empty') && !document.querySelector('.tell')")
         self.assertIn("都通知到了", browser.text())
 
     def test_a_place_came_free(self):
@@ -300,7 +300,7 @@ class CounterTest(PageTest):
         self.assertRegex(browser.text(), r"已告知，等回话到 明天 \d+:\d+")
         self.show(browser, "offer-told")
         browser.click(".tell [value=coming] ~ button")
-        browser.wait("document.querySelector('.matter') && !document.querySelector('.tell')")
+        browser.wait("document.querySelector('#live .empty') && !document.querySelector('.tell')")
         kiosk.scan_until(slips[1], lambda tree: "您说来" in tree.text())
 
     def test_somebody_rings(self):

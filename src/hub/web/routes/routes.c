@@ -11,6 +11,7 @@
 #include "hub/web/figures/figures.h"
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
+#include "hub/web/guide/guide.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/login/login.h"
 #include "hub/web/outbox.h"
@@ -39,6 +40,7 @@ static const struct route {
     {"", today_show, NULL, NAV_TODAY, 0},
     {"/", today_show, NULL, NAV_TODAY, 0},
     {"/more", frame_show_more, NULL, NAV_NONE, 0},
+    {"/guide", guide_show, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_PULSE, counter_answer_pulse, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_ALERTS, counter_answer_alerts, NULL, NAV_NONE, ROUTE_PUBLIC},
