@@ -9,6 +9,9 @@ extern const struct counter_file {
     size_t len;
 } counter_files[]; /* until name is NULL */
 
+/* The staff guide, as markup. */
+extern const char counter_guide[];
+
 /* Those of the terminal (assets/icons), to stand inside a page; the last one has no name. */
 struct counter_icon {
     const char *name, *view_box, *shapes;

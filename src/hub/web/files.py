@@ -2,7 +2,7 @@
 
 All stylesheets are joined as web.css, and all scripts as web.js. The files in FIRST come first,
 because the others build on them. The scripts share one scope, so a script keeps its own names
-inside a block. A picture is served as pictures/NAME."""
+inside a block. A picture is served as pictures/NAME. guide.html becomes a string."""
 import json
 import pathlib
 import re
@@ -21,6 +21,10 @@ def icon_row(path):
     return '    {"%s", "%s", %s},\n' % (path.stem, box, json.dumps(inside))
 
 
+def as_characters(data):
+    return ",".join("'\\x%02x'" % byte for byte in data)
+
+
 out, *names = sys.argv[1:]
 paths = sorted(map(pathlib.Path, names),
                key=lambda path: (FIRST.index(path.name) if path.name in FIRST else len(FIRST), path))
@@ -30,9 +34,10 @@ files = [("web" + suffix, media_type, b"\n".join(path.read_bytes() for path in p
          for suffix, media_type in TYPES.items()]
 files += [("pictures/" + path.name, "image/webp", path.read_bytes()) for path in paths if path.suffix == ".webp"]
 for number, (name, media_type, data) in enumerate(files):
-    parts.append("static const char file_%d[] = {%s};\n"
-                 % (number, ",".join("'\\x%02x'" % byte for byte in data)))
+    parts.append("static const char file_%d[] = {%s};\n" % (number, as_characters(data)))
     rows.append('    {"%s", "%s", file_%d, sizeof file_%d},\n' % (name, media_type, number, number))
+guide, = (path.read_bytes() for path in paths if path.name == "guide.html")
+parts.append("const char counter_guide[] = {%s};\n" % as_characters(guide + b"\0"))
 pathlib.Path(out).write_text(
     '#include "hub/web/files.h"\n\n%s\nconst struct counter_file counter_files[] = {\n%s'
     "    {NULL, NULL, NULL, 0},\n};\n\nconst struct counter_icon counter_icons[] = {\n%s"

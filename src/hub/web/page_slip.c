@@ -211,10 +211,6 @@ void page_slip(struct html *html, const struct session *session, const struct me
     }
     begin(html, session, text_get(html->lang, MSG_STAFF_PRINT_AGAIN),
           text_get(html->lang, MSG_COUNTER_SLIP_HINT));
-    if (row_text(slip, "token")[0] == '\0') {
-        html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_COUNTER_SLIP_NO_WORD),
-                  "</p>\n");
-    }
     html_put(html, "<div class=\"cols\">");
     put_slip(html, member, guest, answers->matter, slip);
     /* Without a script the browser's own menu prints it. */
@@ -222,6 +218,10 @@ void page_slip(struct html *html, const struct session *session, const struct me
              "<div class=\"stack\"><button type=\"button\" class=\"btn primary print\" hidden>");
     html_msg(html, MSG_COUNTER_SLIP_PRINT);
     html_put(html, "</button>\n");
+    if (row_text(slip, "token")[0] == '\0') {
+        html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_COUNTER_SLIP_NO_WORD),
+                  "</p>\n");
+    }
     put_side(html, guest, answers->held);
     html_put(html, "</div></div>\n");
 }

@@ -122,7 +122,11 @@ void page_studio(struct html *html, const struct studio_view *view)
     html_put(html, page->look != STUDIO_LIST || page->input.kind == STUDIO_LINES
                        ? "<main id=\"main\" class=\"studio wide\">\n"
                        : "<main id=\"main\" class=\"studio\">\n");
-    page_put_top(html, studio_link(html->arena, view->station, page->up), page->title, page->line);
+    page_put_top(html,
+                 str_equal(page->up, STUDIO_TO_DESK)
+                     ? NULL
+                     : studio_link(html->arena, view->station, page->up),
+                 page->title, page->line);
     if (view->names_station && station != NULL) {
         html_put(html, "<a class=\"chip\" href=\"" COUNTER_ROOT COUNTER_STUDIO "\">");
         part_put_icon(html, "pin");

@@ -170,7 +170,7 @@ static void test_rights(void)
     hire_at(&home, "", "sun", MEMBER_HEAD, badge);
     sign_in(&all, badge, pin);
     follow(&all);
-    CHECK(says(&all, "/counter/studio/demo/review\">S · zhao"));
+    CHECK(says(&all, "/counter/studio/demo/review\"><span>S · zhao"));
     go(&all, "/studio");
     CHECK(says(&all, "href=\"/counter/studio/east/\""));
     go(&all, "/studio/east/");

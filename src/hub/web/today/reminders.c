@@ -29,7 +29,7 @@ static void put(struct card *card, struct reminder reminder)
                reminder.kind);
     html_icon(html, reminder.icon != NULL && reminder.icon[0] != '\0' ? reminder.icon : "bell");
     html_wrap(html, "<a class=\"open light grow\" href=\"", reminder.link, "\">");
-    html_wrap(html, "", reminder.label, "");
+    html_wrap(html, "<span>", reminder.label, "</span>");
     html_wrap(html, " <small>", reminder.line, "</small>");
     html_put(html, "</a>");
     html_icon_as(html, "next", "i caret");

@@ -1,0 +1,113 @@
+"""Takes the pictures of the staff guide (src/hub/web/guide) from a hub with the demo's history.
+
+    YIZHAN_BIN=build/bin python3 tests/hub/web/guide_pictures.py
+
+It needs the targets yizhan-hub, yizhanctl, yizhan-kiosk, yizhan-demo-history and soak-clocks. Each
+picture gets the size that guide.html gives it. Build the hub again afterwards.
+"""
+
+import base64
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import types
+
+from pages import PageTest
+
+import ending
+from stage import BIN, ROOT
+
+sys.path.append(str(pathlib.Path(ROOT, "assets/demo")))
+
+import content  # noqa: E402
+
+GUIDE = pathlib.Path(ROOT, "src/hub/web/guide")
+PC_WIDTH, PHONE_WIDTH, QUALITY = 1366, 390, 60
+
+
+class GuidePictures(PageTest):
+    def test_take_them(self):
+        self.sizes = {name: (int(width), int(height)) for name, width, height in re.findall(
+            r'pictures/([\w-]+)\.webp" width="(\d+)" height="(\d+)"',
+            (GUIDE / "guide.html").read_text("utf-8"))}
+        self.open_station()
+        self.browser = self.open_browser()
+        self.take_the_clerks()
+        self.take_the_officers()
+        self.sign_in_as("head")
+        for name in ("admin", "figures"):
+            self.browser.go("/" + name)
+            self.take(name)
+        self.assertEqual(self.sizes, {}, "guide.html has pictures that nothing takes")
+
+    def open_station(self):
+        folder = pathlib.Path(self.stage.folder)
+        content.write_current(pathlib.Path(ROOT, "kiosk-config"), folder / "content",
+                              self.stage.clocks.now().date())
+        made = subprocess.run([pathlib.Path(BIN, "yizhan-demo-history"), "--db", folder / "hub1.db",
+                               "--content", folder / "content"], check=True, capture_output=True)
+        self.staff = {one["role"]: types.SimpleNamespace(**one)
+                      for one in json.loads(made.stdout)["staff"]}
+        self.hub = self.stage.start_hub(content=str(folder / "content"), counter=True)
+        kiosk = self.stage.start_kiosk(content=str(folder / "content"))
+        for what in ("visitor.elder", "menu.queue", "nav.end") * 3:
+            kiosk.tap(what)
+        kiosk.wait_handed_over()
+        kiosk.close()
+
+    def sign_in_as(self, role):
+        self.browser.ask("Network.clearBrowserCookies")
+        self.browser.open(self.page)
+        self.sign_in(self.browser, self.staff[role])
+
+    def take(self, name):
+        width, height = self.sizes.pop(name)
+        shown = PHONE_WIDTH if name.startswith("phone-") else PC_WIDTH
+        size = (shown, round(height * shown / width))
+        self.browser.resize(size)
+        self.browser.click("h1")  # The first click turns the sound on.
+        self.browser.run("scrollTo(0, 0)")
+        self.browser.wait("document.getElementById('silence').hidden")
+        data = self.browser.ask(
+            "Page.captureScreenshot", format="webp", quality=QUALITY,
+            clip={"x": 0, "y": 0, "width": size[0], "height": size[1], "scale": width / shown})
+        (GUIDE / (name + ".webp")).write_bytes(base64.b64decode(data["data"]))
+        self.browser.resize((PC_WIDTH, 768))
+
+    def take_the_clerks(self):
+        browser = self.browser
+        self.sign_in_as("greeter")
+        browser.follow(".queue .primary")
+        for words, urgency in (("楼道里有燃气味", "danger"), ("厨房水管漏水", "soon")):
+            browser.go("/new")
+            browser.click("#jot-what")
+            browser.type(words)
+            browser.click(".jot [value=%s]" % urgency)
+            browser.follow(".jot .primary")
+        browser.go("")
+        self.take("today")
+        for _ in range(2):  # Then no alert is left above the other pictures.
+            browser.follow("#pressing button")
+            browser.go("")
+        browser.follow("#pressing button")
+        self.take("request")
+        browser.go("/guests")
+        self.take("guests")
+        browser.go("/new")
+        self.take("intake")
+
+    def take_the_officers(self):
+        browser = self.browser
+        self.sign_in_as("officer")
+        self.take("phone-today")
+        ticket = self.hub.rows("SELECT ticket FROM request WHERE owner = 'demo-officer'"
+                               " AND state IN ('taken', 'working') ORDER BY op")[0]["ticket"]
+        browser.open("%s/counter/matter/%s/done" % (self.page, ticket))
+        browser.wait_for(".dock")
+        self.take("phone-settle")
+
+
+if __name__ == "__main__":
+    ending.main()
