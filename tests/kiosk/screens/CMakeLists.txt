@@ -38,6 +38,10 @@ endforeach()
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/station/by-*.script)
 add_test(NAME screens_errands_by_keys COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config ${scripts})
 
+# Only the demo's lists are long enough to page on a wide screen.
+add_test(NAME screens_both_columns COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+  ${CMAKE_CURRENT_SOURCE_DIR}/demo/both-columns.script)
+
 # A picture of every screen, for people to look at.
 add_executable(yizhan-gallery gallery.c)
 target_link_libraries(yizhan-gallery PRIVATE flags screens_world)
