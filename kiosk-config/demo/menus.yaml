@@ -54,7 +54,7 @@ menus:
       - {id: book, size: large, icon: blocks, name: {zh: 亲子活动, en: For children}, line: {zh: 黏土、自然、书法, en: "Clay, nature, art"}, target: activities, ref: kids}
       - {id: services, size: large, icon: child, name: {zh: 孩子和家庭, en: Families}, line: {zh: 儿童之家、看孩子, en: Child minding}, target: services, ref: family}
       - {id: after-school, icon: pencil, name: {zh: 四点半课堂, en: After school}, line: {zh: 上学日 16:30, en: "School days, 16:30"}, target: series, ref: half-past-four}
-      - {id: play, icon: sprout, name: {zh: 去哪儿玩, en: Where to play}, line: {zh: 屋里、屋外, en: Indoors and out}, target: page, ref: for-children}
+      - {id: play, icon: sprout, name: {zh: 去哪儿玩, en: Play areas}, line: {zh: 屋里、屋外, en: Indoors and out}, target: page, ref: for-children}
       - {id: reading, icon: book, name: {zh: 空间和阅读, en: Reading}, line: {zh: 书院、共享空间, en: "Library, rooms"}, target: services, ref: spaces}
       - {id: talk, icon: heart, name: {zh: 找人聊聊, en: Have a chat}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
       - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}

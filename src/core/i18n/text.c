@@ -23,6 +23,7 @@ static bool is_small_there(enum lang lang, const char *before, size_t len, const
         size_t day_len = strlen(lang_table[lang][days[i]]);
         if (strncmp(arg, lang_table[lang][days[i]], day_len) == 0) {
             const char *rest = arg + day_len; /* what people wrote has other words there */
+            rest += rest[0] == ',' && rest[1] == ' ';
             return rest[0] == '\0' || (rest[0] == ' ' && rest[1] >= '0' && rest[1] <= '9');
         }
     }
@@ -32,6 +33,13 @@ static bool is_small_there(enum lang lang, const char *before, size_t len, const
 static bool is_hole(const char *p)
 {
     return p[0] == '{' && p[1] >= '1' && p[1] <= '9' && p[2] == '}';
+}
+
+/* If "{person|people}" begins at p, returns its bar; otherwise NULL. */
+static const char *find_bar(const char *p)
+{
+    const char *bar = p[0] == '{' ? p + strcspn(p, "|}") : NULL;
+    return bar != NULL && *bar == '|' && strchr(bar, '}') != NULL ? bar : NULL;
 }
 
 /* Returns the new length. */
@@ -54,12 +62,23 @@ const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const c
     }
     /* In the arena alone, which is wiped: what fills a hole may be somebody's name. */
     char *filled = arena_alloc(arena, size);
+    bool is_one = false; /* what filled the last hole */
     for (const char *p = pattern; *p; p++) {
+        const char *bar = find_bar(p);
+        if (bar != NULL) {
+            const char *form = is_one ? p + 1 : bar + 1;
+            size_t form_len = strcspn(form, "|}");
+            memcpy(filled + len, form, form_len);
+            len += form_len;
+            p = strchr(bar, '}');
+            continue;
+        }
         if (!is_hole(p)) {
             filled[len++] = *p;
             continue;
         }
         const char *arg = args[p[1] - '1'];
+        is_one = strcmp(arg, "1") == 0;
         filled[len] = '\0';
         if (len > 0 && is_small_there(lang, filled, len, arg)) {
             filled[len++] = (char)(*arg++ - 'A' + 'a');

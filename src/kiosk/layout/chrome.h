@@ -155,6 +155,8 @@ void column_gap(struct column *column, int height_px);
 void column_space(struct column *column);
 /* What is left of this chunk. */
 int column_room(const struct column *column);
+/* Whether a block of this height fits into this chunk or into the next. */
+bool column_holds_soon(const struct column *column, int height_px);
 /* What comes now begins the next column or page. */
 void column_break(struct column *column);
 /* Columns of this page that are still empty. */

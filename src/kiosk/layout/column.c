@@ -290,15 +290,29 @@ void column_banner_if_room(struct column *column, const struct banner *banner)
     }
 }
 
+bool column_holds_soon(const struct column *column, int height_px)
+{
+    struct column trial = column_trial(column);
+    column_take(&trial, height_px);
+    return trial.chunk <= column->chunk + 1 && column_room(&trial) >= 0;
+}
+
+/* A block of several lines stays whole, unless that would leave most of a column empty. */
+static bool stays_whole(const struct column *column, int height_px)
+{
+    int left = column_room(column);
+    return height_px <= left || (left < column->box.h / 2 && column_holds_soon(column, height_px));
+}
+
 void column_chips(struct column *column, const struct chip *chips, size_t n)
 {
     column_space(column);
     int height = column_height(column, widget_chips, chips, n);
-    if (height <= column->box.h) {
+    if (stays_whole(column, height)) {
         widget_chips(&column->ui, column_take(column, height), chips, n);
         return;
     }
-    /* More than a page holds: line by line. */
+    /* Otherwise line by line. */
     int line = column_height(column, widget_chips, chips, 1);
     for (size_t i = 0; i < n;) {
         size_t k = 1;
@@ -348,9 +362,7 @@ void column_choices(struct column *column, const struct choice *choices, size_t 
     if (column->air == AIR_WIDE && put_wide_choices(column, choices, n, is_list ? 1 : columns)) {
         return;
     }
-    int left = column->box.y + column->box.h - column->y;
-    /* Whole, unless that would leave most of this page empty. */
-    if (height <= left || (height <= column->box.h && left < column->box.h / 2)) {
+    if (stays_whole(column, height)) {
         put_choices(column, column_take(column, height), choices, n, columns);
         return;
     }

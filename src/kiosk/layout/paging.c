@@ -66,8 +66,11 @@ static int choose_layout(const struct canvas *canvas, const struct layout *layou
         int pages = count_pages(canvas, &layouts[i], body, &run);
         int matter = canvas->is_submitting ? run.matter_page : 0;
         bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run.head_px > layouts[i].box.h;
-        /* A review fills both columns rather than leave the one below its short title blank. */
-        bool wins_tie = canvas->is_submitting && fewest > 1 && layouts[i].plan == COLUMN_AROUND;
+        /* Both columns are filled rather than the one below a short title left blank. */
+        bool leaves_blank = fewest > 1 && out->layout.plan == COLUMN_BESIDE &&
+                            3 * out->run.head_px <= layouts[i].box.h;
+        bool wins_tie = (canvas->is_submitting || leaves_blank) && fewest > 1 &&
+                        layouts[i].plan == COLUMN_AROUND;
         bool is_fewer = pages < fewest || (pages == fewest && wins_tie);
         bool is_better = fewest == 0 || matter < soonest || (matter == soonest && is_fewer);
         if (pages == 0 || !is_better) {

@@ -23,14 +23,14 @@ void column_question(struct column *column, const char *title, const struct choi
     bool is_parted =
         here.chunk != column->chunk &&
         here.y - here.box.y >= column_height(&here, input_choices, choices, n, columns);
-    /* A page is not left half empty for that. With wide gaps it may take more room: then they are
+    /* With wide gaps it may take more room, unless that leaves a page half empty: then they are
      * given up. */
     bool is_cheap = column_left(column) > 0 || column_room(column) < column->box.h / 2;
     /* The column beside holds it whole. */
     bool is_split =
         column_left(column) > 0 && here.chunk != column->chunk && next.chunk == column->chunk + 1;
     if (is_split ||
-        (is_parted && is_cheap && (here.chunk == next.chunk || column->air == AIR_WIDE))) {
+        (is_parted && (here.chunk == next.chunk || (is_cheap && column->air == AIR_WIDE)))) {
         column_break(column);
     }
     put_question(column, title, choices, n, columns);

@@ -351,6 +351,39 @@ int widget_tile(const struct ui *ui, struct box box, const struct tile *tile)
     return box.h;
 }
 
+/* The least width, from from_px on, at which no word of the button's label is torn. */
+static int untorn_width(const struct ui *ui, const struct button *button, int from_px, int most_px)
+{
+    struct group group = button_group(button);
+    struct text_block label = part_line(group.label, group.type, group.label_px, group.face, 0, 0);
+    int pad = 2 * part_px(ui, 8), width = from_px;
+    while (width < most_px && widget_text_lines(ui, width - pad, &label).is_torn) {
+        width += part_px(ui, 4);
+    }
+    return width;
+}
+
+/* Where equal widths would tear a word, each button gets what its longest word needs and an equal
+ * share of the rest. Returns false, and draws nothing, if that is not needed or does not help. */
+static bool put_by_words(const struct ui *ui, struct box box, const struct button *buttons, int n)
+{
+    int gap = ui->style->gap_px, equal = box_column(box, 0, n, gap).w;
+    int spare = box.w - (n - 1) * gap;
+    bool is_torn = false;
+    for (int i = 0; i < n; i++) {
+        is_torn = is_torn || untorn_width(ui, &buttons[i], equal, equal + 1) > equal;
+    }
+    for (int i = 0; i < n && is_torn; i++) {
+        spare -= untorn_width(ui, &buttons[i], ui->style->touch_px, box.w);
+    }
+    for (int i = 0; i < n && is_torn && spare >= 0; i++) {
+        int width = untorn_width(ui, &buttons[i], ui->style->touch_px, box.w) + spare / n;
+        widget_button(ui, box_cut_left(&box, width), &buttons[i]);
+        box_cut_left(&box, gap);
+    }
+    return is_torn && spare >= 0;
+}
+
 void widget_buttons(const struct ui *ui, struct box box, const struct button *buttons, int n)
 {
     int gap = ui->style->gap_px;
@@ -361,6 +394,9 @@ void widget_buttons(const struct ui *ui, struct box box, const struct button *bu
             box_cut_right(&box, gap);
             n--;
         }
+    }
+    if (n > 2 && put_by_words(ui, box, buttons, n)) {
+        return;
     }
     for (int i = 0; i < n; i++) {
         widget_button(ui, box_column(box, i, n, gap), &buttons[i]);

@@ -1,4 +1,6 @@
 /* Widgets of several parts in a row: rows and facts. */
+#include <string.h>
+
 #include "lib/ui/words.h"
 
 /* Beside all texts, or, where that leaves them too little room, at the end of the second line, or
@@ -92,13 +94,25 @@ static void row_place_tag(const struct ui *ui, const struct row *row, int start_
     }
 }
 
+/* A weekday needs less room than a time of day, and leaves the rest to the texts. */
+static int row_lead_width(const struct ui *ui, const char *lead)
+{
+    enum { CLOCK_PX = 118, WEEKDAY_PX = 88 };
+    struct text_block text = part_line(lead, TYPE_BUTTON, 40, FACE_BOLD, 0, 0);
+    int narrow = style_type_px(ui->style, TYPE_BUTTON, WEEKDAY_PX);
+    bool is_word = strpbrk(lead, "0123456789") == NULL;
+    return is_word && widget_text_width(ui, &text) <= narrow
+               ? narrow
+               : style_type_px(ui->style, TYPE_BUTTON, CLOCK_PX);
+}
+
 static struct rows_form rows_form(const struct ui *ui, struct box box, const struct row *rows,
                                   size_t n)
 {
     struct rows_form shared = {0};
     for (size_t i = 0; i < n && !row_joins_lead(ui, box); i++) {
         if (part_has(rows[i].lead)) {
-            shared.lead_px = style_type_px(ui->style, TYPE_BUTTON, 118);
+            shared.lead_px = part_max(shared.lead_px, row_lead_width(ui, rows[i].lead));
         }
     }
     return shared;

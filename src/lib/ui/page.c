@@ -99,7 +99,11 @@ static int header_offline(const struct ui *ui, struct box box, const struct page
 {
     const struct style *st = ui->style;
     int pad = part_px(ui, 12), icon = part_px(ui, 34), beside = icon + part_px(ui, 8) + 2 * pad;
-    struct text_block words = {.utf8 = part_join(ui, header->offline, header->offline_more, NULL),
+    const char *all =
+        part_has(header->offline_more)
+            ? arena_printf(ui->arena, "%s · %s", header->offline, header->offline_more)
+            : header->offline;
+    struct text_block words = {.utf8 = all,
                                .type = TYPE_LEAD,
                                .face = FACE_BOLD,
                                .line_height = LINES_TITLE,

@@ -248,8 +248,14 @@ static bool joins_weekday(const struct breaker *b, size_t at, uint32_t next)
     return false;
 }
 
+/* Whether text[at] ends the two hyphens that begin a command's option: --station. */
+static bool begins_option(const struct breaker *b, size_t at)
+{
+    return at >= 2 && memcmp(b->text + at - 2, " --", 3) == 0;
+}
+
 /* A number stays in one piece, with the unit behind it, when the unit is a Chinese word, and with
- * the number it reaches to; so does a weekday. */
+ * the number it reaches to; so do a weekday and an option. */
 static void keep_numbers(const struct breaker *b)
 {
     for (size_t at = 1; at + 1 < b->len; at++) {
@@ -261,7 +267,8 @@ static void keep_numbers(const struct breaker *b)
         bool is_word = utf8_is_chinese(next);
         bool is_digit = next >= '0' && next <= '9';
         if ((is_word && ends_number(b, b->text[at] == ' ' ? at - 1 : at)) ||
-            (is_digit && ends_range(b, at)) || joins_number(b, at) || joins_weekday(b, at, next)) {
+            (is_digit && ends_range(b, at)) || joins_number(b, at) || joins_weekday(b, at, next) ||
+            begins_option(b, at)) {
             b->breaks[at] = LINEBREAK_NOBREAK;
         }
     }
@@ -529,6 +536,17 @@ struct text_lines text_layout_typed(struct arena *arena, const struct text_measu
     return layout(arena, measure, font, utf8, width_px, 0, LAST_AS_IT_COMES);
 }
 
+/* Whether text[at] is the full stop of a sentence, and not that of "No." or "Mrs.". */
+static bool ends_sentence(const char *text, size_t at)
+{
+    enum { LETTERS = 3 };
+    size_t n = 0;
+    while (n < at && n < LETTERS && text[at - n - 1] >= 'a' && text[at - n - 1] <= 'z') {
+        n++;
+    }
+    return text[at] == '.' && n == LETTERS;
+}
+
 struct text_lines text_layout_heading(struct arena *arena, const struct text_measure *measure,
                                       struct font font, const char *utf8, int width_px,
                                       size_t max_lines)
@@ -544,7 +562,8 @@ struct text_lines text_layout_heading(struct arena *arena, const struct text_mea
         uint32_t point = utf8_next(first->utf8 + at, first->len - at, &step);
         /* The digits of 14:30 and 1,000 stay together. */
         bool is_open = point >= 0x80 || first->utf8[at + step] == ' ';
-        if (is_pause(point) && is_open && at + step < first->len) {
+        if ((is_pause(point) || ends_sentence(first->utf8, at)) && is_open &&
+            at + step < first->len) {
             best = at + step;
         }
     }

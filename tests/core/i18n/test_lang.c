@@ -52,6 +52,19 @@ static void test_holes_are_filled(struct arena *arena)
     CHECK_STR(text_fmt(arena, LANG_EN, MSG_EVENT_REASON, "Today is full"), "Reason: Today is full");
 }
 
+static void test_one_takes_the_singular(struct arena *arena)
+{
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_SESSION_PARTY_COUNT, "1"), "1 person");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_SESSION_PARTY_COUNT, "11"), "11 people");
+    /* Only the placeholder before the two forms counts. */
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_DATES_ROW, "5", "1"), "5 dates, 1 to come");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_DATES_ROW, "1", "0"), "1 date, 0 to come");
+    /* Other braces stay, and so do those in what is filled in. */
+    CHECK(strstr(text_fmt(arena, LANG_EN, MSG_EXPECTS_TEXTS, "1"), "{zh: …, en: …}") != NULL);
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_EVENT_REASON, "{a|b}"), "Reason: {a|b}");
+    CHECK_STR(text_fmt(arena, LANG_EN, MSG_DAY_BEFORE, "Today, 24 Nov"), "By today, 24 Nov");
+}
+
 static void test_times(struct arena *arena)
 {
     instant now = at(2026, 11, 24, 14, 32);
@@ -145,6 +158,7 @@ int main(void)
     test_every_message_is_there();
     test_every_reason_has_words();
     test_holes_are_filled(&arena);
+    test_one_takes_the_singular(&arena);
     test_times(&arena);
     test_days_left(&arena);
     test_tomorrow(&arena);

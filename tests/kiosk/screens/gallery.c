@@ -80,7 +80,9 @@ static void tour(struct render *render, const struct look *look, const char *dir
 static bool is_wanted(const char *name, int n, char **wanted)
 {
     for (int i = 0; i < n; i++) {
-        if (str_starts(name, wanted[i])) {
+        /* A whole name means that look alone, although the lowered look's name begins with it. */
+        bool is_whole = strstr(wanted[i], "-light") != NULL && strstr(wanted[i], "-light-") == NULL;
+        if (is_whole ? str_equal(name, wanted[i]) : str_starts(name, wanted[i])) {
             return true;
         }
     }

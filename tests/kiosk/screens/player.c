@@ -574,7 +574,7 @@ void player_run(struct player *player, const char *content_dir)
     player->content = content_dir;
     world_open(player->world, content_dir, player->measure, panel->width_px, panel->height_px);
     if (panel->diagonal_tenths > 0) {
-        world_set_screens(player->world, panel->diagonal_tenths);
+        world_keep_screens(player->world, panel->diagonal_tenths);
     }
     take_look(player, "");
     play_file(player, &arena);

@@ -224,6 +224,12 @@ void world_set_screens(struct world *world, int32_t tenths)
     app_restyle(app);
 }
 
+void world_keep_screens(struct world *world, int32_t tenths)
+{
+    world->kept_tenths = tenths;
+    world_set_screens(world, tenths);
+}
+
 void world_close(struct world *world)
 {
     static const char *const files[] = {"yizhan.db", "yizhan.db-wal", "yizhan.db-shm"};
@@ -475,6 +481,10 @@ void world_event(struct world *world, struct event event)
     event.at_ms = world->mono_ms;
     event.now = world->now;
     app_update(&world->app, &event, &world->effects);
+    const struct catalogue *catalogue = world->app.setup.catalogue;
+    if (world->kept_tenths > 0 && catalogue != NULL && catalogue != &world->catalogue) {
+        world_set_screens(world, world->kept_tenths);
+    }
     struct effects effects = world->effects;
     for (int i = 0; i < effects.n; i++) {
         carry_out(world, &effects.items[i]);

@@ -43,6 +43,7 @@ struct world {
     int64_t edition;               /* of the content that the terminal has */
     struct catalogue catalogue;    /* the content's, with screens of another size */
     struct station stations[4];
+    int32_t kept_tenths; /* if not 0, new content gets screens of this size, too */
     char written[256];
 };
 
@@ -60,6 +61,8 @@ bool world_read_picture(void *world, const char *hash, struct buf *out);
 
 /* Every station's screen has this diagonal, in tenths of an inch; until other content comes. */
 void world_set_screens(struct world *world, int32_t tenths);
+/* The same, also in all content that comes later. */
+void world_keep_screens(struct world *world, int32_t tenths);
 
 /* Somebody who signs in with world_badge and world_pin. */
 extern const char world_badge[], world_pin[];

@@ -150,6 +150,12 @@ static void test_limit(struct arena *arena)
     CHECK_STR(broken(arena, "一二", 5, 1), "…");
 }
 
+static void test_phrases_stay_whole(struct arena *arena)
+{
+    CHECK_STR(broken(arena, "请打电话；听不见就写", 120, 0), "请打电话；|听不见就写");
+    CHECK_STR(broken(arena, "run it --db x y", 90, 0), "run it|--db x y");
+}
+
 static void test_headings(struct arena *arena)
 {
     static const struct {
@@ -162,6 +168,8 @@ static void test_headings(struct arena *arena)
         {"今天 9:30 来，一起", "今天 9:30|来，一起"},
         {"ＡＢＣＤＥ，Ｆ", "ＡＢＣ|ＤＥ，Ｆ"},
         {"一，\n二", "一，|二"},
+        {"Hello. Do come in", "Hello.|Do come in"},
+        {"Mrs. Li is in now", "Mrs. Li is|in now"},
     };
     static const struct text_measure measure = {.width_px = measure_em};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -233,6 +241,7 @@ int main(void)
     test_typed(&arena);
     test_torn(&arena);
     test_limit(&arena);
+    test_phrases_stay_whole(&arena);
     test_headings(&arena);
     test_widths(&arena);
     test_any(&arena);

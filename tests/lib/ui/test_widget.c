@@ -151,6 +151,55 @@ static void test_narrow_row(struct arena *arena)
     }
 }
 
+/* The left edge of the line that reads exactly so, or -1. */
+static int line_left(const struct draw_list *list, const char *line)
+{
+    for (size_t i = 0; i < list->n; i++) {
+        if (list->cmds[i].kind == DRAW_TEXT && strcmp(list->cmds[i].text.utf8, line) == 0) {
+            return list->cmds[i].box.x;
+        }
+    }
+    return -1;
+}
+
+/* Rows that begin with weekdays give their texts more room; titles of one list stay in line. */
+static void test_weekday_is_narrow(struct arena *arena)
+{
+    static const struct text_measure measure = {.width_px = measure_em};
+    static const struct row rows[] = {{.lead = "周三", .title = "合唱"},
+                                      {.lead = "9:00", .title = "书法"}};
+    struct style style;
+    style_init(&style, THEME_LIGHT, AUDIENCE_RESIDENT, SCALE_LARGE, &(struct panel){1080, 1920, 0});
+    struct draw_list lists[2];
+    for (size_t i = 0; i < 2; i++) {
+        draw_list_begin(&lists[i], arena, 1080, 1920);
+        struct ui ui = {.list = &lists[i], .arena = arena, .style = &style, .measure = &measure};
+        widget_rows(&ui, (struct box){40, 100, 1000, 0}, ROWS_BARE, rows, i + 1);
+    }
+    CHECK(line_left(&lists[0], "周三") > 0 && line_left(&lists[0], "合唱") > 0);
+    CHECK(line_left(&lists[0], "合唱") < line_left(&lists[1], "合唱"));
+    CHECK_INT(line_left(&lists[1], "合唱"), line_left(&lists[1], "书法"));
+}
+
+/* A button with a long word takes width from its neighbours rather than tear the word. */
+static void test_buttons_keep_words(struct arena *arena)
+{
+    static const struct text_measure measure = {.width_px = measure_em};
+    static const struct button buttons[] = {
+        {.label = "Yes"}, {.label = "No"}, {.label = "Undecided"}};
+    struct style style;
+    style_init(&style, THEME_LIGHT, AUDIENCE_RESIDENT, SCALE_LARGE, &(struct panel){1080, 1920, 0});
+    struct draw_list list;
+    draw_list_begin(&list, arena, 1080, 1920);
+    struct ui ui = {.list = &list, .arena = arena, .style = &style, .measure = &measure};
+    widget_buttons(&ui, (struct box){0, 0, 520, 120}, buttons, 3);
+    CHECK(line_left(&list, "Yes") > 0 && line_left(&list, "Undecided") > line_left(&list, "No"));
+    for (const struct draw_cmd *cmd = draw_next_node(&list, NULL); cmd != NULL;
+         cmd = draw_next_node(&list, cmd)) {
+        CHECK(cmd->box.w >= style.touch_px && cmd->box.x + cmd->box.w <= 520);
+    }
+}
+
 /* An answer that does something at once shows that it was taken. */
 static void test_busy_choice(struct arena *arena)
 {
@@ -257,6 +306,8 @@ int main(void)
     test_dry(&arena);
     test_main_tile_grows(&arena);
     test_narrow_row(&arena);
+    test_weekday_is_narrow(&arena);
+    test_buttons_keep_words(&arena);
     test_busy_choice(&arena);
     test_card(&arena);
     test_style();

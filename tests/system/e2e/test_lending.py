@@ -41,7 +41,7 @@ class LendingTest(StageTest):
 
         self.hub.stop()
         there.wait(lambda tree: tree.link["state"] == "offline", "the line to be down")
-        self.assertIn("还好了", there.tap("thing.back").text())
+        self.assertIn("已归还", there.tap("thing.back").text())
         self.raincoats(there, "还有 13 件")
         self.hub.start()
         self.assertEqual(self.loans("returned")[0]["ticket"], loan["ticket"])
@@ -63,7 +63,7 @@ class LendingTest(StageTest):
         self.loans("lent")
         here.scan_until(code, lambda tree: "该还" in tree.text())
         there.scan_until(code, lambda tree: "别的驿站" in tree.text())
-        self.assertIn("还好了", there.tap("thing.back").text())
+        self.assertIn("已归还", there.tap("thing.back").text())
         self.loans("returned")
         with open(self.hub.db, "rb") as file:
             self.assertNotIn(b"13800376021", file.read())

@@ -343,7 +343,8 @@ static void body(const struct canvas *canvas, struct column *column)
          .label = T(canvas, MSG_ACTIVITIES_BY_KIND)},
     };
     column_title_chips(column,
-                       menu_title(canvas, MENU_ACTIVITIES, app_location(canvas->app)->filter,
+                       menu_title(canvas, MENU_ACTIVITIES,
+                                  category_shown(app_location(canvas->app)),
                                   T(canvas, MSG_ACTIVITIES_TITLE)),
                        chips, 2);
     if (by_kind) {

@@ -57,16 +57,22 @@ static const char *day_word(const struct canvas *canvas, int d, int width_px)
                         instant_of_day(day_of_instant(canvas->app->setup.now) + d, 0));
 }
 
-/* How much there is: in words where they fit, else the number in brackets: it stands under a date.
- */
-static const char *count_words(const struct canvas *canvas, int count, enum msg some, int width_px)
+static const char *count_words(const struct canvas *canvas, int count, enum msg some)
 {
-    const char *words =
-        count == 0 ? T(canvas, MSG_ACTIVITIES_COUNT_NONE) : TF(canvas, some, TN(canvas, count));
-    struct text_block text = {.utf8 = words, .type = TYPE_TAG};
-    return widget_text_width(&canvas->ui, &text) <= width_px
-               ? words
-               : arena_printf(canvas->arena, "(%d)", count);
+    return count == 0 ? T(canvas, MSG_ACTIVITIES_COUNT_NONE) : TF(canvas, some, TN(canvas, count));
+}
+
+/* All tabs say their count in words, or all show only the number, in brackets. */
+static bool counts_fit(const struct canvas *canvas, const int counts[DAYS_SHOWN], enum msg some,
+                       int width_px)
+{
+    for (int d = 0; d < DAYS_SHOWN; d++) {
+        struct text_block text = {.utf8 = count_words(canvas, counts[d], some), .type = TYPE_TAG};
+        if (widget_text_width(&canvas->ui, &text) > width_px) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static int tab_room(const struct canvas *canvas, const struct column *column, int across)
@@ -113,6 +119,7 @@ void days_put(const struct canvas *canvas, struct column *column, const int coun
     int before = days_before(app);
     int shown = days_shown(app, counts);
     int across = days_across(canvas, column), width = tab_room(canvas, column, across);
+    bool has_words = counts_fit(canvas, counts, some, width);
     struct day_tab tabs[DAYS_SHOWN];
     for (int d = 0; d < DAYS_SHOWN; d++) {
         tabs[d] = (struct day_tab){
@@ -121,7 +128,8 @@ void days_put(const struct canvas *canvas, struct column *column, const int coun
                     .state = d == shown ? TAP_CHOSEN : TAP_NORMAL},
             .over = day_word(canvas, before + d, width),
             .number = TN(canvas, date_of_day(days_first(app) + d).day),
-            .under = count_words(canvas, counts[d], some, width),
+            .under = has_words ? count_words(canvas, counts[d], some)
+                               : arena_printf(canvas->arena, "(%d)", counts[d]),
         };
     }
     put_tabs(canvas, column, tabs, across);

@@ -90,7 +90,8 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const char *who = app->visit.draft.ref;
-    column_title(column, T(canvas, MSG_NAMED_TITLE), adults_words(canvas));
+    /* Who may collect so far would contradict the change that is shown below it. */
+    column_title(column, T(canvas, MSG_NAMED_TITLE), is_ready(app) ? NULL : adults_words(canvas));
     if (is_ready(app)) {
         bool is_clearing = str_equal(who, NAMED_NOBODY);
         column_figure(column,

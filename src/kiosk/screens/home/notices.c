@@ -14,24 +14,27 @@ enum { CODE_BYTES_MAX = 362 };
 /* Of a panel 1080 wide. */
 enum { BUTTON_GAP = 12, CODE_PANEL = 660 };
 
-/* One that is higher than a column goes on in the next, under its title again. Puts all but its
- * last part, which is left in *banner. */
+/* A notice that neither this column nor the next holds, with below_px for its button, fills this
+ * one and goes on in the next, under its title again. Puts all but its last part, which is left in
+ * *banner. */
 static void put_first_parts(const struct canvas *canvas, struct column *column,
-                            struct banner *banner)
+                            struct banner *banner, int below_px)
 {
     enum { PART_LEAST_BYTES = 32 };
-    for (;;) {
+    while (strlen(banner->line) > PART_LEAST_BYTES &&
+           !column_holds_soon(column, column_height(column, widget_banner, banner) + below_px)) {
+        if (column_room(column) < column->box.h / 2) {
+            column_break(column);
+        }
         struct banner part = *banner;
         size_t len = strlen(part.line);
-        while (len > PART_LEAST_BYTES &&
-               column_height(column, widget_banner, &part) > column->box.h) {
+        do {
             len = sentences_len(banner->line, len * 9 / 10);
             part.line = arena_strndup(canvas->arena, banner->line, len);
-        }
-        if (banner->line[len] == '\0') {
-            return;
-        }
-        column_banner(column, &part);
+        } while (len > PART_LEAST_BYTES &&
+                 column_height(column, widget_banner, &part) > column_room(column));
+        column_put(column, widget_banner, &part);
+        column_break(column);
         banner->line += len + strspn(banner->line + len, " \n");
     }
 }
@@ -52,13 +55,13 @@ static void put_notice(const struct canvas *canvas, struct column *column,
                             .label = T(canvas, MSG_SHARE_OFFER),
                             .icon = "send",
                             .size = BUTTON_INLINE};
-    put_first_parts(canvas, column, &banner);
     int gap = style_px(&canvas->app->style, BUTTON_GAP);
-    int both = column_height(column, widget_banner, &banner) + gap +
-               column_height(column, put_button, &button);
+    int below = gap + column_height(column, put_button, &button);
     column_space(column);
+    put_first_parts(canvas, column, &banner, below);
+    int both = column_height(column, widget_banner, &banner) + below;
     /* Alone at the top of a page the button would be nobody's. */
-    if (both > column_room(column) && both <= column->box.h) {
+    if (both > column_room(column) && column_holds_soon(column, both)) {
         column_break(column);
     }
     column_put(column, widget_banner, &banner);

@@ -204,9 +204,9 @@ void present_slip_fill(const struct app *app, struct arena *arena, struct slip_d
     out->station = station ? canvas_text(&canvas, station->name) : app->setup.station;
     out->title = T(&canvas, MSG_PRESENT_TODAY);
     for (size_t i = 0; i < n; i++) {
-        const char *parts[] = {rows[i].title, rows[i].line};
         bool has_line = rows[i].line && rows[i].line[0] != '\0';
-        out->uses[i] = text_join(arena, canvas.lang, parts, has_line ? 2 : 1);
+        out->uses[i] = has_line ? TF(&canvas, MSG_PRESENT_SLIP_LINE, rows[i].title, rows[i].line)
+                                : rows[i].title;
     }
     out->printed_at = slip_printed_at(&canvas);
 }
