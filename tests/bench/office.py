@@ -38,7 +38,8 @@ PAGES = (
 )
 SAMPLES = {
     "request": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 500",
-    "resident": "SELECT id FROM resident WHERE estate = 'towers' ORDER BY op LIMIT 5",
+    "resident": "SELECT r.id FROM resident r JOIN op o ON o.n = r.op"
+                " WHERE o.body LIKE '%\"keeper-0\"%' ORDER BY r.op LIMIT 3",
 }
 # What is typed, by whom, and the kind of result that it must find. street.c makes these people.
 SEARCHES = (

@@ -24,6 +24,9 @@ enum { OPS_A_DAY = 2600, DAYS_LEAST = 4, DEMO_PACE = 120, ERASE_DAYS = 90 };
 /* Of each station on each day. The demo station has DEMO_TIMES as many. */
 enum { REQUESTS = 3, BOOKINGS = 4, DEMO_TIMES = 4 };
 
+/* Beyond these and a quarter of the rest, refusals mean that the content does not fit. */
+enum { REFUSED_FREELY = 500 };
+
 struct street_station {
     struct street *street;
     struct member keeper;
@@ -35,7 +38,7 @@ struct street {
     struct street_station stations[STREET_STATIONS];
     struct arena arena;
     instant first, end;
-    int64_t entered, looks;
+    int64_t entered, looks, sent, refused;
     unsigned char contact[HASH_SIZE]; /* of the first resident, whose page is timed */
 };
 
@@ -144,7 +147,8 @@ static instant enter_residents(struct life *life, struct story *story)
 
 /* ---- tickets ---- */
 
-static void send_op(struct life *life, const struct story *story, enum op_kind kind,
+/* False: the hub refused it, for example because the visitor has reached a limit. */
+static bool send_op(struct life *life, const struct story *story, enum op_kind kind,
                     const char *more, const struct envelope *envelope)
 {
     struct street_station *station = (struct street_station *)story->subject;
@@ -155,12 +159,19 @@ static void send_op(struct life *life, const struct story *story, enum op_kind k
     str_copy(op.kind, sizeof op.kind, op_kind_word(kind));
     must(sender_send(&station->kiosk, life->hub.store, &life->hub.env, &op, envelope, &verdict),
          op.body);
-    must_accept(&verdict, op.body);
-    arena_reset(&station->street->arena);
+    struct street *street = station->street;
+    bool is_accepted = verdict.code == VERDICT_ACCEPTED;
+    street->sent++;
+    street->refused += !is_accepted;
+    if (street->refused > REFUSED_FREELY + street->sent / 4) {
+        must_accept(&verdict, op.body);
+    }
+    arena_reset(&street->arena);
+    return is_accepted;
 }
 
 /* An envelope that will have been erased at the end holds nothing, which saves sealing it. */
-static void send_ticket(struct life *life, struct story *story, enum op_kind kind, const char *more,
+static bool send_ticket(struct life *life, struct story *story, enum op_kind kind, const char *more,
                         const char *answers)
 {
     struct street_station *station = (struct street_station *)story->subject;
@@ -183,8 +194,9 @@ static void send_ticket(struct life *life, struct story *story, enum op_kind kin
         envelope.contact[i] = street->contact[i];
     }
     number_make(station->kiosk.number, ++station->kiosk.tickets, story->id);
-    send_op(life, story, kind, more, &envelope);
+    bool is_accepted = send_op(life, story, kind, more, &envelope);
     free(box);
+    return is_accepted;
 }
 
 /* story->n counts the steps: it is filed, taken, done and rated. */
@@ -195,26 +207,28 @@ static instant live_request(struct life *life, struct story *story)
                                          "墙皮掉了"};
     const struct street_station *station = story->subject;
     struct arena *arena = &station->street->arena;
+    bool goes_on = story->n < 3;
     if (story->n == 0) {
         const char *grid = station == station->street->stations
                                ? "g1"
                                : arena_printf(arena, "%s-grid", station->keeper.station);
-        send_ticket(life, story, OP_FILE,
-                    arena_printf(arena,
-                                 ",\"request\":\"" STREET_REQUEST "\",\"urgency\":\"usual\","
-                                 "\"grid\":\"%s\"",
-                                 grid),
-                    arena_printf(arena,
-                                 ",\"fields\":{\"words\":\"%s%s，好几天了，请师傅来看看\"},"
-                                 "\"shown\":{\"words\":[\"哪里坏了\"]}",
-                                 places[story_roll(life, 6)], faults[story_roll(life, 5)]));
+        goes_on =
+            send_ticket(life, story, OP_FILE,
+                        arena_printf(arena,
+                                     ",\"request\":\"" STREET_REQUEST "\",\"urgency\":\"usual\","
+                                     "\"grid\":\"%s\"",
+                                     grid),
+                        arena_printf(arena,
+                                     ",\"fields\":{\"words\":\"%s%s，好几天了，请师傅来看看\"},"
+                                     "\"shown\":{\"words\":[\"哪里坏了\"]}",
+                                     places[story_roll(life, 6)], faults[story_roll(life, 5)]));
     } else if (story->n < 3) {
         submit_as_staff(life, station, story->n == 1 ? OP_TAKE : OP_DONE,
                         arena_printf(arena, "\"ticket\":\"%s\",\"note\":\"好\"", story->id), NULL);
     } else {
         send_op(life, story, OP_CONFIRM, ",\"rating\":5", NULL);
     }
-    return ++story->n < 4 ? story_within(life, story->n == 1 ? 4 : 48) : 0;
+    return goes_on ? story_within(life, ++story->n == 1 ? 4 : 48) : 0;
 }
 
 static instant live_booking(struct life *life, struct story *story)
@@ -228,10 +242,10 @@ static instant live_booking(struct life *life, struct story *story)
     }
     session_id_make(arena_printf(arena, "%s-course", station->keeper.station), tomorrow, -1,
                     story->ref);
-    send_ticket(life, story, OP_BOOK,
-                arena_printf(arena, ",\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\"", story->ref),
-                "");
-    return instant_of_day(tomorrow, 10 * HOUR_S);
+    bool is_booked = send_ticket(
+        life, story, OP_BOOK,
+        arena_printf(arena, ",\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\"", story->ref), "");
+    return is_booked ? instant_of_day(tomorrow, 10 * HOUR_S) : 0;
 }
 
 /* ---- days ---- */
