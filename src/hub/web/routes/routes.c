@@ -203,7 +203,8 @@ static enum counter_next show_page(struct turn *turn, const struct route *route)
 static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
-    if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/")) {
+    /* No other form may come this way, because hub/door.c limits sign-ins by their address. */
+    if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/matter/")) {
         return photos_take_form(turn, dispatch);
     }
     const struct route *route = find_route(turn);
