@@ -430,7 +430,7 @@ static size_t body_max(void *ctx, const char *method, const char *path)
     if (str_equal(path, COUNTER_ROOT COUNTER_IMPORT)) {
         return COUNTER_IMPORT_FORM_MAX;
     }
-    if (str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/")) {
+    if (str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/matter/")) {
         return COUNTER_PHOTOS_FORM_MAX;
     }
     if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO)) {

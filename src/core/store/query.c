@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/store/event_kind.h"
 #include "core/store/internal.h"
 
 struct session_counts query_session_counts(struct store *store, const char *session,
@@ -70,7 +71,7 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
         const json_t *event = json_array_get(events, i);
         view->events[i - skip] =
             (struct ticket_event){.at = member_int(event, "at"),
-                                  .kind = arena_strdup(arena, member_text(event, "kind")),
+                                  .kind = arena_strdup(arena, event_kind_read(event)),
                                   .note = arena_strdup(arena, member_text(event, "note")),
                                   .helper = arena_strdup(arena, member_text(event, "helper"))};
     }

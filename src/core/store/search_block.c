@@ -4,10 +4,12 @@
 
 void search_block_drop(struct store *store, const struct op_id *op)
 {
-    /* A hub erases many envelopes of check-ins and visits, which are not in the index. */
+    /* A hub erases many envelopes of check-ins and visits, which are not in the index. An op can
+     * make a request without naming its ticket, as a care wish does. */
     db_run(store->db,
            "UPDATE search_block SET box = NULL WHERE id = (SELECT n / ?2 FROM op WHERE id = ?1"
-           " AND (ticket IS NOT NULL OR kind = 'resident'))",
+           " AND (ticket IS NOT NULL OR kind = 'resident'"
+           " OR EXISTS (SELECT 1 FROM request r WHERE r.op = op.n)))",
            "bi", op->bytes, sizeof op->bytes, (int64_t)SEARCH_BLOCK_OPS);
 }
 

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "core/store/counted_changes.h"
+#include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 
@@ -85,7 +86,7 @@ static void put_events(struct store *store, const char *number, struct buf *out)
     while (query_next(query)) {
         buf_printf(out, "%s{\"turn\":%lld", separator, (long long)query_int(query, 0));
         put_int(out, "at", query_int(query, 1));
-        put_text(out, "kind", query_text(query, 2));
+        event_kind_put(query_text(query, 2), out);
         put_text(out, "note", query_text(query, 3));
         ticket_put_helper(store, number, query_int(query, 0), out);
         buf_putc(out, '}');
@@ -146,7 +147,7 @@ static void merge_events(struct store *store, const char *number, const json_t *
                " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT(ticket, turn) DO UPDATE"
                " SET at = excluded.at, kind = excluded.kind, note = excluded.note",
                "siiss", number, row_int(event, "turn"), row_int(event, "at"),
-               row_text(event, "kind"), row_text(event, "note"));
+               event_kind_read(event), row_text(event, "note"));
     }
 }
 

@@ -9,6 +9,7 @@
 #include "core/domain/request.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
+#include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "features/help_calls/call.h"
@@ -333,7 +334,7 @@ static void put_events(struct store *store, const char *ticket, bool is_told_all
     buf_puts(out, ",\"events\":[");
     while (query_next(query)) {
         buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));
-        put_text(out, "kind", query_text(query, 1));
+        event_kind_put(query_text(query, 1), out);
         put_text(out, "note", is_told_all ? query_text(query, 2) : "");
         ticket_put_helper(store, ticket, query_int(query, 3), out);
         buf_putc(out, '}');

@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
+#include "core/store/event_kind.h"
 #include "service/staff_api/copy.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/noted.h"
@@ -172,7 +173,7 @@ static void take_events(struct clerk *clerk, const json_t *events)
         const json_t *event = json_array_get(events, i);
         struct clerk_event *to = &clerk->events[clerk->events_n++];
         to->at = row_int(event, "at");
-        TAKE(to->kind, row_text(event, "kind"));
+        TAKE(to->kind, event_kind_read(event));
         TAKE(to->note, row_text(event, "note"));
         TAKE(to->helper, row_text(event, "helper"));
     }

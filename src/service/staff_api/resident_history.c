@@ -8,6 +8,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "service/staff_api/request_summary.h"
 
 struct gathering {
     struct ledger_call *call;
@@ -30,16 +31,17 @@ static struct history_entry read_entry(const struct gathering *gathering, enum h
                                   .member = ""};
 }
 
-static bool may_list(const struct gathering *gathering, const char *ticket)
+static bool may_list(const struct gathering *gathering, const char *ticket, enum right right)
 {
     const struct member *member = gathering->call->member;
     struct right_matter matter;
     return member_matter(gathering->call->store, member, ticket, &matter) &&
-           !matter.is_confidential && member_may(member->role, RIGHT_LIST, &matter);
+           !matter.is_confidential && member_may(member->role, right, &matter);
 }
 
 static void gather_requests(struct gathering *gathering)
 {
+    const struct catalogue *catalogue = gathering->call->catalogue;
     struct query *query =
         db_query(store_db(gathering->call->store),
                  "SELECT r.filed_at, r.op, r.ticket, r.kind, r.state FROM envelope e"
@@ -50,7 +52,10 @@ static void gather_requests(struct gathering *gathering)
                  "bs", gathering->contact, sizeof gathering->contact, gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_REQUEST, query);
-        if (may_list(gathering, entry.ticket)) {
+        /* Listing a request that shares a confidential one's title would tell the two apart. */
+        bool is_discreet =
+            request_kind_is_discreet(catalogue, catalogue_find_request(catalogue, entry.subject));
+        if (may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST)) {
             buf_append(&gathering->entries, &entry, sizeof entry);
         }
     }
@@ -70,7 +75,7 @@ static void gather_bookings(struct gathering *gathering)
         struct history_entry entry = read_entry(gathering, HISTORY_BOOKING, query);
         entry.seats = (int32_t)query_int(query, 5);
         entry.state = booking_told_word(entry.state, query_int(query, 6), gathering->call->now);
-        if (may_list(gathering, entry.ticket)) {
+        if (may_list(gathering, entry.ticket, RIGHT_LIST)) {
             buf_append(&gathering->entries, &entry, sizeof entry);
         }
     }

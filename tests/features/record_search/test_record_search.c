@@ -295,6 +295,15 @@ static void test_numbers(void)
     end(&stage);
 }
 
+static void pass_erase_days(struct stage *stage)
+{
+    for (int i = 0; i < 2; i++) {
+        stage->world.clock.wall += 20 * (instant)DAY_S;
+        instant next = 0;
+        CHECK_INT(store_run_due(stage->world.hub.store, stage->world.clock.wall, &next), OK);
+    }
+}
+
 static void test_erasing(void)
 {
     static struct stage stage;
@@ -310,17 +319,43 @@ static void test_erasing(void)
           "{'name':'汪秀兰'}");
     CHECK_STR(count(&stage, &head, "李建华"), "0000");
     CHECK_STR(count(&stage, &head, "汪秀兰 4栋"), "1000");
-    for (int i = 0; i < 2; i++) {
-        stage.world.clock.wall += 20 * (instant)DAY_S;
-        instant next = 0;
-        CHECK_INT(store_run_due(stage.world.hub.store, stage.world.clock.wall, &next), OK);
-    }
+    pass_erase_days(&stage);
     /* Nothing but the erasure has run. */
     CHECK(!index_has(&stage, "漏水") && !index_has(&stage, "李建华"));
     let_hub_index(&stage);
     CHECK(index_has(&stage, "王河") && !index_has(&stage, "漏水") && !index_has(&stage, "乐乐"));
     CHECK_STR(count(&stage, &head, "漏水"), "0000");
     CHECK_STR(count(&stage, &head, "小修"), "0200");
+    end(&stage);
+}
+
+/* The hub gives a care wish its ticket, so the op itself names none. */
+static void test_erasing_a_wish(void)
+{
+    static struct stage stage;
+    static const char content[] = CONTENT("", "纺机新村") KIND(
+        "jot", "记一件事",
+        "'for_staff':true,") ",['care','c',{'id':'c','station':'demo',"
+                             "'name':'C','erase_days':10,'kinds':[{'id':'week','way':'visit','every_days':7}]}]";
+    begin(&stage);
+    struct store *hub = stage.world.hub.store;
+    fixture_publish_changed(hub, 3, NULL, NULL, quote(&stage, content));
+    fill_block(&stage); /* No other erasure may drop the block of the wish. */
+    const char *person = arena_printf(&stage.arena, "'by':'head','person':'%s'", stage.wang);
+    submit(&stage, hub, OP_CARE_OPEN, arena_printf(&stage.arena, "{%s}", person), NULL);
+    submit(
+        &stage, hub, OP_CARE_WISH,
+        arena_printf(&stage.arena, "{%s,'request':'jot','urgency':'u','kiosk':'demo-1'}", person),
+        "{'name':'欧阳'}");
+    fill_block(&stage);
+    struct record_hits hits = run(&stage, &head, "欧阳").of[RECORD_REQUEST];
+    CHECK(hits.n == 1 && index_has(&stage, "欧阳"));
+    submit(&stage, hub, OP_REFUSE,
+           arena_printf(&stage.arena, "{'ticket':'%s','by':'head','note':'N'}", hits.all[0].id),
+           NULL);
+    pass_erase_days(&stage);
+    CHECK(!index_has(&stage, "欧阳"));
+    CHECK_STR(count(&stage, &head, "欧阳"), "0000");
     end(&stage);
 }
 
@@ -386,6 +421,7 @@ int main(void)
     test_words();
     test_numbers();
     test_erasing();
+    test_erasing_a_wish();
     test_content();
     test_envelope_in_parts();
     test_catching_up();

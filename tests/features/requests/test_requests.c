@@ -345,6 +345,27 @@ static void test_views(void)
     world_stop(&world);
 }
 
+/* A kiosk of an older release shows an event's "kind" as it is if it has no words for it. */
+static void test_reply_for_older_kiosks(void)
+{
+    struct world world;
+    struct ticket_view view;
+    char ticket[TICKET_SIZE];
+    world_start(&world, 1);
+    world_file(&world.kiosks[0], ticket);
+    world_settle(&world);
+    CHECK_INT(staff(&world, OP_REPLY, ticket, by).code, VERDICT_ACCEPTED);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM feed"
+                                         " WHERE body ->> '$.events[0].kind' = '工作人员回复'"),
+              1);
+    CHECK_INT(
+        world_int(world.kiosks[0].store, "SELECT count(*) FROM ticket_event WHERE kind = 'reply'"),
+        1);
+    check_timeline(&world, ticket, "reply", &view);
+    CHECK(world_agrees(&world, 0));
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_whole_life();
@@ -353,5 +374,6 @@ int main(void)
     test_refuse_and_withdraw();
     test_kind_that_is_gone();
     test_views();
+    test_reply_for_older_kiosks();
     return check_done();
 }

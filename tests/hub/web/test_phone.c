@@ -247,6 +247,21 @@ static void look_at_photo(struct browser *browser, const char *id)
     look(browser, path);
 }
 
+/* A sign-in that came this way would pass the door's limit on tries. */
+static void test_only_a_request_takes_photos(void)
+{
+    static struct stage stage;
+    struct buf form = {0};
+    begin(&stage);
+    look(&stage.liu, "");
+    add_part(&form, "token", stage.liu.token, strlen(stage.liu.token));
+    buf_puts(&form, "--edge--\r\n");
+    ask(&stage.liu, "/photos/in", form.data, NULL);
+    CHECK_INT(stage.liu.status, 403);
+    buf_fini(&form);
+    end(&stage);
+}
+
 static void test_a_form_with_photos(void)
 {
     static struct stage stage;
@@ -365,6 +380,7 @@ int main(void)
     test_she_sees_only_her_own_work();
     test_a_shut_curtain_becomes_an_alert();
     test_an_entry_counts_once_and_for_its_own_day();
+    test_only_a_request_takes_photos();
     test_a_form_with_photos();
     test_who_sees_a_photo_and_for_how_long();
     test_a_confidential_request_gives_nothing_away();

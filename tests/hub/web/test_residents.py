@@ -44,6 +44,7 @@ class Residents(Station):
         self.rights_hold()
         self.the_form_knows_the_caller()
         self.the_history_has_nothing_confidential()
+        self.an_appointment_is_not_told_apart()
         self.many_files_are_opened_once()
         self.a_look_into_the_file_is_recorded()
         self.sessions_have_lists()
@@ -104,6 +105,14 @@ class Residents(Station):
         self.assertEqual((text(loans).count('<th scope="row">'), "还没还" in text(loans)), (1, True))
         self.assertEqual(counts(self.officer.get("/counter/resident/" + self.him)), [0] * 5)
 
+    def an_appointment_is_not_told_apart(self):
+        """An officer who may not open it could otherwise see that it is not confidential."""
+        page = self.manager.get("/counter/new/request/appointment")
+        half_day = [name for name in page.forms[-1].fields if name.startswith("f.a.when.h.")][-1]
+        send(self.manager, page, {"f.a.about": "form", half_day: "1", **CALLER})
+        self.assertEqual([counts(client.get(self.address))[1]
+                          for client in (self.officer, self.manager)], [1, 2])
+
     def many_files_are_opened_once(self):
         start = next(one for one in self.officer.get("/counter/ledger/care/files").links
                      if "/care_files" in one)
@@ -135,7 +144,7 @@ class Residents(Station):
         self.assertEqual(self.looks("sun", self.her), [])
         for _ in range(2):
             page = self.manager.get(self.address + "?show=visits")
-            self.assertEqual(counts(page), [4, 1, 1, 1, 1])
+            self.assertEqual(counts(page), [5, 2, 1, 1, 1])
             self.assertRegex(text(page), "(?s)每周探访.*上次探访.*见到了")
         self.assertEqual([one["kind"] for one in self.looks("sun", self.her)], ["care_look"])
 
@@ -164,7 +173,7 @@ class Residents(Station):
             wait_until(lambda days=days: days == 2 or self.hub.rows(LEAP), "the hub's doubt")
         wait_until(lambda: not self.hub.rows("SELECT 1 FROM envelope JOIN booking USING(op)"
                                              " WHERE box IS NOT NULL"), "the erasure")
-        self.assertEqual(counts(self.hire("wu", "head").get(self.address)), [3, 1, 0, 1, 1])
+        self.assertEqual(counts(self.hire("wu", "head").get(self.address)), [4, 2, 0, 1, 1])
 
 
 if __name__ == "__main__":

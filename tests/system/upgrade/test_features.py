@@ -4,6 +4,7 @@ but the personal data, so this test begins with the second."""
 
 import contextlib
 import os
+import re
 import sqlite3
 
 from kept import FACTS, KEPT, KeptTest
@@ -11,6 +12,7 @@ from kept import FACTS, KEPT, KeptTest
 import ending  # kept knows where these are
 from pages import Form
 from sealed import find_in_clear
+from stage import wait_until
 
 # A hub never writes these tables.
 KIOSK_TABLES = {"board", "desk_copy", "desk_slip"}
@@ -56,6 +58,30 @@ class FeaturesTest(KeptTest):
             self.assertEqual('body class="staff"' in page, is_valid, name)
         clerk.ask("/counter/move", {"ticket": FILED_ONLINE, "move": "take"})
         self.assert_personal(clerk.ask("/counter/open", {"ticket": FILED_ONLINE})[1])
+
+    def test_search_after_upgrade_and_restore(self):
+        """The hub indexes the old records, and a backup brings back the same results."""
+        def search():
+            clerk = Form(hub.start().url)
+            clerk.ask("/counter")
+            clerk.ask("/counter/in", dict(zip(("badge", "pin"), manager)))
+            wait_until(lambda: hub.rows("SELECT count(*) = count(box) AND count(*) > 0 AS is_whole"
+                                        " FROM search_block")[0]["is_whole"], "the index")
+            return [re.findall(r'href="/counter/((?:matter|resident)/\w+)',
+                               clerk.ask("/counter/search", {"find": words})[1].split("<main")[1])
+                    for words in (FACTS["personal"][2], "王秀英")]
+
+        hub = self.hub = self.bring_hub()
+        manager = self.hire("head", "chen", "陈姐")
+        copy = os.path.join(self.stage.folder, "copy.db")
+        requests, residents = found = search()
+        self.assertIn("matter/" + FILED_ONLINE, requests)
+        self.assertEqual([link.split("/")[0] for link in residents], ["resident"] * 3)
+        hub.ctl("backup", copy)
+        hub.stop()
+        self.assertEqual(find_in_clear(self.stage.folder, "王秀英", *FACTS["personal"]), [])
+        hub.ctl("restore", copy)
+        self.assertEqual(search(), found)
 
     def test_kiosk_without_its_hub(self):
         """The badge signs in and opens the kiosk's own encrypted copy; the card is known."""

@@ -1,0 +1,23 @@
+#include "core/store/event_kind.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+
+void event_kind_put(const char *kind, struct buf *out)
+{
+    /* Kiosks of release 9652cf89 have room for 23 bytes of these words. */
+    bool is_new = str_equal(kind, op_kind_word(OP_REPLY));
+    put_text(out, "kind", is_new ? text_get(LANG_ZH, MSG_EVENT_REPLY) : kind);
+    if (is_new) {
+        put_text(out, "is", kind);
+    }
+}
+
+const char *event_kind_read(const json_t *event)
+{
+    const char *kind = row_text(event, "is");
+    return kind[0] != '\0' ? kind : row_text(event, "kind");
+}

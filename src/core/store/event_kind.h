@@ -1,0 +1,16 @@
+/* How the kind of a ticket's event is written in JSON for a kiosk.
+ *
+ * A kiosk shows a "kind" as it is if its release has no words for it. So for a kind that is newer
+ * than some kiosks, "kind" has the Chinese words, and the kind itself is in "is". */
+#ifndef CORE_STORE_EVENT_KIND_H
+#define CORE_STORE_EVENT_KIND_H
+
+#include "base/buf.h"
+
+struct json_t;
+
+/* Appends the members, each after a comma. */
+void event_kind_put(const char *kind, struct buf *out);
+const char *event_kind_read(const struct json_t *event);
+
+#endif
