@@ -379,8 +379,7 @@ static enum reason at_counter(struct stage *stage, const struct act *act,
     if (act->question != NULL && str_equal(act->question, "matter")) {
         (void)snprintf(path, sizeof path, "/matter/%s", ticket);
         ask_page(stage, by, path, NULL, &arena, &answer);
-        reason = strstr(answer.body, "<section class=\"moves\">") != NULL ? REASON_NONE
-                                                                          : REASON_NO_RIGHT;
+        reason = strstr(answer.body, "id=\"about\"") != NULL ? REASON_NONE : REASON_NO_RIGHT;
         arena_fini(&arena);
         return reason;
     }

@@ -12,8 +12,8 @@
 
 /* What is kept by the year, and one month beside another, differ by so much without any scan. */
 enum { SCANNED_MORE = 4, STEPS_MORE = 150 };
-/* Visits and hours are found through the station's care files and volunteers, which grow as a
- * register does, not as the log. */
+/* Visits and hours are found through the station's care files, volunteers and grid teams,
+ * which grow as a register does, not as the log. */
 enum { STEPS_A_PERSON = 25 };
 
 /* {SQL: [runs, steps, steps of scans and of indices made for one run]} since the store was opened.
@@ -78,7 +78,9 @@ static int64_t allow_more(struct db *db, const char *sql)
     const char *people =
         strstr(sql, "FROM care_file ")   ? "SELECT count(*) FROM care_file WHERE station = ?1"
         : strstr(sql, "FROM volunteer ") ? "SELECT count(*) FROM volunteer WHERE station = ?1"
-                                         : NULL;
+        : strstr(sql, "FROM roster_card ")
+            ? "SELECT count(*) FROM roster_card WHERE station = ?1 AND ended_at = 0"
+            : NULL;
     return STEPS_MORE +
            (people != NULL ? STEPS_A_PERSON * db_int(db, 0, people, "s", LIFE_STATION) : 0);
 }
