@@ -389,13 +389,13 @@ static void test_the_log(void)
     begin(&stage);
     hire_at(&stage.home, "other", "qian", MEMBER_OFFICER, stage.badge);
     hire_at(&stage.home, "", "street", MEMBER_HEAD, stage.badge);
-    note_reading(&stage, "qian", "other", "foreign");
-    note_reading(&stage, "street", "other", "foreign");
+    note_reading(&stage, "qian", "other", "other-page");
+    note_reading(&stage, "street", "other", "other-page");
     note_reading(&stage, "street", "demo", "people");
     note_reading(&stage, "street", "all", "guests");
     look(head, "/admin/log?station=other");
     CHECK(says(head, "/ledger/people\">居民名册") && says(head, "今天来的人 <small>1 条"));
-    CHECK(strstr(head->html, "foreign") == NULL && strstr(head->html, "qian") == NULL);
+    CHECK(strstr(head->html, "other-page") == NULL && strstr(head->html, "qian") == NULL);
     for (int i = 0; i < 60; i++) { /* all in the same second */
         (void)snprintf(text, sizeof text, "page-%d", i);
         note_reading(&stage, "li", "demo", text);
