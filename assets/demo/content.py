@@ -195,7 +195,9 @@ def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[
 
 def mark_as_sample(file: YamlFile, station: Value) -> None:
     """The station's name is on the kiosk's screens, on receipts and on the staff web page."""
-    file.replace(station["name"], both("梧桐里演示驿站", "Wutongli Demo Station"))
+    name = station["name"]
+    file.replace(name, both("梧桐里演示驿站", "Wutongli Demo Station") if station["id"].text == STATION
+                 else both(name["zh"].text + "（演示）", name["en"].text + " (demo)"))
 
 
 def write_sample_notices(folder: Path, month: date) -> None:

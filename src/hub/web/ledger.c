@@ -92,6 +92,22 @@ static void put_paper(struct html *html, const struct ledger_page *page)
     html_put(html, "</article>\n");
 }
 
+/* Staff who can choose a station are told whose records these are, also on a phone and on paper. */
+static const char *describe_page(const struct turn *turn, const struct ledger_page *page)
+{
+    const char *line = page->outline.line;
+    const struct station *station =
+        ledger_query(turn, page, false)[0] != '\0'
+            ? catalogue_find_station(store_catalogue(turn->store), page->station)
+            : NULL;
+    if (station == NULL) {
+        return line;
+    }
+    const char *name = text_in(station->name, turn->lang);
+    return line != NULL && line[0] != '\0' ? arena_printf(turn->arena, "%s · %s", name, line)
+                                           : name;
+}
+
 static void show(struct turn *turn, const struct ledger_page *page, const struct outline_part *note)
 {
     struct html html;
@@ -115,7 +131,7 @@ static void show(struct turn *turn, const struct ledger_page *page, const struct
     html_put(&html, "<main id=\"main\" class=\"studio ledger\">\n");
     page_put_top(&html,
                  page->up[0] != '\0' ? ledger_link_with(turn->arena, page->up, turn->query) : NULL,
-                 page->outline.title, page->outline.line);
+                 page->outline.title, describe_page(turn, page));
     if (page->paper.title != NULL) {
         html_wrap(&html, "<button class=\"chip print\" hidden>",
                   text_get(turn->lang, MSG_LEDGER_PRINT), "</button>");

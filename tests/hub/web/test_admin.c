@@ -121,7 +121,7 @@ static void test_a_badge_is_made_and_shown_once(void)
                      secrets.code),
               0);
     look(head, "/admin");
-    CHECK(says(head, "工牌还没用过"));
+    CHECK(says(head, "还没有使用记录"));
     CHECK(can_sign_in(&stage, secrets.code, secrets.pin));
     end(&stage);
 }
@@ -143,8 +143,36 @@ static void test_mistakes_keep_the_form(void)
     CHECK(says(head, "请选一个角色") && says(head, "value=\"He\""));
     head->is_writer_busy = true;
     post(head, "/admin/add", "turn=5&name=He&role=head");
-    CHECK_STR(head->location, "/counter/admin/add?why=busy");
+    follow(head);
+    CHECK(says(head, "中心正忙") && says(head, "value=\"He\"") &&
+          says(head, "value=\"head\" required checked"));
+    look(head, "/admin/add"); /* in another tab */
+    CHECK(strstr(head->html, "value=\"He\"") == NULL);
+    post(head, "/admin/name/demo-1", "name=Lobby");
+    follow(head);
+    CHECK(says(head, "中心正忙") && says(head, "value=\"Lobby\""));
     CHECK_INT(count_ops(&stage), ops);
+    end(&stage);
+}
+
+static void test_a_kept_form_hides_no_later_change(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head;
+    char kept[sizeof head->address];
+    begin(&stage);
+    look(head, "/admin/staff/li");
+    head->is_writer_busy = true;
+    submit(head, "name=\"version\"", "name=Early&role=officer");
+    follow(head);
+    CHECK(says(head, "value=\"Early\"") && says(head, "value=\"officer\" required checked"));
+    str_copy(kept, sizeof kept, head->address);
+    head->is_writer_busy = false;
+    submit(head, "name=\"version\"", "name=Late&role=greeter");
+    CHECK_STR(find(&stage, "li").name, "Late");
+    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM form_draft"), 0);
+    look(head, kept);
+    CHECK(says(head, "value=\"Late\""));
     end(&stage);
 }
 
@@ -161,7 +189,7 @@ static void test_changing_renewing_and_ending(void)
     post(head, "/admin/staff/li", form);
     CHECK_STR(head->location, "/counter/admin?done=saved");
     post(head, "/admin/staff/li", stale);
-    CHECK_STR(head->location, "/counter/admin/staff/li?why=changed_meanwhile");
+    CHECK(strstr(head->location, "why=changed_meanwhile") != NULL);
     CHECK(find(&stage, "li").role == MEMBER_OFFICER && can_sign_in(&stage, stage.home.badge, pin));
 
     look(head, "/admin/renew/li");
@@ -362,6 +390,20 @@ static void test_kiosks(void)
     end(&stage);
 }
 
+static void test_a_single_failure_of_a_channel_is_shown(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    db_run(stage.hub->db, "INSERT INTO channel VALUES('group', ?1, 'wecom', 0, '', 0, 0)", "s",
+           "demo");
+    db_run(stage.hub->db, "INSERT INTO channel_health(channel, sent_at, failures) VALUES(?1, 1, 1)",
+           "s", "group");
+    look(&stage.head, "/admin");
+    CHECK(says(&stage.head, "上一次没发成"));
+    db_run(stage.hub->db, "DELETE FROM channel WHERE id = ?1", "s", "group"); /* It has no op. */
+    end(&stage);
+}
+
 static void note_reading(struct stage *stage, const char *member, const char *station,
                          const char *path)
 {
@@ -394,7 +436,7 @@ static void test_the_log(void)
     note_reading(&stage, "street", "demo", "people");
     note_reading(&stage, "street", "all", "guests");
     look(head, "/admin/log?station=other");
-    CHECK(says(head, "/ledger/people\">居民名册") && says(head, "今天来的人 <small>1 条"));
+    CHECK(says(head, "/ledger/people\">居民名册") && says(head, "叫号和签到 <small>1 条"));
     CHECK(strstr(head->html, "other-page") == NULL && strstr(head->html, "qian") == NULL);
     for (int i = 0; i < 60; i++) { /* all in the same second */
         (void)snprintf(text, sizeof text, "page-%d", i);
@@ -414,6 +456,8 @@ static void test_the_log(void)
     CHECK_INT(count_in_page(head, "看了有姓名的页面"), 2);
     look(head, "/admin/log?until=2020-01-01");
     CHECK(says(head, "没有这样的记录"));
+    look(head, "/admin/log?from=2026-02-01&until=2026-01-01");
+    CHECK(says(head, "不能比结束的晚"));
     look(head, "/admin/log?about=nonsense");
     CHECK(says(head, "小票号不对"));
     look(head, "/admin/log?until=0001-01-01&at=9&op=x");
@@ -455,11 +499,13 @@ int main(void)
 {
     test_a_badge_is_made_and_shown_once();
     test_mistakes_keep_the_form();
+    test_a_kept_form_hides_no_later_change();
     test_changing_renewing_and_ending();
     test_nobody_locks_themselves_out();
     test_no_power_over_others();
     test_a_linked_phone_makes_no_badge();
     test_kiosks();
+    test_a_single_failure_of_a_channel_is_shown();
     test_the_log();
     test_looks_from_before_the_upgrade();
     return check_done();

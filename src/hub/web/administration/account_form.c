@@ -30,6 +30,61 @@ static bool is_own(const struct turn *turn, const struct account_form *form)
     return str_equal(form->wanted.id, turn->member.id);
 }
 
+/* ---- reading ---- */
+
+/* False: they do not fit. A grid that the content has lost is dropped. */
+static bool take_grids(const struct turn *turn, const char *fields, struct member *wanted)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    size_t len = 0, ignored = 0;
+    wanted->grids[0] = '\0';
+    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
+        const char *id = catalogue->grids[i].id;
+        if (form_find(fields, arena_printf(turn->arena, "grid.%s", id), &ignored)) {
+            if (len + strlen(id) + 2 > sizeof wanted->grids) {
+                return false;
+            }
+            len += (size_t)snprintf(wanted->grids + len, sizeof wanted->grids - len, "%s%s",
+                                    len > 0 ? " " : "", id);
+        }
+    }
+    return true;
+}
+
+/* False: the grids do not fit. */
+static bool read_fields(const struct turn *turn, const char *fields, struct account_form *form)
+{
+    char word[KIOSK_ID_SIZE];
+    struct member *wanted = &form->wanted;
+    form->typed_name = admin_take_typed_name(turn, fields);
+    (void)str_copy(wanted->name, sizeof wanted->name, form->typed_name); /* too long: "" */
+    if (form_take(fields, "works_at", word, sizeof word) && word[0] != '\0') {
+        (void)str_copy(wanted->station, sizeof wanted->station,
+                       str_equal(word, ALL_STATIONS) ? "" : word);
+    }
+    form_take(fields, "role", word, sizeof word);
+    form->has_role = member_role_parse(word) >= 0;
+    if (form->has_role) {
+        wanted->role = (enum member_role)member_role_parse(word);
+    }
+    return take_grids(turn, fields, wanted);
+}
+
+/* A form that the hub could not store comes back, unless the account has changed since. */
+static void restore(const struct turn *turn, struct account_form *form)
+{
+    char typed[ADMIN_VERSION_SIZE], stored[ADMIN_VERSION_SIZE];
+    const char *fields = admin_find_kept_form(turn);
+    if (fields == NULL) {
+        return;
+    }
+    form_take(fields, "version", typed, sizeof typed);
+    admin_make_version(turn->counter->env, ACCOUNT_CHANGE, form->stored, stored);
+    if (str_equal(typed, stored)) {
+        (void)read_fields(turn, fields, form);
+    }
+}
+
 /* ---- showing ---- */
 
 static void put_roles(const struct turn *turn, struct html *html, const struct account_form *form)
@@ -177,6 +232,7 @@ enum counter_next admin_show_add(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     (void)str_copy(form.wanted.station, sizeof form.wanted.station, admin_station(turn));
+    restore(turn, &form);
     return show(turn, &form);
 }
 
@@ -189,56 +245,31 @@ enum counter_next admin_show_account(struct turn *turn)
     if (!stored.is_active) {
         return turn_go(turn, arena_printf(turn->arena, ADMIN_ROOT "/renew/%s", stored.id));
     }
-    return show(turn, &(struct account_form){&stored, stored, stored.name, true, ADMIN_ALLOWED});
+    struct account_form form = {&stored, stored, stored.name, true, ADMIN_ALLOWED};
+    restore(turn, &form);
+    return show(turn, &form);
 }
 
 /* ---- taking ---- */
 
-/* False: they do not fit. A grid that the content has lost is dropped. */
-static bool take_grids(const struct turn *turn, struct member *wanted)
-{
-    const struct catalogue *catalogue = store_catalogue(turn->store);
-    size_t len = 0, ignored = 0;
-    wanted->grids[0] = '\0';
-    for (size_t i = 0; catalogue != NULL && i < catalogue->grids_len; i++) {
-        const char *id = catalogue->grids[i].id;
-        if (form_find(turn->request->form, arena_printf(turn->arena, "grid.%s", id), &ignored)) {
-            if (len + strlen(id) + 2 > sizeof wanted->grids) {
-                return false;
-            }
-            len += (size_t)snprintf(wanted->grids + len, sizeof wanted->grids - len, "%s%s",
-                                    len > 0 ? " " : "", id);
-        }
-    }
-    return true;
-}
-
 static enum counter_next take(struct turn *turn, enum account_action action,
                               struct account_form *form)
 {
-    char word[KIOSK_ID_SIZE];
     struct member *wanted = &form->wanted;
-    form->typed_name = admin_take_typed_name(turn);
-    (void)str_copy(wanted->name, sizeof wanted->name, form->typed_name); /* too long: "" */
-    if (form_take(turn->request->form, "works_at", word, sizeof word) && word[0] != '\0') {
-        (void)str_copy(wanted->station, sizeof wanted->station,
-                       str_equal(word, ALL_STATIONS) ? "" : word);
-    }
-    form_take(turn->request->form, "role", word, sizeof word);
-    form->has_role = member_role_parse(word) >= 0;
-    if (form->has_role) {
-        wanted->role = (enum member_role)member_role_parse(word);
-    }
     struct account_change change = {action, &turn->member, wanted};
-    form->refusal = !take_grids(turn, wanted) ? ADMIN_TOO_MANY_GRIDS
-                    : !form->has_role         ? ADMIN_NO_ROLE
-                                              : account_check(turn->store, &change);
+    form->refusal = !read_fields(turn, turn->request->form, form) ? ADMIN_TOO_MANY_GRIDS
+                    : !form->has_role                             ? ADMIN_NO_ROLE
+                                      : account_check(turn->store, &change);
     if (form->refusal == ADMIN_NO_RIGHT) {
         counter_refuse(turn, 403, MSG_ADMIN_REFUSAL_NO_RIGHT);
         return COUNTER_ANSWERS;
     }
-    return form->refusal == ADMIN_ALLOWED ? admin_start_account_job(turn, action, wanted)
-                                          : show(turn, form);
+    if (form->refusal != ADMIN_ALLOWED) {
+        return show(turn, form);
+    }
+    enum counter_next next = admin_start_account_job(turn, action, wanted);
+    admin_keep_form(turn);
+    return next;
 }
 
 /* The id follows from the form, so the same form never makes a second account. */

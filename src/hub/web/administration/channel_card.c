@@ -6,6 +6,9 @@ static void put_state(struct html *html, const struct channel *channel)
 {
     if (channel->failing_since != 0) {
         html_wrap(html, "<b class=\"red\">", text_get(html->lang, MSG_ADMIN_CHANNEL_FAILS), "</b>");
+    } else if (channel->failures > 0) {
+        html_wrap(html, "<span class=\"tag yellow\">",
+                  text_get(html->lang, MSG_ADMIN_CHANNEL_FAILED_LAST), "</span>");
     } else if (channel->sent_at != 0) {
         html_put(html, "<span class=\"green\">");
         html_icon_as(html, "check", "i caret");

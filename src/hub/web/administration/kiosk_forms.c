@@ -64,7 +64,8 @@ enum counter_next admin_show_name(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     kiosk_name_read(turn->store, kiosk.id, given);
-    return show_name(turn, &kiosk, given, NULL);
+    const char *kept = admin_find_kept_form(turn);
+    return show_name(turn, &kiosk, kept != NULL ? admin_take_typed_name(turn, kept) : given, NULL);
 }
 
 /* The name is in job->said. */
@@ -81,7 +82,7 @@ enum counter_next admin_take_name(struct turn *turn)
     if (!require_kiosk(turn, &kiosk)) {
         return COUNTER_ANSWERS;
     }
-    const char *name = admin_take_typed_name(turn);
+    const char *name = admin_take_typed_name(turn, turn->request->form);
     enum admin_refusal refusal = kiosk_check_name(turn->store, &turn->member, kiosk.id, name);
     if (refusal != ADMIN_ALLOWED) {
         return show_name(turn, &kiosk, name,
@@ -90,7 +91,9 @@ enum counter_next admin_take_name(struct turn *turn)
                              : text_word(turn->lang, "admin_refusal", admin_refusal_word(refusal)));
     }
     buf_puts(&turn->job->said, name);
-    return start_job(turn, &steps, &kiosk, ADMIN_ROOT "?done=saved");
+    enum counter_next next = start_job(turn, &steps, &kiosk, ADMIN_ROOT "?done=saved");
+    admin_keep_form(turn);
+    return next;
 }
 
 /* ---- retiring ---- */

@@ -67,6 +67,7 @@ static struct log_view take_view(const struct turn *turn, instant now)
     day_number until = take_day(turn, "until", day_of_instant(now), &view);
     day_number from =
         take_day(turn, "from", day_of_instant(instant_of_day(until - LOG_USUAL_DAYS, 0)), &view);
+    view.is_bad = view.is_bad || from > until;
     date_write(from, view.from);
     date_write(until, view.until);
     filter->from = instant_of_day(from, 0);

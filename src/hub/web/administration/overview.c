@@ -160,7 +160,8 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
     const char *title = text_get(html->lang, MSG_ADMIN_COLLEAGUES);
     html_wrap(html, "<section class=\"card\" id=\"colleagues\" data-live><header><h2>", title,
               "</h2>");
-    admin_put_link(html, "", ADMIN_ROOT "/roles", MSG_ADMIN_ROLES);
+    admin_put_link(html, "", admin_link(turn, ADMIN_ROOT "/roles", admin_station(turn)),
+                   MSG_ADMIN_ROLES);
     html_wrap(html, "</header><table class=\"table stacks\"><caption class=\"unseen\">", title,
               "</caption><thead><tr>");
     for (size_t i = 0; i < sizeof columns / sizeof columns[0]; i++) {
@@ -179,7 +180,8 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
     }
     html_put(html, "</tbody></table>");
     put_ended(turn, html, accounts, n);
-    html_put(html, "</section>\n");
+    html_wrap(html, "<footer><small class=\"grow text\">",
+              text_get(html->lang, MSG_ADMIN_USED_NOTE), "</small></footer></section>\n");
 }
 
 static void put_head(const struct turn *turn, struct html *html, int64_t colleagues, int64_t kiosks)

@@ -145,10 +145,10 @@ void admin_put_name_field(struct html *html, const struct name_field *field)
               "</p></div>\n");
 }
 
-char *admin_take_typed_name(const struct turn *turn)
+char *admin_take_typed_name(const struct turn *turn, const char *form)
 {
     static const char wide_space[] = "\xE3\x80\x80";
-    char *name = form_take_pasted(turn->request->form, "name", false, turn->arena);
+    char *name = form_take_pasted(form, "name", false, turn->arena);
     utf8_strip_controls(name, false);
     while (name[0] == ' ' || str_starts(name, wide_space)) {
         name += name[0] == ' ' ? 1 : strlen(wide_space);
@@ -195,6 +195,28 @@ void admin_prepare_job(struct turn *turn, const struct job_steps *steps, const c
     (void)str_copy(job->onward, sizeof job->onward, onward);
     (void)str_copy(job->link, sizeof job->link,
                    admin_link(turn, turn->request->path, turn->station));
+}
+
+static const char *name_draft(const struct turn *turn)
+{
+    return arena_printf(turn->arena, "admin/%s", turn->tab);
+}
+
+void admin_keep_form(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    const char *link =
+        counter_add_query(turn->arena, job->link, arena_printf(turn->arena, "tab=%s", turn->tab));
+    (void)str_copy(job->link, sizeof job->link, link);
+    counter_keep_draft(turn,
+                       &(struct web_draft){name_draft(turn), link, "", turn->request->form, "", 0});
+    job->uses_kept = true;
+}
+
+const char *admin_find_kept_form(const struct turn *turn)
+{
+    const char *fields = drafts_find(&turn->author, name_draft(turn)).fields;
+    return fields[0] != '\0' ? fields : NULL;
 }
 
 bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,

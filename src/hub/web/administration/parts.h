@@ -46,7 +46,7 @@ struct name_field {
 };
 void admin_put_name_field(struct html *html, const struct name_field *field);
 /* The form's field "name" as one line without spaces at its ends, in the arena. */
-char *admin_take_typed_name(const struct turn *turn);
+char *admin_take_typed_name(const struct turn *turn, const char *form);
 void admin_put_point(struct html *html, const char *icon, const char *text);
 /* For a manager of all stations: a <select name="station">. */
 void admin_put_stations(const struct turn *turn, struct html *html, const char *chosen);
@@ -69,6 +69,11 @@ enum counter_next admin_start_proof_job(struct turn *turn);
 
 /* `onward` is the page after the job has succeeded. */
 void admin_prepare_job(struct turn *turn, const struct job_steps *steps, const char *onward);
+/* After admin_prepare_job, for a form without secrets: if the job fails, the form's page finds the
+ * fields with admin_find_kept_form. */
+void admin_keep_form(struct turn *turn);
+/* NULL: the address names no such form. */
+const char *admin_find_kept_form(const struct turn *turn);
 /* Redirects to `onward`, or back to the form with the reason. Returns whether it has succeeded. */
 bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
                       struct counter_answer *answer);
