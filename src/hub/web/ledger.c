@@ -327,14 +327,6 @@ void counter_write(struct counter_job *job, bool has_time, struct arena *arena,
 
 /* ---- forms ---- */
 
-const char *ledger_deed_mark(struct arena *arena, const struct outline_part *part)
-{
-    const struct ledger_deed *deed = part->deed;
-    uint64_t hash = hash_part(hash_part(HASH_BEGIN, op_kind_word(deed->kind)), deed->body);
-    hash = hash_part(hash, deed->personal != NULL ? deed->personal : "");
-    return arena_printf(arena, "%" PRIx64, hash & 0xffffff); /* too little to tell of anybody */
-}
-
 /* Whether another window has changed the draft of a new record since this form was shown. The draft
  * may then be about somebody else. Tabs of one browser never share one (drafts.js), but two
  * browsers can. */
