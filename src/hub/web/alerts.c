@@ -1,17 +1,20 @@
 #include "hub/web/alerts.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include <jansson.h>
 
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
+#include "features/emergency/alarm.h"
 #include "features/escalation/content.h"
 #include "features/help_calls/call.h"
 #include "features/help_calls/rules.h"
 #include "features/requests/untaken.h"
 #include "hub/web/html.h"
+#include "hub/web/page_studio.h"
 
 enum { URGENT_NEW_S = 16 * HOUR_S };
 
@@ -51,18 +54,48 @@ static void bundle_add(struct bundle *bundle, struct arena *arena, const char *i
     }
 }
 
-static void put_line(const struct watcher *watcher, enum alert_kind kind,
-                     const struct bundle *bundle, const char *label, const char *more)
+/* The button of the alarm's own page, so that both make the same op. The form is the same on every
+ * copy of the line, because a screen reader would announce a changed line again. */
+static void put_take(const struct watcher *watcher, const char *path)
+{
+    static const char prefix[] = "alarm/one/";
+    struct html *html = watcher->html;
+    struct alarm alarm;
+    if (!str_starts(path, prefix) || !alarm_find(html->store, path + strlen(prefix), &alarm)) {
+        return;
+    }
+    struct ledger_asker asker = {
+        .store = html->store, .member = watcher->member, .now = html->now, .lang = html->lang};
+    struct ledger_place *place = arena_alloc(html->arena, sizeof *place);
+    (void)str_copy(place->path, sizeof place->path, path);
+    (void)str_copy(place->station, sizeof place->station, watcher->station);
+    struct ledger_page page = ledger_make(&asker, place, html->arena);
+    const struct outline_part *take = ledger_page_part(&page, "alarm.take");
+    if (take == NULL || take->deed == NULL) {
+        return;
+    }
+    html_form(html, COUNTER_LEDGER, "");
+    html_hidden(html, "at", page.path);
+    html_hidden(html, "station", page.station);
+    html_hidden(html, "turn", text_number(html->arena, alarm.lapsed_at));
+    html_hidden(html, "part", take->id);
+    html_hidden(html, "deed", ledger_deed_mark(html->arena, take));
+    html_wrap(html, "<button class=\"btn\">", take->label, "</button></form>");
+}
+
+/* The caller closes the <div>. */
+static void begin_line(const struct watcher *watcher, enum alert_kind kind,
+                       const struct bundle *bundle, const char *label, const char *more)
 {
     struct html *html = watcher->html;
-    buf_printf(&html->out, "<p class=\"%s\" data-marks=\"%s\"", kinds[kind].classes, bundle->marks);
+    buf_printf(&html->out, "<div class=\"%s\" data-marks=\"%s\"", kinds[kind].classes,
+               bundle->marks);
     html_wrap(html, " data-title=\"", text_get(html->lang, kinds[kind].title), "\">");
     html_wrap(html, "<a href=\"", watcher->is_signed_in ? bundle->link : "#badge", "\">");
     html_icon(html, kinds[kind].icon);
     html_wrap(html, "<span><b>", label, "</b>");
     html_wrap(html, " ", more, "");
-    html_put(html, "</span>");
-    html_put(html, "</a></p>\n");
+    html_put(html, "</span></a>");
 }
 
 static void put_bundle(const struct watcher *watcher, enum alert_kind kind,
@@ -75,8 +108,9 @@ static void put_bundle(const struct watcher *watcher, enum alert_kind kind,
                          text_number(html->arena, bundle->count));
     }
     if (bundle->count > 0) {
-        put_line(watcher, kind, bundle, label,
-                 watcher->is_signed_in ? "" : text_get(html->lang, MSG_COUNTER_ALERT_SIGN_IN));
+        begin_line(watcher, kind, bundle, label,
+                   watcher->is_signed_in ? "" : text_get(html->lang, MSG_COUNTER_ALERT_SIGN_IN));
+        html_put(html, "</div>\n");
     }
 }
 
@@ -115,7 +149,11 @@ static void put_reminders(const struct watcher *watcher, const struct outline *a
         }
         bundle_add(&bundle, arena, part->go, ledger_link(arena, part->go));
         if (watcher->is_signed_in) {
-            put_line(watcher, kind, &bundle, part->label, part->line);
+            begin_line(watcher, kind, &bundle, part->label, part->line);
+            if (kind == ALERT_ALARM) {
+                put_take(watcher, part->go);
+            }
+            html_put(watcher->html, "</div>\n");
             bundle.count = 0;
         }
     }

@@ -57,9 +57,7 @@ static void put_open(struct html *html, const json_t *session)
         html_msg_with(html, MSG_WEB_SESSION_BOOKED,
                       text_number(html->arena, row_int(session, "seats")));
     }
-    html_wrap(html, "</small></span><a class=\"aside\" href=\"" COUNTER_ROOT "/participants/",
-              row_text(session, "session"), "\">");
-    html_wrap(html, "", text_get(html->lang, MSG_WEB_SESSION_LIST), "</a>");
+    html_put(html, "</small></span>");
     html_put(html, note[0] != '\0' ? "<details open>" : "<details>");
     html_put(html, "<summary class=\"btn little\">");
     html_msg(html, MSG_WEB_SESSION_CALL_OFF);
@@ -67,7 +65,8 @@ static void put_open(struct html *html, const json_t *session)
     begin_form(html, session, "session_off");
     draft_put_permit(html, &draft);
     put_effect(html, session);
-    html_put(html, "<fieldset><legend>");
+    /* The browser unfolds the form when a link leads to this id. */
+    html_wrap(html, "<fieldset id=\"off-", row_text(session, "session"), "\"><legend>");
     html_msg(html, MSG_STAFF_OFF_WHY);
     html_put(html, "</legend><div class=\"choices\">\n");
     for (int i = 0; i < OFF_WHYS; i++) {
@@ -109,7 +108,7 @@ void page_sessions(struct html *html, const struct session *session, const json_
     size_t i;
     json_t *one;
     day_number day = 0;
-    html_begin_head(html, text_get(html->lang, MSG_WEB_COMING));
+    html_begin_head(html, text_get(html->lang, MSG_STAFF_OFF));
     html_put(html, "</div>\n");
     page_outcome(html, session, NULL);
     html_put(html, "<div class=\"stack sessions\">\n");

@@ -102,6 +102,7 @@ enum counter_next counter_answer_alerts(struct turn *turn)
     const struct env *env = turn->counter->env;
     struct html html = {
         .arena = turn->arena, .store = turn->store, .lang = turn->lang, .now = env->wall(env->ctx)};
+    counter_make_token(turn, html.token);
     counter_put_alerts(turn, &html);
     /* A guest's new cookie must not replace the one that a page has just been given. */
     turn->answer->cookie = NULL;

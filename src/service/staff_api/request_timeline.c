@@ -39,7 +39,10 @@ static const char *find_kind(const struct reading *reading, struct query *row, c
     if (str_equal(event, op_kind_word(OP_FILE))) {
         const struct request_kind *kind = catalogue_find_request(
             store_catalogue(reading->reader->store), row_text(body, "request"));
-        return op != OP_FILE || (kind != NULL && kind->visitors == 0) ? "jot" : "file";
+        /* Only a request from the staff web page has a kiosk in its body. */
+        bool is_by_phone = row_text(body, "kiosk")[0] != '\0';
+        return op != OP_FILE || is_by_phone || (kind != NULL && kind->visitors == 0) ? "jot"
+                                                                                     : "file";
     }
     if (op == OP_CALL_BACK && str_equal(row_text(body, "result"), CALL_BACK_UNREACHABLE)) {
         return "call_back_unreachable";

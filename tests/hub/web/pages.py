@@ -74,6 +74,8 @@ class Browser(Chromium):
         """Clicks through the frame to the page at that path below /counter."""
         if path == "/hand_over":
             self.click(".own summary")
+        if path == "/sessions":
+            self.go("/participants")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
 
     def stop_pulse(self):

@@ -397,7 +397,7 @@ static void test_called_off(void)
     link_book(&home.world.kiosks[0], small, 1, "hub", 1, ticket);
     world_settle(&home.world);
     sign_in(&browser, home.badge, pin); /* who greets does not */
-    follow(&browser);
+    look(&browser, "/participants");
     CHECK(strstr(browser.html, "/counter/sessions") == NULL);
     look(&browser, "/sessions");
     CHECK_INT(browser.status, 303);
@@ -405,7 +405,7 @@ static void test_called_off(void)
 
     hire(&home, "wang", MEMBER_HEAD, badge);
     sign_in(&browser, badge, pin);
-    follow(&browser);
+    look(&browser, "/participants");
     CHECK(says(&browser, "/counter/sessions"));
     look(&browser, "/sessions");
     CHECK(says(&browser, "已有 1 人报名，其中 1 人留了电话。"));

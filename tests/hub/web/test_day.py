@@ -150,8 +150,9 @@ class DayTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         with self.quick(browser):
-            browser.go("/sessions")
-            browser.click(".sessions summary")
+            browser.go("/participants")
+            browser.follow(".days section:nth-child(3) [href*='#off-']")
+            self.show(browser, "call-off")
             browser.click(".sessions details[open] [value='1']")
             browser.click(".sessions details[open] .primary")
             browser.wait_for(".notice.good")

@@ -153,6 +153,9 @@ class Intake(Station):
                                           "what": "lift", "floor": 11})
         self.assertEqual(body["shown"]["place"], ["哪栋楼", "学府苑 8 号楼"])
         self.assertEqual(self.count("sighting"), 1)
+        # The caller was at no kiosk, and has no slip.
+        page = self.clerk.get("/counter/matter/" + self.last_request()["ticket"])
+        self.assertIn("<b>zhao</b> 替居民记下这件事</p>", text(page))
         form = self.clerk.get("/counter/new/request/errand-shop")
         values = {"f.a.goods.o.rice": "1", "f.a.when": "afternoon", **DOOR, **CALLER}
         self.assertEqual(errors(send(self.clerk, form, values)), {"f.a.goods.d.rice"})

@@ -120,7 +120,6 @@ class IntakeInBrowser(Station):
         self.inspect("booking")
         browser.follow(".jot .primary")
         self.inspect("booked")
-        browser.go("/sessions")
         browser.go("/participants")
         self.inspect("sessions")
         browser.follow("a[href*=calligraphy]")

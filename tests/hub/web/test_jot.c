@@ -97,6 +97,7 @@ static void test_noted(void)
     follow(&li);
     CHECK(says(&li, "&lt;b&gt;lamp&lt;/b&gt;，2") && says(&li, "138"));
     CHECK(says(&li, "<b>li</b> 替居民记下") && strstr(li.html, "提交了") == NULL);
+    CHECK(says(&li, "可能没有小票"));
     CHECK(strstr(li.html, "<b>lamp") == NULL);
     /* The same words of another page are another call. */
     look(&li, "/jot");
@@ -128,6 +129,51 @@ static void test_not_noted(void)
     CHECK(says(&li, "value=\"late\"") && says(&li, "value=\"13800138000\""));
     CHECK_INT(jots(&home), 0);
     end(&home, &li);
+}
+
+/* The note of this content is never urgent, although another kind is. */
+static void test_danger_is_led_elsewhere(void)
+{
+    static const char forms[] =
+        ",[\"request\",\"jot\",{\"id\":\"jot\",\"name\":\"JOT\",\"for_staff\":true,"
+        "\"urgencies\":[{\"id\":\"usual\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":30}}],"
+        "\"fields\":[{\"id\":\"what\",\"kind\":\"text\",\"max\":40,\"required\":true,\"label\":\"Q\"}],"
+        "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}]";
+    static struct counter_world home;
+    struct browser li;
+    begin(&home, &li);
+    CHECK(strstr(li.html, "不算急事") == NULL);
+    fixture_publish_changed(home.world.hub.store, 3, NULL, NULL, forms);
+    look(&li, "/jot");
+    CHECK(says(&li, "不算急事"));
+    CHECK(says(&li, "class=\"btn little\" href=\"/counter/new/request/hazard\""));
+    look(&li, "/new/request/hazard");
+    CHECK(strstr(li.html, "不算急事") == NULL);
+    end(&home, &li);
+}
+
+/* What was typed into a form that has left the content is shown, also after a reload. */
+static void test_form_is_withdrawn(void)
+{
+    static const char *const paths[] = {"/jot", "/new/request/jot"};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        static struct counter_world home;
+        struct browser li;
+        char address[64];
+        begin(&home, &li);
+        look(&li, paths[i]);
+        (void)snprintf(address, sizeof address, "%s?tab=%.16s", paths[i],
+                       strstr(li.html, "?tab=") + strlen("?tab="));
+        fixture_publish_changed(home.world.hub.store, 3, NULL, NULL, "");
+        submit(&li, "class=\"jot card\"", "what=%3Cb%3Elamp&phone=13800138000");
+        CHECK(says(&li, "还没有记下") && says(&li, "&lt;b&gt;lamp · 13800138000"));
+        look(&li, address);
+        CHECK(says(&li, "&lt;b&gt;lamp · 13800138000") && says(&li, "/new/request/hazard"));
+        look(&li, "/new/request/jot");
+        CHECK_INT(li.status, 404);
+        CHECK_INT(jots(&home), 0);
+        end(&home, &li);
+    }
 }
 
 /* ---- drafts ---- */
@@ -295,6 +341,8 @@ int main(void)
     test_text_only();
     test_noted();
     test_not_noted();
+    test_danger_is_led_elsewhere();
+    test_form_is_withdrawn();
     test_two_calls();
     test_draft_ends();
     test_contact_key();

@@ -33,12 +33,15 @@ class LedgerTest(PageTest):
         # A button does what it stood for when it was shown, or nothing.
         browser.follow(part("alarm.false"))
         self.check_page(browser, "alarm-closing")
-        browser.run("const at = document.querySelector('[name=at]'); at.value = at.value.replace('false', 'passed')")
+        browser.run("const at = document.querySelector('main [name=at]'); at.value = at.value.replace('false', 'passed')")
         browser.follow(part("alarm.end"))
         self.assertIn("已交上级", browser.text())
         self.assertEqual(self.hub.report("alarm")[0]["closed_at"], None)
         browser.follow(part("alarm.keep"))
-        browser.follow(part("alarm.take"))
+        # The bar has the same button, also when it was fetched without its page.
+        browser.list_pages()
+        browser.run("shownAlerts = ''; checkAlerts()")
+        browser.follow(".rings button")
         self.assertIn("您接了", browser.text())
         kiosk.wait(lambda tree: "wang" in tree.text(), "the visitor to hear who comes")
         browser.follow(part("alarm.settled"))

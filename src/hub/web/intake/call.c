@@ -130,6 +130,21 @@ static void suggest_caller(struct intake *intake)
     }
 }
 
+static const char *name_draft(const struct turn *turn, const char *path)
+{
+    return arena_printf(turn->arena, "%s/%s", path + 1, turn->tab);
+}
+
+bool intake_find_stranded(struct intake *intake, const char *path)
+{
+    struct turn *turn = intake->turn;
+    intake->stranded = drafts_find(&turn->author, name_draft(turn, path));
+    if (intake->stranded.saved_at == 0) {
+        intake->stranded.fields = NULL;
+    }
+    return intake->stranded.fields != NULL;
+}
+
 void intake_find_values(struct intake *intake, const char *path)
 {
     struct turn *turn = intake->turn;
@@ -137,10 +152,9 @@ void intake_find_values(struct intake *intake, const char *path)
     intake->path = path;
     turn->query = counter_add_query(turn->arena, intake->carried,
                                     arena_printf(turn->arena, "tab=%s", turn->tab));
-    intake->draft =
-        draft_for_page(&turn->author, arena_printf(turn->arena, "%s/%s", path + 1, turn->tab),
-                       arena_printf(turn->arena, "%s%s", path, turn->query),
-                       call->kind != NULL ? call->kind->shown : call->series->shown);
+    intake->draft = draft_for_page(&turn->author, name_draft(turn, path),
+                                   arena_printf(turn->arena, "%s%s", path, turn->query),
+                                   call->kind != NULL ? call->kind->shown : call->series->shown);
     call->typed = turn->request->form != NULL ? turn->request->form : intake->draft.fields;
     if (call->typed[0] == '\0') {
         suggest(call, PHONE_IN_SESSION, get_place(turn, "session"));

@@ -13,6 +13,7 @@ struct intake {
     const char *carried;  /* the station and the resident as a query: "" or "?…" */
     const char *path;     /* of the form, after COUNTER_ROOT */
     struct web_draft draft;
+    struct web_draft stranded; /* of a form that is no longer offered; its fields may be NULL */
     struct html html;
     bool has_focus; /* a field has been given the focus */
 };
@@ -23,6 +24,8 @@ struct intake {
 bool intake_begin(struct turn *turn, struct intake *out);
 /* After the kind or series is set: finds the form's draft and the values to show or check. */
 void intake_find_values(struct intake *intake, const char *path);
+/* Finds what was entered into the form at `path`, which is no longer offered. False: nothing. */
+bool intake_find_stranded(struct intake *intake, const char *path);
 /* Hands the form's op to the writer. False: the form has errors, and must be shown again. */
 bool intake_send(struct intake *intake);
 
@@ -62,6 +65,18 @@ void intake_end_group(struct intake *intake, const char *name);
 /* A radio button, or with a NULL value a check box. `line` may be NULL. */
 void intake_put_choice(struct intake *intake, const char *name, const char *value,
                        const char *label, const char *line);
+
+/* ---- page_request.c ---- */
+
+/* Answers for the form at `path`, which is not offered. What was entered is shown, with a note. */
+enum counter_next intake_answer_withdrawn(struct intake *intake, const char *path);
+
+/* ---- notices.c ---- */
+
+/* What was entered into a form that is no longer offered, if anything. */
+void intake_put_stranded(struct intake *intake);
+/* Says where a danger must go instead, if the staff's own note can never be urgent. */
+void intake_put_danger_advice(struct intake *intake);
 
 /* ---- questions.c ---- */
 

@@ -22,6 +22,7 @@ void intake_begin_page(struct intake *intake, bool is_booking)
     put_tab(intake, "/new", MSG_INTAKE_TAB_REQUEST, !is_booking);
     put_tab(intake, "/new/book", MSG_INTAKE_TAB_BOOKING, is_booking);
     html_put(html, "</nav></div>\n");
+    intake_put_stranded(intake);
 }
 
 void intake_put_row(struct intake *intake, const char *icon, const char *path, const char *name,

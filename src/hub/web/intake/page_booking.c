@@ -183,13 +183,13 @@ enum counter_next intake_answer_booking(struct turn *turn)
     if (!intake_begin(turn, &intake)) {
         return COUNTER_ANSWERS;
     }
+    const char *path = arena_printf(turn->arena, "/new/book/%s", turn->rest);
     const struct series *series = catalogue_find_bookable(intake.catalogue, turn->rest);
     if (series == NULL || !phone_in_may_book(&turn->member, intake.call.station, series)) {
-        counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
-        return COUNTER_ANSWERS;
+        return intake_answer_withdrawn(&intake, path);
     }
     intake.call.series = series;
-    intake_find_values(&intake, arena_printf(turn->arena, "/new/book/%s", series->id));
+    intake_find_values(&intake, path);
     if (turn->request->form != NULL && intake_send(&intake)) {
         return COUNTER_CHANGES;
     }

@@ -61,6 +61,7 @@ static enum counter_next show(struct intake *intake)
     if (kind->answer_hours > 0) {
         html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_STAFF_IS_PUBLIC), "</p>");
     }
+    intake_put_danger_advice(intake);
     intake_put_questions(intake);
     intake_end_form(intake, &kind->contact, text_get(html->lang, MSG_COUNTER_JOT_DO));
     html_put(html, "<div class=\"stack\">");
@@ -83,6 +84,29 @@ static enum counter_next answer(struct intake *intake)
     return show(intake);
 }
 
+/* NULL: the station has no note, or the member may not file it. */
+static const struct request_kind *find_note(const struct intake *intake)
+{
+    const struct phone_in *call = &intake->call;
+    const struct request_kind *kind = catalogue_find_jot(intake->catalogue, call->station);
+    return kind != NULL && phone_in_may_file(call->member, call->station, kind) ? kind : NULL;
+}
+
+enum counter_next intake_answer_withdrawn(struct intake *intake, const char *path)
+{
+    if (!intake_find_stranded(intake, path)) {
+        counter_refuse(intake->turn, 404, MSG_INTAKE_NOT_OFFERED);
+        return COUNTER_ANSWERS;
+    }
+    intake->call.kind = find_note(intake);
+    if (intake->call.kind != NULL) {
+        intake_find_values(intake, NOTE_PATH);
+        intake->call.typed =
+            intake->draft.fields[0] != '\0' ? intake->draft.fields : intake->stranded.fields;
+    }
+    return show(intake);
+}
+
 enum counter_next intake_answer_note(struct turn *turn)
 {
     struct intake intake;
@@ -91,11 +115,11 @@ enum counter_next intake_answer_note(struct turn *turn)
     if (!intake_begin(turn, &intake)) {
         return COUNTER_ANSWERS;
     }
-    const struct request_kind *kind = catalogue_find_jot(intake.catalogue, intake.call.station);
-    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind)) {
+    intake.call.kind = find_note(&intake);
+    if (intake.call.kind == NULL) {
+        (void)intake_find_stranded(&intake, NOTE_PATH);
         return show(&intake);
     }
-    intake.call.kind = kind;
     intake.call.is_one_line = form != NULL && form_find(form, "resident", &len) == NULL;
     intake_find_values(&intake, NOTE_PATH);
     return answer(&intake);
@@ -107,12 +131,12 @@ enum counter_next intake_answer_request(struct turn *turn)
     if (!intake_begin(turn, &intake)) {
         return COUNTER_ANSWERS;
     }
+    const char *path = arena_printf(turn->arena, "/new/request/%s", turn->rest);
     const struct request_kind *kind = catalogue_find_request(intake.catalogue, turn->rest);
     if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind)) {
-        counter_refuse(turn, 404, MSG_INTAKE_NOT_OFFERED);
-        return COUNTER_ANSWERS;
+        return intake_answer_withdrawn(&intake, path);
     }
     intake.call.kind = kind;
-    intake_find_values(&intake, arena_printf(turn->arena, "/new/request/%s", kind->id));
+    intake_find_values(&intake, path);
     return answer(&intake);
 }

@@ -102,12 +102,18 @@ static void put_message(struct html *html, const struct notification_entry *entr
                         : reach_name_recipient(html->store, entry, html->lang, html->arena));
     html_wrap(
         html, "<small>",
-        arena_printf(html->arena, "%s · %s", way, request_row_say_time(html, entry->state_at)),
-        "</small></span>");
-    html_put(html, entry->state == NOTIFICATION_SENT     ? "<span class=\"green\">"
-                   : entry->state == NOTIFICATION_FAILED ? "<span class=\"red\">"
-                                                         : "<span>");
-    html_word(html, "alarm_told", notification_state_name(entry->state));
+        arena_printf(html->arena, "%s · %s", way, request_row_say_time(html, entry->state_at)), "");
+    html_wrap(html, " · ", text_word(html->lang, "requests_told", entry->template_name), "");
+    html_put(html, "</small></span>");
+    html_put(html, entry->state == NOTIFICATION_SENT ? "<span class=\"green\">"
+                   : entry->state == NOTIFICATION_FAILED || entry->is_stalled
+                       ? "<span class=\"red\">"
+                       : "<span>");
+    if (entry->is_stalled) {
+        html_msg(html, MSG_REQUESTS_STALLED);
+    } else {
+        html_word(html, "alarm_told", notification_state_name(entry->state));
+    }
     html_put(html, "</span></li>");
 }
 

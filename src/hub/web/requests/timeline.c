@@ -127,6 +127,19 @@ static void put_send(struct html *html, enum op_kind kind, enum msg label, enum 
     html_wrap(html, "<span class=\"small\">", text_get(html->lang, hint), "</span></span>");
 }
 
+/* Somebody whose request staff noted down has no slip, unless staff printed one. */
+static bool has_slip(const struct request_view *view)
+{
+    bool is_noted = false;
+    for (size_t i = 0; i < view->steps_len; i++) {
+        if (str_equal(view->steps[i].kind, "reprint")) {
+            return true;
+        }
+        is_noted = is_noted || str_equal(view->steps[i].kind, "jot");
+    }
+    return !is_noted;
+}
+
 static void put_form(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -148,7 +161,8 @@ static void put_form(const struct request_view *view)
     html_put(html, "<div class=\"line\">");
     put_send(html, OP_REQUEST_NOTE, MSG_REQUESTS_SAVE_NOTE, MSG_REQUESTS_SAVE_NOTE_HINT);
     if (may_reply) {
-        put_send(html, OP_REPLY, MSG_REQUESTS_REPLY, MSG_REQUESTS_REPLY_HINT);
+        put_send(html, OP_REPLY, MSG_REQUESTS_REPLY,
+                 has_slip(view) ? MSG_REQUESTS_REPLY_HINT : MSG_REQUESTS_REPLY_NO_SLIP);
     }
     html_put(html, "</div></form></div>\n");
 }

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "features/booking/session_off.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
@@ -28,14 +29,21 @@ static const char *count_words(const struct html *html, const struct listed_sess
 
 /* ---- the sessions ---- */
 
-static void put_session(struct html *html, const struct listed_session *session)
+static void put_session(struct html *html, const struct listed_session *session, bool may_call_off)
 {
+    bool is_near = day_of_instant(session->plan.starts_at) < day_of_instant(html->now) + OFF_DAYS;
     html_wrap(html, "<li><span class=\"time\">", text_clock(html->arena, session->plan.starts_at),
               "</span><span class=\"grow\">");
     residents_put_link(html, "open", arena_printf(html->arena, "/participants/%s", session->id),
                        text_in(session->plan.series->shown, html->lang));
     html_wrap(html, session->plan.is_withdrawn ? "<small class=\"red\">" : "<small>",
               count_words(html, session), "</small></span>");
+    if (may_call_off && is_near && !session->plan.is_withdrawn &&
+        session->plan.ends_at > html->now) {
+        residents_put_link(html, "btn little plain",
+                           arena_printf(html->arena, "/sessions#off-%s", session->id),
+                           text_get(html->lang, MSG_STAFF_OFF_DO));
+    }
     html_icon_as(html, "next", "i caret");
     html_put(html, "</li>\n");
 }
@@ -66,7 +74,7 @@ enum counter_next residents_show_sessions(struct turn *turn)
                       text_day_near(turn->arena, turn->lang, at, html.now),
                       "</h2></header><ul class=\"rows\">\n");
         }
-        put_session(&html, &all[i]);
+        put_session(&html, &all[i], page_has_sessions(&turn->member));
     }
     html_put(&html, n > 0 ? "</ul></section>" : "");
     html_wrap(&html, "<p class=\"notice\">",

@@ -1,6 +1,8 @@
 /* The page of the search: its form, and the results by kind. */
 #include <inttypes.h>
 
+#include <string.h>
+
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/crypto/ticket.h"
@@ -174,6 +176,15 @@ static bool put_kind(const struct results_page *page, const struct asked *asked,
     return true;
 }
 
+/* Bookings are found by name where requests are not, which looks as if the caller had none. */
+static bool may_miss_requests(const struct turn *turn, const struct asked *asked)
+{
+    return (asked->kind == RECORD_KINDS || asked->kind == RECORD_REQUEST) &&
+           asked->typed[strspn(asked->typed, "0123456789 -")] != '\0' &&
+           !member_may(turn->member.role, RIGHT_OPEN_REQUEST,
+                       &(struct right_matter){.is_of_station = true});
+}
+
 static void put_results(struct turn *turn, struct html *html, const struct asked *asked)
 {
     struct record_search search = {turn->store, turn->counter->keys, &turn->member,
@@ -198,6 +209,9 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     if (!has_rows) {
         html_wrap(html, "<p class=\"body none\"><b>", text_get(html->lang, MSG_FIND_NONE), "</b> ");
         html_wrap(html, "", text_get(html->lang, MSG_FIND_NONE_HELP), "</p>\n");
+    } else if (results.of[RECORD_REQUEST].n == 0 && may_miss_requests(turn, asked)) {
+        html_wrap(html, "<p class=\"body muted\">", text_get(html->lang, MSG_FIND_NOT_BY_NAME),
+                  "</p>\n");
     }
     html_put(html, "<footer>");
     if (asked->kind != RECORD_KINDS) {

@@ -159,10 +159,16 @@ static void put_booking(const struct results_page *page, const char *ticket, con
         html_put(html, "</div>");
     } else {
         const char *state = row_text(guest, "state");
-        html_put(html, str_equal(state, "booked")       ? "<span class=\"tag blue\">"
+        bool is_missed = str_equal(state, "booked") && starts_at < html->now;
+        html_put(html, is_missed                        ? "<span class=\"tag\">"
+                       : str_equal(state, "booked")     ? "<span class=\"tag blue\">"
                        : str_equal(state, "checked_in") ? "<span class=\"tag green\">"
                                                         : "<span class=\"tag\">");
-        html_word(html, "booking_state", state);
+        if (is_missed) {
+            html_msg(html, MSG_FIND_NOT_CHECKED_IN);
+        } else {
+            html_word(html, "booking_state", state);
+        }
         html_put(html, "</span>");
     }
     html_put(html, "</li>\n");

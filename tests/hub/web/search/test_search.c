@@ -95,6 +95,21 @@ static void test_words_in_the_list(struct browser *li)
     CHECK(says(li, "含“nothing”") && strstr(li->html, "<tbody>") == NULL);
 }
 
+/* The booking was never checked in. A greeter who finds no request is told what else to enter. */
+static void test_past_booking(struct counter_world *home, struct browser *li)
+{
+    post(li, "/search", "find=K");
+    follow(li);
+    CHECK(says(li, "约好了") && says(li, "要找居民报的事"));
+    pass(home, (int64_t)20 * 24 * 60 * MINUTE_MS);
+    look(li, "");
+    sign_in(li, home->badge, pin);
+    follow(li);
+    post(li, "/search", "find=K");
+    follow(li);
+    CHECK(says(li, "没有签到") && strstr(li->html, "约好了") == NULL);
+}
+
 int main(void)
 {
     static struct counter_world home;
@@ -106,6 +121,7 @@ int main(void)
     test_bad_input(&li);
     test_words_in_the_list(&li);
     test_slips_and_old_addresses(&home, &li);
+    test_past_booking(&home, &li);
     close_browser(&li);
     stop(&home);
     return check_done();

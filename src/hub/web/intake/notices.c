@@ -1,0 +1,91 @@
+/* What the telephone intake says when the content does not offer what a call needs. */
+#include <string.h>
+
+#include "base/str.h"
+#include "features/emergency/content.h"
+#include "hub/web/form.h"
+#include "hub/web/intake/call.h"
+#include "service/staff_api/request_summary.h"
+
+/* ---- a form that was withdrawn ---- */
+
+/* The form's questions are gone, so a chosen option can only be shown by its id. */
+static const char *say_value(const struct intake *intake, const char *name)
+{
+    const struct phone_in *call = &intake->call;
+    const char *value = form_take_pasted(intake->stranded.fields, name, false, call->arena);
+    const char *option = strstr(name, ".o.");
+    const struct estate *estate =
+        str_starts(value, "estate/")
+            ? catalogue_find_estate(intake->catalogue, value + strlen("estate/"))
+            : NULL;
+    if (strstr(name, ".h.") != NULL) {
+        return "";
+    }
+    return estate != NULL   ? text_in(estate->name, call->lang)
+           : option != NULL ? option + strlen(".o.")
+                            : value;
+}
+
+void intake_put_stranded(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const char *separator = "";
+    if (intake->stranded.fields == NULL) {
+        return;
+    }
+    html_wrap(html, "<div class=\"notice bad stranded\" role=\"alert\"><p>",
+              text_get(html->lang, MSG_INTAKE_WITHDRAWN), "</p><p class=\"typed\">");
+    for (const char *at = intake->stranded.fields; *at != '\0'; at += *at == '&') {
+        const char *value = say_value(intake, arena_strndup(html->arena, at, strcspn(at, "=&")));
+        html_wrap(html, separator, value, "");
+        separator = value[0] != '\0' ? " · " : separator;
+        at += strcspn(at, "&");
+    }
+    html_put(html, "</p></div>\n");
+}
+
+/* ---- a note that is never urgent ---- */
+
+static bool can_be_urgent(const struct intake *intake, const struct request_kind *kind)
+{
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        if (request_urgency_of(intake->catalogue, kind, kind->urgencies[i].id,
+                               intake->call.station) == URGENCY_URGENT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void put_link(struct intake *intake, const char *path, const char *label)
+{
+    struct html *html = &intake->html;
+    html_wrap(html, "<a class=\"btn little\" href=\"" COUNTER_ROOT,
+              arena_printf(html->arena, "%s%s", path, intake->carried), "\">");
+    html_wrap(html, "", label, "</a>");
+}
+
+void intake_put_danger_advice(struct intake *intake)
+{
+    struct html *html = &intake->html;
+    const struct phone_in *call = &intake->call;
+    const struct catalogue *catalogue = intake->catalogue;
+    if (call->kind != catalogue_find_jot(catalogue, call->station) ||
+        can_be_urgent(intake, call->kind)) {
+        return;
+    }
+    html_wrap(html, "<div class=\"notice warn danger\"><p>",
+              text_get(html->lang, MSG_INTAKE_NEVER_URGENT), "</p><p class=\"line\">");
+    if (catalogue_find_emergency(catalogue, call->station) != NULL) {
+        put_link(intake, COUNTER_LEDGER "/alarm", text_get(html->lang, MSG_ALARM_TITLE));
+    }
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (phone_in_may_file(call->member, call->station, kind) && can_be_urgent(intake, kind)) {
+            put_link(intake, arena_printf(html->arena, "/new/request/%s", kind->id),
+                     text_in(kind->name, html->lang));
+        }
+    }
+    html_put(html, "</p></div>\n");
+}
