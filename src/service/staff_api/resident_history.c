@@ -3,7 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/domain/phone.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
@@ -14,8 +17,74 @@ struct gathering {
     struct ledger_call *call;
     const char *person;
     unsigned char contact[HASH_SIZE]; /* Zeroes match nothing. */
+    const struct person_details *details;
+    struct buf housemates; /* their names, as pointers into the arena */
     struct buf entries;
+    size_t of_others;
 };
+
+/* ---- whose ticket it is ---- */
+
+static void add_housemate(void *ctx, const struct person *person,
+                          const struct person_details *details)
+{
+    struct gathering *gathering = ctx;
+    if (details != NULL && !str_equal(person->id, gathering->person)) {
+        const char *name = arena_strdup(gathering->call->arena, details->name);
+        buf_append(&gathering->housemates, &name, sizeof name);
+    }
+}
+
+static bool is_housemate(const struct gathering *gathering, const char *name)
+{
+    const char *housemate = NULL;
+    for (size_t at = 0; at < gathering->housemates.len; at += sizeof housemate) {
+        memcpy(&housemate, gathering->housemates.data + at, sizeof housemate);
+        if (str_equal(name, housemate)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A name may be given as 老王 or 王阿姨. Names in Latin letters are not compared. */
+static bool lacks_surname(const char *given, const char *registered)
+{
+    char surname[5] = "";
+    size_t len = 0;
+    if (given[0] == '\0' || registered[0] == '\0' ||
+        !utf8_is_chinese(utf8_next(given, strlen(given), &len)) ||
+        !utf8_is_chinese(utf8_next(registered, strlen(registered), &len))) {
+        return false;
+    }
+    memcpy(surname, registered, len);
+    return strstr(given, surname) == NULL;
+}
+
+static bool is_other_sex(const char *title, const char *sex)
+{
+    return (str_equal(sex, "f") && str_equal(title, text_get(LANG_ZH, MSG_CONTACT_MR))) ||
+           (str_equal(sex, "m") && str_equal(title, text_get(LANG_ZH, MSG_CONTACT_MS)));
+}
+
+/* Adds a ticket that has the resident's phone number, unless it names somebody else. */
+static void add_by_phone(struct gathering *gathering, struct history_entry entry)
+{
+    const struct person_details *details = gathering->details;
+    json_t *sealed = ledger_open(gathering->call, entry.op);
+    const char *name = row_text(sealed, "name");
+    entry.is_uncertain = details == NULL || !str_equal(name, details->name);
+    if (entry.is_uncertain && details != NULL &&
+        (lacks_surname(name, details->name) || is_housemate(gathering, name) ||
+         is_other_sex(row_text(sealed, "address"), details->sex))) {
+        gathering->of_others++;
+    } else {
+        buf_append(&gathering->entries, &entry, sizeof entry);
+    }
+    json_decref(sealed);
+}
+
+/* ---- the records ---- */
 
 /* Of a row that begins with the time, the op, the ticket, the subject and the state. */
 static struct history_entry read_entry(const struct gathering *gathering, enum history_kind kind,
@@ -42,21 +111,28 @@ static bool may_list(const struct gathering *gathering, const char *ticket, enum
 static void gather_requests(struct gathering *gathering)
 {
     const struct catalogue *catalogue = gathering->call->catalogue;
-    struct query *query =
-        db_query(store_db(gathering->call->store),
-                 "SELECT r.filed_at, r.op, r.ticket, r.kind, r.state FROM envelope e"
-                 " JOIN request r ON r.op = e.op WHERE e.contact = ?1"
-                 " UNION SELECT r.filed_at, r.op, r.ticket, r.kind, r.state FROM care_event c"
-                 " JOIN request r ON r.ticket = c.ref JOIN envelope e ON e.op = r.op"
-                 " WHERE c.person = ?2 AND c.kind = 'care_wish' AND e.box IS NOT NULL",
-                 "bs", gathering->contact, sizeof gathering->contact, gathering->person);
+    struct query *query = db_query(
+        store_db(gathering->call->store),
+        "SELECT filed_at, op, ticket, kind, state, max(is_wish) FROM ("
+        "SELECT r.filed_at, r.op, r.ticket, r.kind, r.state, 0 AS is_wish FROM envelope e"
+        " JOIN request r ON r.op = e.op WHERE e.contact = ?1"
+        " UNION ALL SELECT r.filed_at, r.op, r.ticket, r.kind, r.state, 1 FROM care_event c"
+        " JOIN request r ON r.ticket = c.ref JOIN envelope e ON e.op = r.op"
+        " WHERE c.person = ?2 AND c.kind = 'care_wish' AND e.box IS NOT NULL"
+        ") AS found GROUP BY filed_at, op, ticket, kind, state",
+        "bs", gathering->contact, sizeof gathering->contact, gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_REQUEST, query);
         /* Listing a request that shares a confidential one's title would tell the two apart. */
         bool is_discreet =
             request_kind_is_discreet(catalogue, catalogue_find_request(catalogue, entry.subject));
-        if (may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST)) {
+        if (!may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST)) {
+            continue;
+        }
+        if (query_int(query, 5) != 0) {
             buf_append(&gathering->entries, &entry, sizeof entry);
+        } else {
+            add_by_phone(gathering, entry);
         }
     }
 }
@@ -76,7 +152,7 @@ static void gather_bookings(struct gathering *gathering)
         entry.seats = (int32_t)query_int(query, 5);
         entry.state = booking_told_word(entry.state, query_int(query, 6), gathering->call->now);
         if (may_list(gathering, entry.ticket, RIGHT_LIST)) {
-            buf_append(&gathering->entries, &entry, sizeof entry);
+            add_by_phone(gathering, entry);
         }
     }
 }
@@ -93,7 +169,7 @@ static void gather_loans(struct gathering *gathering)
         struct history_entry entry = read_entry(gathering, HISTORY_LOAN, query);
         entry.due_at = query_int(query, 5);
         if (care_works_at(gathering->call->member, query_text(query, 6))) {
-            buf_append(&gathering->entries, &entry, sizeof entry);
+            add_by_phone(gathering, entry);
         }
     }
 }
@@ -123,18 +199,25 @@ enum status resident_history_read(struct resident *resident, const struct contac
                                   struct resident_history *out)
 {
     const struct person_details *details = resident->care.details;
-    struct gathering gathering = {.call = &resident->call, .person = resident->care.file.person.id};
+    const struct person *person = &resident->care.file.person;
+    struct gathering gathering = {
+        .call = &resident->call, .person = person->id, .details = details};
     enum status status = OK;
     if (details != NULL && phone_is_whole(details->phone)) {
         status = envelope_contact(resident->call.store, cost, details->phone, gathering.contact);
+        struct people_filter home = {
+            .station = person->station, .household = person->household, .has_ended = true};
+        people_each(resident->call.store, resident->call.keys, &home, add_housemate, &gathering);
     }
     gather_requests(&gathering);
     gather_bookings(&gathering);
     gather_loans(&gathering);
     gather_visits(&gathering);
     size_t n = gathering.entries.len / sizeof *out->all;
-    *out = (struct resident_history){
-        .all = arena_array(resident->call.arena, n + 1, sizeof *out->all), .n = n};
+    *out =
+        (struct resident_history){.all = arena_array(resident->call.arena, n + 1, sizeof *out->all),
+                                  .n = n,
+                                  .of_others = gathering.of_others};
     if (n > 0) {
         memcpy(out->all, gathering.entries.data, gathering.entries.len);
         qsort(out->all, n, sizeof *out->all, by_latest);
@@ -143,5 +226,6 @@ enum status resident_history_read(struct resident *resident, const struct contac
         out->counts[out->all[i].kind]++;
     }
     buf_fini(&gathering.entries);
+    buf_fini(&gathering.housemates);
     return status;
 }

@@ -48,6 +48,7 @@ class Residents(Station):
         self.many_files_are_opened_once()
         self.a_look_into_the_file_is_recorded()
         self.sessions_have_lists()
+        self.a_shared_number_does_not_make_a_record_hers()
         self.hub.ctl("rebuild")
         self.erased_records_leave_the_history()
 
@@ -165,6 +166,17 @@ class Residents(Station):
                          [403, 403, 200])
         self.assertEqual(self.greeter.get("/counter/participants/choir.2027-02-30").status, 404)
 
+    def a_shared_number_does_not_make_a_record_hers(self):
+        self.import_residents("姓名,现住址\n王小明,纺机新村3栋2单元501室\n")
+        repair = "/counter/new/request/home-repair"
+        for name, title in (("王秀兰", ""), ("王", "女士"), ("王", "先生"), ("李", ""), ("王小明", "")):
+            send(self.manager, self.manager.get(repair),
+                 {"f.a.what": "light", **DOOR, **CALLER, "f.name": name, "f.address": title})
+        page = self.officer.get(self.address + "?show=requests")
+        self.assertEqual(counts(page), [6, 3, 1, 1, 1])
+        self.assertEqual(text(page).count("未必是本人"), 2)
+        self.assertIn("另有 3 条", text(page))
+
     def erased_records_leave_the_history(self):
         for days in (120, 2):  # The hub believes a leap of its clock only after a day.
             self.hub.stop()
@@ -173,7 +185,7 @@ class Residents(Station):
             wait_until(lambda days=days: days == 2 or self.hub.rows(LEAP), "the hub's doubt")
         wait_until(lambda: not self.hub.rows("SELECT 1 FROM envelope JOIN booking USING(op)"
                                              " WHERE box IS NOT NULL"), "the erasure")
-        self.assertEqual(counts(self.hire("wu", "head").get(self.address)), [4, 2, 0, 1, 1])
+        self.assertEqual(counts(self.hire("wu", "head").get(self.address)), [6, 4, 0, 1, 1])
 
 
 if __name__ == "__main__":
