@@ -33,6 +33,7 @@ PAGES = (
     ("/matter/{request}", "head"),
     ("/guests", "greeter"),
     ("/resident/{resident}", "head"),
+    ("/care_files", "head"),
     ("/figures", "head street"),
     ("/admin", "head"),
 )
@@ -145,6 +146,14 @@ class Browser:
             self.writer = None
         return answer
 
+    async def visit(self, path):
+        """A resident's page records a look into the care file and then redirects to itself, so the
+        member waits for two answers. Any other redirect is left for the caller to complain of."""
+        answer = await self.ask(path)
+        if answer.status == 303 and answer.headers.get("location") == "/counter" + path:
+            answer = await self.ask(path)
+        return answer
+
     async def open(self, path):
         """Returns the number of the last op that the page shows."""
         answer = await self.ask(path)
@@ -207,7 +216,7 @@ async def click(browsers, samples):
         for row, path in rows:
             address = path.format(**{name: random.choice(some) for name, some in samples.items()})
             with row.timed():
-                row.expect(await browsers[row.who].ask(address))
+                row.expect(await browsers[row.who].visit(address))
             await asyncio.sleep(PAUSE_S)
     return [row for row, _ in rows]
 

@@ -8,6 +8,8 @@
 
 #include "base/str.h"
 #include "features/residents/pages.h"
+#include "features/residents/quick_copy.h"
+#include "lib/sqlite/db.h"
 
 enum { FOUND_MOST = 40, PAGE_ROWS = 100, PAGES_AROUND = 5 };
 
@@ -116,19 +118,57 @@ static void select_entry(void *ctx, const struct person *person,
     buf_append(&selection->entries, &entry, sizeof entry);
 }
 
+static struct entries end_selection(struct selection *selection)
+{
+    struct ledger_call *call = selection->call;
+    size_t n = selection->entries.len / sizeof(struct entry);
+    call->page.has_opened |= call->keys != NULL && n > 0;
+    struct entries entries = {arena_array(call->arena, n + 1, sizeof *entries.all), n};
+    if (n > 0) {
+        memcpy(entries.all, selection->entries.data, selection->entries.len);
+    }
+    buf_fini(&selection->entries);
+    return entries;
+}
+
 struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
                                pick_test *is_wanted, const void *ctx)
 {
     struct selection selection = {.call = call, .is_wanted = is_wanted, .ctx = ctx};
     filter.station = call->station;
     people_each(call->store, call->keys, &filter, select_entry, &selection);
-    size_t n = selection.entries.len / sizeof(struct entry);
-    call->page.has_opened |= call->keys != NULL && n > 0;
-    struct entries entries = {arena_array(call->arena, n + 1, sizeof *entries.all), n};
-    if (n > 0) {
-        memcpy(entries.all, selection.entries.data, selection.entries.len);
+    return end_selection(&selection);
+}
+
+/* The query reads only an index and the copies. The rest is fetched for the few who pass. */
+struct entries pick_by_details(struct ledger_call *call, const char *estate, int32_t building,
+                               pick_details_test *is_wanted, const void *ctx)
+{
+    struct selection selection = {.call = call};
+    struct arena scratch = {0};
+    struct quick_reader reader;
+    quick_reader_init(&reader, call->store, call->keys);
+    struct query *query =
+        db_query(store_db(call->store),
+                 "SELECT r.op, c.box, r.id FROM resident r LEFT JOIN resident_copy c ON c.op = r.op"
+                 " WHERE r.station = ?1 AND r.estate = ?2 AND r.building = ?3",
+                 "ssi", call->station, estate, (int64_t)building);
+    while (query_next(query)) {
+        struct person person;
+        struct person_details details;
+        size_t len = 0;
+        const unsigned char *box = query_blob(query, 1, &len);
+        if (quick_reader_open_box(&reader, query_int(query, 0), box, len, &scratch, &details) &&
+            is_wanted(&details, ctx) && people_find(call->store, query_text(query, 2), &person) &&
+            !person_has_ended(&person)) {
+            select_entry(&selection, &person, &details);
+        }
+        arena_wipe(&scratch);
     }
-    buf_fini(&selection.entries);
+    quick_reader_fini(&reader);
+    arena_fini(&scratch);
+    struct entries entries = end_selection(&selection);
+    qsort(entries.all, entries.n, sizeof *entries.all, by_door);
     return entries;
 }
 

@@ -22,6 +22,11 @@ struct entries pick_entries(struct ledger_call *call, struct people_filter filte
 typedef bool pick_test(const struct entry *entry, const void *ctx);
 struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
                                pick_test *is_wanted, const void *ctx);
+/* Those who live in one building and whose details pass the test, by door. It is the quickest way
+ * through a large register. */
+typedef bool pick_details_test(const struct person_details *details, const void *ctx);
+struct entries pick_by_details(struct ledger_call *call, const char *estate, int32_t building,
+                               pick_details_test *is_wanted, const void *ctx);
 /* What a step of a path names; NULL and 0: nothing. */
 const struct estate *pick_estate(struct ledger_call *call, const char *id);
 int32_t pick_building(struct ledger_call *call, const struct estate *estate, const char *step);

@@ -68,19 +68,11 @@ void quick_reader_fini(struct quick_reader *reader)
     keys_wipe(&reader->key, sizeof reader->key);
 }
 
-static bool open_copy(const struct quick_reader *reader, int64_t op, struct arena *arena,
-                      struct person_details *out)
+static bool open_copy(const struct quick_reader *reader, int64_t op, const unsigned char *box,
+                      size_t len, struct arena *arena, struct person_details *out)
 {
-    struct query *query = db_query(
-        reader->store->db, "SELECT box FROM resident_copy WHERE op = ?1 AND box NOT NULL", "i", op);
-    if (!query_next(query)) {
-        return false;
-    }
-    size_t len = 0;
-    const unsigned char *box = query_blob(query, 0, &len);
     char *text = arena_alloc(arena, len);
     bool is_open = copy_key_open(&reader->key, op, box, len, text);
-    query_end(query);
     const char **fields[] = FIELDS(out);
     for (size_t i = 0; is_open && i < sizeof fields / sizeof fields[0]; i++) {
         *fields[i] = text;
@@ -95,7 +87,25 @@ bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct are
     if (reader->keys == NULL) {
         return false;
     }
-    if (open_copy(reader, op, arena, out)) {
+    struct query *query = db_query(
+        reader->store->db, "SELECT box FROM resident_copy WHERE op = ?1 AND box NOT NULL", "i", op);
+    if (!query_next(query)) {
+        return quick_reader_open_box(reader, op, NULL, 0, arena, out);
+    }
+    size_t len = 0;
+    const unsigned char *box = query_blob(query, 0, &len);
+    bool is_open = quick_reader_open_box(reader, op, box, len, arena, out);
+    query_end(query);
+    return is_open;
+}
+
+bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const unsigned char *box,
+                           size_t len, struct arena *arena, struct person_details *out)
+{
+    if (reader->keys == NULL) {
+        return false;
+    }
+    if (len > 0 && open_copy(reader, op, box, len, arena, out)) {
         return true;
     }
     json_t *sealed = ledger_open(

@@ -36,6 +36,9 @@ void quick_reader_fini(struct quick_reader *reader);
 /* The texts are in the arena. False: the envelope of that op is erased. */
 bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct arena *arena,
                        struct person_details *out);
+/* The same for a caller that has selected resident_copy.box itself. `box` may be NULL. */
+bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const unsigned char *box,
+                           size_t len, struct arena *arena, struct person_details *out);
 
 /* Stores the copy for a resident's current envelope. */
 void quick_copy_put(struct store *store, const struct copy_key *key, const struct person *person,

@@ -58,7 +58,7 @@ document.addEventListener("submit", async event => {
       complain(form, document.body.dataset.other);
     } else {
       await settleDrafts(form);
-      if (form.action.endsWith("/out")) sessionStorage.clear();
+      if (form.action.endsWith("/out")) tabStorage.keys().filter(key => key.startsWith(own)).forEach(tabStorage.removeItem);
       leftAt = Date.now();
       /* submit() leaves out the button that was pressed. */
       const {name = "", value = ""} = pressed || {};

@@ -39,12 +39,12 @@ function startAfresh() {
   const query = new URLSearchParams(location.search);
   const bytes = [...crypto.getRandomValues(new Uint8Array(8))];
   query.set("tab", bytes.map(byte => byte.toString(16).padStart(2, "0")).join(""));
-  sessionStorage.setItem(own + "afresh", "yes");
+  tabStorage.setItem(own + "afresh", "yes");
   location.replace(location.pathname + "?" + query + location.hash);
 }
 
-if (sessionStorage.getItem(own + "afresh")) {
-  sessionStorage.removeItem(own + "afresh");
+if (tabStorage.getItem(own + "afresh")) {
+  tabStorage.removeItem(own + "afresh");
   const line = Object.assign(document.createElement("p"),
                              {className: "notice afresh", textContent: document.body.dataset.elsewhere});
   line.setAttribute("role", "status");
@@ -72,7 +72,7 @@ async function saveOne(form) {
   if (!answer.ok) refused.add(form);
   if (body !== encode(form)) return;
   unsaved.delete(form);
-  if (answer.ok) sessionStorage.removeItem(copyName(form));
+  if (answer.ok) tabStorage.removeItem(copyName(form));
 }
 
 function saveLater(ms) {
@@ -94,7 +94,7 @@ function saveDrafts() {
 async function settleDrafts(form) {
   unsaved.delete(form);
   await saveDrafts();
-  if (permitOf(form) && !unsaved.has(form) && !refused.has(form)) sessionStorage.removeItem(copyName(form));
+  if (permitOf(form) && !unsaved.has(form) && !refused.has(form)) tabStorage.removeItem(copyName(form));
 }
 
 /* Somebody who writes their own words does not mean a ready sentence. */
@@ -117,15 +117,15 @@ function fill(form, fields, selector) {
 }
 
 /* Copies are for their author only, and for a day. */
-for (const name of Object.keys(sessionStorage)) {
-  const isOld = name.includes("-draft-") && Date.now() - JSON.parse(sessionStorage[name]).at > KEPT_MS;
+for (const name of tabStorage.keys()) {
+  const isOld = name.includes("-draft-") && Date.now() - JSON.parse(tabStorage.getItem(name)).at > KEPT_MS;
   if (isOld || (name.startsWith("yizhan-") && member && !name.startsWith(own))) {
-    sessionStorage.removeItem(name);
+    tabStorage.removeItem(name);
   }
 }
 
 for (const form of [...document.forms].filter(one => permitOf(one) && one.querySelector(editable))) {
-  const copy = JSON.parse(sessionStorage.getItem(copyName(form)));
+  const copy = JSON.parse(tabStorage.getItem(copyName(form)));
   fill(form, permitOf(form).dataset.fields, "select, [type=radio]");
   if (copy) {
     fill(form, copy.fields, editable);
@@ -140,7 +140,7 @@ document.addEventListener("input", event => {
   const form = event.target.form;
   if (!permitOf(form) || event.target.type === "password") return;
   chooseOwn(event.target);
-  sessionStorage.setItem(copyName(form), JSON.stringify({at: Date.now(), fields: encode(form)}));
+  tabStorage.setItem(copyName(form), JSON.stringify({at: Date.now(), fields: encode(form)}));
   unsaved.add(form);
   saveLater(SAVE_AFTER_MS);
 });

@@ -9,7 +9,7 @@ import re
 import sys
 
 TYPES = {".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8"}
-FIRST = ["web.css", "frame.css", "counter.js", "drafts.js", "alerts.js", "live.js"]
+FIRST = ["web.css", "frame.css", "storage.js", "counter.js", "drafts.js", "alerts.js", "live.js"]
 
 
 def icon_row(path):

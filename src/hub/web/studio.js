@@ -36,15 +36,15 @@ if (drag) {
 
 /* ---- who presses 下移一格 with a key presses it again ---- */
 
-const pressed = sessionStorage.getItem(own + "pressed");
-sessionStorage.removeItem(own + "pressed");
+const pressed = tabStorage.getItem(own + "pressed");
+tabStorage.removeItem(own + "pressed");
 if (studio) {
   const buttons = studio.querySelectorAll("button[data-part]:not(.final)");
   const again = [...buttons].find(button => button.dataset.part === pressed);
   if (again) again.focus();
   studio.addEventListener("submit", event => {
     const part = event.target.elements.part;
-    if (part) sessionStorage.setItem(own + "pressed", part.value);
+    if (part) tabStorage.setItem(own + "pressed", part.value);
   });
 }
 
@@ -70,8 +70,8 @@ if (ledger) {
 
   /* Each choice is a page of its own: it stays under the mouse, however far down it was made. */
   const choices = [...ledger.querySelectorAll(".tabs a, a.option")];
-  const [part, top] = JSON.parse(sessionStorage.getItem(own + "chosen")) || [];
-  sessionStorage.removeItem(own + "chosen");
+  const [part, top] = JSON.parse(tabStorage.getItem(own + "chosen")) || [];
+  tabStorage.removeItem(own + "chosen");
   for (const choice of choices) {
     const topOf = () => choice.getBoundingClientRect().top;
     if (choice.dataset.part === part) {
@@ -79,7 +79,7 @@ if (ledger) {
       scrollBy(0, topOf() - top);
     }
     choice.addEventListener("click", () => {
-      sessionStorage.setItem(own + "chosen", JSON.stringify([choice.dataset.part, topOf()]));
+      tabStorage.setItem(own + "chosen", JSON.stringify([choice.dataset.part, topOf()]));
     });
   }
 }
@@ -95,12 +95,12 @@ const picture = document.querySelector(".map [data-go]");
 if (picture) {
   /* What was said of the last one is gone after a click: the picture must not jump then. */
   picture.parentNode.after(...ledger.querySelectorAll(".top + .notice"));
-  scrollTo(0, Number(sessionStorage.getItem(own + "map")) || scrollY);
-  sessionStorage.removeItem(own + "map");
+  scrollTo(0, Number(tabStorage.getItem(own + "map")) || scrollY);
+  tabStorage.removeItem(own + "map");
   picture.addEventListener("click", event => {
     const box = picture.getBoundingClientRect();
     const permille = share => Math.min(1000, Math.max(0, Math.round(1000 * share)));
-    sessionStorage.setItem(own + "map", scrollY);
+    tabStorage.setItem(own + "map", scrollY);
     location.replace(picture.dataset.go + "/" + permille((event.clientX - box.left) / box.width) +
                      "-" + permille((event.clientY - box.top) / box.height));
   });

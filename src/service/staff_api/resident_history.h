@@ -1,8 +1,9 @@
 /* What one resident has had to do with the station.
  *
  * Tickets name no resident, so they are found by the phone number in the register, and only until
- * their personal data is erased. Wishes that were noted on a care visit count too. Confidential
- * tickets are never listed or counted, and neither are those of other stations. */
+ * their personal data is erased. Families share numbers, so the name on a ticket is compared with
+ * the resident's, though it is never shown. Wishes that were noted on a care visit count too.
+ * Confidential tickets are never listed or counted, and neither are those of other stations. */
 #ifndef SERVICE_STAFF_API_RESIDENT_HISTORY_H
 #define SERVICE_STAFF_API_RESIDENT_HISTORY_H
 
@@ -21,11 +22,13 @@ struct history_entry {
     const char *member;  /* who made the visit, or "" */
     instant due_at;      /* of a loan */
     int32_t seats;
+    bool is_uncertain; /* It has the resident's phone number, but not their whole name. */
 };
 
 struct resident_history {
     struct history_entry *all; /* the latest first */
     size_t n, counts[HISTORY_KINDS];
+    size_t of_others; /* Tickets that are left out: they have the number, but another name. */
 };
 
 /* It takes tens of milliseconds if the resident has a phone number. Unless it returns OK, tickets

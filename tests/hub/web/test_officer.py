@@ -16,7 +16,8 @@ from stage import ROOT
 
 MARKUP = "<img src=x onerror=a=1>"
 REGISTER = ("姓名,住址,手机号码\n王秀兰,纺机新村3栋2单元301,13800000021\n"
-            "赵德顺,纺机新村3栋2单元302,13800000022\n%s,纺机新村3栋2单元401,13800000023\n" % "<i>孙")
+            "赵德顺,纺机新村3栋2单元302,13800000022\n%s,纺机新村3栋2单元401,13800000023\n"
+            "周桂芳,纺机新村3栋2单元402,\n吴长发,纺机新村3栋2单元501,\n" % "<i>孙")
 # The hub gets the form, and then the signal is gone before the answer arrives.
 LOSE_ANSWER = """{
   const real = window.realFetch = fetch;
@@ -27,6 +28,15 @@ LOSE_ANSWER = """{
     if (isGone) throw new TypeError("no signal");
     return answer;
   };
+}"""
+# It also leaves a damaged entry.
+FILL_STORAGE = """localStorage.setItem("yizhan.entry.damaged", "{");
+for (let size = 1 << 23, n = 0; size >= 1 && n < 200; n++) {
+  try { localStorage.setItem(n, "x".repeat(size)); } catch { size >>= 1; }
+}"""
+# As in an Android web view whose app has not switched the storage on.
+NO_STORAGE = """for (const name of ["localStorage", "sessionStorage"]) {
+  Object.defineProperty(window, name, {value: null});
 }"""
 
 
@@ -67,7 +77,7 @@ class OfficerTest(PageTest):
         self.people = [row["id"] for row in residents]
         for person in self.people:
             Tab(self.client, "/counter/ledger/care/new/" + person).submit('value="care.open"')
-        for person in self.people[::2]:
+        for person in self.people[:1] + self.people[2:]:
             Tab(self.client, "/counter/ledger/care/kinds/" + person).submit('value="begin.1"')
         curtain = "/counter/ledger/care/kinds/%s/blue-watch" % self.people[1]
         Tab(self.client, curtain).submit('value="consent.self"')
@@ -80,6 +90,7 @@ class OfficerTest(PageTest):
         self.assertIn(b"exif:GPSLatitude: 31/1", magick("identify", "-verbose", self.photo))
         self.browser = self.open_browser()
         self.browser.ask("Network.enable")
+        self.browser.ask("Page.enable")
         self.resize(390)
         self.sign_in(self.browser, self.liu)
 
@@ -161,7 +172,7 @@ class OfficerTest(PageTest):
         self.assertEqual(self.visits(), ["seen", "no_answer", "shut"])
 
     def find_job(self):
-        self.browser.wait_for("[data-ahead=ready]")
+        self.browser.wait_for("article [data-ahead=ready]")
         return self.browser.value(
             "document.querySelector('[data-ahead=ready]').closest('article').dataset.subject")
 
@@ -183,6 +194,7 @@ class OfficerTest(PageTest):
 
     def settle_in_a_stairwell(self):
         """Her login ends before the signal returns."""
+        self.open_today()
         ticket = self.find_job()
         self.set_signal(False)
         self.browser.click("[data-ahead=ready]")
@@ -228,6 +240,56 @@ class OfficerTest(PageTest):
         self.browser.wait_for("main:has(#photos img) .notice.good")
         ops = self.hub.rows("SELECT kind FROM op WHERE ticket = ? ORDER BY n", ticket)
         self.assertEqual([op["kind"] for op in ops], ["file", "take", "done", "photo"])
+
+    def settle_from_its_request(self, ticket, link):
+        """The signal is gone between reading about the request and settling it."""
+        self.browser.wait_for(link + "[data-ahead=ready]")
+        self.set_signal(False)
+        self.browser.click(link)
+        self.browser.click(".sheet .dock button")
+        self.browser.wait_for("[data-subject='%s'][data-entered=waiting]" % ticket)
+        self.check("settled-later")
+        self.set_signal(True)
+        self.wait_until_sent()
+        self.assertEqual(self.state(ticket), "done")
+
+    def settle_what_is_due_later(self):
+        for is_on_its_page in (True, False):
+            Tab(self.client, "/counter/new/request/home-repair").submit(
+                'name="f.a.what"', **{**DOOR, **CALLER, "f.a.what": "light",
+                                      "phone": "1380000004%d" % is_on_its_page})
+            ticket = self.hub.rows("SELECT ticket FROM request ORDER BY op DESC")[0]["ticket"]
+            self.open_today()
+            self.browser.follow("#waiting [data-subject='%s'] button" % ticket)
+            if not is_on_its_page:
+                self.open_today()
+            row = "[data-subject='%s'] a" % ticket
+            self.settle_from_its_request(ticket, ".actions a.primary" if is_on_its_page else row)
+
+    def note_without_storage(self):
+        """An entry is sent although the storage is full, and although there is none."""
+        self.open_today()
+        self.browser.run(FILL_STORAGE)
+        self.browser.ask("Network.setBlockedURLs", urls=["*/entry/*"])
+        self.note(3, "seen")
+        self.browser.wait("document.querySelector('#outbox').innerText.includes('手机存不下')")
+        self.browser.follow(".tabbar a[href$='/more']")
+        self.browser.wait("document.querySelector('#outbox').innerText.includes('1 条')")
+        self.browser.ask("Network.setBlockedURLs", urls=[])
+        self.browser.run("dispatchEvent(new Event('online'))")
+        self.browser.wait_for("#outbox .sent")
+        self.browser.run("localStorage.clear()")
+        script = self.browser.ask("Page.addScriptToEvaluateOnNewDocument", source=NO_STORAGE)
+        self.browser.follow("main form[action$='/out'] button")
+        self.assertIsNone(self.browser.value("sessionStorage"))
+        self.sign_in(self.browser, self.liu)
+        self.set_signal(False)
+        self.note(4, "no_answer")
+        self.browser.wait("document.querySelector('#outbox').innerText.includes('手机存不下')")
+        self.set_signal(True)
+        self.browser.wait_for("#outbox .sent")
+        self.assertEqual(self.visits()[3:], ["seen", "no_answer"])
+        self.browser.ask("Page.removeScriptToEvaluateOnNewDocument", **script)
 
     def settle_what_was_refused_meanwhile(self):
         self.open_today("?lang=en")
@@ -294,8 +356,10 @@ class OfficerTest(PageTest):
         self.take_requests()
         self.note_without_signal()
         self.lose_an_answer()
+        self.note_without_storage()
         self.settle_in_a_stairwell()
         self.settle_on_its_own_page()
+        self.settle_what_is_due_later()
         self.settle_what_was_refused_meanwhile()
         backup = os.path.join(self.stage.folder, "backup.db")
         self.hub.ctl("backup", backup)

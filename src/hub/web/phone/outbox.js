@@ -17,37 +17,45 @@
   const tries = new Map(); /* how often the hub has answered an entry without taking it */
   let sent = [], isSending = false, isCutOff = false, retryTimer = 0, shown = "";
 
-  /* ---- storage, which some web views do not have ---- */
+  /* ---- storage ---- */
 
-  const inMemory = new Map();
-  const warnOfLeaving = event => inMemory.size && event.preventDefault();
+  /* An entry for which the browser has no room waits in this tab, or at worst only on this page. */
+  const onlyOnPage = new Set();
+  const isOnlyInTab = entry => tabStorage.getItem(PREFIX + entry.name) !== null;
 
   function listEntries() {
     const all = new Map();
-    try {
-      for (const key of Object.keys(localStorage).filter(one => one.startsWith(PREFIX))) {
-        const entry = JSON.parse(localStorage.getItem(key));
-        if (entry) all.set(entry.name, entry);
+    for (const storage of [browserStorage, tabStorage]) {
+      for (const key of storage.keys().filter(one => one.startsWith(PREFIX))) {
+        try {
+          const entry = JSON.parse(storage.getItem(key));
+          all.set(entry.name, entry);
+        } catch { /* A damaged entry must not hold up the others. */ }
       }
-    } catch { /* Then only this page has entries. */ }
-    for (const entry of inMemory.values()) all.set(entry.name, entry);
+    }
     return [...all.values()].sort((a, b) => a.at - b.at);
   }
 
   function keep(entry) {
-    try {
-      localStorage.setItem(PREFIX + entry.name, JSON.stringify(entry));
-    } catch {
-      inMemory.set(entry.name, entry);
-      addEventListener("beforeunload", warnOfLeaving);
-    }
+    const key = PREFIX + entry.name, text = JSON.stringify(entry);
+    onlyOnPage.delete(entry.name);
+    if (browserStorage.setItem(key, text)) return tabStorage.removeItem(key);
+    if (!tabStorage.setItem(key, text)) onlyOnPage.add(entry.name);
+    addEventListener("beforeunload", warnOfLeaving);
   }
 
   function forget(entry) {
-    inMemory.delete(entry.name);
-    try {
-      localStorage.removeItem(PREFIX + entry.name);
-    } catch { /* It was never there. */ }
+    onlyOnPage.delete(entry.name);
+    for (const storage of [browserStorage, tabStorage]) storage.removeItem(PREFIX + entry.name);
+    if (!listEntries().some(isOnlyInTab)) removeEventListener("beforeunload", warnOfLeaving);
+  }
+
+  function warnOfLeaving(event) {
+    const staysInTab = isLocking || Date.now() - leftAt < LEAVING_MS;
+    if (onlyOnPage.size || (!staysInTab && listEntries().some(isOnlyInTab))) {
+      event.preventDefault();
+      event.returnValue = true; /* for older browsers */
+    }
   }
 
   const makeName = () =>
@@ -66,7 +74,7 @@
   const isConcealed = () => document.body.classList.contains("concealed");
 
   function putWaiting(waiting) {
-    const text = !isCutOff ? words.sending : waiting.some(one => inMemory.has(one.name)) ? words.no_room
+    const text = !isCutOff ? words.sending : waiting.some(isOnlyInTab) ? words.no_room
       : isConcealed() ? words.locked : words.waiting;
     const part = box.appendChild(make("details", "waiting", ""));
     part.append(make("summary", "", count(text, waiting) + " "));
@@ -132,13 +140,16 @@
     return body;
   }
 
+  /* Returns the hub's words if it has turned the form away without judging it. */
   async function post(entry, token) {
     const control = new AbortController();
     const timer = setTimeout(() => control.abort(), FORM_PATIENCE_MS + entry.photos.join("").length / BYTES_PER_MS);
     const answer = await fetch(entry.action, {method: "POST", body: makeBody(entry, token), redirect: "manual",
                                               signal: control.signal});
+    const notice = answer.status >= 400 && parse(await answer.text()).querySelector("main .why");
     clearTimeout(timer);
     if (answer.status >= 500 || answer.status === 429) throw new Error(answer.status);
+    return notice ? notice.textContent : "";
   }
 
   const onwardOf = entry => forms.has(entry.name) && forms.get(entry.name).onward;
@@ -174,10 +185,10 @@
   /* Returns whether the next entry may follow. The question before the form finds an entry whose
      answer was lost, and brings the token of the present login. */
   async function sendOne(entry) {
-    let answer = await askState(entry, !onwardOf(entry));
+    let answer = await askState(entry, !onwardOf(entry)), objection = "";
     if (answer.member === member && answer.state === "unknown") {
       await saving;
-      await post(entry, answer.token);
+      objection = await post(entry, answer.token);
       answer = await askState(entry, !onwardOf(entry));
     }
     if (answer.member !== member) return false; /* shell/live.js is about to ask for the PIN. */
@@ -189,7 +200,7 @@
     } else {
       tries.set(entry.name, (tries.get(entry.name) || 0) + 1);
       if (tries.get(entry.name) < TRIES_MAX) return false;
-      giveUp(entry, words.lost, false);
+      giveUp(entry, objection || words.lost, false);
     }
     return true;
   }
@@ -232,7 +243,7 @@
     keep(entry);
     /* A draft that arrived after the entry would bring the text back. */
     unsaved.delete(form);
-    if (permitOf(form)) sessionStorage.removeItem(copyName(form));
+    if (permitOf(form)) tabStorage.removeItem(copyName(form));
     for (const line of form.querySelectorAll(".lost")) line.remove();
     if (row) {
       form.reset();
@@ -264,6 +275,8 @@
   for (const entry of listEntries()) {
     if (entry.fields && Date.now() - entry.at > KEPT_DAYS * 24 * 3600 * 1000) {
       keep({...entry, fields: "", photos: [], why: words.old});
+    } else if (isOnlyInTab(entry)) {
+      keep(entry); /* There may be room by now. */
     }
   }
   new MutationObserver(() => (sent.length || !box.hidden) && show())

@@ -100,8 +100,7 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
     html_put(html, "<div class=\"line even if-open\">");
     phone_put_call(html, row_text(view.person, "phone"), text_get(html->lang, MSG_PHONE_CALL),
                    false);
-    buf_printf(&html->out,
-               "<a class=\"btn%s\" data-ahead href=\"" COUNTER_ROOT "/matter/%s/done\">",
+    buf_printf(&html->out, "<a class=\"btn%s\" href=\"" COUNTER_ROOT "/matter/%s/done\">",
                is_first ? " primary" : "", summary->ticket);
     html_icon(html, "check");
     html_word(html, "staff_move", op_kind_word(OP_DONE));
@@ -152,7 +151,7 @@ static void put_take(struct officer_page *page, const struct request_summary *su
 static void put_row(struct officer_page *page, const struct request_summary *summary)
 {
     struct html *html = page->html;
-    html_put(html, "<li><span class=\"grow\">");
+    buf_printf(&html->out, "<li data-subject=\"%s\"><span class=\"grow\">", summary->ticket);
     request_row_put_link(html, summary);
     html_put(html, "<small>");
     if (summary->urgency != URGENCY_USUAL) {
@@ -164,6 +163,8 @@ static void put_row(struct officer_page *page, const struct request_summary *sum
     if (summary->state == REQUEST_FILED) {
         put_take(page, summary);
     } else {
+        html_wrap(html, "<span class=\"tag yellow if-waiting\">",
+                  text_get(html->lang, MSG_PHONE_WAITING), "</span>");
         html_icon_as(html, "next", "i caret");
     }
     html_put(html, "</li>\n");

@@ -210,6 +210,14 @@ static void begin_row(struct html *html, const struct history_entry *entry, cons
     html_put(html, "</td><th scope=\"row\">");
 }
 
+/* Ends the cell that says what it was, and begins the one with its state. */
+static void begin_state(struct html *html, const struct history_entry *entry, const char *tone)
+{
+    html_wrap(html, " <span class=\"tag yellow\">",
+              entry->is_uncertain ? text_get(html->lang, MSG_RESIDENT_UNCERTAIN) : NULL, "</span>");
+    buf_printf(&html->out, "</th><td><span class=\"tag %s\">", tone);
+}
+
 static void put_request(struct resident_page *page, const struct history_entry *entry)
 {
     struct html *html = &page->html;
@@ -221,10 +229,10 @@ static void put_request(struct resident_page *page, const struct history_entry *
     }
     begin_row(html, entry, summary.kind);
     request_row_put_link(html, &summary);
-    buf_printf(&html->out, "</th><td><span class=\"tag %s\">",
-               summary.closed_at == 0                                                ? "blue"
-               : summary.state == REQUEST_DONE || summary.state == REQUEST_CONFIRMED ? "green"
-                                                                                     : "");
+    begin_state(html, entry,
+                summary.closed_at == 0                                                ? "blue"
+                : summary.state == REQUEST_DONE || summary.state == REQUEST_CONFIRMED ? "green"
+                                                                                      : "");
     html_wrap(html, "", request_row_say_state(html->lang, summary.state), "</span> <small>");
     if (summary.closed_at == 0) {
         html_wrap(html, "", summary.handler, " · ");
@@ -244,10 +252,11 @@ static void put_booking(struct resident_page *page, const struct history_entry *
                        text_in(name, html->lang));
     html_wrap(html, " <small>", text_clock(html->arena, entry->at), " · ");
     html_msg_with(html, MSG_SESSION_PARTY_COUNT, text_number(html->arena, entry->seats));
-    buf_printf(&html->out, "</small></th><td><span class=\"tag %s\">",
-               str_equal(entry->state, "checked_in")                                     ? "green"
-               : str_equal(entry->state, "booked") || str_equal(entry->state, "waiting") ? "blue"
-                                                                                         : "");
+    html_put(html, "</small>");
+    begin_state(html, entry,
+                str_equal(entry->state, "checked_in")                                     ? "green"
+                : str_equal(entry->state, "booked") || str_equal(entry->state, "waiting") ? "blue"
+                                                                                          : "");
     html_word(html, "booking_state", entry->state);
     html_put(html, "</span></td></tr>\n");
 }
@@ -261,10 +270,10 @@ static void put_loan(struct resident_page *page, const struct history_entry *ent
     begin_row(html, entry, text_get(html->lang, MSG_RESIDENT_LOANS));
     html_wrap(html, "<b>", item != NULL ? text_in(item->article.name, html->lang) : entry->subject,
               "</b>");
-    buf_printf(&html->out, "</th><td><span class=\"tag %s\">",
-               !is_out                     ? (str_equal(entry->state, "back") ? "green" : "")
-               : entry->due_at < html->now ? "red"
-                                           : "blue");
+    begin_state(html, entry,
+                !is_out                     ? (str_equal(entry->state, "back") ? "green" : "")
+                : entry->due_at < html->now ? "red"
+                                            : "blue");
     html_word(html, "resident_loan", entry->state);
     html_put(html, "</span>");
     if (is_out) {
@@ -356,8 +365,13 @@ static void put_history(struct resident_page *page, const struct resident_histor
     }
     bool has_phone = details != NULL && phone_is_whole(details->phone);
     html_wrap(html, "<p class=\"small grow text\">",
-              text_get(html->lang, has_phone ? MSG_RESIDENT_BY_PHONE : MSG_RESIDENT_NO_PHONE),
-              "</p><p class=\"small\">");
+              text_get(html->lang, has_phone ? MSG_RESIDENT_BY_PHONE : MSG_RESIDENT_NO_PHONE), "");
+    if (history->of_others > 0) {
+        html_put(html, " ");
+        html_msg_with(html, MSG_RESIDENT_OF_OTHERS,
+                      text_number(html->arena, (int64_t)history->of_others));
+    }
+    html_put(html, "</p><p class=\"small\">");
     html_icon(html, "eye");
     html_wrap(html, " ", text_get(html->lang, MSG_RESIDENT_RECORDED), "</p></footer></section>\n");
 }

@@ -142,29 +142,30 @@ static void put_filters(struct new_files *files)
 
 /* The residents on this page. Reading stops when one more shows that another page follows. */
 struct candidates {
-    const struct new_files *files;
     struct entry all[PAGE_ROWS];
     int64_t seen;
     size_t n;
 };
 
-static void consider(void *ctx, const struct person *person, const struct person_details *details)
+static bool fits_filters(const struct person_details *details, const void *ctx)
 {
-    struct candidates *found = ctx;
-    const struct new_files *files = found->files;
-    struct arena *arena = files->call.arena;
-    struct care_file file;
-    if (details == NULL || found->seen > files->page * PAGE_ROWS ||
-        (files->class[0] != '\0' && !classes_have(details->classes, files->class)) ||
-        (files->age > 0 && residents_find_age(details, files->call.now) < files->age) ||
-        (care_file_find(files->call.store, person->id, &file) && !file.is_over) ||
-        found->seen++ / PAGE_ROWS + 1 != files->page) {
-        return;
+    const struct new_files *files = ctx;
+    return (files->class[0] == '\0' || classes_have(details->classes, files->class)) &&
+           (files->age == 0 || residents_find_age(details, files->call.now) >= files->age);
+}
+
+static void add_building(struct new_files *files, const char *estate, int32_t building,
+                         struct candidates *found)
+{
+    struct entries fitting = pick_by_details(&files->call, estate, building, fits_filters, files);
+    for (size_t i = 0; i < fitting.n && found->seen <= files->page * PAGE_ROWS; i++) {
+        struct care_file file;
+        bool has_file =
+            care_file_find(files->call.store, fitting.all[i].person->id, &file) && !file.is_over;
+        if (!has_file && found->seen++ / PAGE_ROWS + 1 == files->page) {
+            found->all[found->n++] = fitting.all[i];
+        }
     }
-    struct person_details *copy = arena_alloc(arena, sizeof *copy);
-    *copy = person_details_copy(details, arena);
-    found->all[found->n++] =
-        (struct entry){memcpy(arena_alloc(arena, sizeof *person), person, sizeof *person), copy};
 }
 
 /* It goes building by building, so that a full page ends the decrypting. */
@@ -179,12 +180,10 @@ static void find_candidates(struct new_files *files, struct candidates *found)
         }
         for (const struct building_run *run = one->buildings;
              run < one->buildings + one->buildings_len; run++) {
-            struct people_filter filter = {.station = call->station, .estate = one->id};
-            for (filter.building = run->first;
-                 filter.building <= run->last && found->seen <= files->page * PAGE_ROWS;
-                 filter.building++) {
-                if (files->building == 0 || files->building == filter.building) {
-                    people_each(call->store, call->keys, &filter, consider, found);
+            for (int32_t building = run->first;
+                 building <= run->last && found->seen <= files->page * PAGE_ROWS; building++) {
+                if (files->building == 0 || files->building == building) {
+                    add_building(files, one->id, building, found);
                 }
             }
         }
@@ -293,7 +292,7 @@ static enum counter_next show(struct new_files *files, const char *error)
 {
     struct turn *turn = files->turn;
     struct html *html = &files->html;
-    struct candidates found = {.files = files};
+    struct candidates found = {.n = 0};
     const char *title = text_get(turn->lang, MSG_FILES_TITLE);
     unsigned char nonce[8];
     char hex[2 * sizeof nonce + 1];

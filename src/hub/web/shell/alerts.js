@@ -66,7 +66,7 @@ function findDue() {
   for (const [kind, tune] of Object.entries(TUNES)) {
     const marks = alertLines().filter(line => line.classList.contains(kind))
       .flatMap(line => line.dataset.marks.split(" "));
-    const last = JSON.parse(localStorage.getItem("yizhan.rang." + kind)) || {at: 0, marks: []};
+    const last = JSON.parse(browserStorage.getItem("yizhan.rang." + kind)) || {at: 0, marks: []};
     const isNew = marks.some(mark => !last.marks.includes(mark));
     if (isNew || (marks.length && Math.abs(Date.now() - last.at) >= tune.again)) return {kind, marks};
   }
@@ -79,7 +79,7 @@ async function ring() {
   try {
     const due = await startSound() && findDue();
     if (due) {
-      localStorage.setItem("yizhan.rang." + due.kind, JSON.stringify({at: Date.now(), marks: due.marks}));
+      browserStorage.setItem("yizhan.rang." + due.kind, JSON.stringify({at: Date.now(), marks: due.marks}));
       play(TUNES[due.kind]);
     }
   } finally {

@@ -1,25 +1,33 @@
-/* The officer's start page fetches the pages for settling its requests ahead. Without a signal such a
-   page opens as a sheet over this one, and its form goes into the outbox. */
+/* The officer's start page, and a request's page on a phone, fetch the pages for settling ahead. Without
+   a signal such a page opens as a sheet over this one, and its form goes into the outbox. */
 "use strict";
 
-if (document.querySelector("main.officer")) {
+if (document.querySelector("main.officer") || (document.querySelector("main.request .actions") && matchMedia("(pointer: coarse), (max-width: 52rem)").matches)) {
   const SIGNAL_PATIENCE_MS = 2500;
   const main = document.querySelector("main");
-  const copies = new Map(); /* by address; null while one is being fetched */
+  const copies = new Map(); /* by address; null while one is being fetched, or if it has no form */
+
+  /* The link leads to a request's page, or to the page for settling it. */
+  const ticketOf = link => link.pathname.match(/\/matter\/(\w+)/)[1];
+  const addressOf = link => root + "/matter/" + ticketOf(link) + "/done";
 
   async function fetchAhead() {
-    for (const link of main.querySelectorAll("a[data-ahead]")) {
-      const address = link.getAttribute("href");
+    for (const link of main.querySelectorAll("a[href*='/matter/'][href$='/done'], #later .rows a[href*='/matter/']")) {
+      const address = addressOf(link);
+      /* The outbox marks what has a subject. A refresh brings the link back without either mark. */
+      if (!link.closest("[data-subject]")) link.dataset.subject = ticketOf(link);
+      if (copies.get(address)) link.dataset.ahead = "ready";
       if (copies.has(address)) continue;
       copies.set(address, null);
       try {
         const copy = parse(await askHub(address + "?lang=" + lang)).querySelector("main");
-        if (!copy.querySelector("[data-entry]")) throw new Error("no form");
+        if (!copy.querySelector("[data-entry]")) continue; /* She may not settle it. */
         copies.set(address, copy);
-        link.dataset.ahead = "ready";
       } catch {
         copies.delete(address);
+        continue;
       }
+      return fetchAhead();
     }
   }
 
@@ -30,12 +38,12 @@ if (document.querySelector("main.officer")) {
 
   function openSheet(link, copy) {
     const sheet = Object.assign(document.createElement("div"), {className: "sheet request"});
-    sheet.dataset.subject = link.closest("[data-subject]").dataset.subject;
+    sheet.dataset.subject = ticketOf(link);
     sheet.append(...[...copy.children].filter(one => !one.matches(".notice")).map(one => document.importNode(one, true)));
     preparePhotoFields(sheet);
     /* What was typed before the sheet was last closed waits in this tab. */
     const form = sheet.querySelector("[data-entry]").form;
-    const typed = JSON.parse(sessionStorage.getItem(copyName(form)));
+    const typed = JSON.parse(tabStorage.getItem(copyName(form)));
     if (typed) fill(form, typed.fields, editable);
     closeSheet();
     main.classList.add("covered");
@@ -47,22 +55,22 @@ if (document.querySelector("main.officer")) {
 
   addEventListener("click", async event => {
     const link = event.target.closest("a[data-ahead], .sheet .head a");
-    const copy = link && copies.get(link.getAttribute("href"));
-    if (!link || ("ahead" in link.dataset && !copy) || event.ctrlKey || event.metaKey) return;
+    if (!link || link.closest("[data-entered=waiting]") || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
     if (link.closest(".sheet")) return closeSheet();
     try {
       await askHub(root + "/here", SIGNAL_PATIENCE_MS);
+      await saveDrafts();
       leftAt = Date.now();
       location.href = link.href;
     } catch {
-      openSheet(link, copy);
+      openSheet(link, copies.get(addressOf(link)));
     }
   }, true);
 
   /* The results of a row at the bottom of the screen must not open behind the tabs. */
-  main.addEventListener("toggle", event => event.target.open && event.target.parentNode.scrollIntoView({block: "nearest"}), true);
+  main.addEventListener("toggle", event => event.target.matches(".stop [open]") && event.target.parentNode.scrollIntoView({block: "nearest"}), true);
   main.addEventListener("entered", closeSheet);
   addEventListener("online", fetchAhead);
   new MutationObserver(fetchAhead).observe(main, {childList: true, subtree: true});
