@@ -4,7 +4,18 @@
 #include "core/domain/calendar.h"
 #include "lib/sqlite/db.h"
 
-enum { AT_TICKET, AT_KIND, AT_URGENCY, AT_STATION, AT_STATE, AT_OWNER, AT_GRID, AT_DUE, AT_AGREED };
+enum {
+    AT_TICKET,
+    AT_KIND,
+    AT_URGENCY,
+    AT_STATION,
+    AT_STATE,
+    AT_OWNER,
+    AT_GRID,
+    AT_DUE,
+    AT_AGREED,
+    AT_FILED
+};
 
 /* The tickets of one list, by urgency. */
 struct found {
@@ -37,15 +48,20 @@ static void find_tickets(const struct request_reader *reader, struct found found
     struct query *row = db_query(
         store_db(reader->store),
         "SELECT r.ticket, r.kind, r.urgency, k.station, r.state, r.owner, r.grid, r.due_at,"
-        " r.agreed_at FROM kiosk k JOIN request r ON r.kiosk = k.id WHERE r.closed_at IS NULL"
+        " r.agreed_at, r.filed_at FROM kiosk k JOIN request r ON r.kiosk = k.id WHERE r.closed_at IS NULL"
         " AND (?1 = '' OR k.station = ?1) AND (r.owner = ?2 OR (r.owner = '' AND r.grid <> ''"
         " AND instr(?3, r.grid) > 0)) ORDER BY r.due_at, r.op",
         "sss", reader->member->station, reader->member->id, reader->member->grids);
     while (query_next(row)) {
         const struct request_kind *kind =
             catalogue_find_request(catalogue, query_text(row, AT_KIND));
-        enum request_urgency urgency = request_urgency_of(
-            catalogue, kind, query_text(row, AT_URGENCY), query_text(row, AT_STATION));
+        const char *urgency_id = query_text(row, AT_URGENCY),
+                   *station = query_text(row, AT_STATION);
+        enum request_urgency urgency =
+            request_urgency_is_lost(kind, urgency_id)
+                ? request_urgency_of_promise(catalogue, station,
+                                             query_int(row, AT_DUE) - query_int(row, AT_FILED))
+                : request_urgency_of(catalogue, kind, urgency_id, station);
         enum officer_list list =
             choose_list(reader, row, request_kind_is_discreet(catalogue, kind), urgency);
         if (list == OFFICER_LISTS) {

@@ -169,7 +169,7 @@ static struct search begin_search(const struct request_reader *reader,
 struct urgency_memo {
     char kind[CONTENT_ID_SIZE], urgency[CONTENT_ID_SIZE], station[KIOSK_ID_SIZE];
     const struct request_kind *of;
-    bool is_urgent;
+    bool is_urgent, is_lost;
 };
 enum { MEMOS = 64 };
 
@@ -188,6 +188,7 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
         (void)str_copy(memo->urgency, sizeof memo->urgency, urgency);
         (void)str_copy(memo->station, sizeof memo->station, station);
         memo->of = catalogue_find_request(search->catalogue, kind);
+        memo->is_lost = request_urgency_is_lost(memo->of, urgency);
         memo->is_urgent =
             request_urgency_of(search->catalogue, memo->of, urgency, station) == URGENCY_URGENT;
     }
@@ -202,7 +203,7 @@ static struct entries find_open(const struct search *search)
     struct query *query =
         db_query(search->db,
                  "SELECT r.op, r.kind, r.urgency, k.station, r.due_at,"
-                 " r.state IN('filed', 'provisional'), r.owner = ?7"
+                 " r.state IN('filed', 'provisional'), r.owner = ?7, r.filed_at"
                  " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
                  " WHERE" OF_STATION " AND r.state IN('filed', 'taken', 'working', 'provisional')"
                  " AND r.closed_at IS NULL" FILTERED,
@@ -215,7 +216,12 @@ static struct entries find_open(const struct search *search)
         unsigned tabs = TAB(OPEN) | TAB(ALL) | (query_int(query, 5) != 0 ? TAB(WAITING) : 0) |
                         (query_int(query, 6) != 0 ? TAB(MINE) : 0) |
                         (due_at != 0 && reader->now > due_at ? TAB(OVERDUE) : 0);
-        add_entry(reader->arena, &found, (struct entry){op, !memo->is_urgent, due_at, tabs});
+        bool is_urgent =
+            memo->is_lost
+                ? request_urgency_of_promise(search->catalogue, memo->station,
+                                             due_at - query_int(query, 7)) == URGENCY_URGENT
+                : memo->is_urgent;
+        add_entry(reader->arena, &found, (struct entry){op, !is_urgent, due_at, tabs});
     }
     return found;
 }

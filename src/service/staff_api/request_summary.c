@@ -53,6 +53,23 @@ enum request_urgency request_urgency_of(const struct catalogue *catalogue,
     return ends_within_day(&found->term) ? URGENCY_SOON : URGENCY_USUAL;
 }
 
+bool request_urgency_is_lost(const struct request_kind *kind, const char *urgency)
+{
+    return kind == NULL || request_find_urgency(kind, urgency) == NULL;
+}
+
+enum request_urgency request_urgency_of_promise(const struct catalogue *catalogue,
+                                                const char *station, int64_t promised_s)
+{
+    if (promised_s <= 0 || promised_s >= DAY_S) {
+        return URGENCY_USUAL;
+    }
+    struct urgency promise = {.term = {.unit = TERM_MINUTES, .n = (int32_t)(promised_s / 60)}};
+    return escalation_is_urgent(catalogue_find_escalation(catalogue, station), &promise)
+               ? URGENCY_URGENT
+               : URGENCY_SOON;
+}
+
 instant request_due_now(struct store *store, const struct request_kind *kind, int64_t op,
                         instant due_at)
 {
@@ -329,7 +346,11 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     if (out->closed_at == 0) {
         out->due_at = request_due_now(reader->store, kind, query_int(row, AT_OP), out->due_at);
     }
-    out->urgency = request_urgency_of(catalogue, kind, query_text(row, AT_URGENCY), out->station);
+    const char *urgency = query_text(row, AT_URGENCY);
+    out->urgency =
+        request_urgency_is_lost(kind, urgency)
+            ? request_urgency_of_promise(catalogue, out->station, out->due_at - out->filed_at)
+            : request_urgency_of(catalogue, kind, urgency, out->station);
     out->may_take =
         out->state == REQUEST_FILED && member_may(reader->member->role, RIGHT_TAKE, &rights);
     out->is_discreet = request_kind_is_discreet(catalogue, kind);

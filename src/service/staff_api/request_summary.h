@@ -56,6 +56,11 @@ bool request_kind_is_discreet(const struct catalogue *catalogue, const struct re
 enum request_urgency request_urgency_of(const struct catalogue *catalogue,
                                         const struct request_kind *kind, const char *urgency,
                                         const char *station);
+/* If the content has lost a request's kind or urgency, the time that was promised for the request
+ * tells how urgent it is. */
+bool request_urgency_is_lost(const struct request_kind *kind, const char *urgency);
+enum request_urgency request_urgency_of_promise(const struct catalogue *catalogue,
+                                                const char *station, int64_t promised_s);
 /* The due time that counts now: a request that is counted in public must first be accepted. */
 instant request_due_now(struct store *store, const struct request_kind *kind, int64_t op,
                         instant due_at);

@@ -166,6 +166,17 @@ static void test_order_tabs_and_filters(struct stage *s)
     CHECK(says(&s->greeter, "条件不对"));
 }
 
+static void test_a_request_stays_urgent_without_its_kind(struct stage *s)
+{
+    send(s, &s->head, s->home.ticket, "move=refuse&why=1");
+    file(s, "repair", "today", "g1");
+    s->home.world.clock.wall += 9 * (instant)HOUR_S;
+    file(s, "repair", "now", "g1");
+    fixture_publish_changed(s->hub, 3, NULL, NULL, REQUEST("meet", "\"name\":\"Meeting\"," FIELDS));
+    CHECK_STR(list(s, &s->greeter, ""), "21");
+    CHECK(says(&s->greeter, "紧急</span>") && says(&s->greeter, "尽快</span>"));
+}
+
 static void test_own_words_need_the_right_and_are_recorded(struct stage *s)
 {
     const char *ticket = file(s, "repair", "usual", "g1");
@@ -366,6 +377,7 @@ int main(void)
 {
     static void (*const tests[])(struct stage * s) = {
         test_order_tabs_and_filters,
+        test_a_request_stays_urgent_without_its_kind,
         test_own_words_need_the_right_and_are_recorded,
         test_a_confidential_request_looks_like_its_companion,
         test_the_work_does_not_grow_with_the_years,
