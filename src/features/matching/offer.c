@@ -12,6 +12,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/matching/content.h"
+#include "features/requests/attachments.h"
 
 enum { ID_SIZE = 2 * OP_ID_SIZE + 1, WORDS_SIZE = 4 * OFFER_WORDS_MOST + 1, PHONE_LEAST = 7 };
 
@@ -212,6 +213,7 @@ static void close_request(struct application *a, const char *id)
            " door_word = '', rings = 0, rung_at = 0,"
            " owner = CASE owner WHEN '' THEN ?3 ELSE owner END WHERE ticket = ?1",
            "sis", a->body.ticket, a->judged_at, a->body.by);
+    request_attachments_schedule(a->store, a->body.ticket);
     db_run(a->store->db,
            "UPDATE offer SET contact = coalesce((SELECT op FROM request WHERE ticket = ?2), 0)"
            " WHERE id = ?1",

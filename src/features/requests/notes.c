@@ -5,6 +5,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/requests/attachments.h"
 
 /* For a request that has no envelope, and whose kind the content has lost. */
 enum { ERASE_DAYS_USUAL = 90 };
@@ -113,21 +114,10 @@ static void add_note(struct application *a)
     a->stays_open =
         db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at IS NULL",
                "s", a->body.ticket) != 0;
+    request_attachments_schedule(a->store, a->body.ticket);
 }
 
-/* The time runs only while the request is closed: closed_at is NULL otherwise. */
-static void schedule_erasure(struct application *a)
-{
-    db_run(a->store->db,
-           "UPDATE envelope SET erase_at = erase_days * 86400 +"
-           " (SELECT CASE WHEN n.at > r.closed_at THEN n.at ELSE r.closed_at END"
-           "  FROM request_note n JOIN request r ON r.ticket = n.ticket"
-           "  WHERE n.ticket = ?1 AND n.op = envelope.op)"
-           " WHERE box IS NOT NULL AND op IN (SELECT op FROM request_note WHERE ticket = ?1)",
-           "s", a->body.ticket);
-}
-
-/* Any op that names a ticket may have closed or reopened its request. */
+/* A move by staff may carry a note too. */
 static void after_apply(struct application *a)
 {
     if (a->body.ticket[0] == '\0' || op_makes_ticket(a->kind)) {
@@ -136,10 +126,6 @@ static void after_apply(struct application *a)
     bool may_have_note = a->kind == OP_REQUEST_NOTE || request_is_move_of(a->kind, MOVER_STAFF);
     if (a->kind == OP_CALL_BACK || (may_have_note && has_envelope(a))) {
         add_note(a);
-    }
-    if (db_int(a->store->db, 0, "SELECT 1 FROM request_note WHERE ticket = ?1 LIMIT 1", "s",
-               a->body.ticket)) {
-        schedule_erasure(a);
     }
 }
 

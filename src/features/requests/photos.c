@@ -4,6 +4,7 @@
 #include "core/crypto/personal.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "features/requests/attachments.h"
 
 /* ---- reading ---- */
 
@@ -125,30 +126,9 @@ static void apply(struct application *a)
     a->over_at = db_int(a->store->db, 0, "SELECT closed_at FROM request WHERE ticket = ?1", "s",
                         a->body.ticket);
     a->stays_open = a->over_at == 0;
-}
-
-/* Any op that names a ticket may have closed or reopened its request. The time runs only while the
- * request is closed, because closed_at is NULL otherwise. */
-static void schedule_erasure(struct application *a)
-{
-    if (a->body.ticket[0] == '\0' || op_makes_ticket(a->kind) || a->kind == OP_PHOTO) {
-        return;
-    }
-    instant closed_at = db_int(a->store->db, -1,
-                               "SELECT coalesce(r.closed_at, 0) FROM request_photo p"
-                               " JOIN request r ON r.ticket = p.ticket WHERE p.ticket = ?1 LIMIT 1",
-                               "s", a->body.ticket);
-    if (closed_at >= 0) {
-        /* An update writes the whole photo again, so rows that are right are left alone. */
-        db_run(a->store->db,
-               "UPDATE envelope SET erase_at = nullif(?2, 0) + erase_days * 86400"
-               " WHERE op IN (SELECT op FROM request_photo WHERE ticket = ?1) AND box IS NOT NULL"
-               " AND coalesce(erase_at - erase_days * 86400, 0) <> ?2",
-               "si", a->body.ticket, closed_at);
-    }
+    request_attachments_schedule(a->store, a->body.ticket);
 }
 
 static const struct op_row ops[] = {{OP_PHOTO, BY_STAFF, "ticket op by", decide, apply}, {0}};
 static const struct derived_row derived[] = {{"request_photo", "ticket, op, step, at"}, {0}};
-const struct mechanism mechanism_request_photos = {
-    .ops = ops, .derived = derived, .attend = schedule_erasure};
+const struct mechanism mechanism_request_photos = {.ops = ops, .derived = derived};

@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "features/publishing/publish.h"
 #include "features/requests/agreed.h"
+#include "features/requests/attachments.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
@@ -283,6 +284,9 @@ static void set_state(struct application *a, const struct request_row *row, enum
                " WHERE op = ?1",
                "ii", row->op, a->verdict.due_at);
         db_run(a->store->db, "UPDATE envelope SET erase_at = NULL WHERE op = ?1", "i", row->op);
+    }
+    if (is_closing(to) != was_closed) {
+        request_attachments_schedule(a->store, a->body.ticket);
     }
 }
 

@@ -6,6 +6,7 @@
 #include "core/store/parts.h"
 #include "core/store/query.h"
 #include "features/wall/posting.h"
+#include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/hire.h"
 
@@ -195,6 +196,26 @@ static void test_claimed_once(void)
     stop(&stage);
 }
 
+/* A step of the wall closes and reopens a request without naming its ticket. */
+static void test_notes_follow_the_wish(void)
+{
+    static const char erase_at[] = "SELECT coalesce(erase_at, 0) FROM envelope WHERE op = 1";
+    struct stage stage;
+    start_with_wish(&stage);
+    struct db *db = store_db(stage.world.hub.store);
+    db_run(db, "INSERT INTO envelope(op, key_id, box, erase_days) VALUES(1, 'k', x'00', 3)", "");
+    db_run(db, "INSERT INTO request_note(ticket, op, turn, at) VALUES(?1, 1, 0, 0)", "s",
+           stage.source);
+    CHECK_INT(reason_of(&stage, claim(&stage, 0)), REASON_NONE);
+    CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\""), REASON_NONE);
+    CHECK_INT(db_int(db, -1, erase_at, ""), TEST_NOW + 3 * DAY_S);
+    CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\",\"undo\":1"), REASON_NONE);
+    CHECK_INT(db_int(db, -1, erase_at, ""), 0);
+    db_run(db, "DELETE FROM request_note", "");
+    db_run(db, "DELETE FROM envelope WHERE op = 1", "");
+    stop(&stage);
+}
+
 /* Putting the claim off lets it last, closing it stops its time; closing the wish delivers it. */
 static void test_at_the_desk(void)
 {
@@ -295,6 +316,7 @@ static void test_touches(void)
 int main(void)
 {
     test_claimed_once();
+    test_notes_follow_the_wish();
     test_at_the_desk();
     test_wish_withdrawn();
     test_words_and_rights();

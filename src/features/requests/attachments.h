@@ -1,0 +1,11 @@
+/* The notes and photos of a request are erased like its other personal data. */
+#ifndef FEATURES_REQUESTS_ATTACHMENTS_H
+#define FEATURES_REQUESTS_ATTACHMENTS_H
+
+#include "core/store/store.h"
+
+/* Sets when they are erased. Their time runs only while the request is closed, so the hub calls
+ * this whenever it closes or reopens one. */
+void request_attachments_schedule(struct store *store, const char *ticket);
+
+#endif
