@@ -21,15 +21,15 @@ _Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
     " AND (?6 = '' OR (instr(?6, r.kind) > 0 AND instr(?6, ' ' || r.kind || ' ') > 0))"
 #define FILTER_TYPES "siisss"
 #define FILTER_VALUES(search)                                                                      \
-    (search)->reader->member->station, (search)->from, (search)->before, (search)->handler,        \
-        (search)->grid, (search)->kinds
+    (search)->station, (search)->from, (search)->before, (search)->handler, (search)->grid,        \
+        (search)->kinds
 
 struct search {
     const struct request_reader *reader;
     const struct catalogue *catalogue;
     struct db *db;
     instant from, before;
-    const char *handler;
+    const char *station, *handler;
     const char *grid, *kinds; /* the ids that pass, each between two spaces; "": all */
 };
 
@@ -155,7 +155,11 @@ static struct search begin_search(const struct request_reader *reader,
                             .from = filter->filed_from,
                             .before = filter->filed_before != 0 ? filter->filed_before : INT64_MAX,
                             .handler = filter->handler != NULL ? filter->handler : "",
+                            .station = reader->member->station,
                             .grid = ""};
+    if (search.station[0] == '\0' && filter->station != NULL) {
+        search.station = filter->station;
+    }
     if (filter->grid != NULL && filter->grid[0] != '\0') {
         search.grid = arena_printf(reader->arena, " %s ", filter->grid);
     }
@@ -340,10 +344,11 @@ static void keep_tickets(const struct search *search, const struct request_filte
     struct arena *arena = search->reader->arena;
     struct entries kept = {.n = 0};
     for (size_t i = 0; i < filter->tickets_len; i++) {
-        struct query *query = db_query(search->db,
-                                       "SELECT r.op, r.closed_at, r.state = 'done' FROM request r"
-                                       " WHERE r.ticket = ?7" FILTERED,
-                                       FILTER_TYPES "s", FILTER_VALUES(search), filter->tickets[i]);
+        struct query *query =
+            db_query(search->db,
+                     "SELECT r.op, r.closed_at, r.state = 'done' FROM request r"
+                     " WHERE r.ticket = ?7 AND (?1 = '' OR" OF_STATION ")" FILTERED,
+                     FILTER_TYPES "s", FILTER_VALUES(search), filter->tickets[i]);
         if (!query_next(query)) {
             continue;
         }
@@ -429,12 +434,30 @@ struct request_list request_list_find(const struct request_reader *reader,
     if (limit == 0) {
         return list;
     }
-    if (list.counts[tab].is_more && tab != REQUEST_TAB_CALL) {
+    if (filter->tickets == NULL && list.counts[tab].is_more && tab != REQUEST_TAB_CALL) {
         entries.n = open; /* Those that were counted are not the latest. */
         find_latest_settled(&search, tab == REQUEST_TAB_UNCONFIRMED, offset + limit + 1, &entries);
     }
     cut_page(&search, &entries, tab, offset, limit, &list);
     return list;
+}
+
+struct request_overdue request_list_find_overdue(const struct request_reader *reader,
+                                                 const struct request_filter *filter)
+{
+    struct search search = begin_search(reader, filter);
+    struct entries open = find_open(&search);
+    struct request_overdue overdue = {0};
+    for (size_t i = 0; i < open.n; i++) {
+        if ((open.items[i].tabs & TAB(OVERDUE)) != 0) {
+            instant at = db_int(search.db, 0, "SELECT filed_at FROM request WHERE op = ?1", "i",
+                                open.items[i].op);
+            overdue.first_filed =
+                overdue.n == 0 || at < overdue.first_filed ? at : overdue.first_filed;
+            overdue.n++;
+        }
+    }
+    return overdue;
 }
 
 struct request_news request_list_count_since(const struct request_reader *reader, instant since)

@@ -27,6 +27,7 @@ enum { REQUEST_COUNT_MAX = 999 };
 
 /* A zeroed filter finds every request of the member's station. */
 struct request_filter {
+    const char *station;              /* only for a member of all stations; NULL or "": any */
     const char *kind, *handler;       /* ids; NULL or "": any */
     const char *grid;                 /* likewise, or several with a space between them */
     instant filed_from, filed_before; /* 0: no limit */
@@ -51,6 +52,14 @@ struct request_list {
 struct request_list request_list_find(const struct request_reader *reader,
                                       const struct request_filter *filter, enum request_tab tab,
                                       size_t offset, size_t limit);
+
+/* What the tab of overdue requests holds. */
+struct request_overdue {
+    size_t n;
+    instant first_filed; /* when the oldest of them was filed */
+};
+struct request_overdue request_list_find_overdue(const struct request_reader *reader,
+                                                 const struct request_filter *filter);
 
 /* How many requests of the member's station were filed, and how many were done, since then. */
 struct request_news {

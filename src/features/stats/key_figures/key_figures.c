@@ -143,14 +143,6 @@ void key_station_count(const struct key_station *station, struct months months,
     arena_fini(&arena);
 }
 
-struct key_overdue key_station_find_overdue(const struct key_station *station, struct region region)
-{
-    struct figure figure = build_in(MEASURE_OVERDUE, false);
-    struct counted_rows rows = count_rows(
-        station->count, &figure, months_around(day_of_instant(station->now), A_MONTH), region);
-    return (struct key_overdue){(int64_t)rows.n, rows.n > 0 ? rows.all[rows.n - 1]->day : 0};
-}
-
 void key_sums_add(struct key_sums *total, const struct key_sums *more)
 {
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
@@ -159,14 +151,6 @@ void key_sums_add(struct key_sums *total, const struct key_sums *more)
         sum->is_known = sum->is_known || more->of[key].is_known;
         sum->is_supplemented = sum->is_supplemented || more->of[key].is_supplemented;
     }
-}
-
-void key_overdue_add(struct key_overdue *total, struct key_overdue more)
-{
-    if (more.n > 0 && (total->n == 0 || more.first_filed < total->first_filed)) {
-        total->first_filed = more.first_filed;
-    }
-    total->n += more.n;
 }
 
 struct amount key_amount(const struct key_station *station, const struct key_sums *sums,

@@ -54,16 +54,7 @@ struct region key_station_region(const struct key_station *station, size_t index
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out);
 
-/* The requests that are overdue now. */
-struct key_overdue {
-    int64_t n;
-    day_number first_filed; /* the day on which the oldest of them was filed */
-};
-struct key_overdue key_station_find_overdue(const struct key_station *station,
-                                            struct region region);
-
 void key_sums_add(struct key_sums *total, const struct key_sums *more);
-void key_overdue_add(struct key_overdue *total, struct key_overdue more);
 /* A rate has the colour that the station's figure gives it. `station` is NULL for a total of
  * several stations, which has no colour. */
 struct amount key_amount(const struct key_station *station, const struct key_sums *sums,

@@ -22,8 +22,7 @@ static struct key_row *read_rows(const struct builder *builder, const struct key
                                    .region = region,
                                    .name = {"", ""},
                                    .sums = sums[i],
-                                   .before = before[i],
-                                   .overdue = key_station_find_overdue(station, region)};
+                                   .before = before[i]};
     }
     return rows;
 }
@@ -48,7 +47,7 @@ static const struct key_station *begin_station(const struct builder *builder, co
 
 static bool has_records(const struct key_row *row)
 {
-    bool has_any = row->overdue.n > 0;
+    bool has_any = false;
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
         has_any = has_any || row->sums.of[key].n != 0;
     }
@@ -87,7 +86,6 @@ static void summarise_street(const struct builder *builder)
         row->name = catalogue->stations[i].name;
         key_sums_add(&summary->total.sums, &row->sums);
         key_sums_add(&summary->total.before, &row->before);
-        key_overdue_add(&summary->total.overdue, row->overdue);
         add_trend(builder, station, 0);
     }
     summary->chosen = summary->total;

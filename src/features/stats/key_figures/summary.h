@@ -20,7 +20,6 @@ struct key_row {
     struct region region;
     struct text name; /* empty for the records that lie in no grid */
     struct key_sums sums, before;
-    struct key_overdue overdue;
 };
 
 struct key_summary {

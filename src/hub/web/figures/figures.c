@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "hub/web/figures/view.h"
 #include "hub/web/frame.h"
+#include "hub/web/requests/rows.h"
 
 /* The menu offers the running period of each length, and so many before it. */
 static const struct {
@@ -149,19 +150,18 @@ static void put_overdue(const struct figures_page *page)
 {
     struct html *html = page->html;
     const struct key_row *row = &page->summary->chosen;
-    if (row->overdue.n == 0) {
+    struct request_overdue overdue = figures_find_overdue(page, row);
+    if (overdue.n == 0) {
         return;
     }
     html_put(html, "<p class=\"notice bad\">");
     html_icon(html, "mark-red");
     html_put(html, "<span class=\"grow\"><b class=\"red\">");
-    html_msg_with(html, MSG_TREND_OVERDUE, text_number(html->arena, row->overdue.n));
+    html_msg_with(html, MSG_TREND_OVERDUE, text_number(html->arena, (int64_t)overdue.n));
     html_put(html, "</b>");
-    html_msg_with(
-        html, MSG_TREND_OVERDUE_OLDEST,
-        text_date_year(html->arena, html->lang, instant_of_day(row->overdue.first_filed, 0)));
-    html_put(html, "</span><a href=\"" COUNTER_ROOT "/requests?view=overdue");
-    html_wrap(html, "&amp;grid=", row->region.grid, "");
+    html_msg_with(html, MSG_TREND_OVERDUE_OLDEST,
+                  text_date_year(html->arena, html->lang, overdue.first_filed));
+    html_wrap(html, "</span><a href=\"", figures_overdue_link(page, row), "");
     html_wrap(html, "\">", text_get(html->lang, MSG_TREND_OVERDUE_SHOW), "</a></p>\n");
 }
 
@@ -237,6 +237,7 @@ enum counter_next figures_show(struct turn *turn)
     struct figures_page page = {
         .html = &html,
         .summary = key_summary_make(turn->counter->key_figures, &question, turn->arena),
+        .reader = request_rows_begin(turn),
         .months = question.months,
         .names_station = own[0] == '\0' && catalogue->stations_len > 1};
     if (page.summary == NULL) {

@@ -73,8 +73,10 @@ static void put_cell(const struct figures_page *page, const struct column *colum
     struct html *html = page->html;
     html_wrap(html, "<td class=\"right\" data-label=\"", name_column(page, column), "\">");
     if (column->source == OVERDUE_NOW) {
-        html_wrap(html, row->overdue.n > 0 ? "<b class=\"red\">" : "",
-                  text_number(html->arena, row->overdue.n), row->overdue.n > 0 ? "</b>" : "");
+        size_t n = figures_find_overdue(page, row).n;
+        html_wrap(html, "<a href=\"", n > 0 ? figures_overdue_link(page, row) : NULL,
+                  "\"><b class=\"red\">");
+        html_wrap(html, "", text_number(html->arena, (int64_t)n), n > 0 ? "</b></a>" : "");
     } else if (column->source == OF_BEFORE) {
         figures_put_number(page, NULL, &row->before, column->key);
     } else {

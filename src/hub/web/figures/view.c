@@ -65,3 +65,28 @@ const char *figures_detail_link(const struct figures_page *page, const struct ke
                                                       : grid);
     return figures_ledger_link(page, row->station, path);
 }
+
+static struct request_filter filter_row(const struct figures_page *page, const struct key_row *row)
+{
+    return (struct request_filter){
+        .station = page->names_station && row->station != NULL ? row->station->id : NULL,
+        .grid = row->region.grid};
+}
+
+struct request_overdue figures_find_overdue(const struct figures_page *page,
+                                            const struct key_row *row)
+{
+    struct request_filter filter = filter_row(page, row);
+    return request_list_find_overdue(&page->reader, &filter);
+}
+
+const char *figures_overdue_link(const struct figures_page *page, const struct key_row *row)
+{
+    struct arena *arena = page->html->arena;
+    struct request_filter filter = filter_row(page, row);
+    const char *link = COUNTER_ROOT "/requests?view=overdue";
+    if (filter.station != NULL) {
+        link = arena_printf(arena, "%s&station=%s", link, filter.station);
+    }
+    return filter.grid != NULL ? arena_printf(arena, "%s&grid=%s", link, filter.grid) : link;
+}

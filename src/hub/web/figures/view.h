@@ -4,10 +4,12 @@
 
 #include "features/stats/key_figures/summary.h"
 #include "hub/web/html.h"
+#include "service/staff_api/request_list.h"
 
 struct figures_page {
     struct html *html;
     const struct key_summary *summary;
+    struct request_reader reader;
     struct months months;
     bool names_station; /* The member works at several stations, so links must name one. */
 };
@@ -28,6 +30,11 @@ const char *figures_ledger_link(const struct figures_page *page, const struct ke
 /* … the address of the figure's definition and rows, or NULL if the content has no such figure. */
 const char *figures_detail_link(const struct figures_page *page, const struct key_row *row,
                                 enum key_figure key);
+/* … the row's requests that are overdue now. The list of requests counts them, so that the number
+ * is the same on both ends of figures_overdue_link. */
+struct request_overdue figures_find_overdue(const struct figures_page *page,
+                                            const struct key_row *row);
+const char *figures_overdue_link(const struct figures_page *page, const struct key_row *row);
 
 /* cards.c: the four key figures. */
 void figures_put_cards(const struct figures_page *page);

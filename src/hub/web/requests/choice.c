@@ -117,6 +117,7 @@ struct request_choice request_choice_read(struct turn *turn, instant now)
     }
     choice.tab = tab >= 0 ? (enum request_tab)tab : REQUEST_TAB_OPEN;
     choice.page = (size_t)number;
+    filter->station = turn->member.station[0] == '\0' ? take_word(turn, "station", &choice) : "";
     filter->grid = take_word(turn, "grid", &choice);
     filter->kind = take_word(turn, "kind", &choice);
     filter->handler = take_word(turn, "who", &choice);
@@ -124,7 +125,7 @@ struct request_choice request_choice_read(struct turn *turn, instant now)
     take_search(turn, now, &choice);
     choice.is_filtered = filter->tickets != NULL || filter->grid[0] != '\0' ||
                          filter->kind[0] != '\0' || filter->handler[0] != '\0' ||
-                         choice.date[0] != '\0';
+                         choice.date[0] != '\0' || filter->station[0] != '\0';
     return choice;
 }
 
@@ -132,6 +133,7 @@ const char *request_choice_query(struct arena *arena, const struct request_choic
                                  enum request_tab tab, size_t page)
 {
     const char *const parts[][2] = {{"q", choice->encrypted},
+                                    {"station", choice->filter.station},
                                     {"grid", choice->filter.grid},
                                     {"kind", choice->filter.kind},
                                     {"who", choice->filter.handler},

@@ -1,7 +1,7 @@
 /* What the address of the list of requests chooses: the tab, the filters and the page.
  *
  *   view   a word of service/staff_api/request_list.h
- *   grid   kind   who      ids
+ *   grid   kind   who      ids; also station, for a member of all stations
  *   date   today, week, month, last_month, quarter, or own with `from` and `to` as YYYY-MM-DD
  *   q      words of the search, encrypted (hub/web/typed.h)
  *   page   from 1 */

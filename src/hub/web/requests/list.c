@@ -118,6 +118,23 @@ static void end_select(struct select *select)
     html_put(select->html, "</select>");
 }
 
+static void put_stations(const struct list_page *page)
+{
+    const struct catalogue *catalogue = store_catalogue(page->reader->store);
+    const char *chosen = page->choice->filter.station;
+    size_t n = catalogue != NULL ? catalogue->stations_len : 0;
+    if (page->reader->member->station[0] != '\0' || (n < 2 && chosen[0] == '\0')) {
+        return;
+    }
+    struct select select =
+        begin_select(page->html, "station", MSG_ADMIN_STATION, MSG_ADMIN_ALL_STATIONS, chosen);
+    for (size_t i = 0; i < n; i++) {
+        put_option(&select, catalogue->stations[i].id,
+                   text_in(catalogue->stations[i].name, page->html->lang));
+    }
+    end_select(&select);
+}
+
 static void put_grids(const struct list_page *page)
 {
     const struct catalogue *catalogue = store_catalogue(page->reader->store);
@@ -222,6 +239,7 @@ static void put_filters(const struct list_page *page)
     if (page->choice->words[0] != '\0') {
         put_words(page);
     }
+    put_stations(page);
     put_grids(page);
     put_kinds(page);
     put_handlers(page);

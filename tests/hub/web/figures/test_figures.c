@@ -328,6 +328,32 @@ static void test_later_changes_show(struct scene *scene)
               "66.7% 降了 上月 100.0% 到期 3 件，超时 1 件");
 }
 
+static void check_overdue(struct scene *scene, struct browser *browser, const char *query,
+                          const char *link_end, int n)
+{
+    struct arena *arena = &scene->arena;
+    look(browser, arena_printf(arena, "/figures?%s", query));
+    CHECK(says(browser, arena_printf(arena, "到今天还有 %d 件", n)));
+    CHECK(says(browser, arena_printf(arena, "%s\">看超时的事", link_end)));
+    look(browser, arena_printf(arena, "/requests?view=overdue&%s", query));
+    CHECK(says(browser, arena_printf(arena, "共 %d 件", n)));
+}
+
+static void test_the_overdue_list_agrees(struct scene *scene)
+{
+    struct browser *street = &scene->street;
+    check_overdue(scene, street, "", "view=overdue", 4);
+    check_overdue(scene, street, "station=s3", "view=overdue&amp;station=s3", 1);
+    CHECK(says(street, "<option value=\"s3\" selected>") &&
+          says(street, "view=all&amp;station=s3"));
+    check_overdue(scene, street, "station=demo&grid=g2", "station=demo&amp;grid=g2", 1);
+    check_overdue(scene, &scene->head, "station=s3", "view=overdue", 3);
+    look(street, "/figures");
+    CHECK(says(street, "station=demo\"><b class=\"red\">3</b>"));
+    look(street, "/ledger/figures?station=demo");
+    CHECK(says(street, "<p class=\"muted\">S · "));
+}
+
 int main(void)
 {
     struct scene scene;
@@ -338,6 +364,7 @@ int main(void)
     test_rights_and_bad_addresses(&scene);
     test_only_changed_months_are_counted(&scene);
     test_later_changes_show(&scene);
+    test_the_overdue_list_agrees(&scene);
     end(&scene);
     return check_done();
 }
