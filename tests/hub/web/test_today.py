@@ -43,6 +43,7 @@ class TodayTest(PageTest):
                     deviceScaleFactor=1, mobile=False)
         self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), 320)
         browser.ask("Emulation.clearDeviceMetricsOverride")
+        browser.wait("innerWidth > 320")
         browser.follow("#pressing button")
         self.assertEqual(len(self.hub.report("request", state="taken")), 1)
 

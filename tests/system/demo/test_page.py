@@ -239,7 +239,8 @@ class PageTest(DemoBrowserTest):
         self.assertIn("--lang zh", self.browser.value(note))
         self.assertIn("中文", self.browser.value(note))
         self.begin_visit()
-        self.assertEqual(self.tap("中文").lang, "zh")
+        self.tap("中文")
+        self.wait_kiosk(lambda tree: tree.lang == "zh", "Chinese")
         new_tab = self.browser.ask("Target.createTarget", url="about:blank")["targetId"]
         for tab in (self.demo_tab, new_tab):
             self.browser.use_tab(tab)
