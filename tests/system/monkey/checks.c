@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "kiosk/app/alert.h"
 #include "kiosk/screens/inspect.h"
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"
@@ -241,8 +242,9 @@ static void let_it_wipe(struct monkey *monkey)
             look(monkey);
         }
     }
-    /* An untouched home stays as it is. */
-    if (app_location(app)->screen != SCREEN_ATTRACT && !str_equal(app_screen_name(app), "home")) {
+    /* An untouched home stays as it is, and so does the page of an open alarm. */
+    if (app_location(app)->screen != SCREEN_ATTRACT && !str_equal(app_screen_name(app), "home") &&
+        !alert_is_waited_for(app)) {
         monkey_fail(monkey, "it does not forget who left");
     }
     look(monkey);
