@@ -284,9 +284,10 @@ static void view_pin(const struct layout *layout, const struct plan_point *point
     const struct style *style = &canvas->app->style;
     struct draw_node node = node_of(canvas, point);
     bool is_chosen = layout->look->point == point;
+    colour edge = style->theme == THEME_CONTRAST ? line_ink : style->accent.deep;
     draw_frame(canvas->ui.list, mark->box, style->radius_tag_px,
-               is_chosen ? style->accent.fill : back_of(canvas, &node), style->accent.deep,
-               style_px(style, 3), EDGE_SOLID);
+               is_chosen ? style->accent.fill : back_of(canvas, &node), edge, style_px(style, 3),
+               EDGE_SOLID);
     draw_icon(canvas->ui.list, box_inset(mark->box, mark->box.w / 5, mark->box.h / 5),
               plan_kind_icon(point->kind), is_chosen ? style->accent.on_fill : style->accent.deep,
               0);
