@@ -46,7 +46,7 @@ endforeach()
 # action, so each cause also has a direct test; that of the first three is in test_last_word.c.
 add_test(NAME sim_seed_314193 COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --hours 2 --seed 314193)
 yizhan_long_tests(sim_seed_314193)
-foreach(seed 9380 9508 9611 200703 301704 301798)
+foreach(seed 9380 9508 9611 200703 301704 301798 400162)
   add_test(NAME sim_seed_${seed} COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --seed ${seed})
   yizhan_long_tests(sim_seed_${seed})
 endforeach()
