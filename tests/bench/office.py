@@ -42,7 +42,7 @@ SAMPLES = {
     "resident": "SELECT r.id FROM resident r JOIN op o ON o.n = r.op"
                 " WHERE o.body LIKE '%\"keeper-0\"%' ORDER BY r.op LIMIT 3",
 }
-# What is typed, by whom, and the kind of result that it must find. street.c makes these people.
+# Each row has the query, the member and the expected kind of result. street.c makes these people.
 SEARCHES = (
     ("王伟伟", "head street", "residents"),
     ("王", "head", "residents"),
@@ -53,7 +53,7 @@ SEARCHES = (
     ("漏水", "greeter", None),
     ("没有这个人", "head street", None),
 )
-# What the other members have open.
+# The pages that the other members keep open.
 OPEN_PAGES = ("", "", "/requests", "/guests")
 
 PAGE_MS, SEARCH_MS = 50, 200

@@ -47,7 +47,7 @@ void care_tab(struct ledger_call *call, const char *id, const char *label, bool 
               const char *go);
 void care_tool(struct ledger_call *call, const char *id, const char *icon, const char *label,
                const char *go);
-/* What was noted with the entry of this op, or "". The caller has checked the right. */
+/* Returns the notes of the entry that this op made, or "". The caller has checked the right. */
 const char *care_read_notes(struct ledger_call *call, int64_t op);
 /* Their last entries, the latest first, each with a button that takes it back. */
 void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,

@@ -6,7 +6,7 @@
 
 struct json_t;
 
-/* What is out, late or runs out: the answer to “shelf”. */
+/* Shows the answer to “shelf”: the items that are lent, overdue or low in stock. */
 void page_shelf(struct html *html, const struct json_t *answer);
 /* 签领表, the answer to “receipts”. Returns false if there is no such sheet. */
 bool page_receipts(struct html *html, const struct json_t *answer);

@@ -12,7 +12,7 @@
 struct json_t;
 
 enum { MATTERS_MAX = 300 };
-/* Whoever was not rung up by then has forgotten what it was about. */
+/* A follow-up call is dropped when it is this late, because the resident will not remember. */
 enum { TO_RING_LATE_S = 14 * DAY_S };
 /* How many open requests, and follow-up calls, did not fit into the list. */
 struct matters_left_out {

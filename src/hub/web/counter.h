@@ -94,7 +94,7 @@ struct job_steps {
 
 enum { ADMIN_VERSION_SIZE = 17, ADMIN_NONCE_SIZE = 25 };
 
-/* What is stored with a job's op, in the same transaction, if that op is accepted. */
+/* Extra data that the hub stores in the same transaction as a job's op, if it accepts that op. */
 struct job_addition {
     void (*store)(struct counter_job *job, struct store *store);
     void (*destroy)(struct job_addition *addition);

@@ -161,7 +161,7 @@ static void put_guest(struct html *html, const json_t *guest, bool is_first)
     html_put(html, "</li>\n");
 }
 
-/* What was found is not live, because another tab may have looked for somebody else since. */
+/* Search results do not refresh, because another tab may have searched for somebody else since. */
 static void put_booked(struct html *html, const json_t *answer, const char *find)
 {
     size_t i, n = 0;

@@ -68,12 +68,12 @@ void intake_put_choice(struct intake *intake, const char *name, const char *valu
 
 /* ---- page_request.c ---- */
 
-/* Answers for the form at `path`, which is not offered. What was entered is shown, with a note. */
+/* The form at `path` is no longer offered. Shows the clerk's input above the staff's own note. */
 enum counter_next intake_answer_withdrawn(struct intake *intake, const char *path);
 
 /* ---- notices.c ---- */
 
-/* What was entered into a form that is no longer offered, if anything. */
+/* Shows the clerk's input to a form that is no longer offered, if there is any. */
 void intake_put_stranded(struct intake *intake);
 /* Says where a danger must go instead, if the staff's own note can never be urgent. */
 void intake_put_danger_advice(struct intake *intake);
