@@ -30,6 +30,10 @@ class Tab:
         address = address or re.search(r'action="([^"]*)"', form)[1]
         self.page = self.client.ask(address, fields | typed)[1]
 
+    def text(self):
+        """The page without its markup, whose random ids may contain any few digits."""
+        return re.sub(r"<[^>]*>", " ", self.page)
+
     def write(self, text):
         self.submit('name="text"', text=text)
 
@@ -115,7 +119,8 @@ class DraftsTest(PageTest):
         for tab in tabs:
             tab.submit('value="people.save"')
         self.assertIn("孙立秋", tabs[0].page)
-        self.assertNotIn("0102", tabs[0].page)
+        self.assertIn("0101", tabs[0].text())
+        self.assertNotIn("0102", tabs[0].text())
         self.assertEqual(self.drafts(), 0)
 
     def typed_but_not_sent(self):
@@ -163,7 +168,8 @@ class DraftsTest(PageTest):
         second.write("13900000104")
         second.submit('value="people.save"')
         self.assertIn("李小寒", second.page)
-        self.assertNotIn("0103", second.page)
+        self.assertIn("0104", second.text())
+        self.assertNotIn("0103", second.text())
 
     def a_duplicated_tab_starts_afresh(self, browser):
         original, = browser.tabs()
