@@ -539,41 +539,6 @@ static const char migration_8[] =
     "CREATE TABLE unpublished(kiosk TEXT NOT NULL, member TEXT NOT NULL, station TEXT NOT NULL,"
     "  at INTEGER NOT NULL, PRIMARY KEY(kiosk, member, station)) STRICT, WITHOUT ROWID;";
 
-static const char migration_9[] =
-    "CREATE INDEX ticket_lead ON ticket(lead) WHERE lead <> number;"
-    /* Seconds from the session's start to the party's own time (core/domain/turn.h); -1: it has
-       none. */
-    "ALTER TABLE booking ADD COLUMN turn_s INTEGER NOT NULL DEFAULT -1;"
-    /* Booked with the phone number of somebody else who comes, too. */
-    "ALTER TABLE booking ADD COLUMN is_sharer INTEGER NOT NULL DEFAULT 0;"
-    /* Of a room that is booked as a whole: how many come, and the id of what for. */
-    "ALTER TABLE booking ADD COLUMN guests INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE booking ADD COLUMN purpose TEXT NOT NULL DEFAULT '';"
-
-    /* The slots of a room that a booking has beside its own session. */
-    "CREATE TABLE booking_slot(op INTEGER NOT NULL, session TEXT NOT NULL,"
-    "  PRIMARY KEY(op, session)) STRICT, WITHOUT ROWID;"
-    "CREATE INDEX booking_slot_session ON booking_slot(session);"
-
-    /* Hub: features/booking/collect.h, by the op in whose envelope the name stands. */
-    "CREATE TABLE named(op INTEGER PRIMARY KEY, lead TEXT NOT NULL,"
-    "  is_child INTEGER NOT NULL) STRICT;"
-    "CREATE INDEX named_lead ON named(lead);"
-
-    /* features/booking/queue.h, by the op that took it. Replicated to its station. */
-    "CREATE TABLE queue_number("
-    "  id BLOB PRIMARY KEY,"
-    "  station TEXT NOT NULL,"
-    "  kiosk TEXT NOT NULL,"
-    "  queue TEXT NOT NULL," /* content id */
-    "  number INTEGER NOT NULL,"
-    "  at INTEGER NOT NULL,"
-    "  place INTEGER NOT NULL," /* orders those of one second */
-    "  called_at INTEGER NOT NULL DEFAULT 0"
-    ") STRICT, WITHOUT ROWID;"
-    "CREATE INDEX queue_number_at ON queue_number(queue, at);"
-    "CREATE INDEX queue_number_called ON queue_number(called_at);";
-
 const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {migration_1_nodes, migration_1_ops, migration_1_bookings, migration_1_hub},
     {migration_2},
@@ -585,7 +550,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {migration_6_cards, migration_6_things, migration_6_pictures},
     {migration_7},
     {migration_8},
-    {migration_9},
+    {format_9},
     {format_10_alarm, format_10_people, format_10_care, format_10_wall, format_10_matching,
      format_10_teams, format_10_roster},
     {format_11_figures, format_11_census, format_11_supplement, format_11_map},
@@ -595,6 +560,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
      format_13_alarm_links},
     {format_14_missed_words, format_14_logins},
     {format_15_requests, format_15_search, format_15_admin, format_15_photos, format_15_indexes},
+    {format_16_editor},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

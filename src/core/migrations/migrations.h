@@ -16,6 +16,7 @@ extern const int migrations_len;
     "CASE WHEN instr(body, '\"station\":\"') THEN substr(body, instr(body, '\"station\":\"') + 11," \
     " instr(substr(body, instr(body, '\"station\":\"') + 11), '\"') - 1) END"
 
+extern const char format_9[];
 /* The parts of format 10, each in a file of its name. */
 extern const char format_10_alarm[], format_10_people[], format_10_care[], format_10_wall[],
     format_10_matching[], format_10_teams[], format_10_roster[];
@@ -41,6 +42,8 @@ extern const char format_15_search[];
 extern const char format_15_admin[];
 extern const char format_15_photos[];
 extern const char format_15_indexes[];
+/* … and of format 16. */
+extern const char format_16_editor[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[], report_access_view[];
