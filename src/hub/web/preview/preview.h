@@ -1,0 +1,46 @@
+/* The card that shows a page of the kiosk as visitors will see it, and says which texts do not fit.
+ * The program yizhan-preview draws the pictures with the kiosk's own layout code. If that program
+ * is missing or fails, the card says so, and the rest of the page is not affected.
+ *
+ * The card is one <section id="preview" class="preview-card">, at most 21rem wide. It has no <form>
+ * of its own, and none of its fields is sent with a form, so it may be inside or beside one. */
+#ifndef HUB_WEB_PREVIEW_PREVIEW_H
+#define HUB_WEB_PREVIEW_PREVIEW_H
+
+#include "features/studio/studio.h"
+#include "hub/web/counter_private.h"
+
+/* Without script, the card's button sends the editor's form to its usual address with this field
+ * set to "1". The editor then saves nothing, and shows the form again with what was typed. */
+#define PREVIEW_FIELD "preview"
+
+struct preview_subject {
+    const struct studio *studio; /* of the signed-in member; it names the station */
+    enum content_kind kind;
+    const char *id; /* of the object, or of a menu or a season */
+    /* The content that objects_try returned for an object that is being typed. It is only read
+     * during the call. NULL stands for the studio's draft. */
+    const struct json_t *content;
+    /* The object has errors or is still empty. The card then has no picture, and says why. */
+    bool is_incomplete;
+    instant at; /* 0 is now, or the first moment at which visitors are offered the object */
+
+    /* The last two are set if the object is being typed, and are NULL otherwise. */
+    const char *form; /* the id of the editor's <form> */
+    /* The address, after COUNTER_ROOT, to which preview.js posts that form's fields after each
+     * pause in the typing. Its route needs ROUTE_NO_DRAFT. It answers with HTML that contains the
+     * card, either a whole page or a fragment. The script takes the card from it, and also the
+     * inside of each other element that has an id and the attribute `data-follows`, such as the
+     * line with an activity's next dates. */
+    const char *follow;
+};
+
+/* Whether objects of this kind have a page at the kiosk. */
+bool preview_can_show(enum content_kind kind);
+/* Writes the card, or nothing for a kind without a page. It may wait for the preview program. */
+void preview_put_card(struct turn *turn, struct html *html, const struct preview_subject *subject);
+
+/* Answers the addresses of the card's pictures. */
+turn_handler preview_show_picture;
+
+#endif
