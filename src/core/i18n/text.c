@@ -90,6 +90,17 @@ const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const c
     return filled;
 }
 
+/* A message's identifier has an underscore where a word of the content has a hyphen. */
+static bool spells(const char *identifier, const char *word)
+{
+    for (; *word != '\0'; identifier++, word++) {
+        if (*identifier != (*word == '-' ? '_' : *word)) {
+            return false;
+        }
+    }
+    return *identifier == '\0';
+}
+
 const char *text_word(enum lang lang, const char *group, const char *word)
 {
     assert(lang < LANG_COUNT);
@@ -97,7 +108,7 @@ const char *text_word(enum lang lang, const char *group, const char *word)
     for (size_t i = 0; i < MSG_COUNT; i++) {
         const char *key = lang_keys[i];
         if (strncmp(key, group, group_len) == 0 && key[group_len] == '.' &&
-            strcmp(key + group_len + 1, word) == 0) {
+            spells(key + group_len + 1, word)) {
             return lang_table[lang][i];
         }
     }
