@@ -1,0 +1,33 @@
+/* The field with which staff upload, describe, replace or remove the picture of an information
+ * page. It stands for the page's key `photo`.
+ *
+ * The form around it needs the hidden fields of html_form and a draft's permit
+ * (hub/web/draft_forms.h). Without script, the field's own button sends the whole form with the
+ * file, the hub keeps the form as its draft, and the browser returns to the draft's page. The names
+ * of its fields begin with "f.picture". */
+#ifndef HUB_WEB_PICTURES_FIELD_H
+#define HUB_WEB_PICTURES_FIELD_H
+
+#include <jansson.h>
+
+#include "features/studio/studio.h"
+#include "hub/web/counter_private.h"
+
+struct picture_field {
+    const struct studio *studio;
+    const char *photo;  /* the page's `photo` in the studio's draft; NULL or "": it has none */
+    const char *fields; /* the form as it was sent, or its draft's fields; "": nothing was typed */
+};
+
+/* Writes the field with its label and hint. `problem` is shown below it, and may be NULL. */
+void picture_field_put(const struct turn *turn, struct html *html,
+                       const struct picture_field *field, const char *problem);
+
+/* Returns the value of the page's `photo` for objects_put, which the caller owns, or NULL if the
+ * page is to have no picture. A new picture is an object (features/studio/page_photo.h). If the
+ * field cannot be used, *problem is set to a sentence in the turn's arena, and otherwise to NULL.
+ */
+json_t *picture_field_take(const struct turn *turn, const struct picture_field *field,
+                           const char **problem);
+
+#endif
