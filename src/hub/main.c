@@ -20,12 +20,15 @@
 #include "features/requests/jot_repair.h"
 #include "hub/census_job.h"
 #include "hub/counter_port.h"
+#include "hub/dispatch.h"
 #include "hub/door.h"
 #include "hub/http/http.h"
+#include "hub/http/http_client.h"
 #include "hub/http/http_listen.h"
 #include "hub/readers.h"
 #include "hub/recorder.h"
 #include "hub/repairer.h"
+#include "hub/route_table.h"
 #include "hub/routes.h"
 #include "hub/sender.h"
 #include "hub/shell.h"
@@ -35,6 +38,7 @@
 #include "service/engine/data.h"
 #include "service/engine/examiner.h"
 #include "service/engine/step.h"
+#include "service/public/switch.h"
 
 #define LOG_MODULE "hub"
 #include "base/log.h"
@@ -48,6 +52,9 @@ enum value {
     VALUE_COUNTER,
     VALUE_CONTENT,
     VALUE_PUBLIC_URL,
+    VALUE_PUBLIC_LISTEN,
+    VALUE_PROXY,
+    VALUE_PHONES,
     VALUE_KEY,
     VALUES_LEN
 };
@@ -68,6 +75,15 @@ static const struct program_option options[VALUES_LEN] = {
                        OPTION_REQUIRED},
     [VALUE_PUBLIC_URL] = {"--public-url", "URL", "the base URL for the QR codes on slips",
                           OPTION_OPTIONAL},
+    [VALUE_PUBLIC_LISTEN] = {"--public-listen", "HOST:PORT",
+                             "plain HTTP address that serves only the public pages, for a proxy",
+                             OPTION_OPTIONAL},
+    [VALUE_PROXY] = {"--proxy", "ADDRESS",
+                     "a proxy on another machine whose X-Forwarded-For header is believed",
+                     OPTION_OPTIONAL},
+    [VALUE_PHONES] = {"--phones", "on|off",
+                      "whether visitors may act from their own phones (default: off)",
+                      OPTION_OPTIONAL},
     [VALUE_KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
 };
 
@@ -81,8 +97,9 @@ static const struct program program = {
 
 struct settings {
     const char *db, *content, *key, *counter;
-    struct http_address address, tls_address;
-    bool has_tls;
+    struct http_address address, tls_address, public_address;
+    bool has_tls, has_public, takes_phones;
+    uint64_t proxy;
     char public_url[PUBLIC_URL_MAX + 1];
 };
 
@@ -101,6 +118,23 @@ static int take_address(const char *option, const char *text, struct http_addres
                                 option, text);
     }
     return 0;
+}
+
+static int take_public(const char *const *values, struct settings *out)
+{
+    const char *phones = values[VALUE_PHONES], *proxy = values[VALUE_PROXY];
+    out->takes_phones = phones != NULL && str_equal(phones, "on");
+    if (phones != NULL && !out->takes_phones && !str_equal(phones, "off")) {
+        return options_complain(&program, "--phones “%s”: expected on or off", phones);
+    }
+    if (proxy != NULL && !http_client_parse(proxy, &out->proxy)) {
+        return options_complain(&program, "--proxy “%s”: expected an IP address, such as 10.0.0.2",
+                                proxy);
+    }
+    out->has_public = values[VALUE_PUBLIC_LISTEN] != NULL;
+    return out->has_public
+               ? take_address("--public-listen", values[VALUE_PUBLIC_LISTEN], &out->public_address)
+               : 0;
 }
 
 /* 0, or the exit status after a sentence was printed. */
@@ -126,6 +160,7 @@ static int settings_take(const char *const *values, struct settings *out)
         wrong = take_address("--tls", values[VALUE_TLS], &out->tls_address);
     }
     out->counter = values[VALUE_COUNTER];
+    wrong = wrong != 0 ? wrong : take_public(values, out);
     if (wrong != 0) {
         return wrong;
     }
@@ -159,6 +194,8 @@ struct running {
     struct census_job census;
     struct routes *routes;
     struct http *http, *https; /* NULL without --tls */
+    struct http *public_http;  /* NULL without --public-listen */
+    struct dispatch *dispatch;
     struct hub_tls tls;
     struct buf tls_word;
     struct counter *counter;
@@ -263,13 +300,20 @@ static enum status listen_everywhere(const struct settings *settings, struct run
     struct http_limits limits = http_limits_usual;
     tls.tls = &out->tls.pem;
     /* Each listener gets the same share of the files that this process may open. */
-    unsigned listeners = 1U + (settings->has_tls ? 1U : 0U) + (settings->counter != NULL ? 1U : 0U);
+    unsigned listeners = 1U + (settings->has_tls ? 1U : 0U) +
+                         (settings->counter != NULL ? 1U : 0U) + (settings->has_public ? 1U : 0U);
     limits.connections_max = http_connections_fit(listeners * limits.connections_max) / listeners;
     out->port.connections_max = limits.connections_max;
     enum status status =
         http_start(&settings->address, &limits, &handler, &out->http, why, why_size);
     if (status == OK && settings->has_tls) {
         status = http_start(&tls, &limits, &handler, &out->https, why, why_size);
+    }
+    if (status == OK && settings->has_public) {
+        handler = routes_public_handler(out->routes);
+        limits.sheds_idle = true;
+        status = http_start(&settings->public_address, &limits, &handler, &out->public_http, why,
+                            why_size);
     }
     if (status == OK) {
         (void)counter_port_open(&out->port);
@@ -304,6 +348,13 @@ static enum status start_threads(struct hub_data *data, const struct settings *s
         snprintf(why, why_size, "the journal's thread cannot be started");
         return status;
     }
+    dispatch_create(&(struct dispatch_setup){.table = route_table,
+                                             .host = {env, &data->keys, &contact_cost_real},
+                                             .shell = out->shell,
+                                             .readers = out->readers,
+                                             .recorder = out->recorder},
+                    &out->dispatch);
+    routes_set_dispatch(out->routes, out->dispatch, settings->proxy);
     status = examiner_start(&(struct examiner_setup){.db_path = settings->db, .env = env},
                             &out->examiner);
     if (status != OK) {
@@ -323,6 +374,10 @@ static enum status running_start(struct hub_data *data, const struct settings *s
                                     .role = STORE_HUB,
                                     .env = env,
                                     .is_locked = true};
+    if (status == OK && public_switch_set(data->store, settings->takes_phones) != OK) {
+        snprintf(why, why_size, "the database cannot be written");
+        status = ERR_IO;
+    }
     if (status == OK) {
         status = readers_start(&reading, &out->readers, why, why_size);
     }
@@ -374,7 +429,8 @@ static void save_logins(struct running *running)
 /* What is queued is done, what is held answered, and the answers are out before the end. */
 static void running_end(struct running *running)
 {
-    struct http *listeners[] = {running->http, running->https, running->port.http};
+    struct http *listeners[] = {running->http, running->https, running->port.http,
+                                running->public_http};
     enum { LISTENERS = sizeof listeners / sizeof listeners[0] };
     for (size_t i = 0; i < LISTENERS; i++) {
         if (listeners[i] != NULL) {
@@ -386,6 +442,7 @@ static void running_end(struct running *running)
         shell_stop(running->shell);
         shell_join(running->shell);
     }
+    recorder_end(running->recorder);
     repairer_end(running->repairer);
     if (running->door != NULL) {
         door_end(running->door);
@@ -403,14 +460,29 @@ static void running_end(struct running *running)
     buf_fini(&running->tls_word);
     hub_tls_close(&running->tls);
     routes_destroy(running->routes);
+    dispatch_destroy(running->dispatch);
     door_destroy(running->door);
     counter_destroy(running->counter);
     tls_counter_close(running->port.tls);
     sender_destroy(running->sender);
     shell_destroy(running->shell);
     hub_close(running->hub);
-    recorder_end(running->recorder);
     examiner_end(running->examiner);
+}
+
+static void print_addresses(const struct running *running)
+{
+    printf("listening on %s\n", http_url(running->http));
+    if (running->https != NULL) {
+        printf("listening on %s\n", http_url(running->https));
+    }
+    if (running->port.http != NULL) {
+        printf("the counter's page is %s\n", http_url(running->port.http));
+    }
+    if (running->public_http != NULL) {
+        printf("the public pages are at %s\n", http_url(running->public_http));
+    }
+    fflush(stdout);
 }
 
 static int run(const struct settings *settings, const sigset_t *signals)
@@ -450,14 +522,7 @@ static int run(const struct settings *settings, const sigset_t *signals)
     }
     bool is_noted = note_counter(&running);
     routes_set_starting(running.routes, false);
-    printf("listening on %s\n", http_url(running.http));
-    if (running.https != NULL) {
-        printf("listening on %s\n", http_url(running.https));
-    }
-    if (running.port.http != NULL) {
-        printf("the counter's page is %s\n", http_url(running.port.http));
-    }
-    fflush(stdout);
+    print_addresses(&running);
     service_tell_ready();
     wait_for_signal(&running, is_noted, signals);
     LOG_INFO("stopping");

@@ -7,12 +7,13 @@
 #include <string.h>
 
 #include "base/arena.h"
-#include "base/hash.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "core/store/damage.h"
 #include "hub/alarm_page.h"
+#include "hub/dispatch.h"
 #include "hub/door.h"
+#include "hub/http/http_client.h"
 #include "hub/metrics.h"
 #include "hub/pages.h"
 #include "hub/rate.h"
@@ -37,6 +38,8 @@ struct routes {
     const char *tls_word; /* NULL: no TLS of our own */
     struct door *door;    /* NULL: no pages for the counter */
     bool is_door_for_all;
+    struct dispatch *dispatch; /* NULL: no folder adds routes */
+    uint64_t proxy;
     pthread_mutex_t pages; /* protects what follows, up to the rate */
     struct store *reader;
     struct arena arena; /* of one page */
@@ -217,30 +220,11 @@ static void handle_metrics(struct routes *routes, struct http_request *request)
                                  .body_len = strlen(text)});
 }
 
-static bool is_loopback(uint64_t peer)
-{
-    return peer == 0 || peer >> 24 == 127;
-}
-
-/* Whom to count by. Behind a proxy on this machine every client has its address, so there the one
- * that it names last counts; from elsewhere the header is anybody's invention. */
-static uint64_t client_of(struct http_request *request)
-{
-    uint64_t peer = http_peer(request);
-    const char *via = http_header(request, "X-Forwarded-For");
-    if (via == NULL || !is_loopback(peer)) {
-        return peer;
-    }
-    const char *comma = strrchr(via, ',');
-    const char *last = comma != NULL ? comma + 1 : via;
-    return hash_text(HASH_BEGIN, last + strspn(last, " \t"));
-}
-
 static void handle_ticket(struct routes *routes, struct http_request *request)
 {
     int64_t now_ms = routes->env->mono_ms(routes->env->ctx);
     instant now = routes->env->wall(routes->env->ctx);
-    uint64_t peer = client_of(request);
+    uint64_t peer = http_client(request, routes->proxy);
     struct hub_page page;
     if (!rate_take(&routes->rate, peer, PAGE_COST, now_ms)) {
         page_too_often(&routes->arena, now, &page);
@@ -371,13 +355,13 @@ static bool has_counter(struct routes *routes)
 
 static void handle_counter(struct routes *routes, struct http_request *request)
 {
-    if (!has_counter(routes) || (!request->is_tls && !is_loopback(http_peer(request)))) {
+    if (!has_counter(routes) || (!request->is_tls && !http_peer_is_loopback(http_peer(request)))) {
         answer_text(routes, request, 404, "there is nothing here\n");
         return;
     }
     struct door_arrival arrival = {.reader = routes->reader,
                                    .rate = &routes->rate,
-                                   .client = client_of(request),
+                                   .client = http_client(request, routes->proxy),
                                    .is_for_all = routes->is_door_for_all};
     door_handle(routes->door, request, &arrival);
 }
@@ -387,7 +371,7 @@ static void handle_counter(struct routes *routes, struct http_request *request)
 enum match { MATCH_WHOLE, MATCH_PREFIX };
 enum way { WAY_ANY, WAY_PLAIN, WAY_TLS };
 
-static const struct route {
+static const struct own_route {
     const char *path;
     enum match match;
     const char *allow;
@@ -408,10 +392,10 @@ static const struct route {
     {COUNTER_ROOT, MATCH_PREFIX, "GET, HEAD, POST", handle_counter, WAY_PLAIN},
 };
 
-static const struct route *find_route(const char *path)
+static const struct own_route *find_route(const char *path)
 {
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
-        const struct route *route = &table[i];
+        const struct own_route *route = &table[i];
         if (route->match == MATCH_WHOLE ? str_equal(path, route->path)
                                         : str_starts(path, route->path)) {
             return route;
@@ -420,10 +404,18 @@ static const struct route *find_route(const char *path)
     return NULL;
 }
 
+static const struct route *find_added(const struct routes *routes, const char *path)
+{
+    return routes->dispatch != NULL ? dispatch_find(routes->dispatch, path) : NULL;
+}
+
 static size_t body_max(void *ctx, const char *method, const char *path)
 {
-    (void)ctx;
-    const struct route *route = find_route(path);
+    const struct route *added = find_added(ctx, path);
+    const struct own_route *route = find_route(path);
+    if (added != NULL) {
+        return str_equal(method, "GET") || str_equal(method, "HEAD") ? 0 : added->body_max;
+    }
     if (route == NULL || !str_equal(method, "POST")) {
         return 0;
     }
@@ -443,10 +435,10 @@ static size_t body_max(void *ctx, const char *method, const char *path)
 }
 
 /* allow: methods as in the header of that name. */
-static bool is_allowed(const struct route *route, const char *method)
+static bool is_allowed(const char *allow, const char *method)
 {
     size_t len = strlen(method);
-    for (const char *at = route->allow; *at != '\0'; at += strspn(at, ", ")) {
+    for (const char *at = allow; *at != '\0'; at += strspn(at, ", ")) {
         size_t word_len = strcspn(at, ",");
         if (word_len == len && memcmp(at, method, len) == 0) {
             return true;
@@ -456,22 +448,37 @@ static bool is_allowed(const struct route *route, const char *method)
     return false;
 }
 
-static bool is_on_the_way(const struct route *route, const struct http_request *request)
+static bool is_on_the_way(const struct own_route *route, const struct http_request *request)
 {
     return route->way == WAY_ANY || (route->way == WAY_TLS) == request->is_tls;
 }
 
-static void handle_route(struct routes *routes, const struct route *route,
+static void refuse_method(struct routes *routes, struct http_request *request, const char *allow)
+{
+    static const char text[] = "this address does not take that method\n";
+    answer(routes, request,
+           &(struct http_answer){.status = 405,
+                                 .type = "text/plain; charset=utf-8",
+                                 .body = text,
+                                 .body_len = sizeof text - 1,
+                                 .allow = allow});
+}
+
+static void handle_added(struct routes *routes, const struct route *route,
                          struct http_request *request)
 {
-    if (!is_allowed(route, request->method)) {
-        static const char text[] = "this address does not take that method\n";
-        answer(routes, request,
-               &(struct http_answer){.status = 405,
-                                     .type = "text/plain; charset=utf-8",
-                                     .body = text,
-                                     .body_len = sizeof text - 1,
-                                     .allow = route->allow});
+    if (is_allowed(route->allow, request->method)) {
+        dispatch_handle(routes->dispatch, route, request, http_client(request, routes->proxy));
+    } else {
+        refuse_method(routes, request, route->allow);
+    }
+}
+
+static void handle_route(struct routes *routes, const struct own_route *route,
+                         struct http_request *request)
+{
+    if (!is_allowed(route->allow, request->method)) {
+        refuse_method(routes, request, route->allow);
     } else if (route->handle == handle_call) {
         handle_call(routes, request);
     } else {
@@ -485,11 +492,38 @@ static void handle_route(struct routes *routes, const struct route *route,
 static void handle(void *ctx, struct http_request *request)
 {
     struct routes *routes = ctx;
-    const struct route *route = find_route(request->path);
-    if (route == NULL || !is_on_the_way(route, request)) {
+    const struct own_route *route = find_route(request->path);
+    const struct route *added = find_added(routes, request->path);
+    if (added != NULL) {
+        handle_added(routes, added, request);
+    } else if (route == NULL || !is_on_the_way(route, request)) {
         answer_text(routes, request, 404, "there is nothing here\n");
     } else {
         handle_route(routes, route, request);
+    }
+}
+
+/* An alarm's link has the public address too. */
+static bool is_public(const struct routes *routes, const char *path)
+{
+    const struct route *added = find_added(routes, path);
+    const struct own_route *route = find_route(path);
+    return added != NULL
+               ? added->is_public
+               : route != NULL && (route->handle == handle_alarm || route->handle == handle_ticket);
+}
+
+static size_t public_body_max(void *ctx, const char *method, const char *path)
+{
+    return is_public(ctx, path) ? body_max(ctx, method, path) : 0;
+}
+
+static void handle_public(void *ctx, struct http_request *request)
+{
+    if (is_public(ctx, request->path)) {
+        handle(ctx, request);
+    } else {
+        answer_text(ctx, request, 404, "there is nothing here\n");
     }
 }
 
@@ -497,7 +531,7 @@ static void handle(void *ctx, struct http_request *request)
 static void handle_alone(void *ctx, struct http_request *request)
 {
     struct routes *routes = ctx;
-    const struct route *route = find_route(request->path);
+    const struct own_route *route = find_route(request->path);
     if (route != NULL && route->handle == handle_counter) {
         handle_route(routes, route, request);
     } else if (str_equal(request->path, "/")) {
@@ -558,6 +592,19 @@ void routes_set_door(struct routes *routes, struct door *door, bool is_for_all)
     routes->door = door;
     door_count_in(door, routes->answers);
     routes->is_door_for_all = is_for_all;
+}
+
+void routes_set_dispatch(struct routes *routes, struct dispatch *dispatch, uint64_t proxy)
+{
+    routes->dispatch = dispatch;
+    routes->proxy = proxy;
+    dispatch_count_in(dispatch, routes->answers);
+}
+
+struct http_handler routes_public_handler(struct routes *routes)
+{
+    return (struct http_handler){
+        .ctx = routes, .body_max = public_body_max, .handle = handle_public};
 }
 
 struct http_handler routes_handler(struct routes *routes)

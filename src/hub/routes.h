@@ -10,6 +10,7 @@
  *   …    /counter…                      the page for staff at the counter (hub/door.h), where the
  *                                      operator or content says so; by plain HTTP only to this
  *                                      machine and its proxy
+ *   …    others                        the routes that folders add (hub/route_table.c)
  * HEAD as GET; another method 405; anything else 404. Staff pages and the slow questions of staff
  * at kiosks go to the readers (hub/readers.h). The other pages are quick: they share a connection,
  * one at a time, on the threads of the HTTP shims. */
@@ -44,11 +45,16 @@ void routes_set_starting(struct routes *routes, bool is_starting);
  * Before anybody asks. */
 struct door;
 void routes_set_door(struct routes *routes, struct door *door, bool is_for_all);
+/* The dispatch outlives the routes. `proxy` is as for http_client. Before anybody asks. */
+struct dispatch;
+void routes_set_dispatch(struct routes *routes, struct dispatch *dispatch, uint64_t proxy);
 /* Ends the work that the routes began by themselves. Call it before readers_end. */
 void routes_stop(struct routes *routes);
 void routes_destroy(struct routes *routes);
 /* For any number of shims. */
 struct http_handler routes_handler(struct routes *routes);
+/* The routes for the open internet and nothing else. */
+struct http_handler routes_public_handler(struct routes *routes);
 /* The counter's pages and nothing else. */
 struct http_handler routes_counter_handler(struct routes *routes);
 
