@@ -17,11 +17,17 @@ struct recorder {
     const struct env *env;
     const char *db_path;
     char path[PATH_MAX];
-    bool has_failed; /* the last time; the thread's own */
+    bool has_failed;                 /* the last time; the thread's own */
+    struct recorder_waiter *waiters; /* protected by the thread's mutex */
 };
 
+/* The write begins after the waiters were taken, so it has everything that they wait for. */
 static void write_once(struct recorder *recorder)
 {
+    thread_lock(&recorder->thread);
+    struct recorder_waiter *waiter = recorder->waiters;
+    recorder->waiters = NULL;
+    thread_unlock(&recorder->thread);
     char why[PATH_MAX + 256] = "";
     instant now = recorder->env->wall(recorder->env->ctx);
     enum status status = journal_write(recorder->path, recorder->db_path, now, why, sizeof why);
@@ -33,6 +39,11 @@ static void write_once(struct recorder *recorder)
         LOG_INFO("the journal %s can be written again", recorder->path);
     }
     recorder->has_failed = status != OK;
+    while (waiter != NULL) {
+        struct recorder_waiter *next = waiter->next;
+        waiter->done(waiter, status == OK);
+        waiter = next;
+    }
 }
 
 static void *run(void *ctx)
@@ -42,7 +53,8 @@ static void *run(void *ctx)
     while (!is_stopping) {
         write_once(recorder);
         thread_lock(&recorder->thread);
-        while (!recorder->thread.is_stopping && thread_sleep_ms(&recorder->thread, PAUSE_MS)) {
+        while (!recorder->thread.is_stopping && recorder->waiters == NULL &&
+               thread_sleep_ms(&recorder->thread, PAUSE_MS)) {
         }
         is_stopping = recorder->thread.is_stopping;
         thread_unlock(&recorder->thread);
@@ -60,6 +72,15 @@ enum status recorder_start(const char *db_path, const struct env *env, struct re
     thread_init(&recorder->thread);
     *out = recorder;
     return thread_start(&recorder->thread, run, recorder);
+}
+
+void recorder_await(struct recorder *recorder, struct recorder_waiter *waiter)
+{
+    thread_lock(&recorder->thread);
+    waiter->next = recorder->waiters;
+    recorder->waiters = waiter;
+    thread_wake(&recorder->thread);
+    thread_unlock(&recorder->thread);
 }
 
 void recorder_end(struct recorder *recorder)

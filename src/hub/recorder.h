@@ -1,5 +1,6 @@
-/* The thread that writes the hub's journal (core/store/journal.h): twice a minute, and once more at
- * the end. A journal that cannot be written is said once, and the hub goes on. */
+/* The thread that writes the hub's journal (core/store/journal.h): twice a minute, whenever
+ * somebody waits for it, and once more at the end. If the journal cannot be written, the log says
+ * so once and the hub goes on. */
 #ifndef HUB_RECORDER_H
 #define HUB_RECORDER_H
 
@@ -8,10 +9,20 @@
 
 struct recorder;
 
-/* db_path and env outlive it. ERR_LIMIT: the system gives no thread. */
+/* Embedded in what the caller keeps for the request. */
+struct recorder_waiter {
+    /* Called once, on any thread. The waiter may be freed during the call. */
+    void (*done)(struct recorder_waiter *waiter, bool is_written);
+    struct recorder_waiter *next; /* private */
+};
+
+/* db_path and env outlive the recorder. */
 enum status recorder_start(const char *db_path, const struct env *env,
                            struct recorder **out) MUST_CHECK;
-/* NULL is none. Whoever changes the database has ended before. */
+/* Calls the waiter when the journal holds everything that has been committed by now, or when
+ * writing it has failed. All who wait together share one write. From any thread. */
+void recorder_await(struct recorder *recorder, struct recorder_waiter *waiter);
+/* Writes a last time and calls all who wait. Call it after the last commit. NULL is fine. */
 void recorder_end(struct recorder *recorder);
 
 #endif

@@ -1,11 +1,9 @@
 #include "service/intent/phone_in.h"
 
 #include "base/str.h"
-#include "core/staff/envelope.h"
-#include "core/staff/stead.h"
 #include "service/intent/answer_text.h"
-#include "service/intent/body.h"
 #include "service/intent/compose.h"
+#include "service/intent/outside.h"
 #include "service/intent/phone_in_answers.h"
 
 /* Staff can make a request more urgent than its answers do, but never less. */
@@ -35,61 +33,48 @@ static void compose(struct phone_in *call, struct draft *draft, struct intent *i
     if (!intent_compose(draft, as.catalogue, day_of_instant(call->now), NULL, intent) ||
         (call->kind != NULL && !answer_text_attach(&as, draft, call->kind, intent))) {
         phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_TOO_MUCH));
-    } else if (call->kind != NULL) {
+    } else if (call->kind != NULL && call->member != NULL) {
         raise_urgency(call, draft, intent);
     }
-    (void)str_copy(intent->helper, sizeof intent->helper, call->member->id);
+    if (call->member != NULL) {
+        (void)str_copy(intent->helper, sizeof intent->helper, call->member->id);
+    }
 }
 
-static void make_ids(const struct phone_in *call, const struct env *env, const char *seed,
-                     const struct intent *intent, struct jot *out)
+bool phone_in_compose(struct phone_in *call, struct intent *out)
 {
-    struct buf text = {0};
-    buf_printf(&text, "yizhan phone in 1 %s %s ", seed, intent->person.json);
-    intent_put_body(intent, "", "hub", &text);
-    stead_make_ids(call->store, env, intent->kind, text.data, &out->op, out->ticket);
-    buf_wipe(&text);
+    struct draft *draft = arena_alloc(call->arena, sizeof *draft);
+    compose(call, draft, out);
+    draft_wipe(draft);
+    return call->errors == NULL;
 }
 
-static enum status make_op(struct phone_in *call, const struct env *env,
-                           const struct contact_cost *cost, const struct intent *intent,
-                           struct jot *out)
+static enum status make_op(struct phone_in *call, const struct outside_source *source,
+                           const struct intent *intent, struct jot *out)
 {
+    struct outside_op op = {.jot = *out};
     char kiosk[KIOSK_ID_SIZE];
-    struct buf personal = {0};
-    intent_put_body(intent, out->ticket, "hub", &out->body);
-    if (call->kind != NULL) {
-        if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-            phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_NO_KIOSK));
-            return ERR_PARSE;
-        }
-        out->body.len--; /* its closing brace */
-        put_text(&out->body, "kiosk", kiosk);
-        buf_putc(&out->body, '}');
+    if (call->kind != NULL && !jot_find_kiosk(call->store, call->station, kiosk)) {
+        phone_in_complain(call, PHONE_IN_WHOLE, text_get(call->lang, MSG_INTAKE_NO_KIOSK));
+        return ERR_PARSE;
     }
-    if (intent->person.json[0] == '\0') {
-        return OK;
-    }
-    buf_puts(&personal, intent->person.json);
-    enum status status = envelope_seal(call->store, env, cost, &personal, intent->person.phone,
-                                       &out->box, &out->envelope);
-    out->envelope.erase_days = intent->person.erase_days;
-    buf_wipe(&personal);
+    enum status status = outside_make(source, intent, &op);
+    *out = op.jot;
     return status;
 }
 
 enum status phone_in_make(struct phone_in *call, const struct env *env,
                           const struct contact_cost *cost, const char *seed, struct jot *out)
 {
-    struct draft *draft = arena_alloc(call->arena, sizeof *draft);
+    struct outside_source source = {.store = call->store,
+                                    .env = env,
+                                    .cost = cost,
+                                    .via = call->via,
+                                    .station = call->station,
+                                    .seed = seed};
     struct intent *intent = arena_alloc(call->arena, sizeof *intent);
-    enum status status = ERR_PARSE;
-    compose(call, draft, intent);
-    if (call->errors == NULL) {
-        make_ids(call, env, seed, intent, out);
-        status = make_op(call, env, cost, intent, out);
-    }
-    draft_wipe(draft);
+    enum status status =
+        phone_in_compose(call, intent) ? make_op(call, &source, intent, out) : ERR_PARSE;
     keys_wipe(intent, sizeof *intent);
     return status;
 }

@@ -1,5 +1,6 @@
-/* A request or a booking that staff enter for a caller. The typed values go through the same draft,
- * checks and op as a visitor's at a kiosk, and the op names the staff member as its helper. */
+/* A request or a booking that is entered in a form at the hub: by staff for a caller, or by
+ * visitors on their own phones. The typed values go through the same draft, checks and op as at a
+ * kiosk. If staff enter it, the op names the staff member as its helper. */
 #ifndef SERVICE_INTENT_PHONE_IN_H
 #define SERVICE_INTENT_PHONE_IN_H
 
@@ -34,7 +35,8 @@ struct phone_in_error {
 struct phone_in {
     struct store *store;
     struct arena *arena;
-    const struct member *member;
+    const struct member *member; /* NULL: no staff member enters it. */
+    const char *via;             /* then one of OUTSIDE_VIA_… (service/intent/outside.h) */
     const char *station;
     enum lang lang;
     instant now;
@@ -71,6 +73,10 @@ void phone_in_complain(struct phone_in *call, const char *name, const char *text
 /* NULL: that value has no error. */
 const char *phone_in_find_error(const struct phone_in *call, const char *name);
 
+/* Checks the values and fills the zeroed intent, which the caller wipes. False: call->errors say
+ * what is wrong. The caller has checked that this form is offered. */
+struct intent;
+bool phone_in_compose(struct phone_in *call, struct intent *out);
 /* Checks the values and makes the op, which is for stead_submit. ERR_PARSE: call->errors say what
  * is wrong. `seed` is secret and the same for one form, so that sending it twice gives one op. It
  * only reads, and takes tens of milliseconds with a phone number. */

@@ -1,0 +1,17 @@
+#include "service/public/switch.h"
+
+#include "base/str.h"
+
+static const char key[] = "phones";
+
+bool public_switch_is_on(struct store *store)
+{
+    char value[META_VALUE_MAX];
+    return store_meta_get(store, key, value, sizeof value) && str_equal(value, "on");
+}
+
+enum status public_switch_set(struct store *store, bool is_on)
+{
+    return public_switch_is_on(store) == is_on ? OK
+                                               : store_meta_set(store, key, is_on ? "on" : "off");
+}

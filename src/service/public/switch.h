@@ -1,0 +1,11 @@
+/* The operator's switch for acting by phone (yizhan-hub --phones). The hub stores it at every
+ * start, so that staff pages and yizhanctl can read it too. */
+#ifndef SERVICE_PUBLIC_SWITCH_H
+#define SERVICE_PUBLIC_SWITCH_H
+
+#include "core/store/store.h"
+
+bool public_switch_is_on(struct store *store);
+enum status public_switch_set(struct store *store, bool is_on) MUST_CHECK;
+
+#endif
