@@ -33,6 +33,9 @@ foreach(part hub kiosk)
 endforeach()
 
 install_programs(hub yizhan-hub yizhanctl)
+# Only the hub runs the preview program, so it has no link in bin.
+install(TARGETS yizhan-preview DESTINATION lib/yizhan-hub COMPONENT hub)
+install(FILES ${built}/icons.bin DESTINATION lib/yizhan-hub COMPONENT hub)
 install(PROGRAMS hub/yizhan-backup DESTINATION bin COMPONENT hub)
 install(FILES hub/yizhan-backup.service hub/yizhan-backup.timer DESTINATION lib/systemd/system
   COMPONENT hub)
@@ -73,7 +76,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_DEBIAN_HUB_DESCRIPTION "The hub: the central database that terminals sync with, and yizhanctl.")
-# Documents are set in the font, and libcurl is loaded when the first message is sent.
+# Documents and previews are set in the font, and libcurl is loaded when the first message is sent.
 set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk, libcurl3-gnutls, ca-certificates")
 set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
   "systemd-timesyncd | time-daemon, fonts-hanazono")

@@ -16,3 +16,5 @@ yizhan_library(hub EXCEPT "^main.c$" SOURCES ${generated}/files.c
 
 add_executable(yizhan-hub main.c)
 target_link_libraries(yizhan-hub PRIVATE flags hub)
+# The hub does not link the screens. It runs this program, which it looks for beside itself.
+add_dependencies(yizhan-hub yizhan-preview)

@@ -17,6 +17,7 @@
 #include "hub/web/outbox.h"
 #include "hub/web/phone/phone.h"
 #include "hub/web/photos/photos.h"
+#include "hub/web/preview/preview.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
@@ -102,6 +103,9 @@ static const struct route {
     {"/participants", residents_show_sessions, NULL, NAV_ACTIVITIES, 0},
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
+
+    /* The pictures of the preview card */
+    {PREVIEW_PICTURES "*", preview_show_picture, NULL, NAV_CONTENT, 0},
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
