@@ -180,6 +180,8 @@ static struct vitals vitals_of(const struct shell *shell)
                    printer_state_name((enum printer_state)shell->app.printer));
     (void)str_copy(vitals.desk_printer, sizeof vitals.desk_printer, printer_state_name(at_desk));
     vitals.has_voice_failed = shell->app.setup.has_voice_failed;
+    vitals.width_px = shell->app.setup.width_px;
+    vitals.height_px = shell->app.setup.height_px;
     return vitals;
 }
 

@@ -20,10 +20,14 @@ void vitals_put(const struct vitals *vitals, struct buf *out)
     buf_printf(
         out,
         "{\"version\":\"%s\",\"printer\":\"%s\",\"desk_printer\":\"%s\",\"disk_free\":%" PRId64
-        ",\"clock_ahead\":%" PRId64 ",\"queue\":%" PRId64 ",\"touched_at\":%" PRId64 "%s}",
+        ",\"clock_ahead\":%" PRId64 ",\"queue\":%" PRId64 ",\"touched_at\":%" PRId64 "%s",
         vitals->version, vitals->printer, vitals->desk_printer, vitals->disk_free,
         vitals->clock_ahead_s, vitals->queue, vitals->touched_at,
         vitals->has_voice_failed ? ",\"voice_failed\":true" : "");
+    if (vitals->width_px > 0) {
+        buf_printf(out, ",\"width\":%d,\"height\":%d", vitals->width_px, vitals->height_px);
+    }
+    buf_putc(out, '}');
 }
 
 static void take_word(const json_t *object, const char *name, char out[VITALS_WORD_SIZE])
@@ -55,6 +59,8 @@ bool vitals_take(const json_t *object, struct vitals *out)
     out->queue = take_number(object, "queue", 0, INT32_MAX, 0);
     out->touched_at = take_number(object, "touched_at", 0, SECONDS_MAX, 0);
     out->has_voice_failed = json_is_true(json_object_get(object, "voice_failed"));
+    out->width_px = (int)take_number(object, "width", SCREEN_PX_MIN, SCREEN_PX_MAX, 0);
+    out->height_px = (int)take_number(object, "height", SCREEN_PX_MIN, SCREEN_PX_MAX, 0);
     return true;
 }
 
@@ -69,7 +75,8 @@ bool vitals_differ(const struct vitals *a, const struct vitals *b)
            !str_equal(a->desk_printer, b->desk_printer) ||
            disk_grade(a->disk_free) != disk_grade(b->disk_free) ||
            llabs(a->clock_ahead_s - b->clock_ahead_s) >= CLOCK_OFF_S / 2 || a->queue != b->queue ||
-           a->has_voice_failed != b->has_voice_failed;
+           a->has_voice_failed != b->has_voice_failed || a->width_px != b->width_px ||
+           a->height_px != b->height_px;
 }
 
 static void name_of(const char *kiosk, char out[NAME_SIZE])

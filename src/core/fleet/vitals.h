@@ -22,6 +22,8 @@ enum { VITALS_WORD_SIZE = 24 };
 #define DISK_FULL_BYTES (INT64_C(100) << 20)
 /* Two clocks that differ by less serve people alike. */
 enum { CLOCK_OFF_S = 60 };
+/* A side of a screen outside these limits counts as unknown. */
+enum { SCREEN_PX_MIN = 480, SCREEN_PX_MAX = 4096 };
 
 /* Words are of a-z 0-9 _ . + - alone, so that they can stand in any report as they are. */
 struct vitals {
@@ -33,6 +35,7 @@ struct vitals {
     int64_t queue;                       /* ops that wait behind those of this request */
     instant touched_at;                  /* by the hub's clock; 0: not since its start */
     bool has_voice_failed;               /* the command of --voice or --voice-en */
+    int width_px, height_px;             /* of its window; 0: unknown */
 };
 
 /* One JSON object. */

@@ -16,6 +16,7 @@
 #include "core/staff/member.h"
 #include "core/store/submit.h"
 #include "features/stats/key_figures/cache.h"
+#include "hub/preview/previews.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
@@ -34,6 +35,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
     counter->keys = keys;
     counter->costs = costs;
     counter->key_figures = key_cache_create();
+    counter->previews = previews_create(env, NULL);
     drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
     sessions_init(&counter->sessions, env, keys);
@@ -44,6 +46,7 @@ void counter_destroy(struct counter *counter)
 {
     if (counter != NULL) {
         key_cache_destroy(counter->key_figures);
+        previews_destroy(counter->previews);
         drafts_fini(&counter->drafts);
         press_fini(&counter->press);
         sessions_fini(&counter->sessions);

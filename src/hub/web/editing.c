@@ -122,6 +122,8 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
     struct studio_page page = studio_page(sitting->studio, address.path, turn->lang, turn->arena);
     struct studio_view view = {
         .studio = sitting->studio,
+        .previews = turn->counter->previews,
+        .member = turn->member.id,
         .page = &page,
         .outline = studio_outline(&page),
         .path = page.path,

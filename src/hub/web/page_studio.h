@@ -23,6 +23,8 @@ struct studio_view {
     const char *query;             /* what a ledger's links need after their path, or NULL */
     const char *tab;               /* what a ledger's forms need of that, or NULL; and `station` */
     bool is_outdated;
+    struct previews *previews; /* draws the home screen for `member` */
+    const char *member;
 };
 
 /* page_studio.c */

@@ -1,6 +1,8 @@
-/* A menu as home has it: to be arranged, and as visitors will see it. Order, sizes and colours are
- * the terminal's; where its lines break, only a terminal knows. */
+/* A menu's tiles for arranging them, and the page that previews the home screen. */
 #include "hub/web/page_studio.h"
+
+#include "features/studio/draft_content.h"
+#include "hub/preview/card.h"
 
 #define WORD(name, word) word,
 static const char *const audiences[] = {VISITOR_LIST(WORD)};
@@ -76,61 +78,19 @@ void page_arrange(struct html *html, const struct studio_view *view)
 
 /* ---- the preview ---- */
 
-static const char *greeting_of(const struct studio_page *page, enum lang lang)
+static void put_home(struct html *html, const struct studio_view *view)
 {
-    int hour = second_of_instant(page->at) / HOUR_S;
-    if (!text_is_empty(page->menu->greeting)) {
-        return text_in(page->menu->greeting, lang);
-    }
-    return text_get(lang, hour < 5 || hour >= 18 ? MSG_HOME_GREETING_EVENING
-                          : hour < 12            ? MSG_HOME_GREETING_MORNING
-                                                 : MSG_HOME_GREETING_AFTERNOON);
-}
-
-static void put_notices(struct html *html, const struct studio_view *view, enum lang lang)
-{
-    const struct catalogue *catalogue = view->page->catalogue;
-    day_number day = day_of_instant(view->page->at);
-    bool is_first = true;
-    for (size_t i = 0; i < catalogue->notices_len; i++) {
-        const struct notice *notice = &catalogue->notices[i];
-        if (catalogue_is_for(notice->station, view->station) && notice->from <= day &&
-            day <= notice->until) {
-            bool is_news = notice->kind == NOTICE_NEWS;
-            html_wrap(html, "<h3>", is_first ? text_get(lang, MSG_NOTICES_TITLE) : NULL, "</h3>");
-            part_put(html, view,
-                     &(struct outline_part){.icon = is_news ? "bell" : "alert",
-                                            .label = text_in(notice->title, lang),
-                                            .line = text_in(notice->body, lang)},
-                     is_news ? "notice" : "notice caution");
-            is_first = false;
-        }
-    }
-}
-
-static void put_home(struct html *html, const struct studio_view *view, enum lang lang)
-{
-    const struct menu *menu = view->page->menu;
-    struct outline_part *parts = arena_array(html->arena, menu->items_len, sizeof *parts);
-    size_t n = 0;
-    for (size_t i = 0; i < menu->items_len; i++) {
-        const struct menu_item *item = &menu->items[i];
-        if (menu_item_is_shown(item, view->page->at) &&
-            (item->target != MENU_PLAN ||
-             catalogue_find_plan(view->page->catalogue, view->station) != NULL)) {
-            parts[n++] = (struct outline_part){.kind = OUTLINE_TILE,
-                                               .label = text_in(item->name, lang),
-                                               .line = text_in(item->line, lang),
-                                               .icon = item->icon,
-                                               .tile = item};
-        }
-    }
-    buf_printf(&html->out, "<div class=\"glass %s\" lang=\"%s\">", audiences[menu->visitor],
-               lang == LANG_ZH ? "zh-CN" : "en");
-    html_wrap(html, "<h2>", greeting_of(view->page, lang), "</h2>\n");
-    put_tiles(html, view, parts, n);
-    put_notices(html, view, lang);
-    html_put(html, "</div>\n");
+    const struct studio_page *page = view->page;
+    struct draft_content draft = studio_draft_content(view->studio);
+    bool is_season = page->menu->until != 0;
+    struct preview_card card = {.previews = view->previews,
+                                .member = view->member,
+                                .request = {.station = draft.station,
+                                            .copy = draft.copy,
+                                            .kind = is_season ? CONTENT_SEASON : CONTENT_MENU,
+                                            .id = page->menu->id,
+                                            .at = page->at - page->at % MINUTE_S}};
+    preview_card_put(html, &card);
 }
 
 void page_preview(struct html *html, const struct studio_view *view)
@@ -152,11 +112,6 @@ void page_preview(struct html *html, const struct studio_view *view)
                 "chip");
         }
     }
-    html_put(html, "</div><p class=\"hint\">");
-    html_msg_with(html, MSG_COUNTER_STUDIO_SKETCH,
-                  text_moment(html->arena, html->lang, page->at, html->now));
-    html_put(html, "</p>\n<div class=\"preview\">\n");
-    put_home(html, view, LANG_ZH);
-    put_home(html, view, LANG_EN);
     html_put(html, "</div>\n");
+    put_home(html, view);
 }

@@ -116,6 +116,6 @@ struct qr_cache {
 void qr_fini(struct qr_cache *cache);
 void qr_paint(struct qr_cache *cache, const struct canvas *canvas, const struct draw_cmd *cmd);
 
-enum status png_write(const char *path, const uint32_t *pixels, int w, int h) MUST_CHECK;
+enum status png_write(FILE *file, const uint32_t *pixels, int w, int h) MUST_CHECK;
 
 #endif

@@ -11,7 +11,7 @@
 
 #define LOG_MODULE "png"
 
-enum status png_write(const char *path, const uint32_t *pixels, int w, int h)
+enum status png_write(FILE *file, const uint32_t *pixels, int w, int h)
 {
     png_image image = {.version = PNG_IMAGE_VERSION,
                        .width = (png_uint_32)w,
@@ -24,11 +24,11 @@ enum status png_write(const char *path, const uint32_t *pixels, int w, int h)
         rgb[3 * i + 1] = (unsigned char)(pixels[i] >> 8);
         rgb[3 * i + 2] = (unsigned char)pixels[i];
     }
-    int done = png_image_write_to_file(&image, path, 0, rgb, 0, NULL);
+    int done = png_image_write_to_stdio(&image, file, 0, rgb, 0, NULL);
     free(rgb);
     if (!done) {
-        LOG_ERR("cannot write %s: %s", path, image.message);
+        LOG_ERR("cannot write a picture: %s", image.message);
         return ERR_IO;
     }
-    return OK;
+    return fflush(file) == 0 ? OK : ERR_IO;
 }

@@ -330,13 +330,23 @@ void render_paint_once(struct render *render, const struct draw_list *list, uint
     pictures_forget_paper(&render->pictures);
 }
 
-enum status render_save_png(struct render *render, const struct draw_list *list, const char *path)
+enum status render_write_png(struct render *render, const struct draw_list *list, FILE *file)
 {
     int w = list->window.w, h = list->window.h;
     uint32_t *pixels = xalloc((size_t)w * (size_t)h * sizeof *pixels + 1);
     memset(pixels, 0, (size_t)w * (size_t)h * sizeof *pixels);
     render_paint(render, list, pixels, w, h, w);
-    enum status status = png_write(path, pixels, w, h);
+    enum status status = png_write(file, pixels, w, h);
     free(pixels);
     return status;
+}
+
+enum status render_save_png(struct render *render, const struct draw_list *list, const char *path)
+{
+    FILE *file = fopen(path, "wb");
+    if (file == NULL) {
+        return ERR_IO;
+    }
+    enum status status = render_write_png(render, list, file);
+    return fclose(file) == 0 ? status : ERR_IO;
 }

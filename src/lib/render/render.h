@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include "base/buf.h"
 #include "base/status.h"
@@ -70,5 +71,8 @@ void render_paint_once(struct render *render, const struct draw_list *list, uint
 /* Writes a PNG of the list. ERR_IO. */
 enum status render_save_png(struct render *render, const struct draw_list *list,
                             const char *path) MUST_CHECK;
+/* Does the same into an open file. */
+enum status render_write_png(struct render *render, const struct draw_list *list,
+                             FILE *file) MUST_CHECK;
 
 #endif

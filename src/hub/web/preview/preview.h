@@ -8,11 +8,8 @@
 #define HUB_WEB_PREVIEW_PREVIEW_H
 
 #include "features/studio/studio.h"
+#include "hub/preview/card.h"
 #include "hub/web/counter_private.h"
-
-/* Without script, the card's button sends the editor's form to its usual address with this field
- * set to "1". The editor then saves nothing, and shows the form again with what was typed. */
-#define PREVIEW_FIELD "preview"
 
 struct preview_subject {
     const struct studio *studio; /* of the signed-in member; it names the station */
@@ -26,7 +23,7 @@ struct preview_subject {
     instant at; /* 0 is now, or the first moment at which visitors are offered the object */
 
     /* The last two are set if the object is being typed, and are NULL otherwise. */
-    const char *form; /* the id of the editor's <form> */
+    const char *form; /* the id of the editor's <form>; see also PREVIEW_FIELD */
     /* The address, after COUNTER_ROOT, to which preview.js posts that form's fields after each
      * pause in the typing. Its route needs ROUTE_NO_DRAFT. It answers with HTML that contains the
      * card, either a whole page or a fragment. The script takes the card from it, and also the

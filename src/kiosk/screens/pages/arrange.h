@@ -53,6 +53,8 @@ struct trial_look {
 };
 void trial_put_home(const struct canvas *canvas, const struct studio_page *page,
                     const struct menu *menu, struct trial_look look);
+/* Whether the lines that are drawn in the box hold the whole text. */
+bool trial_is_drawn_whole(const struct draw_list *list, struct box box, const char *text);
 /* The page's tile with the words that are being typed, on the real home in that size. */
 struct trial_tile {
     struct menu_item item;

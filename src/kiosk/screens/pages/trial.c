@@ -57,7 +57,7 @@ static void add_letters(struct buf *out, const char *text)
 }
 
 /* Lines are broken at spaces, which go. */
-static bool is_drawn_whole(const struct draw_list *list, struct box box, const char *text)
+bool trial_is_drawn_whole(const struct draw_list *list, struct box box, const char *text)
 {
     struct buf drawn = {0}, wanted = {0};
     for (size_t i = 0; i < list->n; i++) {
@@ -103,7 +103,8 @@ struct trial_tile trial_of_tile(const struct canvas *canvas, const struct studio
         const struct draw_cmd *drawn = draw_find_id(&list, trial.item.id);
         if (drawn != NULL) {
             trial.box = drawn->box;
-            trial.is_whole = is_drawn_whole(&list, drawn->box, text_in(typed, editing->writes));
+            trial.is_whole =
+                trial_is_drawn_whole(&list, drawn->box, text_in(typed, editing->writes));
         }
     }
     arena_fini(&arena);

@@ -1,0 +1,258 @@
+#include "hub/preview/card.h"
+
+#include <jansson.h>
+
+#include "base/log.h"
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+
+#define LOG_MODULE "preview"
+
+/* The report has Chinese before English, and the normal type size before the large one. */
+enum { LOOKS = 4, MISFITS_SHOWN = 8 };
+
+struct drawn {
+    const json_t *looks;
+    const char *key;
+    struct preview_screen screen;
+};
+
+enum msg preview_outcome_message(enum preview_outcome outcome)
+{
+    return outcome == PREVIEW_MISSING   ? MSG_PREVIEW_CARD_MISSING
+           : outcome == PREVIEW_BUSY    ? MSG_PREVIEW_CARD_BUSY
+           : outcome == PREVIEW_UNKNOWN ? MSG_PREVIEW_CARD_EXPIRED
+                                        : MSG_PREVIEW_CARD_FAILED;
+}
+
+static const char *lang_word(size_t look)
+{
+    return look / 2 == 0 ? "zh" : "en";
+}
+
+static const char *size_word(size_t look)
+{
+    return look % 2 == 0 ? "normal" : "large";
+}
+
+static const char *look_name(const struct html *html, size_t look)
+{
+    return text_word(html->lang, "preview_look",
+                     arena_printf(html->arena, "%s_%s", lang_word(look), size_word(look)));
+}
+
+static const json_t *pages_of(const struct drawn *drawn, size_t look)
+{
+    return json_object_get(json_array_get(drawn->looks, look), "pages");
+}
+
+static const char *page_name(const struct html *html, size_t look, size_t page)
+{
+    return text_fmt(html->arena, html->lang, MSG_PREVIEW_CARD_PAGE, look_name(html, look),
+                    text_number(html->arena, (int64_t)page + 1));
+}
+
+/* The buttons name a form that does not exist, so that no form around the card sends them. */
+static void put_choice(struct html *html, const char *group, const char *value, bool is_chosen)
+{
+    buf_printf(&html->out,
+               "<label class=\"choice little\"><input type=\"radio\" form=\"preview\" "
+               "name=\"preview-%s\" id=\"preview-%s\"%s>",
+               group, value, is_chosen ? " checked" : "");
+    html_word(html, "preview_choice", value);
+    html_put(html, "</label>");
+}
+
+static void put_choices(struct html *html, const char *group, const char *first, const char *second)
+{
+    buf_printf(&html->out, "<fieldset class=\"choices preview-%s\"><legend class=\"unseen\">",
+               group);
+    html_word(html, "preview_choice", group);
+    html_put(html, "</legend>");
+    put_choice(html, group, first, true);
+    put_choice(html, group, second, false);
+    html_put(html, "</fieldset>\n");
+}
+
+static const char *picture_link(const struct html *html, const struct drawn *drawn, size_t look,
+                                size_t page)
+{
+    return arena_printf(html->arena, COUNTER_ROOT PREVIEW_PICTURES "%s/%s/%s/%zu", drawn->key,
+                        lang_word(look), size_word(look), page + 1);
+}
+
+/* Without script, a further page opens in a new tab, so that only four pictures are drawn. */
+static void put_page_links(struct html *html, const struct drawn *drawn, size_t look)
+{
+    size_t n = json_array_size(pages_of(drawn, look));
+    if (n < 2) {
+        return;
+    }
+    html_put(html, "<p class=\"preview-pages\">");
+    for (size_t page = 0; page < n; page++) {
+        html_wrap(html, "<a aria-label=\"", page_name(html, look, page), "\"");
+        buf_printf(&html->out,
+                   " id=\"preview-page-%zu-%zu\" href=\"%s\" target=\"_blank\"%s>%zu</a>", look,
+                   page, picture_link(html, drawn, look, page),
+                   page == 0 ? " aria-current=\"true\"" : "", page + 1);
+    }
+    html_put(html, "</p>\n");
+}
+
+static void put_texts(struct html *html, const struct drawn *drawn, size_t look)
+{
+    const json_t *pages = pages_of(drawn, look);
+    buf_printf(&html->out, "<details id=\"preview-texts-%zu\"><summary>", look);
+    html_msg(html, MSG_PREVIEW_CARD_TEXTS);
+    buf_printf(&html->out, "</summary><ol lang=\"%s\">", look / 2 == 0 ? "zh-CN" : "en");
+    for (size_t page = 0; page < json_array_size(pages); page++) {
+        const json_t *texts = json_object_get(json_array_get(pages, page), "texts");
+        html_put(html, "<li>");
+        for (size_t i = 0; i < json_array_size(texts); i++) {
+            html_wrap(html, i > 0 ? " / " : "", json_string_value(json_array_get(texts, i)), "");
+        }
+        html_put(html, "</li>\n");
+    }
+    html_put(html, "</ol></details>");
+}
+
+static void put_look(struct html *html, const struct drawn *drawn, size_t look)
+{
+    const char *link = picture_link(html, drawn, look, 0);
+    buf_printf(&html->out,
+               "<div class=\"preview-look %s %s\"><a class=\"preview-screen\" href=\"%s\" "
+               "target=\"_blank\"><img loading=\"lazy\" src=\"%s\" width=\"%d\" height=\"%d\"",
+               lang_word(look), size_word(look), link, link, drawn->screen.width_px,
+               drawn->screen.height_px);
+    html_wrap(html, " alt=\"", page_name(html, look, 0), "\"></a>\n");
+    put_page_links(html, drawn, look);
+    if (json_is_true(json_object_get(json_array_get(drawn->looks, look), "has_more"))) {
+        html_wrap(html, "<p class=\"hint\">", text_get(html->lang, MSG_PREVIEW_CARD_HAS_MORE),
+                  "</p>");
+    }
+    put_texts(html, drawn, look);
+    html_put(html, "</div>\n");
+}
+
+/* ---- the texts that do not fit ---- */
+
+/* Returns {TEXT: the sentence about the first page on which it does not fit}. */
+static json_t *gather_misfits(const struct html *html, const struct drawn *drawn)
+{
+    json_t *all = json_object();
+    for (size_t look = 0; look < LOOKS; look++) {
+        const json_t *pages = pages_of(drawn, look);
+        for (size_t page = 0; page < json_array_size(pages); page++) {
+            const json_t *misfits = json_object_get(json_array_get(pages, page), "misfits");
+            for (size_t i = 0; i < json_array_size(misfits); i++) {
+                const json_t *misfit = json_array_get(misfits, i);
+                const char *text = json_word(misfit, "text");
+                enum msg msg = str_equal(json_word(misfit, "problem"), "cut")
+                                   ? MSG_PREVIEW_CARD_CUT
+                                   : MSG_PREVIEW_CARD_OVERFLOW;
+                if (json_object_get(all, text) == NULL) {
+                    json_object_set_new(all, text,
+                                        json_string(text_fmt(html->arena, html->lang, msg,
+                                                             page_name(html, look, page), text)));
+                }
+            }
+        }
+    }
+    return all;
+}
+
+static void put_misfits(struct html *html, const struct drawn *drawn)
+{
+    json_t *all = gather_misfits(html, drawn);
+    size_t n = json_object_size(all), shown = 0;
+    if (n == 0) {
+        html_wrap(html, "<p class=\"preview-fits\">", text_get(html->lang, MSG_PREVIEW_CARD_FITS),
+                  "</p>");
+    } else {
+        html_put(html, "<div class=\"preview-misfits\"><b>");
+        html_msg_with(html, MSG_PREVIEW_CARD_MISFITS, text_number(html->arena, (int64_t)n));
+        html_put(html, "</b><ul>");
+        for (void *at = json_object_iter(all); at != NULL && shown++ < MISFITS_SHOWN;
+             at = json_object_iter_next(all, at)) {
+            html_wrap(html, "<li>", json_string_value(json_object_iter_value(at)), "</li>");
+        }
+        html_put(html, "</ul></div>");
+    }
+    json_decref(all);
+}
+
+/* ---- the card ---- */
+
+static void put_drawn(struct html *html, const struct drawn *drawn, instant at)
+{
+    put_choices(html, "size", "normal", "large");
+    html_put(html, "</div>\n");
+    for (size_t look = 0; look < LOOKS; look++) {
+        put_look(html, drawn, look);
+    }
+    html_put(html, "<div class=\"preview-verdict\" role=\"status\">");
+    put_misfits(html, drawn);
+    html_put(html, "</div>\n<div class=\"preview-foot\">");
+    put_choices(html, "lang", "zh", "en");
+    const char *size =
+        arena_printf(html->arena, "%d×%d", drawn->screen.width_px, drawn->screen.height_px);
+    html_wrap(
+        html, "<p class=\"hint\">",
+        text_fmt(html->arena, html->lang,
+                 drawn->screen.is_known ? MSG_PREVIEW_CARD_SCREEN : MSG_PREVIEW_CARD_USUAL_SCREEN,
+                 text_moment(html->arena, html->lang, at, html->now), size),
+        "</p></div>\n");
+}
+
+static void put_no_picture(struct html *html, enum msg why)
+{
+    html_wrap(html,
+              "</div><div class=\"preview-verdict\" role=\"status\"><p class=\"preview-none\">",
+              text_get(html->lang, why), "</p></div>\n");
+}
+
+/* Closes the card's head, which the caller has opened. */
+static void put_body(struct html *html, const struct preview_card *card)
+{
+    char key[PREVIEW_KEY_SIZE];
+    struct preview_bytes bytes;
+    struct preview_screen screen = preview_find_screen(html->store, card->request.station);
+    const char *input = preview_request_write(&card->request, screen, html->store, html->arena);
+    enum preview_outcome outcome =
+        previews_report(card->previews, card->member, input, key, html->arena, &bytes);
+    json_t *report = outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, NULL) : NULL;
+    struct drawn drawn = {json_object_get(report, "variants"), key, screen};
+    if (json_array_size(drawn.looks) == LOOKS) {
+        put_drawn(html, &drawn, json_integer_value(json_object_get(report, "at")));
+    } else {
+        if (outcome == PREVIEW_DONE) {
+            LOG_ERR("the report of yizhan-preview cannot be read");
+        }
+        put_no_picture(html, preview_outcome_message(outcome));
+    }
+    json_decref(report);
+}
+
+void preview_card_put(struct html *html, const struct preview_card *card)
+{
+    html_put(html,
+             "<section id=\"preview\" class=\"preview-card\" aria-labelledby=\"preview-title\"");
+    html_wrap(html, " data-form=\"", card->form, "\"");
+    html_wrap(html, " data-follow=\"" COUNTER_ROOT, card->follow, "\"");
+    html_wrap(html, " data-stale=\"", text_get(html->lang, MSG_PREVIEW_CARD_STALE), "\"");
+    html_wrap(html, "><div class=\"preview-head\"><h2 id=\"preview-title\">",
+              text_get(html->lang, MSG_PREVIEW_CARD_TITLE), "</h2>");
+    if (card->is_incomplete) {
+        put_no_picture(html, MSG_PREVIEW_CARD_INCOMPLETE);
+    } else {
+        put_body(html, card);
+    }
+    if (card->form != NULL) {
+        html_wrap(html,
+                  "<button class=\"btn little preview-again\" name=\"" PREVIEW_FIELD
+                  "\" value=\"1\" formnovalidate form=\"",
+                  card->form, "\">");
+        html_wrap(html, "", text_get(html->lang, MSG_PREVIEW_CARD_AGAIN), "</button>");
+    }
+    html_put(html, "</section>\n");
+}

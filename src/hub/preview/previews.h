@@ -1,0 +1,47 @@
+/* The previews that staff have asked for lately, with their reports and pictures. A preview belongs
+ * to the member who asked for it. Any thread but the writer may call these functions, which wait
+ * for the preview program. */
+#ifndef HUB_PREVIEW_PREVIEWS_H
+#define HUB_PREVIEW_PREVIEWS_H
+
+#include <stdbool.h>
+
+#include "base/arena.h"
+#include "base/lang.h"
+#include "hub/preview/program.h"
+
+enum {
+    PREVIEW_KEY_SIZE = 33,
+    PREVIEWS_RUNNING_MAX = 2,
+    PREVIEWS_WAITING_MAX = 2, /* Each of them occupies one of the hub's readers. */
+    PREVIEWS_KEPT_MAX = 96,   /* inputs, reports and pictures together */
+    PREVIEWS_KEPT_BYTES = 16 << 20,
+};
+
+struct previews;
+
+/* A `program` of NULL stands for yizhan-preview beside the running program. */
+struct previews *previews_create(const struct env *env, const char *program);
+void previews_destroy(struct previews *previews);
+
+struct preview_bytes {
+    const char *data; /* in the arena, with a NUL after it */
+    size_t len;
+};
+
+/* Gets the program's report on the input, and the key under which its pictures can be asked for. */
+enum preview_outcome previews_report(struct previews *previews, const char *member,
+                                     const char *input, char key[PREVIEW_KEY_SIZE],
+                                     struct arena *arena, struct preview_bytes *out);
+
+struct preview_page {
+    enum lang lang;
+    bool is_large;
+    int number; /* from 1 */
+};
+/* Gets one page as a PNG. */
+enum preview_outcome previews_picture(struct previews *previews, const char *member,
+                                      const char *key, struct preview_page page,
+                                      struct arena *arena, struct preview_bytes *out);
+
+#endif

@@ -1,0 +1,147 @@
+/* For memfd_create, pipe2 and posix_spawn_file_actions_addclosefrom_np. */
+#define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
+#include "hub/preview/program.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/log.h"
+
+#define LOG_MODULE "preview"
+
+enum { LOOK_EVERY_MS = 100, READ_BYTES = 64 * 1024 };
+
+/* The input and the error output are files in memory, so only the output needs to be watched. */
+struct child {
+    pid_t pid;
+    int input, errors, output[2];
+    int status; /* of waitpid */
+};
+
+/* Returns 0 or an errno. */
+static int open_files(struct child *child, const char *input)
+{
+    child->input = memfd_create("preview-input", MFD_CLOEXEC);
+    child->errors = memfd_create("preview-errors", MFD_CLOEXEC);
+    if (child->input < 0 || child->errors < 0 || pipe2(child->output, O_CLOEXEC) != 0) {
+        return errno;
+    }
+    for (size_t at = 0, len = strlen(input); at < len;) {
+        ssize_t written = pwrite(child->input, input + at, len - at, (off_t)at);
+        if (written < 0 && errno != EINTR) {
+            return errno;
+        }
+        at += written > 0 ? (size_t)written : 0;
+    }
+    return 0;
+}
+
+static void close_file(int *fd)
+{
+    if (*fd >= 0) {
+        (void)close(*fd);
+    }
+    *fd = -1;
+}
+
+/* Returns 0 or an errno. */
+static int start(struct child *child, const char *const *words)
+{
+    char *const environment[] = {NULL};
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t settings;
+    sigset_t none, all;
+    sigemptyset(&none);
+    sigfillset(&all);
+    posix_spawn_file_actions_init(&files);
+    posix_spawn_file_actions_adddup2(&files, child->input, STDIN_FILENO);
+    posix_spawn_file_actions_adddup2(&files, child->output[1], STDOUT_FILENO);
+    posix_spawn_file_actions_adddup2(&files, child->errors, STDERR_FILENO);
+    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+    posix_spawnattr_init(&settings);
+    posix_spawnattr_setsigmask(&settings, &none);
+    posix_spawnattr_setsigdefault(&settings, &all);
+    posix_spawnattr_setflags(&settings, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+    int error =
+        posix_spawn(&child->pid, words[0], &files, &settings, (char *const *)words, environment);
+    posix_spawnattr_destroy(&settings);
+    posix_spawn_file_actions_destroy(&files);
+    close_file(&child->output[1]);
+    return error;
+}
+
+static void read_output(struct child *child, struct buf *out)
+{
+    struct pollfd watched = {.fd = child->output[0], .events = POLLIN};
+    char bytes[READ_BYTES];
+    if (poll(&watched, 1, watched.fd >= 0 ? LOOK_EVERY_MS : 1) <= 0) {
+        return;
+    }
+    ssize_t got = read(watched.fd, bytes, sizeof bytes);
+    if (got > 0) {
+        buf_append(out, bytes, (size_t)got);
+    } else if (got == 0 || errno != EINTR) {
+        close_file(&child->output[0]);
+    }
+}
+
+/* Waits for the child's end. Returns NULL, or the reason why the child was killed. */
+static const char *follow(struct child *child, const struct env *env, struct buf *out)
+{
+    int64_t until_ms = env->mono_ms(env->ctx) + PREVIEW_LIMIT_MS;
+    while (out->len <= PREVIEW_OUTPUT_MAX && env->mono_ms(env->ctx) < until_ms) {
+        read_output(child, out);
+        if (child->output[0] < 0 && waitpid(child->pid, &child->status, WNOHANG) != 0) {
+            return NULL;
+        }
+    }
+    (void)kill(child->pid, SIGKILL);
+    while (waitpid(child->pid, &child->status, 0) < 0 && errno == EINTR) {
+    }
+    return out->len > PREVIEW_OUTPUT_MAX ? "its output is too long" : "it took too long";
+}
+
+static void log_failure(const struct child *child, const char *path)
+{
+    char said[400] = "";
+    if (pread(child->errors, said, sizeof said - 1, 0) < 0) {
+        said[0] = '\0';
+    }
+    said[strcspn(said, "\n")] = '\0';
+    bool has_exited = WIFEXITED(child->status);
+    LOG_ERR("%s ended with %s %d: %s", path, has_exited ? "status" : "signal",
+            has_exited ? WEXITSTATUS(child->status) : WTERMSIG(child->status), said);
+}
+
+enum preview_outcome preview_program_run(const struct env *env, const char *const *words,
+                                         const char *input, struct buf *out)
+{
+    struct child child = {.input = -1, .errors = -1, .output = {-1, -1}, .status = -1};
+    enum preview_outcome outcome = PREVIEW_FAILED;
+    int error = open_files(&child, input);
+    error = error != 0 ? error : start(&child, words);
+    const char *killed = error == 0 ? follow(&child, env, out) : NULL;
+    if (error != 0) {
+        LOG_ERR("%s cannot be started: %s", words[0], strerror(error));
+        outcome = error == ENOENT ? PREVIEW_MISSING : PREVIEW_FAILED;
+    } else if (killed != NULL) {
+        LOG_ERR("%s was stopped, because %s", words[0], killed);
+    } else if (child.status != 0) {
+        log_failure(&child, words[0]);
+    } else {
+        outcome = PREVIEW_DONE;
+    }
+    close_file(&child.input);
+    close_file(&child.errors);
+    close_file(&child.output[0]);
+    close_file(&child.output[1]);
+    return outcome;
+}

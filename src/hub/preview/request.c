@@ -1,0 +1,102 @@
+#include "hub/preview/request.h"
+
+#include <inttypes.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/copy.h"
+#include "core/fleet/vitals.h"
+#include "core/store/fleet.h"
+#include "core/store/parts.h"
+
+enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
+
+/* The previewed pages show none of these. The staff's rows hold the hashes of their badges. */
+#define KINDS_LEFT_OUT (KIND(STAFF) | KIND(SUBJECT) | KIND(SOUNDS) | KIND(PICTURE))
+
+struct screen_search {
+    struct store *store;
+    const char *station;
+    instant heard_at;
+    struct preview_screen screen;
+};
+
+static void consider_kiosk(void *ctx, const struct fleet_status *status)
+{
+    struct screen_search *search = ctx;
+    struct vitals vitals;
+    if (status->kiosk.is_active && str_equal(status->kiosk.station, search->station) &&
+        status->last_contact >= search->heard_at &&
+        vitals_read(search->store, status->kiosk.id, &vitals) && vitals.width_px > 0 &&
+        vitals.height_px > 0) {
+        search->heard_at = status->last_contact;
+        search->screen = (struct preview_screen){vitals.width_px, vitals.height_px, true};
+    }
+}
+
+struct preview_screen preview_find_screen(struct store *store, const char *station)
+{
+    struct screen_search search = {store, station, 0, {USUAL_WIDTH_PX, USUAL_HEIGHT_PX, false}};
+    fleet_each(store, consider_kiosk, &search);
+    return search.screen;
+}
+
+static void put_row(struct buf *out, const struct content_row *row)
+{
+    buf_puts(out, out->data[out->len - 1] == '[' ? "[" : ",[");
+    buf_put_json(out, row->kind);
+    buf_putc(out, ',');
+    buf_put_json(out, row->id);
+    buf_putc(out, ',');
+    buf_puts(out, row->json);
+    buf_putc(out, ']');
+}
+
+static void put_picture(struct buf *out, const struct preview_request *request, struct store *store,
+                        struct arena *arena)
+{
+    const json_t *object =
+        copy_object(request->copy, content_kind_word(request->kind), request->id);
+    const json_t *photo =
+        copy_object(request->copy, content_kind_word(CONTENT_PHOTO), json_word(object, "photo"));
+    const char *hash = json_word(photo, "picture");
+    struct buf bytes = {0};
+    int64_t size = 0;
+    if (hash[0] != '\0' && picture_get(store, hash, 0, PICTURE_BYTES_MAX, &bytes, &size)) {
+        char *hex = arena_alloc(arena, 2 * bytes.len + 1);
+        hex_encode((const unsigned char *)bytes.data, bytes.len, hex);
+        put_row(out, &(struct content_row){
+                         content_kind_word(CONTENT_PICTURE), hash,
+                         arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash)});
+    }
+    buf_fini(&bytes);
+}
+
+const char *preview_request_write(const struct preview_request *request,
+                                  struct preview_screen screen, struct store *store,
+                                  struct arena *arena)
+{
+    struct buf out = {0};
+    size_t n = 0;
+    const struct content_row *rows = copy_to_rows(request->copy, arena, &n);
+    buf_puts(&out, "{\"station\":");
+    buf_put_json(&out, request->station);
+    buf_puts(&out, ",\"id\":");
+    buf_put_json(&out, request->id);
+    buf_printf(&out,
+               ",\"kind\":\"%s\",\"at\":%" PRId64
+               ",\"may_wait\":%s,\"width\":%d,\"height\":%d,\"content\":[",
+               content_kind_word(request->kind), request->at, request->may_wait ? "true" : "false",
+               screen.width_px, screen.height_px);
+    for (size_t i = 0; i < n; i++) {
+        int kind = content_kind_parse(rows[i].kind);
+        if (kind >= 0 && (KINDS_LEFT_OUT >> kind & 1) == 0) {
+            put_row(&out, &rows[i]);
+        }
+    }
+    put_picture(&out, request, store, arena);
+    buf_puts(&out, "]}");
+    const char *input = arena_strdup(arena, out.data);
+    buf_fini(&out);
+    return input;
+}

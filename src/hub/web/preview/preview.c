@@ -1,0 +1,74 @@
+#include "hub/web/preview/preview.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+#include "features/publishing/publication.h"
+#include "features/studio/draft_content.h"
+
+bool preview_can_show(enum content_kind kind)
+{
+    const uint64_t kinds = KIND(MENU) | KIND(SEASON) | KIND(SERIES) | KIND(SERVICE) | KIND(ROOM) |
+                           KIND(PAGE) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) | KIND(REQUEST);
+    return (kinds >> kind & 1) != 0;
+}
+
+void preview_put_card(struct turn *turn, struct html *html, const struct preview_subject *subject)
+{
+    if (!preview_can_show(subject->kind)) {
+        return;
+    }
+    struct draft_content draft = studio_draft_content(subject->studio);
+    /* Whole minutes let the hub keep the pictures for a while. */
+    instant at = subject->at != 0 ? subject->at : html->now - html->now % MINUTE_S;
+    struct preview_card card = {
+        .previews = turn->counter->previews,
+        .member = turn->member.id,
+        .request = {.station = draft.station,
+                    .copy = subject->content != NULL ? subject->content : draft.copy,
+                    .kind = subject->kind,
+                    .id = subject->id,
+                    .at = at,
+                    .may_wait = subject->at == 0},
+        .is_incomplete = subject->is_incomplete || subject->id == NULL || subject->id[0] == '\0',
+        .form = subject->form,
+        .follow = subject->follow};
+    preview_card_put(html, &card);
+}
+
+static bool parse_address(const char *address, char key[PREVIEW_KEY_SIZE], struct preview_page *out)
+{
+    char lang[3], size[7], number[3];
+    int64_t page = 0;
+    int end = 0;
+    if (sscanf(address, "%32[0-9a-f]/%2[a-z]/%6[a-z]/%2[0-9]%n", key, lang, size, number, &end) !=
+            4 ||
+        address[end] != '\0' || !str_to_int(number, 1, 99, &page)) {
+        return false;
+    }
+    *out = (struct preview_page){str_equal(lang, "zh") ? LANG_ZH : LANG_EN,
+                                 str_equal(size, "large"), (int)page};
+    return (out->lang == LANG_ZH || str_equal(lang, "en")) &&
+           (out->is_large || str_equal(size, "normal"));
+}
+
+enum counter_next preview_show_picture(struct turn *turn)
+{
+    char key[PREVIEW_KEY_SIZE];
+    struct preview_page page;
+    struct preview_bytes png;
+    enum preview_outcome outcome = PREVIEW_UNKNOWN;
+    if (publication_may(turn->store, &turn->member, turn->member.station) &&
+        parse_address(turn->rest, key, &page)) {
+        outcome = previews_picture(turn->counter->previews, turn->member.id, key, page, turn->arena,
+                                   &png);
+    }
+    if (outcome == PREVIEW_DONE) {
+        *turn->answer = (struct counter_answer){
+            .status = 200, .type = "image/png", .body = png.data, .body_len = png.len};
+    } else {
+        counter_refuse(turn, outcome == PREVIEW_UNKNOWN ? 404 : 503,
+                       preview_outcome_message(outcome));
+    }
+    return COUNTER_ANSWERS;
+}

@@ -1,0 +1,135 @@
+/* yizhan-preview draws the kiosk's pages for the hub's content editor. It needs no display. */
+#include <limits.h>
+#include <stdio.h>
+
+#include "base/file.h"
+#include "base/options.h"
+#include "base/str.h"
+#include "kiosk/preview/report.h"
+#include "kiosk/preview/scene.h"
+
+enum { OPT_PAGE, OPT_LANG, OPT_LARGE, OPT_COUNT };
+
+static const struct program_option options[OPT_COUNT] = {
+    [OPT_PAGE] = {"--page", "N", "write this page as a PNG, instead of the report",
+                  OPTION_OPTIONAL},
+    [OPT_LANG] = {"--lang", "zh|en", "the language of that page (default: zh)", OPTION_OPTIONAL},
+    [OPT_LARGE] = {"--large", NULL, "draw that page in large type", OPTION_OPTIONAL},
+};
+
+static const struct program program = {
+    .name = "yizhan-preview",
+    .purpose = "Reads content and the name of one object as JSON from standard input, and reports "
+               "how a kiosk shows that object.",
+    .options = options,
+    .options_len = OPT_COUNT,
+};
+
+struct output {
+    struct render *render;
+    int64_t wanted; /* the page to draw; 0 asks for the report */
+    struct scene_look look;
+    int pages;
+    enum status status;
+    json_t *reports;
+};
+
+static int fail(int exit_status, const char *why)
+{
+    (void)fprintf(stderr, "%s: %s\n", program.name, why);
+    return exit_status;
+}
+
+static bool add_report(void *ctx, int page, const struct draw_list *list)
+{
+    struct output *output = ctx;
+    (void)page;
+    json_array_append_new(output->reports, report_page(list, render_measure(output->render)));
+    return true;
+}
+
+static int write_report(struct scene *scene, struct output *output)
+{
+    json_t *looks = json_array();
+    for (int i = 0; i < 2 * LANG_COUNT; i++) {
+        struct scene_look look = {i / 2 == 0 ? LANG_ZH : LANG_EN,
+                                  i % 2 == 0 ? SCALE_NORMAL : SCALE_LARGE};
+        output->reports = json_array();
+        bool is_whole = scene_show(scene, look, add_report, output);
+        json_array_append_new(looks, json_pack("{s:s, s:b, s:b, s:o}", "lang",
+                                               look.lang == LANG_ZH ? "zh" : "en", "large",
+                                               look.type_scale == SCALE_LARGE, "has_more",
+                                               !is_whole, "pages", output->reports));
+    }
+    json_t *report =
+        json_pack("{s:I, s:o}", "at", (json_int_t)scene_moment(scene), "variants", looks);
+    bool is_written = json_dumpf(report, stdout, JSON_COMPACT) == 0 && fflush(stdout) == 0;
+    json_decref(report);
+    return is_written ? 0 : fail(EXIT_FAILED, "the report cannot be written");
+}
+
+static bool draw_if_wanted(void *ctx, int page, const struct draw_list *list)
+{
+    struct output *output = ctx;
+    output->pages = page;
+    if (page == output->wanted) {
+        output->status = render_write_png(output->render, list, stdout);
+    }
+    return page < output->wanted;
+}
+
+static int write_picture(struct scene *scene, struct output *output)
+{
+    (void)scene_show(scene, output->look, draw_if_wanted, output);
+    if (output->pages < output->wanted) {
+        return options_complain(&program, "--page %d: the last page is %d", (int)output->wanted,
+                                output->pages);
+    }
+    return output->status == OK ? 0 : fail(EXIT_FAILED, "the picture cannot be written");
+}
+
+static int answer(const json_t *input, struct output *output)
+{
+    char faces[PATH_MAX], icons[PATH_MAX], why[512];
+    struct scene *scene = NULL;
+    file_beside_program("faces", YIZHAN_FACES_DIR, faces);
+    file_beside_program("icons.bin", YIZHAN_ICONS_DIR, icons);
+    text_init();
+    if (render_create(&(struct render_options){.faces_path = faces, .icons_path = icons},
+                      &output->render) != OK) {
+        return fail(EXIT_FAILED, "the fonts cannot be loaded; install fonts-noto-cjk");
+    }
+    enum status status = scene_open(input, output->render, &scene, why, sizeof why);
+    int result = status != OK         ? fail(status == ERR_PARSE ? EXIT_USAGE : EXIT_FAILED, why)
+                 : output->wanted > 0 ? write_picture(scene, output)
+                                      : write_report(scene, output);
+    scene_close(scene);
+    render_destroy(output->render);
+    return result;
+}
+
+int main(int argc, char **argv)
+{
+    const char *values[OPT_COUNT] = {[OPT_LANG] = "zh"}, *arguments[1];
+    struct output output = {0};
+    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
+    if (parsed != OPTIONS_OK) {
+        return parsed == OPTIONS_DONE ? 0 : EXIT_USAGE;
+    }
+    if (options_number(&program, values, OPT_PAGE, 1, SCENE_PAGES_MAX, &output.wanted) != 0) {
+        return EXIT_USAGE;
+    }
+    if (!str_equal(values[OPT_LANG], "zh") && !str_equal(values[OPT_LANG], "en")) {
+        return options_complain(&program, "--lang %s: expected zh or en", values[OPT_LANG]);
+    }
+    output.look = (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
+                                      values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL};
+    json_error_t error;
+    json_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
+    if (input == NULL) {
+        return options_complain(&program, "the input is not JSON: %s", error.text);
+    }
+    int result = answer(input, &output);
+    json_decref(input);
+    return result;
+}

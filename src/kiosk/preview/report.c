@@ -1,0 +1,104 @@
+#include "kiosk/preview/report.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/screens/pages/arrange.h"
+
+#define ELLIPSIS "\xe2\x80\xa6"
+
+/* A text may reach this far beyond its place. */
+enum { SLACK_PX = 2 };
+
+static void add_misfit(json_t *misfits, const char *problem, const char *text)
+{
+    for (size_t i = 0; i < json_array_size(misfits); i++) {
+        const json_t *known = json_object_get(json_array_get(misfits, i), "text");
+        if (str_equal(json_string_value(known), text)) {
+            return;
+        }
+    }
+    json_array_append_new(misfits, json_pack("{s:s, s:s}", "problem", problem, "text", text));
+}
+
+/* Returns the whole text of a node at this place that contains the words, or NULL. */
+static const char *find_whole(const struct draw_list *list, struct box at, const char *words)
+{
+    const char *whole = NULL;
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        if (!box_is_empty(box_intersect(cmd->box, at))) {
+            whole = strstr(cmd->node.name, words) != NULL    ? cmd->node.name
+                    : strstr(cmd->node.value, words) != NULL ? cmd->node.value
+                                                             : whole;
+        }
+    }
+    return whole;
+}
+
+static bool overflows(const struct draw_cmd *line, const struct text_measure *measure)
+{
+    const char *text = line->text.utf8;
+    int width = measure->width_px(measure->ctx, line->text.font, text, strlen(text));
+    int height = line->text.font.px * 8 / 10; /* The glyphs are lower than their line. */
+    struct box ink = {line->box.x, line->box.y + (line->box.h - height) / 2, width, height};
+    struct box seen = box_intersect(ink, line->seen);
+    return width > 0 && (seen.w + SLACK_PX < ink.w || seen.h + SLACK_PX < ink.h);
+}
+
+static void check_line(const struct draw_list *list, const struct draw_cmd *line,
+                       const struct text_measure *measure, json_t *misfits)
+{
+    struct arena arena = {0};
+    const char *text = line->text.utf8;
+    size_t len = strlen(text), mark = strlen(ELLIPSIS);
+    const char *whole = find_whole(list, line->box, text);
+    /* An ellipsis that the editor wrote is part of the whole text. */
+    if (whole == NULL && len >= mark && str_equal(text + len - mark, ELLIPSIS)) {
+        whole = find_whole(list, line->box, arena_strndup(&arena, text, len - mark));
+        add_misfit(misfits, "cut", whole != NULL ? whole : text);
+    } else if (overflows(line, measure)) {
+        add_misfit(misfits, "overflow", whole != NULL ? whole : text);
+    }
+    arena_fini(&arena);
+}
+
+/* A tile that is too low leaves out its second line, without an ellipsis. */
+static void check_tile(const struct draw_list *list, const struct draw_cmd *tile, json_t *misfits)
+{
+    if (!trial_is_drawn_whole(list, tile->box, tile->node.name)) {
+        add_misfit(misfits, "cut", tile->node.name);
+    }
+    if (!trial_is_drawn_whole(list, tile->box, tile->node.value)) {
+        add_misfit(misfits, "cut", tile->node.value);
+    }
+}
+
+static void add_text(json_t *texts, const char *text)
+{
+    const char *last = json_string_value(json_array_get(texts, json_array_size(texts) - 1));
+    if (text[0] != '\0' && (last == NULL || !str_equal(last, text))) {
+        json_array_append_new(texts, json_string(text));
+    }
+}
+
+json_t *report_page(const struct draw_list *list, const struct text_measure *measure)
+{
+    json_t *texts = json_array(), *misfits = json_array();
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        const struct draw_node *node = &cmd->node;
+        if (node->role != ROLE_KEY && node->role != ROLE_QR && node->role != ROLE_LIST &&
+            !str_starts(node->id, "nav.")) {
+            add_text(texts, node->name);
+            add_text(texts, node->value);
+        }
+        if (node->trait == TRAIT_TILE) {
+            check_tile(list, cmd, misfits);
+        }
+    }
+    for (size_t i = 0; i < list->n; i++) {
+        if (list->cmds[i].kind == DRAW_TEXT && !box_is_empty(list->cmds[i].seen)) {
+            check_line(list, &list->cmds[i], measure, misfits);
+        }
+    }
+    return json_pack("{s:o, s:o}", "texts", texts, "misfits", misfits);
+}

@@ -1,0 +1,14 @@
+/* Describes a drawn page in words: its text, and the texts that do not fit. */
+#ifndef KIOSK_PREVIEW_REPORT_H
+#define KIOSK_PREVIEW_REPORT_H
+
+#include <jansson.h>
+
+#include "lib/ui/text.h"
+
+/* Returns {"texts": [TEXT…], "misfits": [{"problem", "text"}…]}, which the caller owns. A problem
+ * is "cut" for a text that is shortened or left out, and "overflow" for one that leaves its place.
+ */
+json_t *report_page(const struct draw_list *list, const struct text_measure *measure);
+
+#endif

@@ -1,0 +1,369 @@
+#include "kiosk/preview/scene.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/crypto/env_real.h"
+#include "core/store/parts.h"
+#include "core/store/revision.h"
+#include "kiosk/preview/input.h"
+#include "kiosk/screens/forms/form.h"
+#include "kiosk/screens/screens.h"
+#include "service/registry/features.h"
+
+enum { PICTURE_BYTES_MAX = 16 << 20, SEASON_HOUR = 10 };
+
+struct scene {
+    struct arena arena;
+    struct scene_input input;
+    struct env env;
+    struct store *store;
+    struct catalogue catalogue;
+    const struct menu *menu; /* that is previewed, or NULL */
+    struct render *render;
+    struct render_pictures pictures;
+    struct app app;
+
+    /* These belong to the scene_show that is running. */
+    scene_visitor *visit;
+    void *ctx;
+    int pages;
+    bool is_done, has_more;
+};
+
+/* ---- opening ---- */
+
+/* Returns SCREEN_COUNT for a kind without a page. */
+static enum screen_id screen_of(enum content_kind kind)
+{
+    static const struct {
+        enum content_kind kind;
+        enum screen_id screen;
+    } screens[] = {{CONTENT_MENU, SCREEN_HOME},      {CONTENT_SEASON, SCREEN_HOME},
+                   {CONTENT_SERIES, SCREEN_SERIES},  {CONTENT_SERVICE, SCREEN_SERVICE},
+                   {CONTENT_ROOM, SCREEN_ROOM},      {CONTENT_PAGE, SCREEN_PAGE},
+                   {CONTENT_LENDABLE, SCREEN_THING}, {CONTENT_SUPPLY, SCREEN_SUPPLY},
+                   {CONTENT_QUEUE, SCREEN_QUEUES},   {CONTENT_REQUEST, SCREEN_REQUEST}};
+    for (size_t i = 0; i < sizeof screens / sizeof screens[0]; i++) {
+        if (screens[i].kind == kind) {
+            return screens[i].screen;
+        }
+    }
+    return SCREEN_COUNT;
+}
+
+static bool has_row(const struct scene_input *input, enum content_kind kind, const char *id)
+{
+    for (size_t i = 0; i < input->rows_len; i++) {
+        if (str_equal(input->rows[i].kind, content_kind_word(kind)) &&
+            str_equal(input->rows[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const char *check_input(struct scene *scene, const json_t *json)
+{
+    const struct scene_input *input = &scene->input;
+    const char *wrong = scene_input_read(json, &scene->arena, &scene->input);
+    char why[256] = "";
+    if (wrong != NULL) {
+        return wrong;
+    }
+    const char *kind = content_kind_word(input->kind);
+    if (screen_of(input->kind) == SCREEN_COUNT) {
+        return arena_printf(&scene->arena, "the kind %s has no page to preview", kind);
+    }
+    if (!has_row(input, CONTENT_STATION, input->station)) {
+        return arena_printf(&scene->arena, "the content has no station \"%.40s\"", input->station);
+    }
+    if (!has_row(input, input->kind, input->id)) {
+        return arena_printf(&scene->arena, "the content has no %s \"%.40s\"", kind, input->id);
+    }
+    if (catalogue_load(mechanisms, input->rows, input->rows_len, 1, &scene->arena,
+                       &scene->catalogue, why, sizeof why) != OK) {
+        return arena_printf(&scene->arena, "the content cannot be read: %s", why);
+    }
+    return NULL;
+}
+
+static instant read_clock(void *ctx)
+{
+    const struct scene *scene = ctx;
+    return scene->input.at;
+}
+
+static bool read_picture(void *ctx, const char *hash, struct buf *out)
+{
+    const struct scene *scene = ctx;
+    int64_t size = 0;
+    return picture_get(scene->store, hash, 0, PICTURE_BYTES_MAX, out, &size);
+}
+
+static enum status open_store(struct scene *scene, char *why, size_t why_size)
+{
+    struct store_options options = {
+        .path = ":memory:", .role = STORE_HUB, .env = &scene->env, .mechanisms = mechanisms};
+    int64_t revision = 0;
+    enum status status = env_real_init(&scene->env);
+    if (status != OK) {
+        (void)snprintf(why, why_size, "libsodium cannot be started");
+        return status;
+    }
+    scene->env.ctx = scene;
+    scene->env.wall = read_clock;
+    status = store_open(&options, &scene->store, why, why_size);
+    if (status != OK) {
+        return status;
+    }
+    status = store_ops_tell(scene->store);
+    if (status == OK) {
+        status = revision_publish(scene->store, scene->input.rows, scene->input.rows_len, NULL,
+                                  &revision);
+    }
+    if (status != OK) {
+        (void)snprintf(why, why_size, "the content cannot be published: %s", status_text(status));
+    }
+    return status;
+}
+
+static const struct menu *find_menu(const struct scene *scene)
+{
+    const struct catalogue *catalogue = &scene->catalogue;
+    bool is_season = scene->input.kind == CONTENT_SEASON;
+    const struct menu *menus = is_season ? catalogue->seasons : catalogue->menus;
+    size_t n = is_season ? catalogue->seasons_len : catalogue->menus_len;
+    for (size_t i = 0; screen_of(scene->input.kind) == SCREEN_HOME && i < n; i++) {
+        if (str_equal(menus[i].id, scene->input.id)) {
+            return &menus[i];
+        }
+    }
+    return NULL;
+}
+
+/* The menu is shown even on a day on which another one would replace it. */
+static void impose_menu(struct scene *scene)
+{
+    struct menu *always = arena_alloc(&scene->arena, sizeof *always);
+    *always = *scene->menu;
+    always->from = 0;
+    always->until = INT32_MAX;
+    scene->catalogue.seasons = always;
+    scene->catalogue.seasons_len = scene->input.kind == CONTENT_SEASON ? 1 : 0;
+}
+
+/* Returns the activity's first session that takes place and has not begun, or NULL. */
+static const struct session_info *find_session(struct scene *scene)
+{
+    enum { LOOKED_AT = 8 };
+    struct agenda_source source = {.catalogue = &scene->catalogue,
+                                   .station = scene->input.station,
+                                   .store = scene->store,
+                                   .now = scene->input.at};
+    struct agenda agenda = agenda_next(&source, scene->input.id, LOOKED_AT, &scene->arena);
+    for (size_t i = 0; i < agenda.n; i++) {
+        if (agenda.items[i].mark != SESSION_WITHDRAWN && agenda.items[i].starts_at > source.now) {
+            return &agenda.items[i];
+        }
+    }
+    return NULL;
+}
+
+/* Returns the moment from which visitors are offered the object, or 0. */
+static instant find_offer(struct scene *scene)
+{
+    const struct scene_input *input = &scene->input;
+    if (input->kind == CONTENT_SERIES) {
+        const struct session_info *session = find_session(scene);
+        return session != NULL && session->mark == SESSION_NOT_YET ? session->facts.opens_at : 0;
+    }
+    if (input->kind == CONTENT_QUEUE) {
+        const struct queue *queue = catalogue_find_queue(&scene->catalogue, input->id);
+        return queue == NULL || catalogue_queue_is_open(&scene->catalogue, queue, input->at)
+                   ? 0
+                   : catalogue_queue_opens(&scene->catalogue, queue, input->at);
+    }
+    return input->kind == CONTENT_SEASON && scene->menu != NULL
+               ? instant_of_day(scene->menu->from, SEASON_HOUR * HOUR_S)
+               : 0;
+}
+
+enum status scene_open(const json_t *input, struct render *render, struct scene **out, char *why,
+                       size_t why_size)
+{
+    struct scene *scene = xalloc(sizeof *scene);
+    const char *wrong = check_input(scene, input);
+    (void)snprintf(why, why_size, "%s", wrong != NULL ? wrong : "");
+    enum status status = wrong != NULL ? ERR_PARSE : open_store(scene, why, why_size);
+    if (status != OK) {
+        scene_close(scene);
+        return status;
+    }
+    scene->menu = find_menu(scene);
+    if (scene->menu != NULL) {
+        impose_menu(scene);
+    }
+    instant offered_at = scene->input.may_wait ? find_offer(scene) : 0;
+    scene->input.at = offered_at > scene->input.at ? offered_at : scene->input.at;
+    scene->render = render;
+    scene->pictures = (struct render_pictures){scene, read_picture};
+    render_set_pictures(render, &scene->pictures);
+    *out = scene;
+    return OK;
+}
+
+void scene_close(struct scene *scene)
+{
+    if (scene == NULL) {
+        return;
+    }
+    if (scene->render != NULL) {
+        render_set_pictures(scene->render, NULL);
+    }
+    store_close(scene->store);
+    arena_fini(&scene->arena);
+    free(scene);
+}
+
+instant scene_moment(const struct scene *scene)
+{
+    return scene->input.at;
+}
+
+/* ---- showing ---- */
+
+/* The kiosk is online, and its printer, voice and microphone work. */
+static void start_kiosk(struct scene *scene, struct scene_look look)
+{
+    const struct station *station = catalogue_find_station(&scene->catalogue, scene->input.station);
+    struct app *app = &scene->app;
+    app_init(app, &(struct app_setup){.screens = &all_screens,
+                                      .station = scene->input.station,
+                                      .lang = look.lang,
+                                      .catalogue = &scene->catalogue,
+                                      .store = scene->store,
+                                      .measure = render_measure(scene->render),
+                                      .width_px = scene->input.width_px,
+                                      .height_px = scene->input.height_px,
+                                      .can_speak = true,
+                                      .can_record = station != NULL && station->has_microphone,
+                                      .now = scene->input.at});
+    app->link.state = LINK_ONLINE;
+    app->printer = PRINTER_OK;
+    app->visit.type_scale = look.type_scale;
+    app->visit.visitor = scene->menu != NULL ? scene->menu->visitor : app->visit.visitor;
+    app_restyle(app);
+    app_load(app);
+}
+
+static const struct draw_cmd *find_button(struct scene *scene, const char *id)
+{
+    const struct draw_cmd *button = draw_find_id(app_frame(&scene->app), id);
+    return button != NULL && button->node.enabled == NODE_ENABLED ? button : NULL;
+}
+
+/* Presses the button as a visitor would. Returns false if the screen does not offer it. */
+static bool press(struct scene *scene, const char *id)
+{
+    const struct draw_cmd *button = find_button(scene, id);
+    struct effects effects = {0};
+    if (button != NULL) {
+        struct action action = button->node.action;
+        app_act(&scene->app, &action, &effects);
+    }
+    return button != NULL;
+}
+
+/* Shows each page of the current screen. */
+static void show_pages(struct scene *scene)
+{
+    while (!scene->is_done) {
+        scene->has_more = scene->pages == SCENE_PAGES_MAX;
+        scene->is_done =
+            scene->has_more || !scene->visit(scene->ctx, ++scene->pages, app_frame(&scene->app));
+        if (!press(scene, "nav.next")) {
+            return;
+        }
+    }
+}
+
+static void show_screen(struct scene *scene, enum screen_id screen, const char *ref)
+{
+    app_home(&scene->app);
+    app_go(&scene->app, screen, ref);
+    show_pages(scene);
+}
+
+static void show_home(struct scene *scene)
+{
+    const struct catalogue *catalogue = &scene->catalogue;
+    day_number today = day_of_instant(scene->input.at);
+    show_pages(scene);
+    if (press(scene, "home.more")) {
+        show_pages(scene);
+    }
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        if (catalogue_is_for(notice->station, scene->input.station) && notice->from <= today &&
+            today <= notice->until) {
+            show_screen(scene, SCREEN_NOTICES, "");
+            return;
+        }
+    }
+}
+
+static void show_form_page(struct scene *scene, struct form_page page, const char *option)
+{
+    form_go(&scene->app, page, option);
+    show_pages(scene);
+    app_back(&scene->app);
+}
+
+/* Every question is shown, also one that only a certain answer brings up. */
+static void show_questions(struct scene *scene, const struct request_kind *kind)
+{
+    app_go(&scene->app, SCREEN_FORM, kind->id);
+    for (size_t i = 0; i < form_fields_len(kind); i++) {
+        const struct field *field = &kind->fields[i];
+        show_form_page(scene, (struct form_page){PAGE_QUESTION, i}, "");
+        for (size_t k = 0; k < field->options_len; k++) {
+            if (field->options[k].details_len > 0) {
+                show_form_page(scene, (struct form_page){PAGE_DETAILS, i}, field->options[k].id);
+            }
+        }
+    }
+}
+
+static void show_object(struct scene *scene)
+{
+    const struct scene_input *input = &scene->input;
+    const struct session_info *session = input->kind == CONTENT_SERIES ? find_session(scene) : NULL;
+    const struct request_kind *request = input->kind == CONTENT_REQUEST
+                                             ? catalogue_find_request(&scene->catalogue, input->id)
+                                             : NULL;
+    if (session != NULL) {
+        show_screen(scene, SCREEN_SESSION, session->id);
+    }
+    show_screen(scene, screen_of(input->kind), input->id);
+    if (request != NULL && request->fields_len > 0) {
+        show_questions(scene, request);
+    }
+}
+
+bool scene_show(struct scene *scene, struct scene_look look, scene_visitor *visit, void *ctx)
+{
+    scene->visit = visit;
+    scene->ctx = ctx;
+    scene->pages = 0;
+    scene->is_done = scene->has_more = false;
+    start_kiosk(scene, look);
+    if (scene->menu != NULL) {
+        show_home(scene);
+    } else {
+        show_object(scene);
+    }
+    app_destroy(&scene->app);
+    return !scene->has_more;
+}
