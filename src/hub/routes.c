@@ -19,6 +19,7 @@
 #include "hub/rate.h"
 #include "hub/web/form.h"
 #include "hub/web/html.h"
+#include "hub/web/pictures/pictures.h"
 #include "service/sync/server.h"
 
 #define LOG_MODULE "routes"
@@ -422,7 +423,8 @@ static size_t body_max(void *ctx, const char *method, const char *path)
     if (str_equal(path, COUNTER_ROOT COUNTER_IMPORT)) {
         return COUNTER_IMPORT_FORM_MAX;
     }
-    if (str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/matter/")) {
+    if (str_starts(path, COUNTER_ROOT COUNTER_PHOTOS "/matter/") ||
+        str_equal(path, COUNTER_ROOT PICTURES_UPLOAD)) {
         return COUNTER_PHOTOS_FORM_MAX;
     }
     if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO)) {

@@ -38,6 +38,7 @@
     X(member_references)                                                                           \
     X(channel)                                                                                     \
     X(staff_phone)                                                                                 \
+    X(uploads)                                                                                     \
     X(form_draft)                                                                                  \
     X(access)                                                                                      \
     X(card)                                                                                        \

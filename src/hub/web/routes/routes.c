@@ -18,6 +18,7 @@
 #include "hub/web/phone/phone.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/preview/preview.h"
+#include "hub/web/pictures/pictures.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
@@ -106,6 +107,10 @@ static const struct route {
 
     /* The pictures of the preview card */
     {PREVIEW_PICTURES "*", preview_show_picture, NULL, NAV_CONTENT, 0},
+
+    /* Pictures of information pages. dispatch takes the forms at PICTURES_UPLOAD. */
+    {PICTURES_UPLOAD "/*", pictures_show, NULL, NAV_CONTENT, 0},
+    {PICTURES_FORM, NULL, pictures_take_form, NAV_CONTENT, 0},
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
@@ -210,6 +215,9 @@ static enum counter_next dispatch(struct turn *turn)
     /* No other form may come this way, because hub/door.c limits sign-ins by their address. */
     if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/matter/")) {
         return photos_take_form(turn, dispatch);
+    }
+    if (turn->request->form != NULL && str_equal(turn->request->path, PICTURES_UPLOAD)) {
+        return pictures_take_upload(turn, dispatch);
     }
     const struct route *route = find_route(turn);
     turn->entry = route != NULL ? route->entry : NAV_NONE;
