@@ -1,3 +1,12 @@
 #include "core/migrations/migrations.h"
 
-const char format_16_editor[] = "";
+const char format_16_editor[] =
+    /* Hub: the pictures that staff have uploaded (features/publishing/uploads.h). No op holds their
+     * bytes, so a rebuild leaves this table alone. */
+    "CREATE TABLE uploaded_picture("
+    "  hash TEXT NOT NULL PRIMARY KEY,"
+    "  width INTEGER NOT NULL,"
+    "  height INTEGER NOT NULL,"
+    "  at INTEGER NOT NULL,"
+    "  bytes BLOB NOT NULL"
+    ") STRICT;";

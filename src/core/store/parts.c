@@ -183,7 +183,9 @@ bool picture_get(struct store *store, const char *hash, int64_t from, int64_t ma
                  int64_t *size)
 {
     struct query *query = db_query(
-        store->db, "SELECT length(bytes), substr(bytes, ?2 + 1, ?3) FROM picture WHERE hash = ?1",
+        store->db,
+        "SELECT length(bytes), substr(bytes, ?2 + 1, ?3) FROM picture WHERE hash = ?1 UNION ALL"
+        " SELECT length(bytes), substr(bytes, ?2 + 1, ?3) FROM uploaded_picture WHERE hash = ?1",
         "sii", hash, from, max);
     if (!query_next(query)) {
         return false;
@@ -198,7 +200,10 @@ bool picture_get(struct store *store, const char *hash, int64_t from, int64_t ma
 
 bool picture_is_here(struct store *store, const char *hash)
 {
-    return db_int(store->db, 0, "SELECT 1 FROM picture WHERE hash = ?1", "s", hash) != 0;
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM picture WHERE hash = ?1"
+                  " UNION ALL SELECT 1 FROM uploaded_picture WHERE hash = ?1",
+                  "s", hash) != 0;
 }
 
 bool picture_is_in_force(struct store *store, const char *hash)

@@ -412,7 +412,9 @@ enum status revision_read(struct store *store, struct arena *arena, const struct
     /* One statement sees one state, whatever is published meanwhile. */
     struct query *query = db_query(store->db,
                                    "SELECT kind, id, body, NULL FROM content"
-                                   " UNION ALL SELECT ?1, hash, '', bytes FROM picture",
+                                   " UNION ALL SELECT ?1, hash, '', bytes FROM picture"
+                                   " UNION ALL SELECT ?1, hash, '', bytes FROM uploaded_picture"
+                                   " WHERE hash NOT IN(SELECT hash FROM picture)",
                                    "s", content_kind_word(CONTENT_PICTURE));
     while (query_next(query)) {
         struct content_row row = {arena_strdup(arena, query_text(query, 0)),

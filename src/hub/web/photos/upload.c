@@ -1,6 +1,5 @@
 /* A form with photos. The photos are re-encoded as a long job, one at a time for the whole hub, and
  * then stored in the transaction of the form's own op. */
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,8 +9,8 @@
 #include "core/store/submit.h"
 #include "features/requests/notes.h"
 #include "features/requests/photos.h"
-#include "features/residents/upload.h"
 #include "hub/web/form.h"
+#include "hub/web/multipart.h"
 #include "hub/web/photos/photos.h"
 #include "lib/image/photo.h"
 #include "service/staff_api/desk.h"
@@ -22,12 +21,6 @@
 _Static_assert(PHOTO_BYTES_MAX + SEAL_OVERHEAD <= ENVELOPE_BOX_MAX, "a photo fits an envelope");
 
 enum { BAD_REQUEST = 400, SEE_OTHER = 303, FIELDS_MAX = 64, WORDS_BYTES_MAX = 8 * 1024 };
-
-struct sent_form {
-    struct buf fields; /* all but the photos, encoded like an ordinary form */
-    struct upload files[REQUEST_PHOTOS_MAX];
-    size_t n;
-};
 
 struct photo_batch {
     struct job_addition addition; /* first, so that one leads to the other */
@@ -40,44 +33,6 @@ struct photo_batch {
     } photos[REQUEST_PHOTOS_MAX];
     size_t n;
 };
-
-/* ---- the form ---- */
-
-static void put_encoded(struct buf *out, const char *text, size_t len)
-{
-    for (size_t i = 0; i < len; i++) {
-        unsigned char byte = (unsigned char)text[i];
-        if (byte < 0x80 && (isalnum(byte) || byte == '_')) {
-            buf_putc(out, text[i]);
-        } else {
-            buf_printf(out, "%%%02X", byte);
-        }
-    }
-}
-
-/* False: it has too many photos, fields or words. A file field that was left empty is no photo. */
-static bool split_form(const struct counter_request *request, struct sent_form *out)
-{
-    struct upload_part part = {.name = ""};
-    size_t words_len = 0;
-    for (size_t count = 1; upload_next(request->form, request->form_len, &part); count++) {
-        bool is_file = str_equal(part.name, PHOTOS_FIELD);
-        words_len += is_file ? 0 : part.value.len;
-        if (count > FIELDS_MAX || words_len > WORDS_BYTES_MAX ||
-            (is_file && part.value.len > 0 && out->n == REQUEST_PHOTOS_MAX)) {
-            return false;
-        }
-        if (!is_file) {
-            put_encoded(&out->fields, part.name, strlen(part.name));
-            buf_putc(&out->fields, '=');
-            put_encoded(&out->fields, part.value.data, part.value.len);
-            buf_putc(&out->fields, '&');
-        } else if (part.value.len > 0) {
-            out->files[out->n++] = part.value;
-        }
-    }
-    return out->fields.len > 0;
-}
 
 /* ---- the steps of the job ---- */
 
@@ -160,7 +115,7 @@ static void sign_photo(const struct turn *turn, size_t number, struct pending_ph
                 &photo->body);
 }
 
-static enum counter_next add_photos(struct turn *turn, const struct sent_form *form)
+static enum counter_next add_photos(struct turn *turn, const struct multipart *form)
 {
     struct photo_batch *batch = xalloc(sizeof *batch);
     batch->addition = (struct job_addition){store_photos, destroy_batch};
@@ -181,17 +136,13 @@ static enum counter_next add_photos(struct turn *turn, const struct sent_form *f
 
 enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)
 {
-    const struct counter_request *request = turn->request;
-    struct sent_form form = {.n = 0};
+    static const struct multipart_limits limits = {PHOTOS_FIELD, REQUEST_PHOTOS_MAX, FIELDS_MAX,
+                                                   WORDS_BYTES_MAX};
+    const char *path = turn->request->path + strlen(COUNTER_PHOTOS);
+    struct multipart form;
     enum counter_next next = COUNTER_ANSWERS;
-    if (split_form(request, &form)) {
-        struct counter_request plain = *request;
-        plain.path = request->path + strlen(COUNTER_PHOTOS);
-        plain.form = form.fields.data;
-        plain.form_len = form.fields.len;
-        turn->request = &plain;
-        next = dispatch(turn);
-        turn->request = request;
+    if (multipart_split(turn->request, &limits, &form)) {
+        next = multipart_dispatch(turn, &form, path, dispatch);
     } else {
         counter_refuse(turn, BAD_REQUEST, MSG_PHOTOS_TOO_MANY);
     }

@@ -1,0 +1,61 @@
+#include "features/publishing/uploads.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+#define DUE_KIND "upload"
+_Static_assert(sizeof DUE_KIND <= sizeof((struct due_row){0}).kind, "the name of the job fits");
+
+void uploads_put(struct store *store, const struct uploaded_picture *picture, const void *bytes,
+                 size_t len, instant now)
+{
+    db_run(store->db,
+           "INSERT INTO uploaded_picture(hash, width, height, at, bytes) VALUES(?1, ?2, ?3, ?4, ?5)"
+           " ON CONFLICT(hash) DO UPDATE SET at = excluded.at",
+           "siiib", picture->hash, (int64_t)picture->width_px, (int64_t)picture->height_px, now,
+           bytes, len);
+    if (db_int(store->db, 0, "SELECT 1 FROM due WHERE kind = ?1", "s", DUE_KIND) == 0) {
+        due_set(store, DUE_KIND, "", now + DAY_S);
+    }
+}
+
+bool uploads_find(struct store *store, const char *hash, struct uploaded_picture *out)
+{
+    struct query *query = db_query(
+        store->db, "SELECT width, height FROM uploaded_picture WHERE hash = ?1", "s", hash);
+    if (!query_next(query)) {
+        return false;
+    }
+    out->width_px = (int)query_int(query, 0);
+    out->height_px = (int)query_int(query, 1);
+    query_end(query);
+    return str_copy(out->hash, sizeof out->hash, hash);
+}
+
+/* Taking the last load back restores what its op and that of the load before it name. The large
+ * bodies of those ops are searched last, and so only for a picture that is about to go. */
+static void delete_unneeded(struct store *store, const struct due_row *due, instant now)
+{
+    (void)due;
+    db_run(
+        store->db,
+        "DELETE FROM uploaded_picture WHERE abs(at - ?1) >= ?2"
+        " AND NOT EXISTS(SELECT 1 FROM content c WHERE c.kind = 'photo'"
+        "  AND instr(c.body, uploaded_picture.hash) > 0)"
+        " AND NOT EXISTS(SELECT 1 FROM draft d WHERE instr(d.edits, uploaded_picture.hash) > 0)"
+        " AND NOT EXISTS(SELECT 1 FROM publication p"
+        "  WHERE (p.state IN('planned', 'in_force') OR p.changed_at > ?1 - ?3)"
+        "  AND instr(p.edits, uploaded_picture.hash) > 0)"
+        " AND NOT EXISTS(SELECT 1 FROM (SELECT body FROM op WHERE kiosk = 'hub'"
+        "  AND kind = 'publish' AND code = 'accepted' ORDER BY incarnation DESC, seq DESC LIMIT 2)"
+        "  l WHERE instr(l.body, uploaded_picture.hash) > 0)",
+        "iii", now, (int64_t)UPLOAD_KEPT_S, (int64_t)UPLOAD_KEPT_AFTER_END_S);
+    if (db_int(store->db, 0, "SELECT 1 FROM uploaded_picture LIMIT 1", "") != 0) {
+        due_set(store, DUE_KIND, "", now + DAY_S);
+    } else {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1", "s", DUE_KIND);
+    }
+}
+
+static const struct due_kind due[] = {{DUE_KIND, delete_unneeded}, {0}};
+const struct mechanism mechanism_uploads = {.due = due};

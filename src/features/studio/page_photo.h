@@ -1,0 +1,14 @@
+/* The picture of an information page. In the content it is an object of its own, a photo, which the
+ * page names by its id. An editor gives a new one as the value of the page's `photo` instead:
+ * {"name", "picture": HASH, "width", "height"}. */
+#ifndef FEATURES_STUDIO_PAGE_PHOTO_H
+#define FEATURES_STUDIO_PAGE_PHOTO_H
+
+#include <jansson.h>
+
+/* Makes a photo of the station from each such value in the copy `after`, and puts its id into the
+ * page. Removes the photos that were made in this way and have lost their last page since `before`.
+ * Photos from content files stay, because walls may show them. */
+void page_photos_settle(const json_t *before, json_t *after, const char *station);
+
+#endif

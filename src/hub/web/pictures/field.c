@@ -1,0 +1,166 @@
+#include "hub/web/pictures/field.h"
+
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "features/publishing/uploads.h"
+#include "features/studio/objects.h"
+#include "hub/web/form.h"
+#include "hub/web/pictures/pictures.h"
+
+/* A draft leaves out empty fields, so this one tells an emptied description from an untouched one.
+ */
+#define PICTURES_SEEN_FIELD "f.picture_seen"
+
+static const char *const name_fields[LANG_COUNT] = {
+    [LANG_ZH] = "f.picture_zh", [LANG_EN] = "f.picture_en"};
+
+/* The field as it is now: what was typed, and otherwise what the page has. */
+struct picture_state {
+    json_t *saved; /* the page's photo, owned; NULL: it has none */
+    struct uploaded_picture upload;
+    bool has_upload, is_upload_gone, is_removed;
+    const char *name[LANG_COUNT];
+};
+
+static struct picture_state read_state(const struct turn *turn, const struct picture_field *field)
+{
+    struct picture_state state = {.saved = NULL};
+    const char *hash = form_take_pasted(field->fields, PICTURES_HASH_FIELD, false, turn->arena);
+    size_t len = 0;
+    if (field->photo != NULL && field->photo[0] != '\0') {
+        state.saved = objects_get(field->studio, CONTENT_PHOTO, field->photo);
+    }
+    state.has_upload = hash[0] != '\0' && uploads_find(turn->store, hash, &state.upload);
+    state.is_upload_gone = hash[0] != '\0' && !state.has_upload;
+    state.is_removed = form_find(field->fields, PICTURES_OFF_FIELD, &len) != NULL;
+    bool is_typed = form_find(field->fields, PICTURES_SEEN_FIELD, &len) != NULL;
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        const char *saved = json_text_only(json_object_get(state.saved, "name"), (enum lang)lang);
+        state.name[lang] =
+            is_typed ? form_take_pasted(field->fields, name_fields[lang], false, turn->arena)
+                     : arena_strdup(turn->arena, saved);
+    }
+    return state;
+}
+
+/* ---- showing it ---- */
+
+/* pictures.js shows this part once there is a picture. */
+static void put_chosen(struct html *html, const struct picture_state *state)
+{
+    static const enum msg labels[LANG_COUNT] = {
+        [LANG_ZH] = MSG_KEY_PHOTO_NAME, [LANG_EN] = MSG_PICTURES_ENGLISH};
+    const char *hash = state->has_upload ? state->upload.hash : json_word(state->saved, "picture");
+    html_put(html,
+             hash[0] != '\0' ? "<div class=\"chosen\"><img" : "<div class=\"chosen\" hidden><img");
+    if (hash[0] != '\0') {
+        html_wrap(html, " src=\"" COUNTER_ROOT PICTURES_UPLOAD "/", hash, "\"");
+    }
+    html_wrap(html, " alt=\"", text_get(html->lang, MSG_PICTURES_CHOSEN),
+              "\"><div class=\"stack close\">");
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        html_wrap(html, "<label class=\"field\"><span>", text_get(html->lang, labels[lang]),
+                  "</span>");
+        buf_printf(&html->out, "<input name=\"%s\" value=\"", name_fields[lang]);
+        html_text(html, state->name[lang]);
+        html_put(html, "\" autocomplete=\"off\">");
+        if (lang == LANG_ZH) {
+            html_wrap(html, "<small>", text_get(html->lang, MSG_KEY_HINT_PHOTO_NAME), "</small>");
+        }
+        html_put(html, "</label>");
+    }
+    buf_printf(&html->out,
+               "<label class=\"check\"><input type=\"checkbox\" name=\"" PICTURES_OFF_FIELD
+               "\" value=\"1\"%s>",
+               state->is_removed ? " checked" : "");
+    html_wrap(html, "", text_get(html->lang, MSG_PICTURES_REMOVE), "</label></div></div>");
+}
+
+/* Only a browser without script uses the button. */
+static void put_chooser(struct html *html, bool has_picture)
+{
+    const char *replace = text_get(html->lang, MSG_PICTURES_REPLACE);
+    html_wrap(html, "<div class=\"chooser\"><label><span data-replace=\"", replace, "\">");
+    html_text(html, has_picture ? replace : text_get(html->lang, MSG_PICTURES_CHOOSE));
+    html_put(html, "</span><input type=\"file\" name=\"" PICTURES_FILE_FIELD
+                   "\" accept=\"image/jpeg,image/png\"></label>"
+                   "<button class=\"btn\" formnovalidate formenctype=\"multipart/form-data\""
+                   " formaction=\"" COUNTER_ROOT PICTURES_UPLOAD "\">");
+    html_wrap(html, "", text_get(html->lang, MSG_PICTURES_UPLOAD), "</button></div>");
+    html_wrap(html, "<small>",
+              text_fmt(html->arena, html->lang, MSG_PICTURES_LIMITS,
+                       text_number(html->arena, UPLOAD_MB),
+                       text_number(html->arena, UPLOAD_SIDE_LEAST_PX)),
+              "</small>");
+}
+
+void picture_field_put(const struct turn *turn, struct html *html,
+                       const struct picture_field *field, const char *problem)
+{
+    struct picture_state state = read_state(turn, field);
+    const char *refusal = turn_query(turn, PICTURES_REFUSAL);
+    int64_t result = 0;
+    if (refusal != NULL && str_to_int(refusal, UPLOAD_PACKED, UPLOAD_TOO_SMALL, &result)) {
+        problem = pictures_explain((enum upload_result)result, html->lang, html->arena);
+    } else if (state.is_upload_gone) {
+        problem = text_get(html->lang, MSG_PICTURES_GONE);
+    }
+    buf_printf(&html->out, "<fieldset class=\"picture-field\" id=\"picture\" data-mb=\"%d\"",
+               UPLOAD_MB);
+    html_wrap(html, " data-large=\"",
+              pictures_explain(UPLOAD_TOO_MANY_BYTES, html->lang, html->arena), "\"");
+    html_wrap(html, " data-failed=\"", text_get(html->lang, MSG_PICTURES_NOT_STORED), "\"");
+    html_wrap(html, " data-sending=\"", text_get(html->lang, MSG_PICTURES_SENDING), "\">");
+    html_wrap(html, "<legend>", text_get(html->lang, MSG_KEY_PAGE_PHOTO), "");
+    html_wrap(html, "<small>", text_get(html->lang, MSG_KEY_HINT_PAGE_PHOTO), "</small></legend>");
+    html_hidden(html, PICTURES_SEEN_FIELD, "1");
+    html_hidden(html, PICTURES_HASH_FIELD, state.has_upload ? state.upload.hash : "");
+    put_chosen(html, &state);
+    put_chooser(html, state.has_upload || state.saved != NULL);
+    html_wrap(html, "<p class=\"error\" role=\"alert\">", problem != NULL ? problem : "", "");
+    html_put(html, "</p><p class=\"muted\" role=\"status\"></p></fieldset>\n");
+    json_decref(state.saved);
+}
+
+/* ---- reading it ---- */
+
+static json_t *make_value(const struct picture_state *state, const char *id)
+{
+    json_t *name = json_make_text(state->name[LANG_ZH], state->name[LANG_EN]);
+    const json_t *saved = state->saved;
+    if (state->has_upload) {
+        return json_pack("{s:o, s:s, s:i, s:i}", "name", name, "picture", state->upload.hash,
+                         "width", state->upload.width_px, "height", state->upload.height_px);
+    }
+    if (json_equal(name, json_object_get(saved, "name"))) {
+        json_decref(name);
+        return json_string(id);
+    }
+    return json_pack("{s:o, s:O, s:O, s:O}", "name", name, "picture",
+                     json_object_get(saved, "picture"), "width", json_object_get(saved, "width"),
+                     "height", json_object_get(saved, "height"));
+}
+
+json_t *picture_field_take(const struct turn *turn, const struct picture_field *field,
+                           const char **problem)
+{
+    struct picture_state state = read_state(turn, field);
+    size_t file_name_len = 0;
+    json_t *value = NULL;
+    *problem = NULL;
+    /* Without script, a file that is chosen but not uploaded arrives as its name alone. */
+    (void)form_find(field->fields, PICTURES_FILE_FIELD, &file_name_len);
+    if (file_name_len > 0) {
+        *problem = text_get(turn->lang, MSG_PICTURES_UPLOAD_FIRST);
+    } else if (state.is_upload_gone && !state.is_removed) {
+        *problem = text_get(turn->lang, MSG_PICTURES_GONE);
+    } else if (!state.is_removed && (state.has_upload || state.saved != NULL)) {
+        if (state.name[LANG_ZH][0] == '\0') {
+            *problem = text_get(turn->lang, MSG_PICTURES_DESCRIBE);
+        } else {
+            value = make_value(&state, field->photo);
+        }
+    }
+    json_decref(state.saved);
+    return value;
+}

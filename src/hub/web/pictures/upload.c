@@ -1,0 +1,198 @@
+/* Uploading a page's picture, and sending it back to be looked at. The file is re-encoded as a long
+ * job, one at a time for the whole hub. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/parts.h"
+#include "features/publishing/publication.h"
+#include "features/publishing/uploads.h"
+#include "hub/web/multipart.h"
+#include "hub/web/pictures/pictures.h"
+
+enum { BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, UNUSABLE = 422, BUSY = 503 };
+enum { FIELDS_MAX = 2000 };
+
+struct picture_job {
+    struct job_addition addition; /* first, so that one leads to the other */
+    struct upload file;           /* in the request's body, which outlives the job */
+    enum upload_result result;
+    struct packed_picture packed;
+    struct uploaded_picture stored;
+};
+
+const char *pictures_explain(enum upload_result result, enum lang lang, struct arena *arena)
+{
+    switch (result) {
+    case UPLOAD_PACKED:
+        return text_get(lang, MSG_PICTURES_NOT_STORED);
+    case UPLOAD_TOO_MANY_BYTES:
+        return text_fmt(arena, lang, MSG_PICTURES_TOO_MANY_BYTES, text_number(arena, UPLOAD_MB));
+    case UPLOAD_TOO_MANY_PIXELS:
+        return text_get(lang, MSG_PICTURES_TOO_MANY_PIXELS);
+    case UPLOAD_TOO_SMALL:
+        return text_fmt(arena, lang, MSG_PICTURES_TOO_SMALL,
+                        text_number(arena, UPLOAD_SIDE_LEAST_PX));
+    case UPLOAD_UNREADABLE:
+        break;
+    }
+    return text_get(lang, MSG_PICTURES_UNREADABLE);
+}
+
+/* ---- the steps of the job ---- */
+
+/* The new hash takes the place of the one that the form was sent with. */
+static void note_in_draft(struct counter_job *job, struct store *reader, const char *hash)
+{
+    struct arena arena = {0};
+    struct buf fields = {0};
+    struct draft_author author = {&job->counter->drafts, reader, &arena,
+                                  arena_strdup(&arena, job->kept.member)};
+    struct web_draft draft = drafts_find(&author, arena_strdup(&arena, job->kept.key));
+    for (const char *at = draft.fields; *at != '\0'; at += *at == '&') {
+        size_t len = strcspn(at, "&");
+        if (!str_starts(at, PICTURES_HASH_FIELD "=") && !str_starts(at, PICTURES_OFF_FIELD "=")) {
+            buf_printf(&fields, "%.*s&", (int)len, at);
+        }
+        at += len;
+    }
+    buf_printf(&fields, PICTURES_HASH_FIELD "=%s&", hash);
+    draft.fields = fields.data;
+    draft.link = job->onward;
+    drafts_put(&author, &draft, &job->kept);
+    buf_wipe(&fields);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+static enum counter_next pack(struct counter_job *job, struct store *reader)
+{
+    struct picture_job *picture = (struct picture_job *)job->addition;
+    picture->result = upload_pack(picture->file.data, picture->file.len, &picture->packed);
+    if (picture->result == UPLOAD_PACKED) {
+        hash_name(picture->packed.bytes.data, picture->packed.bytes.len, picture->stored.hash);
+        picture->stored.width_px = picture->packed.width_px;
+        picture->stored.height_px = picture->packed.height_px;
+        if (job->kept.serial != 0) {
+            note_in_draft(job, reader, picture->stored.hash);
+        }
+    }
+    return COUNTER_CHANGES;
+}
+
+/* The job has no op, so this only decides whether its addition is stored. */
+static void judge(struct counter_job *job, struct store *store)
+{
+    const struct picture_job *picture = (const struct picture_job *)job->addition;
+    (void)store;
+    job->verdict.code = picture->result == UPLOAD_PACKED ? VERDICT_ACCEPTED : VERDICT_REFUSED;
+}
+
+static void store_picture(struct counter_job *job, struct store *store)
+{
+    const struct picture_job *picture = (const struct picture_job *)job->addition;
+    const struct env *env = job->counter->env;
+    uploads_put(store, &picture->stored, picture->packed.bytes.data, picture->packed.bytes.len,
+                env->wall(env->ctx));
+}
+
+static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    const struct picture_job *picture = (const struct picture_job *)job->addition;
+    bool is_done = is_stored && picture->result == UPLOAD_PACKED;
+    if (job->kept.serial != 0) {
+        const char *query = arena_printf(arena, PICTURES_REFUSAL "=%d", (int)picture->result);
+        const char *link = is_done ? job->onward : counter_add_query(arena, job->onward, query);
+        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s#picture", link));
+        return;
+    }
+    const char *text = is_done ? arena_strdup(arena, picture->stored.hash)
+                               : pictures_explain(picture->result, job->lang, arena);
+    *answer = (struct counter_answer){.status = is_done                            ? 200
+                                                : picture->result == UPLOAD_PACKED ? BUSY
+                                                                                   : UNUSABLE,
+                                      .type = "text/plain; charset=utf-8",
+                                      .body = text,
+                                      .body_len = strlen(text)};
+}
+
+static void destroy(struct job_addition *addition)
+{
+    struct picture_job *picture = (struct picture_job *)addition;
+    buf_fini(&picture->packed.bytes);
+    free(picture);
+}
+
+/* ---- the addresses ---- */
+
+static bool may_edit(struct turn *turn)
+{
+    if (!publication_may(turn->store, &turn->member, turn->member.station)) {
+        counter_refuse(turn, FORBIDDEN, MSG_STUDIO_WHO_MAY);
+        return false;
+    }
+    return true;
+}
+
+/* This runs once the login and the token are checked and the form is kept as its draft. Its answer
+ * is the one to a form without a file. It sets job->onward, and so lets the upload go on. */
+enum counter_next pictures_take_form(struct turn *turn)
+{
+    struct draft_author author = turn->author;
+    struct web_draft draft;
+    if (!may_edit(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    const char *link = draft_take(&author, turn->request->form, &draft) ? draft.link : "/";
+    turn->job->uses_kept = false;
+    (void)str_copy(turn->job->onward, sizeof turn->job->onward, link);
+    return turn_go(turn, link);
+}
+
+enum counter_next pictures_take_upload(struct turn *turn, turn_handler *dispatch)
+{
+    static const struct job_steps steps = {.change = judge, .finish = finish};
+    static const struct multipart_limits limits = {PICTURES_FILE_FIELD, 1, FIELDS_MAX,
+                                                   COUNTER_STUDIO_FORM_MAX};
+    struct multipart form;
+    enum counter_next next = COUNTER_ANSWERS;
+    if (multipart_split(turn->request, &limits, &form)) {
+        next = multipart_dispatch(turn, &form, PICTURES_FORM, dispatch);
+    } else {
+        counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_TOO_LONG);
+    }
+    if (turn->job->onward[0] != '\0' && form.n > 0) {
+        struct picture_job *picture = xalloc(sizeof *picture);
+        picture->addition = (struct job_addition){store_picture, destroy};
+        picture->file = form.files[0];
+        turn->job->addition = &picture->addition;
+        turn->job->steps = &steps;
+        turn->job->read = pack;
+        next = COUNTER_READS;
+    }
+    buf_wipe(&form.fields);
+    return next;
+}
+
+enum counter_next pictures_show(struct turn *turn)
+{
+    struct buf bytes = {0};
+    int64_t size = 0;
+    if (!may_edit(turn)) {
+        return COUNTER_ANSWERS;
+    }
+    /* Recordings are stored with the pictures, and begin with RIFF. */
+    if (picture_get(turn->store, turn->rest, 0, PICTURE_PACKED_MAX, &bytes, &size) &&
+        bytes.len > 1 && bytes.data[0] != 'R') {
+        *turn->answer = (struct counter_answer){
+            .status = 200,
+            .type = bytes.data[1] == 'P' ? "image/png" : "image/jpeg",
+            .body = memcpy(arena_alloc(turn->arena, bytes.len), bytes.data, bytes.len),
+            .body_len = bytes.len};
+    } else {
+        counter_refuse(turn, NOT_FOUND, MSG_PICTURES_GONE);
+    }
+    buf_fini(&bytes);
+    return COUNTER_ANSWERS;
+}
