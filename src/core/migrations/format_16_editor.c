@@ -9,4 +9,12 @@ const char format_16_editor[] =
     "  height INTEGER NOT NULL,"
     "  at INTEGER NOT NULL,"
     "  bytes BLOB NOT NULL"
-    ") STRICT;";
+    ") STRICT;"
+
+    /* Hub: how private each form and activity has been (features/publishing/guard.h). */
+    "CREATE TABLE content_privacy("
+    "  family TEXT NOT NULL," /* 'request' or 'bookable' */
+    "  id TEXT NOT NULL,"
+    "  marks TEXT NOT NULL," /* core/content/diff/privacy.h */
+    "  PRIMARY KEY(family, id)"
+    ") STRICT, WITHOUT ROWID;";
