@@ -102,9 +102,10 @@ static int submit(struct publishing *publishing, void *ctx, bool is_trial)
     size_t n = 0;
     json_object_foreach(plan->edits, station, edits)
     {
-        json_t *body = json_pack("{s:s, s:O, s:I, s:I}", "station", station, "edits", edits,
-                                 "starts_at", (json_int_t)(is_trial ? 0 : plan->starts_at),
-                                 "ends_at", (json_int_t)plan->ends_at);
+        json_t *body = json_pack("{s:s, s:o, s:I, s:I}", "station", station, "edits",
+                                 edits_shorten(mechanisms, edits), "starts_at",
+                                 (json_int_t)(is_trial ? 0 : plan->starts_at), "ends_at",
+                                 (json_int_t)plan->ends_at);
         int wrong = dated_submit(publishing, OP_EDIT, body, &plan->ids[n++]);
         if (wrong != EXIT_SUCCESS) {
             return wrong;
@@ -171,7 +172,7 @@ int dated_load(struct publishing *publishing, const char *dir, const struct cont
 {
     json_t *in_force = telling_read_copy(publishing), *read = copy_of_rows(rows, n);
     json_t *before = copy_within(in_force, read), *after = copy_within(read, read);
-    struct differences differences = differences_between(mechanisms, before, after);
+    struct differences differences = differences_to_publish(mechanisms, before, after);
     int wrong;
     json_object_update_missing(after, before);
     if (json_array_size(differences.others) > 0) {

@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/diff/edit.h"
+#include "core/content/diff/editable.h"
+#include "core/content/diff/release.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
+#include "features/publishing/guard.h"
 #include "features/publishing/publication_row.h"
 #include "features/publishing/publish.h"
 #include "features/publishing/unpublished.h"
@@ -33,6 +35,43 @@ static json_t *copy_of_station(struct store *store, const char *station)
     json_t *copy = copy_of_rows(rows, n);
     arena_fini(&arena);
     return copy;
+}
+
+static bool is_shared_edit(const json_t *copy, const struct edit *edit)
+{
+    const char *whose = edit_station(copy, edit);
+    return whose != NULL && whose[0] == '\0';
+}
+
+static bool touches_all(const json_t *copy, const json_t *edits)
+{
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        does = does || is_shared_edit(copy, &edit);
+    }
+    return does;
+}
+
+/* Other stations may refer to a shared object, so edits of one are checked against all content. */
+static json_t *copy_for_edits(struct store *store, const char *station, const json_t *edits)
+{
+    json_t *copy = copy_of_station(store, station);
+    if (touches_all(copy, edits)) {
+        json_decref(copy);
+        return copy_of_station(store, "");
+    }
+    return copy;
+}
+
+static bool has_rank(struct store *store, const struct member *member, const json_t *edits)
+{
+    bool has = true;
+    for (size_t i = 0; member->role != MEMBER_HEAD && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        has = has && !edit_is_for_heads(store->mechanisms, &edit);
+    }
+    return has;
 }
 
 /* The hub's own clock: what is on its way for days is published when it comes. */
@@ -76,10 +115,15 @@ static bool may_edit(struct application *a, const struct member *member, const j
                      const struct edit *edit)
 {
     const struct thing *thing = &edit->thing;
-    const char *whose = edit_station(copy, edit);
+    const char *whose = edit_station(copy, edit), *rival = editable_rival(thing_kind(thing));
     if (copy_object(copy, thing->kind, thing->id) == NULL &&
-        db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind = ?1 AND id = ?2", "ss",
-               thing->kind, thing->id) != 0) {
+        db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind IN(?1, ?3) AND id = ?2", "sss",
+               thing->kind, thing->id, rival) != 0) {
+        return false;
+    }
+    struct thing twin = {rival, thing->id, "", ""};
+    if (!str_equal(rival, thing->kind) && edit_is_whole(edit) &&
+        edits_find(member_of(a, "edits"), &twin) < json_array_size(member_of(a, "edits"))) {
         return false;
     }
     if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != NULL &&
@@ -93,21 +137,24 @@ static bool may_edit(struct application *a, const struct member *member, const j
 static enum reason judge_edits(struct application *a, const struct member *member, json_t *copy)
 {
     struct arena arena = {0};
-    const json_t *edits = member_of(a, "edits");
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
+    for (size_t i = 0; i < json_array_size(member_of(a, "edits")); i++) {
+        struct edit edit = edit_at(member_of(a, "edits"), i);
         if (!may_edit(a, member, copy, &edit)) {
             return REASON_NO_RIGHT;
         }
     }
-    json_t *unfit = edits_apply(copy, edits);
-    enum reason reason =
-        json_array_size(unfit) > 0 ? REASON_EDITED_MEANWHILE
-        : edits_check(a->store->mechanisms, copy, edits, day_of_instant(now_of(a)), LANG_EN, &arena)
-                    .errors > 0
-            ? REASON_UNSOUND
-            : REASON_NONE;
+    json_t *edits = json_copy((json_t *)member_of(a, "edits"));
+    release_extend(a->store->mechanisms, copy, edits, day_of_instant(now_of(a)));
+    json_t *after = json_copy(copy), *unfit = edits_apply(after, edits);
+    enum reason reason = json_array_size(unfit) > 0 ? REASON_EDITED_MEANWHILE
+                         : edits_check(a->store->mechanisms, after, edits,
+                                       day_of_instant(now_of(a)), LANG_EN, &arena)
+                                     .errors > 0
+                             ? REASON_UNSOUND
+                             : guard_judge(a->store, edits, copy, after);
+    json_decref(after);
     json_decref(unfit);
+    json_decref(edits);
     arena_fini(&arena);
     return reason;
 }
@@ -117,11 +164,11 @@ static void edit_judge(struct application *a)
     struct member member;
     if (!is_in_form(a)) {
         verdict_set_by_hub(a, REASON_BAD_BODY);
-    } else if (!find_editor(a, &member) ||
+    } else if (!find_editor(a, &member) || !has_rank(a->store, &member, member_of(a, "edits")) ||
                (json_array_size(member_of(a, "stations")) > 0 && member.station[0] != '\0')) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {
-        json_t *copy = copy_of_station(a->store, a->body.station);
+        json_t *copy = copy_for_edits(a->store, a->body.station, member_of(a, "edits"));
         verdict_set_by_hub(a, copy_object(copy, "station", a->body.station) != NULL
                                   ? judge_edits(a, &member, copy)
                                   : REASON_UNSOUND);
@@ -142,6 +189,7 @@ static json_t *write_copy(struct application *a, const json_t *before, const jso
         struct content_row row = {thing.kind, thing.id,
                                   object != NULL ? content_object_to_row(thing.kind, object, &arena)
                                                  : NULL};
+        guard_remember(a->store, &thing, before, after);
         publish_row(a, &row, object != NULL ? object : copy_object(before, thing.kind, thing.id));
     }
     arena_fini(&arena);
@@ -189,14 +237,20 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
  * publication that made it so may end first. */
 static void begin_row(struct application *a, struct publication_row *row, const json_t *before)
 {
-    int left_out = 0;
-    json_t *after = edits_apply_sound(a->store->mechanisms, before, row->edits, EDITS_PREVAIL,
+    int left_out = 0, refused = 0;
+    json_t *allowed = guard_filter(a->store, row->edits, before, &refused);
+    release_extend(a->store->mechanisms, before, allowed, day_of_instant(now_of(a)));
+    json_t *after = edits_apply_sound(a->store->mechanisms, before, allowed, EDITS_PREVAIL,
                                       day_of_instant(now_of(a)), &left_out);
+    left_out += refused;
+    json_decref(allowed);
     json_t *done = write_copy(a, before, after);
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct content_key key;
+        struct editable_key other;
         struct edit edit = edit_at(row->edits, i);
-        if (thing_find_key(a->store->mechanisms, &edit.thing, &key) &&
+        if ((thing_find_key(a->store->mechanisms, &edit.thing, &key) ||
+             editable_find_key(a->store->mechanisms, &edit.thing, &other)) &&
             copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit)) {
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
         }
@@ -216,9 +270,13 @@ static void begin_row(struct application *a, struct publication_row *row, const 
 static void end_row(struct application *a, struct publication_row *row, const json_t *before)
 {
     json_t *own = hand_down(a->store, row), *inverse = edits_inverse(own);
-    json_t *after = edits_apply_sound(a->store->mechanisms, before, inverse, EDITS_YIELD,
+    int refused = 0;
+    json_t *allowed = guard_filter(a->store, inverse, before, &refused);
+    release_extend(a->store->mechanisms, before, allowed, day_of_instant(now_of(a)));
+    json_t *after = edits_apply_sound(a->store->mechanisms, before, allowed, EDITS_YIELD,
                                       day_of_instant(now_of(a)), &row->left_out);
-    row->left_out += (int)(json_array_size(row->edits) - json_array_size(own));
+    json_decref(allowed);
+    row->left_out += refused + (int)(json_array_size(row->edits) - json_array_size(own));
     json_decref(write_copy(a, before, after));
     json_decref(after);
     json_decref(inverse);
@@ -232,7 +290,7 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
     bool ends = row->state == PUBLICATION_IN_FORCE;
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
-        json_t *before = copy_of_station(a->store, row->station);
+        json_t *before = copy_for_edits(a->store, row->station, row->edits);
         (ends ? end_row : begin_row)(a, row, before);
         row->revision = revision;
         json_decref(before);
@@ -285,17 +343,6 @@ static void turn(struct application *a, const char *id, const char *station,
 
 /* ---- edit ---- */
 
-static bool touches_all(const json_t *copy, const json_t *edits)
-{
-    bool does = false;
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        const char *whose = edit_station(copy, &edit);
-        does = does || (whose != NULL && whose[0] == '\0');
-    }
-    return does;
-}
-
 /* Before its op has come only a restored hub has one, which has heard first that it went back. */
 static bool has_row(struct store *store, const char *id, const char *station)
 {
@@ -308,6 +355,13 @@ static void plan_other(struct application *a, struct publication_row row, const 
                        bool is_named)
 {
     json_t *before = copy_of_station(a->store, row.station);
+    /* A tile there may lead to a shared object that the same publication creates. */
+    for (size_t i = 0; i < json_array_size(row.edits); i++) {
+        struct edit edit = edit_at(row.edits, i);
+        if (edit_is_whole(&edit) && edit.was == NULL && is_shared_edit(from, &edit)) {
+            (void)edit_apply(before, &edit);
+        }
+    }
     json_t *edits =
         is_named ? edits_for_station(row.edits, from, before, row.station) : json_array();
     json_t *after = edits_apply_sound(a->store->mechanisms, before, edits, EDITS_PREVAIL,
@@ -436,7 +490,8 @@ static void back_judge(struct application *a)
         if (str_equal(row->station, a->body.station) &&
             (row->state == PUBLICATION_UNSENT || can_turn(row->state, PUBLICATION_BACK))) {
             json_t *copy = copy_of_station(a->store, row->station);
-            bool may = !touches_all(copy, row->edits) || publication_may(a->store, &member, "");
+            bool may = has_rank(a->store, &member, row->edits) &&
+                       (!touches_all(copy, row->edits) || publication_may(a->store, &member, ""));
             reason = may ? REASON_NONE : REASON_NO_RIGHT;
             json_decref(copy);
         }
@@ -524,6 +579,7 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {
     {"publication", "op, station, origin, at, starts_at, ends_at, state, revision, left_out"},
+    {"content_privacy", "family, id, marks"},
     {0},
 };
 static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};

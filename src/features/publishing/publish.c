@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/diff/edit.h"
 #include "core/store/parts.h"
 #include "features/booking/places.h"
 #include "features/publishing/publication.h"
@@ -49,8 +50,8 @@ static bool rows_load(const struct mechanism *const *features, const json_t *obj
            catalogue_load(features, rows, n, revision, arena, out, why, sizeof why) == OK;
 }
 
-/* The op's body begins with its revision (revision_publish). What staff publish changes no kind of
- * request, so of such a revision the load before it speaks. */
+/* Returns the body of the last load at or before that revision. Such a body begins with its
+ * revision (revision_publish). */
 static json_t *read_revision(struct store *store, int64_t revision)
 {
     static const char begins[] = "{\"revision\":";
@@ -77,9 +78,61 @@ int64_t publication_last_load(struct store *store)
     return revision;
 }
 
+/* Reads the urgency's term from a form's list of urgencies; false if the list does not have it. */
+static bool read_listed_term(struct store *store, const json_t *list, const char *urgency,
+                             struct term *out)
+{
+    struct arena arena = {0};
+    struct catalogue catalogue;
+    json_t *rows =
+        json_pack("[[s, s, {s:s, s:s, s:s, s:s, s:s, s:O*}]]", "request", "form", "id", "form",
+                  "name", "-", "line", "-", "icon", "doc", "category", "-", "urgencies", list);
+    const struct urgency *found =
+        json_is_array(list) && rows_load(store->mechanisms, rows, 0, &arena, &catalogue)
+            ? request_find_urgency(&catalogue.requests[0], urgency)
+            : NULL;
+    if (found != NULL) {
+        *out = found->term;
+    }
+    json_decref(rows);
+    arena_fini(&arena);
+    return found != NULL;
+}
+
+/* Looks for the urgency in the publications that began or ended after that revision. */
+static bool find_published_term(struct store *store, int64_t revision, const char *request,
+                                const char *urgency, struct term *out)
+{
+    bool is_found = false;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT edits, state = 'in_force' FROM publication"
+                 " WHERE revision > ?1 AND instr(edits, ?2) > 0 ORDER BY revision",
+                 "is", revision, request);
+    while (!is_found && query_next(query)) {
+        json_t *edits = json_loads(query_text(query, 0), 0, NULL);
+        for (size_t i = 0; !is_found && i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            const json_t *former = query_int(query, 1) != 0 ? edit.was : edit.now;
+            bool is_whole = edit_is_whole(&edit);
+            is_found =
+                str_equal(edit.thing.id, request) &&
+                (is_whole || str_equal(edit.thing.key, "urgencies")) &&
+                read_listed_term(store, is_whole ? json_object_get(former, "urgencies") : former,
+                                 urgency, out);
+        }
+        json_decref(edits);
+    }
+    query_end(query);
+    return is_found;
+}
+
 bool publish_term(struct store *store, int64_t revision, const char *request, const char *urgency,
                   struct term *out)
 {
+    if (find_published_term(store, revision, request, urgency, out)) {
+        return true;
+    }
     struct arena arena = {0};
     struct catalogue catalogue;
     json_t *body = read_revision(store, revision);

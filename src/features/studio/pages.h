@@ -39,6 +39,13 @@ void tiles_move(struct doing *doing, const struct thing *tile, const char *onto)
 void tiles_find(struct maker *maker);
 /* The station's offers by their groups; each one's deed has its KEY_TARGET, as JSON, for a word. */
 void tiles_put_offers(struct maker *maker, const json_t *tile, struct studio_deed deed);
+/* Shortens an offer's texts to what a tile takes. Returns true if its name was cut. */
+bool tiles_fit(const struct mechanism *const *features, json_t *tile, struct arena *arena);
+/* Adds the tile to the menu under an id of its own, and returns that id. */
+const char *tiles_add(json_t *after, const struct thing *menu, json_t *tile, struct arena *arena);
+bool tiles_has_offer(const json_t *menu, const json_t *offer);
+/* Returns the text's first emoji, which no font of a kiosk has, or NULL. */
+const char *studio_find_emoji(const char *text, struct arena *arena);
 /* Of the menu that was looked at last. */
 const char *seasons_audience(const struct studio *studio, struct arena *arena);
 /* One of that name for this audience, with the tiles of the last of its name or else the usual

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
 /* The same for the same thing wherever it stands in the list, which others' publications change. */
@@ -318,8 +319,8 @@ static void put_plan(struct maker *maker)
 static void publish(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    json_t *body = json_pack("{s:s, s:s, s:O}", "station", studio->station, "by", studio->member.id,
-                             "edits", studio->edits);
+    json_t *body = json_pack("{s:s, s:s, s:o}", "station", studio->station, "by", studio->member.id,
+                             "edits", edits_shorten(studio->features, studio->edits));
     (void)deed;
     studio_put_plan(studio, body);
     char *text = json_dumps(body, JSON_COMPACT);
@@ -396,6 +397,10 @@ static const char *why_in_vain(struct maker *maker, const struct edit *edit)
 static void put_dangling(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
+    struct object_sentences bookings = affected_bookings(studio, maker->lang, maker->arena);
+    for (size_t i = 0; i < bookings.n; i++) {
+        maker_put_note(maker, OUTLINE_CAUTION, bookings.all[i], NULL);
+    }
     for (const struct reference *one = studio->references; one != NULL; one = one->next) {
         const char *sentence = reference_describe_dangling(
             one, &studio->in_force, &studio->catalogue, maker->lang, maker->arena);

@@ -6,6 +6,8 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "features/booking/demand.h"
+#include "features/publishing/guard.h"
 
 enum { STEPS_MOST = 200 };
 
@@ -141,9 +143,9 @@ bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, 
 {
     struct arena arena = {0};
     json_t *edits = edits_between(studio->features, studio->base, after);
-    size_t bytes = json_dumpb(edits, NULL, 0, JSON_COMPACT);
+    size_t bytes = edits_measure(studio->features, edits);
     const char *wrong = NULL;
-    if (bytes > EDITS_BYTES_MAX && bytes > json_dumpb(studio->edits, NULL, 0, JSON_COMPACT)) {
+    if (bytes > EDITS_BYTES_MAX && bytes > edits_measure(studio->features, studio->edits)) {
         wrong = text_get(lang, MSG_STUDIO_TOO_MUCH);
     } else if (manner == STEP_STRICT) {
         struct content_problems problems =
@@ -287,6 +289,7 @@ static bool read_base(struct studio *studio, struct store *store)
     bool is_whole = store_failures(store) == failures;
     if (is_whole || studio->base == NULL) {
         replace(&studio->base, copy_of_rows(rows, n));
+        replace(&studio->marks, guard_read_marks(store));
     }
     arena_fini(&arena);
     return is_whole;
@@ -365,18 +368,23 @@ static void read_references(struct studio *studio, struct store *store)
     char why[128];
     uint64_t kinds = 0;
     size_t n = 0;
+    bool may_affect = false;
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
+        may_affect = may_affect || edit_may_cancel(&edit) || str_equal(edit.thing.key, "capacity");
     }
     kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
     studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
     studio->references = references_read(store, kinds, studio->now, &studio->read);
-    if (studio->references != NULL) {
+    studio->demand =
+        may_affect && is_hub(store) ? demand_read(store, studio->now, &studio->read) : NULL;
+    if (studio->references != NULL || studio->demand != NULL) {
         const struct content_row *rows = copy_to_rows(studio->base, &studio->read, &n);
         if (catalogue_load(studio->features, rows, n, studio->revision, &studio->read,
                            &studio->in_force, why, sizeof why) != OK) {
             studio->references = NULL;
+            studio->demand = NULL;
         }
     }
 }
@@ -433,9 +441,9 @@ void studio_close(struct studio *studio)
     if (studio == NULL) {
         return;
     }
-    json_t *owned[] = {studio->base,     studio->copy,    studio->edits,
-                       studio->clashes,  studio->history, studio->took,
-                       studio->stations, studio->seats,   studio->to};
+    json_t *owned[] = {studio->base,    studio->copy, studio->edits,    studio->clashes,
+                       studio->history, studio->took, studio->stations, studio->seats,
+                       studio->to,      studio->marks};
     for (size_t i = 0; i < sizeof owned / sizeof owned[0]; i++) {
         json_decref(owned[i]);
     }

@@ -8,6 +8,8 @@
 #include "features/publishing/unpublished.h"
 #include "features/studio/studio.h"
 
+struct session_demand;
+
 struct record {
     struct publication publication;
     const struct publication_terminal *terminals;
@@ -25,6 +27,7 @@ struct studio {
     /* All JSON is owned. */
     int64_t revision, edition; /* of base */
     json_t *base;              /* a copy of what is in force */
+    json_t *marks;             /* of base: features/publishing/guard.h */
     json_t *copy;              /* … with the draft */
     json_t *edits;             /* between the two */
     json_t *clashes; /* edits of the draft that wait for a decision, and are not in copy */
@@ -45,6 +48,7 @@ struct studio {
     size_t drafts_n;
     /* The records that the draft's edits could leave dangling, and the catalogue in force. */
     const struct reference *references;
+    const struct session_demand *demand; /* read only if the draft could affect bookings */
     struct catalogue in_force;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */
     json_t *stations;      /* {ID: name}; NULL: not known here */

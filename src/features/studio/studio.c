@@ -210,7 +210,7 @@ static json_t *value_of(const struct maker *maker, const char *const text[LANG_C
 }
 
 /* No font of a terminal has emoji, and the hub has no fonts to ask. NULL: there is none. */
-static const char *find_emoji(const char *text, struct arena *arena)
+const char *studio_find_emoji(const char *text, struct arena *arena)
 {
     static const uint32_t in_fonts[] = {0x2600, 0x2605, 0x2606, 0x260e, 0x2640,
                                         0x2642, 0x2665, 0x26a0, 0x2713};
@@ -261,7 +261,7 @@ const char *studio_try(const struct studio *studio, const char *path,
     json_t *value = maker.write != NULL ? value_of(&maker, text) : NULL;
     const char *wrong = value != NULL ? content_key_check(&maker.key, value, lang, arena) : NULL;
     for (int of = 0; wrong == NULL && of < LANG_COUNT; of++) {
-        const char *emoji = find_emoji(json_text_only(value, (enum lang)of), arena);
+        const char *emoji = studio_find_emoji(json_text_only(value, (enum lang)of), arena);
         wrong = emoji != NULL ? text_fmt(arena, lang, MSG_STUDIO_EMOJI, emoji) : NULL;
     }
     json_decref(value);

@@ -373,9 +373,7 @@ bool studio_make_preview(struct maker *maker)
 
 /* ---- new tiles ---- */
 
-/* Under an id of its own; returns that. */
-static const char *add_tile(json_t *after, const struct thing *menu, json_t *tile,
-                            struct arena *arena)
+const char *tiles_add(json_t *after, const struct thing *menu, json_t *tile, struct arena *arena)
 {
     const char *wanted = arena_printf(arena, "%.*s", CONTENT_NAME_MAX - 3, json_word(tile, "id"));
     struct thing thing = with_item(menu, wanted);
@@ -412,15 +410,19 @@ static bool fit_text(const struct mechanism *const *features, json_t *tile,
     return is_long && key.is_required;
 }
 
+bool tiles_fit(const struct mechanism *const *features, json_t *tile, struct arena *arena)
+{
+    (void)fit_text(features, tile, &(struct thing){"menu", "", "new", "line"}, arena);
+    return fit_text(features, tile, &(struct thing){"menu", "", "new", "name"}, arena);
+}
+
 static void add(struct doing *doing, const struct studio_deed *deed)
 {
     json_t *after = json_copy(doing->studio->copy), *target = json_loads(deed->word, 0, NULL);
     json_t *tile = offer_find(doing->studio->features, after, target);
-    struct thing thing = {deed->thing.kind, deed->thing.id, "new", "line"};
-    (void)fit_text(doing->studio->features, tile, &thing, doing->arena);
-    thing.key = "name";
-    bool is_cut = fit_text(doing->studio->features, tile, &thing, doing->arena);
-    thing.item = add_tile(after, &deed->thing, tile, doing->arena);
+    struct thing thing = {deed->thing.kind, deed->thing.id, "new", "name"};
+    bool is_cut = tiles_fit(doing->studio->features, tile, doing->arena);
+    thing.item = tiles_add(after, &deed->thing, tile, doing->arena);
     struct thing holder = thing_of_holder(&thing);
     doing->next = doing->page->up;
     if (studio_step(doing->studio, after, STEP_STRICT, doing->lang)) {
@@ -432,7 +434,7 @@ static void add(struct doing *doing, const struct studio_deed *deed)
     json_decref(target);
 }
 
-static bool menu_has(const json_t *menu, const json_t *offer)
+bool tiles_has_offer(const json_t *menu, const json_t *offer)
 {
     const json_t *tiles = json_object_get(menu, KEY_ORDER);
     bool has = false;
@@ -460,8 +462,8 @@ static void put_offer(struct maker *maker, const json_t *offer, const json_t *ti
             .state = tile != NULL && offer_is_of(offer, tile) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
             .id = FORMAT(maker, "offer.%s%s%s", target, ref[0] != '\0' ? "." : "", ref),
             .label = maker_keep(maker, json_text(json_object_get(offer, "name"), maker->lang)),
-            .line =
-                menu_has(menu, offer) ? T(maker, MSG_STUDIO_IS_ON_PAGE) : maker_keep(maker, line),
+            .line = tiles_has_offer(menu, offer) ? T(maker, MSG_STUDIO_IS_ON_PAGE)
+                                                 : maker_keep(maker, line),
             .icon = maker_keep(maker, json_word(offer, "icon")),
             .tag = tile != NULL && offer_is_of(offer, tile) ? T(maker, MSG_STUDIO_CHOSEN) : NULL,
             .deed = maker_keep_deed(maker, deed)});
@@ -514,7 +516,7 @@ static void carry(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(doing->studio->copy),
            *tile = json_deep_copy(copy_holder(after, &from));
     json_object_del(tile, "size"); /* that menu has its large ones */
-    to.item = add_tile(after, &to, tile, doing->arena);
+    to.item = tiles_add(after, &to, tile, doing->arena);
     if (deed->number == 0) {
         (void)copy_set(after, &from, NULL);
     }

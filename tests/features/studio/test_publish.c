@@ -411,7 +411,7 @@ static void test_who_may(void)
                  "\"now\":{\"zh\":\"好\"}}]",
          MEMBER_HEAD, REASON_NO_RIGHT},
         {"",
-         OF_DEMO "[{\"kind\":\"series\",\"id\":\"rider-tea\",\"key\":\"capacity\",\"was\":15,"
+         OF_DEMO "[{\"kind\":\"series\",\"id\":\"rider-tea\",\"key\":\"order\",\"was\":0,"
                  "\"now\":99}]",
          MEMBER_HEAD, REASON_BAD_BODY},
         {"", OF_DEMO "[{\"kind\":\"menu\",\"id\":\"resident\",\"key\":\"greeting\",\"now\":[1]}]",

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/privacy.h"
 
 /* Of an object by its name in a copy; points into `name` and `kind`. */
 static struct thing thing_of_name(const char *name, char kind[THING_NAME_SIZE])
@@ -96,8 +97,16 @@ static void compare_places(const json_t *before, const json_t *after, const char
 
 /* ---- all ---- */
 
-struct differences differences_between(const struct mechanism *const *features,
-                                       const json_t *before, const json_t *after)
+static bool keeps_privacy(const json_t *before, const json_t *after, const struct thing *thing)
+{
+    return privacy_find_loss(NULL, copy_object(before, thing->kind, thing->id),
+                             copy_object(after, thing->kind, thing->id))
+               .kind == PRIVACY_KEPT;
+}
+
+static struct differences sort_differences(const struct mechanism *const *features,
+                                           const json_t *before, const json_t *after,
+                                           bool is_to_publish)
 {
     struct differences found = {json_array(), json_array()};
     json_t *edits = edits_between(features, before, after), *edited = json_copy((json_t *)before),
@@ -105,8 +114,15 @@ struct differences differences_between(const struct mechanism *const *features,
     const char *name;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        edit_append(edit_is_daily(features, &edit) ? found.daily : found.others, &edit);
-        (void)edit_apply(edited, &edit);
+        /* The bytes of a picture travel only with a load. */
+        bool is_daily =
+            edit_is_of_studio(features, &edit) ||
+            (is_to_publish && edit_is_daily(features, &edit) &&
+             thing_kind(&edit.thing) != CONTENT_PHOTO && keeps_privacy(before, after, &edit.thing));
+        if (is_daily || edit.thing.key[0] == '\0') {
+            edit_append(is_daily ? found.daily : found.others, &edit);
+            (void)edit_apply(edited, &edit);
+        }
     }
     /* What is still different then, no edit can say. */
     json_object_foreach(edited, name, object)
@@ -125,6 +141,18 @@ struct differences differences_between(const struct mechanism *const *features,
     json_decref(edited);
     json_decref(edits);
     return found;
+}
+
+struct differences differences_between(const struct mechanism *const *features,
+                                       const json_t *before, const json_t *after)
+{
+    return sort_differences(features, before, after, false);
+}
+
+struct differences differences_to_publish(const struct mechanism *const *features,
+                                          const json_t *before, const json_t *after)
+{
+    return sort_differences(features, before, after, true);
 }
 
 void differences_fini(struct differences *differences)

@@ -13,9 +13,13 @@ struct differences {
     json_t *daily;  /* edits that a publication can carry */
     json_t *others; /* in the form of edits: whole objects, their outermost keys, KEY_PLACE */
 };
-/* End with differences_fini. */
+/* End with differences_fini. Here `daily` has only the edits of the studio's own pages, so that all
+ * other differences are described by the keys that the files have. */
 struct differences differences_between(const struct mechanism *const *features,
                                        const json_t *before, const json_t *after);
+/* The same with every edit that a publication can carry in `daily`. */
+struct differences differences_to_publish(const struct mechanism *const *features,
+                                          const json_t *before, const json_t *after);
 void differences_fini(struct differences *differences);
 
 /* edit_is_in and edit_station for one of the others. */

@@ -5,6 +5,8 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/diff/digest.h"
+#include "core/content/diff/editable.h"
 
 struct edit edit_at(const json_t *edits, size_t i)
 {
@@ -66,7 +68,7 @@ static bool is_named(const json_t *value, const char *id)
     return value == NULL || str_equal(json_word(value, "id"), id);
 }
 
-bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit)
+bool edit_is_of_studio(const struct mechanism *const *features, const struct edit *edit)
 {
     struct content_key key;
     const struct thing *thing = &edit->thing;
@@ -83,6 +85,46 @@ bool edit_is_daily(const struct mechanism *const *features, const struct edit *e
     const char *id = is_whole(thing) ? thing->id : thing->item;
     return (edit->was == NULL) != (edit->now == NULL) && is_named(edit->was, id) &&
            is_named(edit->now, id) && (!is_whole(thing) || edit_comes_and_goes(thing_kind(thing)));
+}
+
+bool edit_is_whole(const struct edit *edit)
+{
+    return is_whole(&edit->thing);
+}
+
+/* Whether the object has what a row of its kind has besides the keys of its file. */
+static bool is_row(const struct mechanism *const *features, enum content_kind kind,
+                   const json_t *object)
+{
+    const char *station = json_string_value(json_object_get(object, "station"));
+    return station != NULL && editable_can_belong(features, kind, station[0] == '\0') &&
+           (kind == CONTENT_JOT) == json_is_true(json_object_get(object, "for_staff"));
+}
+
+bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit)
+{
+    struct editable_key key;
+    const struct thing *thing = &edit->thing;
+    const struct editable_kind *editable = editable_find(thing_kind(thing));
+    if (edit_is_of_studio(features, edit)) {
+        return true;
+    }
+    if (editable == NULL || !editable_is_id(thing->id)) {
+        return false;
+    }
+    if (!is_whole(thing)) {
+        return editable_find_key(features, thing, &key);
+    }
+    const json_t *object = edit->now != NULL ? edit->now : edit->was;
+    return editable->comes_and_goes && (edit->was == NULL) != (edit->now == NULL) &&
+           !digest_is_one(edit->now) && is_named(object, thing->id) &&
+           is_row(features, thing_kind(thing), object);
+}
+
+bool edit_is_for_heads(const struct mechanism *const *features, const struct edit *edit)
+{
+    const struct editable_kind *editable = editable_find(thing_kind(&edit->thing));
+    return editable != NULL && editable->is_for_heads && !edit_is_of_studio(features, edit);
 }
 
 bool edits_are_daily(const struct mechanism *const *features, const json_t *edits)
@@ -137,9 +179,26 @@ bool edits_are_face(const json_t *edits)
 
 bool edit_may_cancel(const struct edit *edit)
 {
-    enum content_kind kind = thing_kind(&edit->thing);
-    return kind == CONTENT_SERIES ? edit->was != NULL
-                                  : kind != CONTENT_STATION && !edit_is_face(edit);
+    static const char *const keys[] = {"starts", "ends", "overnight", "slot_minutes", "room"};
+    const char *key = edit->thing.key;
+    bool is_of_time = str_starts(key, "repeat.") || (key[0] == '\0' && edit->now == NULL);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        is_of_time = is_of_time || str_equal(key, keys[i]);
+    }
+    switch (thing_kind(&edit->thing)) {
+    case CONTENT_SERIES:
+    case CONTENT_ROOM:
+        /* A new activity takes its hours from the bookings of its room. */
+        return str_equal(key, "repeat.also")
+                   ? edit->was != NULL
+                   : is_of_time || (key[0] == '\0' && json_object_get(edit->now, "room") != NULL);
+    case CONTENT_NOTICE:
+    case CONTENT_CHANGE:
+    case CONTENT_CALENDAR:
+        return !edit_is_face(edit);
+    default:
+        return false;
+    }
 }
 
 bool ids_are_in_order(const json_t *a, const json_t *b)
@@ -164,6 +223,9 @@ bool edit_is_silent(const struct edit *edit)
 bool edits_tell_of(const json_t *edits, const struct edit *edit)
 {
     bool has_move = false, has_opposite = false;
+    if (str_equal(edit->thing.key, "width") || str_equal(edit->thing.key, "height")) {
+        return false; /* they follow from a photo's picture */
+    }
     for (size_t i = 0; str_equal(edit->thing.key, "size") && i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
         if (str_equal(other.thing.kind, edit->thing.kind) &&
@@ -187,6 +249,39 @@ size_t edits_count(const json_t *edits)
     return n;
 }
 
+/* ---- long values ---- */
+
+bool edit_is_shortened(const struct edit *edit)
+{
+    return digest_is_one(edit->was);
+}
+
+json_t *edits_shorten(const struct mechanism *const *features, const json_t *edits)
+{
+    enum { LONG_BYTES = 200 };
+    json_t *shortened = json_array();
+    bool is_too_long = json_dumpb(edits, NULL, 0, JSON_COMPACT) > EDITS_BYTES_MAX;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        bool is_long = is_too_long && edit.was != NULL && !edit_is_face(&edit) &&
+                       !edit_is_shortened(&edit) && !edit_is_of_studio(features, &edit) &&
+                       json_dumpb(edit.was, NULL, 0, JSON_COMPACT | JSON_ENCODE_ANY) > LONG_BYTES;
+        json_t *digest = is_long ? digest_make(edit.was) : NULL;
+        edit.was = is_long ? digest : edit.was;
+        edit_append(shortened, &edit);
+        json_decref(digest);
+    }
+    return shortened;
+}
+
+size_t edits_measure(const struct mechanism *const *features, const json_t *edits)
+{
+    json_t *shortened = edits_shorten(features, edits);
+    size_t bytes = json_dumpb(shortened, NULL, 0, JSON_COMPACT);
+    json_decref(shortened);
+    return bytes;
+}
+
 /* ---- applying ---- */
 
 /* Where an object stands among the others is nobody's edit. */
@@ -198,6 +293,8 @@ static bool is_same(const json_t *a, const json_t *b)
     json_t *left = json_copy((json_t *)a), *right = json_copy((json_t *)b);
     json_object_del(left, "order");
     json_object_del(right, "order");
+    json_object_del(left, "known_until");
+    json_object_del(right, "known_until");
     bool is = json_equal(left, right);
     json_decref(left);
     json_decref(right);
@@ -207,7 +304,9 @@ static bool is_same(const json_t *a, const json_t *b)
 static bool has_value(const json_t *copy, const struct thing *thing, const json_t *wanted)
 {
     json_t *value = copy_get(copy, thing);
-    bool has = is_order(thing) ? ids_are_in_order(value, wanted) : is_same(value, wanted);
+    bool has = is_order(thing)         ? ids_are_in_order(value, wanted)
+               : digest_is_one(wanted) ? digest_matches(wanted, value)
+                                       : is_same(value, wanted);
     json_decref(value);
     return has;
 }
@@ -310,6 +409,14 @@ static void compare_holder(const struct mechanism *const *features, const json_t
         thing.key = keys[i].name;
         compare(before, after, thing, edits);
     }
+    struct editable_key others[EDITABLE_KEYS_MAX];
+    size_t n = thing.item[0] == '\0' ? editable_keys(features, thing_kind(&thing), others) : 0;
+    for (size_t i = 0; i < n; i++) {
+        thing.key = others[i].name;
+        if (!thing_find_key(features, &thing, &keys[0])) {
+            compare(before, after, thing, edits);
+        }
+    }
 }
 
 /* Their order comes last: it finds all of them there, also on the way back. */
@@ -336,7 +443,7 @@ static void compare_object(const struct mechanism *const *features, const json_t
 {
     char kind[THING_NAME_SIZE];
     const json_t *was = json_object_get(before, name), *now = json_object_get(after, name);
-    if (was == now) {
+    if (was == now || json_equal(was, now)) {
         return;
     }
     (void)snprintf(kind, sizeof kind, "%.*s", (int)strcspn(name, "/"), name);
@@ -400,6 +507,9 @@ static bool is_blamed(const struct edit *edit, const struct content_problems *pr
         if (is_of_object && (blame != BLAME_ITEM || str_equal(error->item, edit->thing.item))) {
             return true;
         }
+        if (blame == BLAME_OBJECT && str_equal(error->target, edit->thing.id)) {
+            return true;
+        }
     }
     return blame == BLAME_ALL;
 }
@@ -448,44 +558,4 @@ json_t *edits_apply_sound(const struct mechanism *const *features, const json_t 
         }
         json_decref(after);
     }
-}
-
-/* ---- for another station ---- */
-
-static void add_twin(json_t *edits, struct edit edit, const char *station)
-{
-    char id[CONTENT_NAME_MAX + 1];
-    edit_make_id(edit.thing.kind, edit.thing.id, station, id);
-    json_t *whole = is_whole(&edit.thing) ? json_deep_copy(edit.now) : NULL;
-    edit.thing.id = id;
-    if (whole != NULL) {
-        json_object_set_new(whole, "id", json_string(id));
-        json_object_set_new(whole, "station", json_string(station));
-        json_object_del(whole, "order");
-        edit.now = whole;
-    }
-    edit_append(edits, &edit);
-    json_decref(whole);
-}
-
-json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t *to,
-                          const char *station)
-{
-    json_t *theirs = json_array();
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        enum content_kind kind = thing_kind(&edit.thing);
-        const char *whose = edit_station(from, &edit);
-        if (whose == NULL || whose[0] == '\0') {
-            continue;
-        }
-        if (kind == CONTENT_MENU) {
-            const json_t *ours = copy_object(from, edit.thing.kind, edit.thing.id);
-            edit.thing.id = json_word(copy_menu(to, json_word(ours, "audience")), "id");
-            edit_append(theirs, &edit);
-        } else if (edit_comes_and_goes(kind) && kind != CONTENT_CHANGE) {
-            add_twin(theirs, edit, station);
-        }
-    }
-    return theirs;
 }

@@ -25,9 +25,22 @@ struct edit edit_at(const json_t *edits, size_t i);
 size_t edits_find(const json_t *edits, const struct thing *thing);
 void edit_append(json_t *edits, const struct edit *edit);
 
-/* Whether each is an edit of a thing that staff may edit; all below takes that for granted. */
+/* Whether each is an edit of a thing that staff may edit: a daily one, or an object or key of
+ * core/content/diff/editable.h. All below takes that for granted. */
 bool edits_are_daily(const struct mechanism *const *features, const json_t *edits);
 bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit);
+/* Whether the studio's own pages can make it. Older kiosks can read only these. */
+bool edit_is_of_studio(const struct mechanism *const *features, const struct edit *edit);
+/* Whether only a head may make it or take it back. */
+bool edit_is_for_heads(const struct mechanism *const *features, const struct edit *edit);
+/* Whether it creates or removes an object. */
+bool edit_is_whole(const struct edit *edit);
+/* Returns the edits as an op carries them. If they are longer than EDITS_BYTES_MAX, long values of
+ * `was` are replaced by their digests, which is enough to tell whether an edit still fits. */
+json_t *edits_shorten(const struct mechanism *const *features, const json_t *edits);
+bool edit_is_shortened(const struct edit *edit);
+/* The number of bytes that edits_shorten leaves. */
+size_t edits_measure(const struct mechanism *const *features, const json_t *edits);
 /* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */
 const char *edit_station(const json_t *copy, const struct edit *edit);
 /* Whether no rule judges by it, so that a terminal may show it before its hub has heard. */
@@ -35,7 +48,7 @@ bool edit_is_face(const struct edit *edit);
 bool edits_are_face(const json_t *edits);
 /* Whether a session that somebody has booked may move or fall out by it. */
 bool edit_may_cancel(const struct edit *edit);
-/* Staff make and delete objects of these kinds; of the others they change keys. */
+/* The studio's own pages make and delete objects of these kinds. */
 bool edit_comes_and_goes(enum content_kind kind);
 /* The order of tiles changes with each that comes or goes; that alone is not worth a word. */
 bool edit_is_silent(const struct edit *edit);

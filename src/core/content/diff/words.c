@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/diff/describe.h"
 #include "core/content/diff/difference.h"
 #include "core/content/diff/offer.h"
 #include "core/domain/session.h"
@@ -19,8 +20,7 @@ const char *words_of_day(const struct wording *wording, day_number day)
                          words);
 }
 
-/* One line of it, of which the end may be missing. */
-static const char *brief(const struct wording *wording, const char *text, size_t most)
+const char *words_brief(const struct wording *wording, const char *text, size_t most)
 {
     char *line = arena_strdup(wording->arena, text);
     for (char *at = line; *at != '\0'; at++) {
@@ -53,6 +53,17 @@ static const char *words_of_session(const struct wording *wording, const char *s
                words_of_day(wording, ref.day));
 }
 
+static const char *words_of_subject(const struct wording *wording, const json_t *subject)
+{
+    enum { WORDS_MOST = 24 };
+    static const char *const keys[] = {"zh", "en", "offered_as", "hints"};
+    const char *words = "";
+    for (size_t i = 0; words[0] == '\0' && i < sizeof keys / sizeof keys[0]; i++) {
+        words = json_word(subject, keys[i]);
+    }
+    return SAY(wording, MSG_EDIT_OF_SEARCH_WORDS, words_brief(wording, words, WORDS_MOST));
+}
+
 const char *words_of_object(const struct wording *wording, const char *kind, const json_t *object)
 {
     const char *audience = text_word(wording->lang, "visitor", json_word(object, "audience"));
@@ -68,9 +79,7 @@ const char *words_of_object(const struct wording *wording, const char *kind, con
     case CONTENT_NOTICE:
         return SAY(wording, MSG_EDIT_OF_NOTICE, name_of(wording, object, "title"));
     case CONTENT_SUBJECT:
-        return json_object_get(object, "leads_to") != NULL
-                   ? SAY(wording, MSG_EDIT_OF_SEARCH_WORDS, name_of(wording, object, "zh"))
-                   : name_of(wording, object, "name");
+        return words_of_subject(wording, object);
     case CONTENT_CHANGE:
         return words_of_session(wording, json_word(object, "session"));
     case CONTENT_CALENDAR:
@@ -179,7 +188,7 @@ const char *words_of_value(const struct wording *wording, const struct thing *th
     switch (key.type) {
     case VALUE_TEXT:
     case VALUE_BODY:
-        return brief(wording, json_text(value, wording->lang), TEXT_MOST);
+        return words_brief(wording, json_text(value, wording->lang), TEXT_MOST);
     case VALUE_DATE:
         return words_of_day(wording, json_day(value));
     case VALUE_WORD:
@@ -256,7 +265,9 @@ static const char *words_of_order(const struct wording *wording, const struct ed
 static struct edit_words words_of_whole(const struct wording *wording, const struct edit *edit)
 {
     const json_t *object = edit->now != NULL ? edit->now : edit->was;
-    const char *name = words_of_object(wording, edit->thing.kind, object);
+    const char *name = editable_find(thing_kind(&edit->thing)) != NULL
+                           ? words_with_kind(wording, edit->thing.kind, object)
+                           : words_of_object(wording, edit->thing.kind, object);
     if (thing_kind(&edit->thing) != CONTENT_CHANGE) {
         return (struct edit_words){
             SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED, name),
@@ -287,7 +298,10 @@ static const char *words_of_key(const struct wording *wording, const struct edit
     struct wording in = *wording;
     const struct thing *thing = &edit->thing;
     if (!thing_find_key(wording->features, thing, &key)) {
-        return words_of_order(wording, edit);
+        struct editable_key other;
+        return editable_find_key(wording->features, thing, &other)
+                   ? describe_edit(wording, &other, edit)
+                   : words_of_order(wording, edit);
     }
     const char *label = content_key_label(&key, wording->lang);
     if (key.type == VALUE_LIST) {
@@ -347,8 +361,7 @@ static const char *words_of_kind(const struct wording *wording, const char *kind
     return words != NULL ? words : arena_strdup(wording->arena, kind);
 }
 
-static const char *words_with_kind(const struct wording *wording, const char *kind,
-                                   const json_t *object)
+const char *words_with_kind(const struct wording *wording, const char *kind, const json_t *object)
 {
     const char *name = words_of_object(wording, kind, object);
     switch (thing_kind(&(struct thing){.kind = kind})) {
@@ -356,6 +369,7 @@ static const char *words_with_kind(const struct wording *wording, const char *ki
     case CONTENT_SEASON:
     case CONTENT_NOTICE:
     case CONTENT_CALENDAR:
+    case CONTENT_SUBJECT:
         return name; /* it says what it is */
     case CONTENT_LIMITS:
     case CONTENT_NAMES:
@@ -376,8 +390,9 @@ static const char *words_of_plain(const struct wording *wording, const json_t *v
            : json_is_integer(value) ? text_number(wording->arena, json_integer_value(value))
            : json_is_boolean(value)
                ? text_get(wording->lang, json_is_true(value) ? MSG_EDIT_YES : MSG_EDIT_NO)
-           : text[0] != '\0' && utf8_count(text) <= PLAIN_MOST ? brief(wording, text, PLAIN_MOST)
-                                                               : NULL;
+           : text[0] != '\0' && utf8_count(text) <= PLAIN_MOST
+               ? words_brief(wording, text, PLAIN_MOST)
+               : NULL;
 }
 
 /* An entry of a list by what it is called. */

@@ -15,10 +15,14 @@ struct wording {
 
 /* "Mon 28 Dec", with the year where that is far. */
 const char *words_of_day(const struct wording *wording, day_number day);
+/* The text on one line, cut to so many characters. */
+const char *words_brief(const struct wording *wording, const char *text, size_t most);
 /* From its `from` until its `until`; "" where it has neither. */
 const char *words_of_span(const struct wording *wording, const json_t *object);
 /* Of an object, whether the copy has it or not: "Home for riders", "Notice “…”". */
 const char *words_of_object(const struct wording *wording, const char *kind, const json_t *object);
+/* The same with its kind, as in: Room “Reading room”. */
+const char *words_with_kind(const struct wording *wording, const char *kind, const json_t *object);
 /* Of what has the thing: its object, or its tile or holiday. */
 const char *words_of_holder(const struct wording *wording, const struct thing *thing);
 /* value NULL: that it has none. */

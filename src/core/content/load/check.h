@@ -44,6 +44,7 @@ struct note {
     struct content_note note;
     size_t again; /* of how many more lines it is true */
     int lines[NOTE_LINES_MAX];
+    const char *missing, *target; /* for an edit: the key that is needed; the id that is named */
     struct note *next;
 };
 
@@ -84,6 +85,8 @@ void check_tell(struct checker *checker, enum content_severity severity, struct 
                 ...) __attribute__((sentinel));
 void check_note(struct checker *checker, enum content_severity severity, struct place at,
                 const char *text);
+/* Records for an edit that the last error asks for this key. */
+void check_note_missing(struct checker *checker, const char *key);
 /* Foreign text fit for a message: one line, no controls, cut to 24 characters. */
 const char *check_quote(struct checker *checker, const char *text);
 const char *check_number(const struct checker *checker, int64_t number);

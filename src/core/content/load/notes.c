@@ -68,6 +68,13 @@ void check_tell(struct checker *checker, enum content_severity severity, struct 
                text_fill(checker->arena, checker->lang, (enum msg)msg, arguments, n));
 }
 
+void check_note_missing(struct checker *checker, const char *key)
+{
+    if (checker->is_edit) {
+        checker->notes->missing = key;
+    }
+}
+
 const char *check_quote(struct checker *checker, const char *text)
 {
     enum { QUOTE_MAX = 24 };

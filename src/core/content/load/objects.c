@@ -58,6 +58,11 @@ static struct place add_spot(struct spots *spots, const struct content_problem *
 static const char *scalar_text(struct arena *arena, const json_t *value, const struct rule *rule)
 {
     long long number = json_integer_value(value);
+    bool wants_string = rule != NULL && rule->type != VALUE_INT && rule->type != VALUE_TENTHS &&
+                        rule->type != VALUE_FLAG;
+    if (wants_string && !json_is_string(value)) {
+        return ""; /* a file's 5 becomes "5" in its row, but this value would stay a number */
+    }
     if (json_is_integer(value)) {
         return rule != NULL && rule->type == VALUE_TENTHS
                    ? arena_printf(arena, "%lld.%lld", number / 10, number % 10)
@@ -70,9 +75,19 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
 }
 
 /* What reading has added to an object, and no file says. */
-static bool is_added(const char *key)
+static bool is_added(const char *kind, const char *key)
 {
-    return str_equal(key, "order") || str_equal(key, "station") || str_equal(key, "known_until");
+    bool is_photo = kind != NULL && str_equal(kind, "photo");
+    return str_equal(key, "order") || str_equal(key, "station") || str_equal(key, "known_until") ||
+           (is_photo && (str_equal(key, "width") || str_equal(key, "height")));
+}
+
+/* Paths are left out, as NULL, for objects in which no problem is expected. */
+static const char *extend_path(struct arena *arena, const char *path, const char *step)
+{
+    return path == NULL || step == NULL ? path
+           : path[0] == '\0'            ? arena_strdup(arena, step)
+                                        : arena_printf(arena, "%s.%s", path, step);
 }
 
 static struct node *node_of(struct spots *spots, struct content_problem spot, const json_t *value,
@@ -82,15 +97,16 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
                         const struct shape *shape, int depth, struct node *map)
 {
     struct node **tail = &map->first;
-    const char *outer = spot.key, *key;
+    const char *outer = spot.key, *path = spot.path, *key;
     json_t *member;
     json_object_foreach((json_t *)object, key, member)
     {
-        if (depth == 0 && is_added(key)) {
+        if (depth == 0 && is_added(spot.kind, key)) {
             continue;
         }
         if (shape != NULL) {
             spot.key = outer[0] == '\0' ? key : arena_printf(spots->arena, "%s.%s", outer, key);
+            spot.path = extend_path(spots->arena, path, key);
         }
         *tail =
             node_of(spots, spot, member, shape != NULL ? rule_find(shape, key) : NULL, depth + 1);
@@ -109,6 +125,7 @@ static struct node *node_of(struct spots *spots, struct content_problem spot, co
         node->kind = NODE_MAP;
         add_members(spots, spot, value, rule != NULL ? rule->shape : NULL, depth, node);
     } else if (json_is_array(value) && depth < YAML_DEPTH_MAX) {
+        const char *path = spot.path;
         node->kind = NODE_LIST;
         for (size_t i = 0; i < json_array_size(value); i++, tail = &(*tail)->next) {
             const json_t *entry = json_array_get(value, i);
@@ -116,6 +133,9 @@ static struct node *node_of(struct spots *spots, struct content_problem spot, co
             if (json_is_object(entry)) {
                 spot.item = id != NULL ? id : arena_printf(spots->arena, "%zu", i);
                 spot.key = "";
+            }
+            if (path != NULL) {
+                spot.path = arena_printf(spots->arena, "%s.%zu", path, i);
             }
             *tail = node_of(spots, spot, entry, rule != NULL ? rule->item : NULL, depth + 1);
         }
@@ -165,8 +185,61 @@ static void check_still_to_come(struct checker *checker, const struct object *ob
     }
 }
 
+/* Whether a string in the value is one of the ids, or a session or an answer of one. */
+static bool mentions(const json_t *value, const json_t *ids)
+{
+    const char *text = json_string_value(value), *key;
+    json_t *member;
+    if (text != NULL) {
+        return json_object_getn(ids, text, strcspn(text, ".")) != NULL;
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        if (mentions(json_array_get(value, i), ids)) {
+            return true;
+        }
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        if (mentions(member, ids)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The object itself was checked when it came into force, so only its references to the touched
+ * objects are checked again. */
+static void add_references(struct checker *checker, const struct node *node,
+                           const struct shape *shape, const json_t *ids)
+{
+    struct checker quiet = *checker;
+    quiet.notes = NULL;
+    quiet.references = NULL;
+    memset(quiet.notes_kept, 0, sizeof quiet.notes_kept);
+    json_decref(check_object(&quiet, node, shape));
+    for (struct reference *one = quiet.references, *next; one != NULL; one = next) {
+        next = one->next;
+        if (json_object_get(ids, one->id) != NULL) {
+            one->next = checker->references;
+            checker->references = one;
+        }
+    }
+}
+
+static void check_photo_size(struct checker *checker, const struct node *node, const json_t *photo)
+{
+    enum { SIDE_MOST_PX = 4096 };
+    json_int_t width = json_integer_value(json_object_get(photo, "width")),
+               height = json_integer_value(json_object_get(photo, "height"));
+    if (yaml_get(node, "picture") != NULL &&
+        (width < 1 || width > SIDE_MOST_PX || height < 1 || height > SIDE_MOST_PX)) {
+        check_say(checker, yaml_get(node, "picture")->at, MSG_CHECK_PHOTO_SIZE);
+    }
+}
+
+/* ids: those of the touched objects. */
 static void add_object(struct checker *checker, struct spots *spots, const char *name,
-                       const json_t *json, bool is_touched)
+                       const json_t *json, bool is_touched, const json_t *ids)
 {
     const struct section *section = section_of_name(&checker->sections, name);
     if (section == NULL) {
@@ -174,11 +247,13 @@ static void add_object(struct checker *checker, struct spots *spots, const char 
     }
     const char *id = strchr(name, '/') + 1;
     const char *station = json_string_value(json_object_get(json, "station"));
+    bool is_concerned = is_touched || mentions(json, ids);
     struct content_problem spot = {.kind =
                                        arena_strndup(checker->arena, name, (size_t)(id - name - 1)),
                                    .id = id,
                                    .item = "",
-                                   .key = ""};
+                                   .key = "",
+                                   .path = is_concerned ? "" : NULL};
     const struct node *node =
         node_of(spots, spot, json, &(struct rule){.shape = section->shape}, 0);
     struct object **added = checker->objects_tail;
@@ -187,6 +262,11 @@ static void add_object(struct checker *checker, struct spots *spots, const char 
     /* These name sessions, which an activity may have lost. */
     if (is_touched || section->kind == CONTENT_NOTICE || section->kind == CONTENT_CHANGE) {
         json_decref(check_object(checker, node, section->shape));
+    } else if (is_concerned) {
+        add_references(checker, node, section->shape, ids);
+    }
+    if (is_touched && section->kind == CONTENT_PHOTO) {
+        check_photo_size(checker, node, json);
     }
     if (is_touched) {
         check_still_to_come(checker, *added);
@@ -246,13 +326,16 @@ static struct content_problems problems_of(const struct checker *checker, const 
     for (const struct note *note = checker->notes; note != NULL; note = note->next) {
         assert(spots->all != NULL); /* a note is of a node */
         const struct content_problem *spot = &spots->all[note->note.line - 1];
-        all[--ends[note->note.severity]] =
-            (struct content_problem){note->note.severity,
-                                     spot->kind,
-                                     arena_strdup(checker->arena, spot->id),
-                                     arena_strdup(checker->arena, spot->item),
-                                     arena_strdup(checker->arena, spot->key),
-                                     note->note.text};
+        const char *path = extend_path(checker->arena, spot->path, note->missing);
+        all[--ends[note->note.severity]] = (struct content_problem){
+            note->note.severity,
+            spot->kind,
+            arena_strdup(checker->arena, spot->id),
+            arena_strdup(checker->arena, spot->item),
+            arena_strdup(checker->arena, spot->key),
+            note->note.text,
+            path != NULL ? path : "",
+            arena_strdup(checker->arena, note->target != NULL ? note->target : "")};
     }
     problems.all = all;
     return problems;
@@ -265,7 +348,11 @@ struct content_problems content_check_copy(const struct mechanism *const *featur
     struct checker checker = edit_checker(arena, lang, today);
     struct spots spots = {.arena = arena};
     const char *name;
-    json_t *object;
+    json_t *object, *ids = json_object();
+    json_object_foreach((json_t *)touched, name, object)
+    {
+        json_object_set_new(ids, strchr(name, '/') + 1, json_true());
+    }
     checker.features = features;
     checker.sections = sections_gather(features);
     checker.objects_tail = &checker.objects;
@@ -274,12 +361,13 @@ struct content_problems content_check_copy(const struct mechanism *const *featur
         json_object_foreach((json_t *)copy, name, object)
         {
             if ((json_object_get(touched, name) != NULL) == is_touched) {
-                add_object(&checker, &spots, name, object, is_touched);
+                add_object(&checker, &spots, name, object, is_touched, ids);
             }
         }
     }
     check_edited(&checker);
     struct content_problems problems = problems_of(&checker, &spots);
+    json_decref(ids);
     free(spots.all);
     return problems;
 }

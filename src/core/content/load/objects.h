@@ -22,6 +22,10 @@ struct content_problem {
     const char *item; /* a tile's id, or the place of a holiday from 0 */
     const char *key;
     const char *text; /* what is wrong; what to do */
+    /* The keys and list places that lead to the value, as in "fields.2.label". For a missing key it
+     * is the path that the key would have. */
+    const char *path;
+    const char *target; /* the id in a reference that leads nowhere */
 };
 struct content_problems {
     const struct content_problem *all; /* errors first; in the arena */

@@ -64,6 +64,7 @@ void check_repeat(struct checker *checker, const struct node *node)
         if (is_needed && value == NULL) {
             check_say(checker, node->at, MSG_FILE_EVERY_NEEDS, repeat_needs[i].key, every,
                       text_get(checker->lang, repeat_needs[i].expected));
+            check_note_missing(checker, repeat_needs[i].key);
         }
     }
     static const char *const keys[] = {"weekdays", "day", "nth", "weekday", "dates"};
@@ -86,6 +87,7 @@ static void check_confidential(struct checker *checker, const struct node *node)
 {
     if (node_flag(node, "confidential") && yaml_get(node, "shown") == NULL) {
         check_say(checker, node->at, MSG_FILE_NO_SHOWN);
+        check_note_missing(checker, "shown");
     }
     if (!node_flag(node, "confidential") && yaml_get(node, "shown") != NULL) {
         check_say(checker, yaml_get(node, "shown")->key_at, MSG_FILE_SHOWN_ALONE);

@@ -24,6 +24,7 @@ void check_within(struct checker *checker, const struct node *node)
         if (keys[i].for_same_day == is_same_day && value == NULL) {
             check_say(checker, node->at, MSG_FILE_UNIT_NEEDS, keys[i].key,
                       check_quote(checker, unit), text_get(checker->lang, keys[i].expected));
+            check_note_missing(checker, keys[i].key);
         } else if (keys[i].for_same_day != is_same_day && value != NULL) {
             check_say(checker, value->key_at, MSG_FILE_UNIT_UNUSED, keys[i].key,
                       check_quote(checker, unit));
@@ -60,6 +61,7 @@ static void check_use(struct checker *checker, const struct node *field, const c
     const char *kind = node_word(field, "kind");
     if (use == NEEDED && value == NULL) {
         check_say(checker, field->at, MSG_FILE_KIND_NEEDS, key, kind);
+        check_note_missing(checker, key);
     } else if (use == UNUSED && value != NULL) {
         check_say(checker, value->key_at, MSG_FILE_KIND_UNUSED, key, kind);
     }
@@ -296,5 +298,6 @@ void check_request(struct checker *checker, const struct node *node)
     bool is_confidential = node_flag(node, "confidential");
     if (is_confidential != (yaml_get(node, "shown") != NULL)) {
         check_say(checker, node->at, MSG_FILE_SHOWN_TOGETHER);
+        check_note_missing(checker, "shown");
     }
 }

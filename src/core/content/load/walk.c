@@ -125,6 +125,7 @@ static void check_missing(struct checker *checker, const struct node *node,
                 checker->is_edit ? key_words(checker->lang, "key", shape->word, rule->key) : NULL;
             check_say(checker, node->at, MSG_CHECK_MISSING, label != NULL ? label : rule->key,
                       shape_noun(checker, shape), rule_expects(checker, rule));
+            check_note_missing(checker, rule->key);
         }
     }
 }

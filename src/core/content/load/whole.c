@@ -264,7 +264,11 @@ static void check_references(struct checker *checker, const struct index *index)
     for (const struct reference *reference = checker->references; reference != NULL;
          reference = reference->next) {
         checker->file = reference->file;
+        size_t errors = checker->errors;
         check_reference(checker, index, reference);
+        if (checker->is_edit && checker->errors > errors) {
+            checker->notes->target = reference->id;
+        }
     }
 }
 
@@ -400,6 +404,8 @@ void check_edited(struct checker *checker)
 {
     struct index index = index_make(checker);
     check_references(checker, &index);
+    check_settled(checker, index.objects, index.len);
+    check_features(checker, &index);
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
 }

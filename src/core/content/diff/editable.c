@@ -1,0 +1,159 @@
+#include "core/content/diff/editable.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/load/check.h"
+
+/* Stock is counted by its group, and a form for staff only is published as another kind of row. */
+static const struct editable_kind kinds[] = {
+    {CONTENT_SERIES, false, true, ""},
+    {CONTENT_SERVICE, false, true, ""},
+    {CONTENT_ROOM, false, true, ""},
+    {CONTENT_PAGE, false, true, ""},
+    {CONTENT_REQUEST, true, true, " for_staff "},
+    {CONTENT_LENDABLE, false, true, " group "},
+    {CONTENT_SUPPLY, false, true, " group "},
+    {CONTENT_QUEUE, false, true, ""},
+    {CONTENT_DUTY, false, true, ""},
+    {CONTENT_CALENDAR, false, true, ""},
+    {CONTENT_SUBJECT, false, true, ""},
+    {CONTENT_CATEGORY, false, true, ""},
+    {CONTENT_PHOTO, false, true, ""},
+    {CONTENT_STATION, true, false,
+     " paper_mm printer desk_printer screen fuzzy_sounds microphone counter_page check_in"
+     " platform "},
+    {CONTENT_GRID, true, true, ""},
+    {CONTENT_ESTATE, true, true, ""},
+};
+
+const struct editable_kind *editable_at(size_t n)
+{
+    return n < sizeof kinds / sizeof kinds[0] ? &kinds[n] : NULL;
+}
+
+const struct editable_kind *editable_find(enum content_kind kind)
+{
+    size_t n = 0;
+    kind = kind == CONTENT_JOT ? CONTENT_REQUEST : kind;
+    while (editable_at(n) != NULL && editable_at(n)->kind != kind) {
+        n++;
+    }
+    return editable_at(n);
+}
+
+bool editable_is_fixed(const struct editable_kind *editable, const char *key)
+{
+    char spaced[EDITABLE_KEY_SIZE + 2];
+    (void)snprintf(spaced, sizeof spaced, " %s ", key);
+    return str_equal(key, "id") || strstr(editable->fixed, spaced) != NULL;
+}
+
+const struct section *editable_section(const struct mechanism *const *features,
+                                       enum content_kind kind)
+{
+    const struct sections sections = sections_gather(features);
+    return section_of_kind(&sections, kind == CONTENT_JOT ? CONTENT_REQUEST : kind);
+}
+
+bool editable_can_belong(const struct mechanism *const *features, enum content_kind kind,
+                         bool to_all)
+{
+    const struct section *section = editable_section(features, kind);
+    return section != NULL && section->scope != (to_all ? SCOPE_STATION : SCOPE_ALL);
+}
+
+static void name_entries(struct editable_namer namer, const struct shape *shape, json_t *object)
+{
+    for (size_t i = 0; shape != NULL && i < shape->len; i++) {
+        const struct rule *rule = &shape->rules[i];
+        json_t *value = json_object_get(object, rule->key);
+        const struct shape *inner = rule->item != NULL ? rule->item->shape : NULL;
+        name_entries(namer, rule->shape, value);
+        for (size_t k = 0; inner != NULL && k < json_array_size(value); k++) {
+            json_t *entry = json_array_get(value, k);
+            if (rule_find(inner, "id") != NULL && json_word(entry, "id")[0] == '\0') {
+                namer.name(namer.context, inner->word, value, entry);
+            }
+            name_entries(namer, inner, entry);
+        }
+    }
+}
+
+void editable_name_entries(const struct mechanism *const *features, enum content_kind kind,
+                           json_t *object, struct editable_namer namer)
+{
+    const struct section *section = editable_section(features, kind);
+    name_entries(namer, section != NULL ? section->shape : NULL, object);
+}
+
+bool editable_is_id(const char *id)
+{
+    return id_is_valid(id);
+}
+
+const char *editable_rival(enum content_kind kind)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {CONTENT_KIND_LIST(WORD) ""};
+#undef WORD
+    return words[kind == CONTENT_SERIES    ? CONTENT_ROOM
+                 : kind == CONTENT_ROOM    ? CONTENT_SERIES
+                 : kind == CONTENT_REQUEST ? CONTENT_JOT
+                 : kind == CONTENT_JOT     ? CONTENT_REQUEST
+                                           : kind];
+}
+
+static void add_key(struct editable_key *out, size_t *n, const char *outer,
+                    const struct shape *shape, const struct rule *rule)
+{
+    assert(*n < EDITABLE_KEYS_MAX);
+    struct editable_key *key = &out[(*n)++];
+    *key = (struct editable_key){.shape = shape, .rule = rule};
+    (void)snprintf(key->name, sizeof key->name, "%s%s%s", outer, outer[0] != '\0' ? "." : "",
+                   rule->key);
+}
+
+size_t editable_keys(const struct mechanism *const *features, enum content_kind kind,
+                     struct editable_key out[EDITABLE_KEYS_MAX])
+{
+    /* A photo's row has its size in pixels, which no file states. */
+    static const struct rule sides[] = {{.key = "width", .type = VALUE_INT},
+                                        {.key = "height", .type = VALUE_INT}};
+    const struct editable_kind *editable = editable_find(kind);
+    const struct section *section = editable != NULL ? editable_section(features, kind) : NULL;
+    size_t n = 0;
+    for (size_t i = 0; section != NULL && i < section->shape->len; i++) {
+        const struct rule *rule = &section->shape->rules[i];
+        if (editable_is_fixed(editable, rule->key)) {
+            continue;
+        }
+        bool is_split = rule->type == VALUE_OBJECT && rule->presence == REQUIRED;
+        for (size_t k = 0; is_split && k < rule->shape->len; k++) {
+            add_key(out, &n, rule->key, rule->shape, &rule->shape->rules[k]);
+        }
+        if (!is_split) {
+            add_key(out, &n, "", section->shape, rule);
+        }
+    }
+    for (size_t i = 0; section != NULL && kind == CONTENT_PHOTO && i < 2; i++) {
+        add_key(out, &n, "", section->shape, &sides[i]);
+    }
+    return n;
+}
+
+bool editable_find_key(const struct mechanism *const *features, const struct thing *thing,
+                       struct editable_key *out)
+{
+    struct editable_key keys[EDITABLE_KEYS_MAX];
+    size_t n = thing->item[0] == '\0' ? editable_keys(features, thing_kind(thing), keys) : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(keys[i].name, thing->key)) {
+            *out = keys[i];
+            return true;
+        }
+    }
+    return false;
+}

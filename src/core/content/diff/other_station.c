@@ -1,0 +1,40 @@
+/* The same edits for another station (edits_for_station in edit.h). */
+#include "core/content/diff/edit.h"
+
+static void add_twin(json_t *edits, struct edit edit, const char *station)
+{
+    char id[CONTENT_NAME_MAX + 1];
+    edit_make_id(edit.thing.kind, edit.thing.id, station, id);
+    json_t *whole = edit_is_whole(&edit) ? json_deep_copy(edit.now) : NULL;
+    edit.thing.id = id;
+    if (whole != NULL) {
+        json_object_set_new(whole, "id", json_string(id));
+        json_object_set_new(whole, "station", json_string(station));
+        json_object_del(whole, "order");
+        edit.now = whole;
+    }
+    edit_append(edits, &edit);
+    json_decref(whole);
+}
+
+json_t *edits_for_station(const json_t *edits, const json_t *from, const json_t *to,
+                          const char *station)
+{
+    json_t *theirs = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        enum content_kind kind = thing_kind(&edit.thing);
+        const char *whose = edit_station(from, &edit);
+        if (whose == NULL || whose[0] == '\0') {
+            continue;
+        }
+        if (kind == CONTENT_MENU) {
+            const json_t *ours = copy_object(from, edit.thing.kind, edit.thing.id);
+            edit.thing.id = json_word(copy_menu(to, json_word(ours, "audience")), "id");
+            edit_append(theirs, &edit);
+        } else if (edit_comes_and_goes(kind) && kind != CONTENT_CHANGE) {
+            add_twin(theirs, edit, station);
+        }
+    }
+    return theirs;
+}

@@ -1,0 +1,118 @@
+#include "core/content/diff/privacy.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+
+#define KEY_CONFIDENTIAL "confidential"
+
+enum level { LEVEL_OPEN, LEVEL_STAFF, LEVEL_PERSONAL };
+enum { MARK_SIZE = 2 * CONTENT_NAME_MAX };
+
+const char *privacy_class_of(const json_t *field)
+{
+    const char *kind = json_word(field, "kind"), *class = json_word(field, "class");
+    return class[0] != '\0'                                      ? class
+           : str_equal(kind, "text") || str_equal(kind, "place") ? "personal"
+                                                                 : "open";
+}
+
+bool privacy_is_free(const json_t *field)
+{
+    const char *kind = json_word(field, "kind");
+    return str_equal(kind, "text") ||
+           (str_equal(kind, "place") && str_equal(json_word(field, "place"), "door"));
+}
+
+static json_int_t level_of(const json_t *field)
+{
+    const char *class = privacy_class_of(field);
+    return str_equal(class, "open")    ? LEVEL_OPEN
+           : str_equal(class, "staff") ? LEVEL_STAFF
+                                       : LEVEL_PERSONAL;
+}
+
+/* A free answer has a second mark with its kind, so that a choice cannot turn into open text. */
+static const char *name_mark(const json_t *field, bool with_kind, char out[MARK_SIZE])
+{
+    (void)snprintf(out, MARK_SIZE, "%.16s/%.40s", with_kind ? json_word(field, "kind") : "",
+                   json_word(field, "id"));
+    return out;
+}
+
+static const char *name_label_mark(const json_t *field, char out[MARK_SIZE])
+{
+    const char *label = json_text(json_object_get(field, "label"), LANG_ZH);
+    (void)snprintf(out, MARK_SIZE, "?%016" PRIx64, hash_part(HASH_BEGIN, label));
+    return out;
+}
+
+void privacy_add_marks(json_t *marks, const json_t *object)
+{
+    char name[MARK_SIZE];
+    const json_t *fields = json_object_get(object, "fields");
+    if (json_is_true(json_object_get(object, KEY_CONFIDENTIAL))) {
+        json_object_set_new(marks, KEY_CONFIDENTIAL, json_true());
+    } else if (object != NULL) {
+        json_object_del(marks, KEY_CONFIDENTIAL);
+    }
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        const json_t *field = json_array_get(fields, i);
+        json_object_set_new(marks, name_mark(field, false, name), json_integer(level_of(field)));
+        json_object_set_new(marks, name_label_mark(field, name), json_integer(level_of(field)));
+        if (privacy_is_free(field)) {
+            json_object_set_new(marks, name_mark(field, true, name), json_integer(level_of(field)));
+        }
+    }
+}
+
+/* A question that is asked again in the words of an earlier one is as private as that one was. */
+static json_int_t level_of_namesake(const json_t *known, const json_t *before, const json_t *field)
+{
+    char name[MARK_SIZE], other_name[MARK_SIZE];
+    const json_t *fields = json_object_get(before, "fields");
+    (void)name_label_mark(field, name);
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        const json_t *other = json_array_get(fields, i);
+        if (str_equal(json_word(other, "id"), json_word(field, "id")) &&
+            str_equal(name_label_mark(other, other_name), name)) {
+            return LEVEL_OPEN; /* it is the same question, and has its own mark */
+        }
+    }
+    return json_integer_value(json_object_get(known, name));
+}
+
+static enum privacy_loss_kind judge_field(const json_t *known, const json_t *before,
+                                          const json_t *field)
+{
+    char name[MARK_SIZE];
+    const json_t *as_free = json_object_get(known, name_mark(field, true, name));
+    const json_t *mark = json_object_get(known, name_mark(field, false, name));
+    if (privacy_is_free(field) && as_free == NULL && level_of(field) < LEVEL_PERSONAL) {
+        return PRIVACY_FREE_TEXT;
+    }
+    bool is_lower = level_of(field) < json_integer_value(mark) ||
+                    level_of(field) < level_of_namesake(known, before, field) ||
+                    (privacy_is_free(field) && level_of(field) < json_integer_value(as_free));
+    return is_lower ? PRIVACY_CLASS : PRIVACY_KEPT;
+}
+
+struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
+                                      const json_t *after)
+{
+    struct privacy_loss loss = {PRIVACY_KEPT, 0};
+    json_t *known = json_is_object(marks) ? json_copy((json_t *)marks) : json_object();
+    const json_t *fields = json_object_get(after, "fields");
+    privacy_add_marks(known, before);
+    if (after != NULL && json_object_get(known, KEY_CONFIDENTIAL) != NULL &&
+        !json_is_true(json_object_get(after, KEY_CONFIDENTIAL))) {
+        loss.kind = PRIVACY_CONFIDENTIAL;
+    }
+    for (size_t i = 0; loss.kind == PRIVACY_KEPT && i < json_array_size(fields); i++) {
+        loss = (struct privacy_loss){judge_field(known, before, json_array_get(fields, i)), i};
+    }
+    json_decref(known);
+    return loss;
+}

@@ -1,0 +1,132 @@
+#include "core/content/diff/release.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/editable.h"
+#include "core/domain/session.h"
+
+static bool is_only_about(const json_t *notice, const char *id)
+{
+    const json_t *sessions = json_object_get(notice, "sessions");
+    for (size_t i = 0; i < json_array_size(sessions); i++) {
+        struct session_ref ref;
+        const char *session = json_string_value(json_array_get(sessions, i));
+        if (session == NULL || !session_id_parse(session, &ref) || !str_equal(ref.bookable, id)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void remove_subject(json_t *copy, const struct content_problem *problem)
+{
+    struct thing thing = {problem->kind, problem->id, "", "subjects"};
+    json_t *subjects = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
+    int at = json_place(subjects, problem->target);
+    if (at >= 0) {
+        json_array_remove(subjects, (size_t)at);
+        (void)copy_set(copy, &thing, json_array_size(subjects) > 0 ? subjects : NULL);
+    }
+    json_decref(subjects);
+}
+
+static void unlink_sections(json_t *copy, const struct content_problem *problem)
+{
+    struct thing thing = {problem->kind, problem->id, "", "sections"};
+    json_t *sections = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        json_t *section = json_array_get(sections, i);
+        if (str_equal(json_word(section, problem->key), problem->target)) {
+            json_object_del(section, problem->key);
+        }
+    }
+    (void)copy_set(copy, &thing, sections);
+    json_decref(sections);
+}
+
+static void release(json_t *copy, const struct content_problem *problem)
+{
+    struct thing thing = {problem->kind, problem->id, "", ""};
+    const json_t *object = copy_holder(copy, &thing);
+    enum content_kind kind = thing_kind(&thing);
+    if (str_starts(problem->path, "subjects.")) {
+        remove_subject(copy, problem);
+    } else if (kind == CONTENT_PAGE && str_starts(problem->path, "sections.")) {
+        unlink_sections(copy, problem);
+    } else if (thing_has_tiles(&thing)) {
+        thing.item = problem->item;
+        (void)copy_set(copy, &thing, NULL);
+    } else if (kind == CONTENT_PAGE ||
+               (kind == CONTENT_SUBJECT && json_object_get(object, "offered_as") != NULL)) {
+        thing.key = problem->key;
+        (void)copy_set(copy, &thing, NULL);
+    } else if (kind == CONTENT_CHANGE || kind == CONTENT_SUBJECT ||
+               (kind == CONTENT_NOTICE && is_only_about(object, problem->target))) {
+        (void)copy_set(copy, &thing, NULL);
+    }
+}
+
+static bool is_retired(const json_t *edits, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (edit_is_whole(&edit) && edit.now == NULL && str_equal(edit.thing.id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void release_references(const struct mechanism *const *features, const json_t *before,
+                        json_t *after, day_number today)
+{
+    /* Search words that go may be named by other objects, which the second round finds. */
+    bool has_released = true;
+    for (int round = 0; round < 2 && has_released; round++) {
+        struct arena arena = {0};
+        json_t *edits = edits_between(features, before, after);
+        struct content_problems problems =
+            edits_check(features, after, edits, today, LANG_EN, &arena);
+        has_released = false;
+        for (size_t i = 0; i < problems.errors; i++) {
+            if (is_retired(edits, problems.all[i].target)) {
+                release(after, &problems.all[i]);
+                has_released = has_released || str_equal(problems.all[i].kind, "subject");
+            }
+        }
+        json_decref(edits);
+        arena_fini(&arena);
+    }
+}
+
+void release_extend(const struct mechanism *const *features, const json_t *before, json_t *edits,
+                    day_number today)
+{
+    json_t *bare = json_copy((json_t *)before);
+    bool removes = false;
+    json_decref(edits_apply(bare, edits));
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (edit_is_whole(&edit) && edit.now == NULL &&
+            editable_find(thing_kind(&edit.thing)) != NULL) {
+            removes = edit_apply(bare, &edit);
+        }
+    }
+    if (removes) {
+        struct arena arena = {0};
+        json_t *after = json_copy(bare);
+        release_references(features, before, after, today);
+        json_t *more = edits_between(features, bare, after), *all = json_copy(edits);
+        json_array_extend(all, more);
+        if (json_array_size(more) > 0 &&
+            edits_check(features, after, all, today, LANG_EN, &arena).errors == 0) {
+            json_array_extend(edits, more);
+        }
+        json_decref(all);
+        json_decref(more);
+        json_decref(after);
+        arena_fini(&arena);
+    }
+    json_decref(bare);
+}

@@ -1,0 +1,119 @@
+#include "features/publishing/guard.h"
+
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/content/diff/privacy.h"
+#include "core/store/internal.h"
+#include "core/store/parts.h"
+
+/* Records name a form or something bookable by its id alone, whichever kind of row it has. Returns
+ * NULL for a kind that has nothing private. */
+static const char *family_of(const struct thing *thing)
+{
+    enum content_kind kind = thing_kind(thing);
+    return kind == CONTENT_REQUEST || kind == CONTENT_JOT   ? "request"
+           : kind == CONTENT_SERIES || kind == CONTENT_ROOM ? "bookable"
+                                                            : NULL;
+}
+
+static json_t *read_marks(struct store *store, const struct thing *thing)
+{
+    struct query *query =
+        db_query(store->db, "SELECT marks FROM content_privacy WHERE family = ?1 AND id = ?2", "ss",
+                 family_of(thing), thing->id);
+    json_t *marks = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    return marks != NULL ? marks : json_object();
+}
+
+static enum reason judge_object(struct store *store, const struct thing *thing,
+                                const json_t *before, const json_t *after)
+{
+    const json_t *object = copy_object(after, thing->kind, thing->id);
+    if (thing_kind(thing) == CONTENT_PHOTO && object != NULL && is_hub(store) &&
+        !picture_is_here(store, json_word(object, "picture"))) {
+        return REASON_UNSOUND;
+    }
+    if (family_of(thing) == NULL) {
+        return REASON_NONE;
+    }
+    json_t *marks = read_marks(store, thing);
+    struct privacy_loss loss =
+        privacy_find_loss(marks, copy_object(before, thing->kind, thing->id), object);
+    json_decref(marks);
+    return loss.kind == PRIVACY_KEPT ? REASON_NONE : REASON_NO_RIGHT;
+}
+
+enum reason guard_judge(struct store *store, const json_t *edits, const json_t *before,
+                        const json_t *after)
+{
+    enum reason reason = REASON_NONE;
+    for (size_t i = 0; reason == REASON_NONE && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        reason = judge_object(store, &edit.thing, before, after);
+    }
+    return reason;
+}
+
+json_t *guard_filter(struct store *store, const json_t *edits, const json_t *before, int *left_out)
+{
+    json_t *allowed = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const json_t *object = copy_object(before, edit.thing.kind, edit.thing.id);
+        /* An object that stays confidential needs its neutral title. */
+        bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == NULL &&
+                            json_is_true(json_object_get(object, "confidential")));
+        if (is_allowed &&
+            (family_of(&edit.thing) != NULL || thing_kind(&edit.thing) == CONTENT_PHOTO)) {
+            json_t *after = json_copy((json_t *)before);
+            (void)edit_apply(after, &edit);
+            is_allowed = judge_object(store, &edit.thing, before, after) == REASON_NONE;
+            json_decref(after);
+        }
+        if (is_allowed) {
+            edit_append(allowed, &edit);
+        }
+        *left_out += !is_allowed;
+    }
+    return allowed;
+}
+
+void guard_remember(struct store *store, const struct thing *thing, const json_t *before,
+                    const json_t *after)
+{
+    if (family_of(thing) == NULL) {
+        return;
+    }
+    json_t *marks = read_marks(store, thing);
+    privacy_add_marks(marks, copy_object(before, thing->kind, thing->id));
+    privacy_add_marks(marks, copy_object(after, thing->kind, thing->id));
+    char *text = json_dumps(marks, JSON_COMPACT | JSON_SORT_KEYS);
+    db_run(store->db, "DELETE FROM content_privacy WHERE family = ?1 AND id = ?2", "ss",
+           family_of(thing), thing->id);
+    if (json_object_size(marks) > 0) {
+        db_run(store->db, "INSERT INTO content_privacy(family, id, marks) VALUES(?1, ?2, ?3)",
+               "sss", family_of(thing), thing->id, text);
+    }
+    free(text);
+    json_decref(marks);
+}
+
+json_t *guard_read_marks(struct store *store)
+{
+    json_t *all = json_pack("{s:{}, s:{}}", "request", "bookable");
+    struct query *query = db_query(store->db, "SELECT family, id, marks FROM content_privacy", "");
+    while (query_next(query)) {
+        json_object_set_new(json_object_get(all, query_text(query, 0)), query_text(query, 1),
+                            json_loads(query_text(query, 2), 0, NULL));
+    }
+    return all;
+}
+
+const json_t *guard_find_marks(const json_t *all, const struct thing *thing)
+{
+    return family_of(thing) != NULL
+               ? json_object_get(json_object_get(all, family_of(thing)), thing->id)
+               : NULL;
+}

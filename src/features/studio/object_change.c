@@ -1,0 +1,326 @@
+/* Creating and changing an object: the content that a change leads to, and its problems. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/privacy.h"
+#include "features/publishing/guard.h"
+#include "features/studio/objects_private.h"
+#include "features/studio/page_photo.h"
+#include "features/studio/pages.h"
+
+enum { PROBLEMS_MAX = 100 };
+
+struct attempt {
+    const struct studio *studio;
+    const struct object_change *change;
+    struct wording wording;
+    struct thing thing;
+    json_t *after; /* owned: the draft's content with the change */
+    struct object_problem *problems;
+    size_t n, errors;
+};
+
+#define SAY(attempt, ...) text_fmt((attempt)->wording.arena, (attempt)->wording.lang, __VA_ARGS__)
+
+static void add_problem(struct attempt *attempt, enum content_severity severity, const char *path,
+                        const char *text)
+{
+    if (text == NULL || attempt->n == PROBLEMS_MAX) {
+        return;
+    }
+    size_t at = severity == CONTENT_ERROR ? attempt->errors++ : attempt->n;
+    memmove(&attempt->problems[at + 1], &attempt->problems[at],
+            (attempt->n++ - at) * sizeof *attempt->problems);
+    attempt->problems[at] =
+        (struct object_problem){severity, arena_strdup(attempt->wording.arena, path), text};
+}
+
+static void refuse(struct attempt *attempt, const char *path, enum msg message)
+{
+    add_problem(attempt, CONTENT_ERROR, path, text_get(attempt->wording.lang, message));
+}
+
+/* ---- the object ---- */
+
+static bool is_same(const json_t *a, const json_t *b)
+{
+    return a == b || json_equal(a, b);
+}
+
+/* Returns a copy in the form that loading a file gives: without nulls, and with a plain string for
+ * a text that has no English. */
+static json_t *normalise(const json_t *value)
+{
+    const char *key;
+    json_t *member, *copy = json_is_array(value) ? json_array() : json_object();
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        json_array_append_new(copy, normalise(json_array_get(value, i)));
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        bool is_empty = json_is_string(member) && json_string_length(member) == 0;
+        if (!json_is_null(member) && !(is_empty && str_equal(key, "en"))) {
+            json_object_set_new(copy, key, normalise(member));
+        }
+    }
+    bool is_chinese = json_object_size(copy) == 1 && json_object_get(copy, "zh") != NULL &&
+                      json_object_get(value, "id") == NULL;
+    if (json_is_array(value) || (json_is_object(value) && !is_chinese)) {
+        return copy;
+    }
+    json_t *plain = json_deep_copy(is_chinese ? json_object_get(copy, "zh") : value);
+    json_decref(copy);
+    return plain;
+}
+
+/* Returns a copy with the members of the object normalised. Search words have a key "zh" that is no
+ * text, so the object itself never becomes a string. */
+static json_t *normalise_object(const json_t *object)
+{
+    json_t *named = json_is_object(object) ? json_copy((json_t *)object) : json_object();
+    if (json_object_get(named, "id") == NULL) {
+        json_object_set_new(named, "id", json_null());
+    }
+    json_t *copy = normalise(named);
+    json_decref(named);
+    return copy;
+}
+
+static const json_t *get_key(const json_t *object, const char *key)
+{
+    size_t len = strcspn(key, ".");
+    const json_t *value = json_object_getn(object, key, len);
+    return key[len] == '.' ? json_object_get(value, key + len + 1) : value;
+}
+
+static void create(struct attempt *attempt, json_t *object)
+{
+    const struct studio *studio = attempt->studio;
+    enum content_kind kind = attempt->change->kind;
+    bool is_shared =
+        editable_can_belong(studio->features, kind, true) &&
+        (attempt->change->is_shared || !editable_can_belong(studio->features, kind, false));
+    add_problem(attempt, CONTENT_ERROR, "",
+                objects_refuse(studio, kind, is_shared, attempt->wording.lang));
+    objects_name_new(studio, kind, object);
+    json_object_del(object, "order");
+    json_object_del(object, "known_until");
+    json_object_set_new(object, "station", json_string(is_shared ? "" : studio->station));
+    bool is_for_staff =
+        kind == CONTENT_REQUEST && json_is_true(json_object_get(object, "for_staff"));
+    attempt->thing =
+        (struct thing){content_kind_word(is_for_staff ? CONTENT_JOT : kind),
+                       arena_strdup(attempt->wording.arena, json_word(object, "id")), "", ""};
+    if (!editable_is_id(attempt->thing.id)) {
+        refuse(attempt, "id", MSG_FILE_NO_YEAR);
+    } else if (copy_holder(studio->copy, &attempt->thing) != NULL) {
+        refuse(attempt, "id", MSG_OBJECTS_YEAR_TWICE);
+    } else {
+        (void)copy_set(attempt->after, &attempt->thing, object);
+    }
+}
+
+static void change_keys(struct attempt *attempt, const json_t *current, const json_t *object)
+{
+    struct editable_key keys[EDITABLE_KEYS_MAX];
+    size_t n = editable_keys(attempt->studio->features, attempt->change->kind, keys);
+    json_t *seen = attempt->change->seen != NULL ? normalise_object(attempt->change->seen) : NULL;
+    for (size_t i = 0; i < n; i++) {
+        struct edit theirs = {attempt->thing, get_key(seen != NULL ? seen : current, keys[i].name),
+                              get_key(current, keys[i].name)};
+        const json_t *wanted = get_key(object, keys[i].name);
+        theirs.thing.key = keys[i].name;
+        if (is_same(wanted, theirs.was) || is_same(wanted, theirs.now)) {
+            continue;
+        }
+        if (!is_same(theirs.was, theirs.now)) {
+            add_problem(attempt, CONTENT_ERROR, keys[i].name,
+                        SAY(attempt, MSG_OBJECTS_CHANGED_MEANWHILE,
+                            words_of_edit(&attempt->wording, &theirs).what));
+        }
+        (void)copy_set(attempt->after, &theirs.thing, wanted);
+    }
+    json_decref(seen);
+}
+
+/* Returns false if the change cannot even be tried. */
+static bool apply(struct attempt *attempt)
+{
+    const struct studio *studio = attempt->studio;
+    const struct object_change *change = attempt->change;
+    const json_t *current = objects_locate(studio, change->kind, change->id, &attempt->thing);
+    bool is_new = attempt->thing.id[0] == '\0';
+    attempt->thing.id = arena_strdup(attempt->wording.arena, attempt->thing.id);
+    add_problem(attempt, CONTENT_ERROR, "",
+                objects_refuse(studio, change->kind,
+                               current != NULL && objects_is_shared(change->kind, current),
+                               attempt->wording.lang));
+    if (attempt->errors == 0 &&
+        (is_new ? !objects_may_create(studio, change->kind) : current == NULL)) {
+        refuse(attempt, "", is_new ? MSG_OBJECTS_FILES_ONLY : MSG_OBJECTS_GONE);
+    }
+    if (attempt->errors > 0) {
+        return false;
+    }
+    json_t *object = normalise_object(change->object);
+    objects_name_entries(studio, change->kind, object);
+    if (is_new) {
+        create(attempt, object);
+    } else {
+        change_keys(attempt, current, object);
+    }
+    json_decref(object);
+    return !is_new || attempt->errors == 0;
+}
+
+/* ---- checks beside those of files ---- */
+
+/* The hub has the same rule (features/publishing/guard.h). */
+static void keep_private(struct attempt *attempt)
+{
+    const struct studio *studio = attempt->studio;
+    const json_t *marks = guard_find_marks(studio->marks, &attempt->thing);
+    const json_t *published = copy_holder(studio->base, &attempt->thing);
+    json_t *object = json_deep_copy(copy_holder(attempt->after, &attempt->thing));
+    struct privacy_loss loss = privacy_find_loss(marks, published, object);
+    while (loss.kind == PRIVACY_FREE_TEXT) {
+        json_object_set_new(json_array_get(json_object_get(object, "fields"), loss.field), "class",
+                            json_string("personal"));
+        (void)copy_set(attempt->after, &attempt->thing, object);
+        loss = privacy_find_loss(marks, published, object);
+    }
+    if (loss.kind == PRIVACY_CONFIDENTIAL) {
+        refuse(attempt, "confidential", MSG_OBJECTS_STAYS_CONFIDENTIAL);
+    } else if (loss.kind == PRIVACY_CLASS) {
+        refuse(attempt, arena_printf(attempt->wording.arena, "fields.%zu.class", loss.field),
+               MSG_OBJECTS_STAYS_PERSONAL);
+    }
+    json_decref(object);
+}
+
+static void find_emoji(struct attempt *attempt, const json_t *value, const char *path)
+{
+    struct arena *arena = attempt->wording.arena;
+    const char *key, *emoji = NULL;
+    json_t *member;
+    if (json_is_string(value)) {
+        emoji = studio_find_emoji(json_string_value(value), arena);
+    }
+    if (emoji != NULL) {
+        add_problem(attempt, CONTENT_ERROR, path, SAY(attempt, MSG_STUDIO_EMOJI, emoji));
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        find_emoji(attempt, json_array_get(value, i), arena_printf(arena, "%s.%zu", path, i));
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        bool is_language = str_equal(key, "zh") || str_equal(key, "en");
+        find_emoji(attempt, member,
+                   path[0] == '\0' ? key
+                   : is_language   ? path
+                                   : arena_printf(arena, "%s.%s", path, key));
+    }
+}
+
+static void check_letter(struct attempt *attempt, const json_t *queue)
+{
+    json_t *all = copy_list(attempt->after, attempt->thing.kind);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *other = json_array_get(all, i);
+        if (other != queue && str_equal(json_word(other, "letter"), json_word(queue, "letter"))) {
+            add_problem(attempt, CONTENT_WARNING, "letter",
+                        SAY(attempt, MSG_OBJECTS_LETTER_TWICE,
+                            words_of_object(&attempt->wording, attempt->thing.kind, other)));
+        }
+    }
+    json_decref(all);
+}
+
+/* ---- the checker ---- */
+
+/* Another object's error counts if this change causes it. */
+static void add_checked(struct attempt *attempt, const struct content_problem *problem)
+{
+    struct thing where = {problem->kind, problem->id, "", ""};
+    if (thing_equal(&where, &attempt->thing)) {
+        add_problem(attempt, problem->severity, problem->path, problem->text);
+    } else if (problem->severity == CONTENT_ERROR &&
+               !objects_has_error(attempt->studio, problem, attempt->wording.lang)) {
+        const char *name =
+            words_with_kind(&attempt->wording, where.kind, copy_holder(attempt->after, &where));
+        add_problem(attempt, CONTENT_ERROR, thing_has_tiles(&where) ? OBJECT_PATH_HOMES : "",
+                    SAY(attempt, MSG_OBJECTS_ELSEWHERE, name, problem->text));
+    }
+}
+
+static void run_checker(struct attempt *attempt)
+{
+    const struct studio *studio = attempt->studio;
+    const struct wording *wording = &attempt->wording;
+    json_t *edits = edits_between(studio->features, studio->base, attempt->after);
+    struct content_problems problems = edits_check(studio->features, attempt->after, edits,
+                                                   wording->today, wording->lang, wording->arena);
+    for (size_t i = 0; i < problems.n; i++) {
+        add_checked(attempt, &problems.all[i]);
+    }
+    add_problem(attempt, CONTENT_ERROR, "",
+                objects_refuse_size(studio, attempt->after, edits, wording->lang, wording->arena));
+    json_decref(edits);
+}
+
+/* Tiles repeat the object's texts, so they are made only from an object without errors. */
+static void place_tiles(struct attempt *attempt)
+{
+    json_t *without = json_copy(attempt->after);
+    struct arena *arena = attempt->wording.arena;
+    objects_update_tiles(attempt->studio, attempt->after, &attempt->thing, arena);
+    if (!objects_add_tiles(attempt->studio, attempt->after, &attempt->thing, attempt->change->homes,
+                           arena)) {
+        refuse(attempt, OBJECT_PATH_HOMES, MSG_OBJECTS_NO_TILE);
+    } else if (!json_equal(without, attempt->after)) {
+        attempt->n = 0; /* the checker repeats its warnings */
+        run_checker(attempt);
+    }
+    json_decref(without);
+}
+
+struct object_result objects_try(const struct studio *studio, const struct object_change *change,
+                                 enum lang lang, struct arena *arena, json_t **content)
+{
+    struct attempt attempt = {
+        .studio = studio,
+        .change = change,
+        .wording = {studio->features, studio->copy, lang, studio_today(studio), arena},
+        .after = json_copy(studio->copy),
+        .problems = arena_array(arena, PROBLEMS_MAX, sizeof *attempt.problems)};
+    if (apply(&attempt)) {
+        page_photos_settle(studio->copy, attempt.after, studio->station);
+        keep_private(&attempt);
+        find_emoji(&attempt, copy_holder(attempt.after, &attempt.thing), "");
+        run_checker(&attempt);
+        if (attempt.errors == 0) {
+            place_tiles(&attempt);
+        }
+        if (change->kind == CONTENT_QUEUE) {
+            check_letter(&attempt, copy_holder(attempt.after, &attempt.thing));
+        }
+    }
+    if (content != NULL) {
+        *content = attempt.errors == 0 ? json_incref(attempt.after) : NULL;
+    }
+    json_decref(attempt.after);
+    return (struct object_result){attempt.thing.id, attempt.problems, attempt.n, attempt.errors};
+}
+
+struct object_result objects_put(struct studio *studio, const struct object_change *change,
+                                 enum lang lang, struct arena *arena)
+{
+    json_t *after = NULL;
+    struct object_result result = objects_try(studio, change, lang, arena, &after);
+    if (after != NULL && !objects_step(studio, after, lang)) {
+        struct object_problem *busy = arena_alloc(arena, sizeof *busy);
+        *busy = (struct object_problem){CONTENT_ERROR, "", text_get(lang, MSG_OBJECTS_SENDING)};
+        return (struct object_result){result.id, busy, 1, 1};
+    }
+    return result;
+}

@@ -1,0 +1,180 @@
+/* Reading the draft's objects, and the member's rights to them. */
+#include "features/studio/objects.h"
+
+#include "base/str.h"
+#include "features/studio/objects_private.h"
+
+/* ---- rights ---- */
+
+const char *objects_refuse(const struct studio *studio, enum content_kind kind, bool is_shared,
+                           enum lang lang)
+{
+    const struct editable_kind *editable = editable_find(kind);
+    if (editable == NULL) {
+        return text_get(lang, MSG_OBJECTS_FILES_ONLY);
+    }
+    if (editable->is_for_heads && studio->member.role != MEMBER_HEAD) {
+        return text_get(lang, MSG_OBJECTS_HEADS_ONLY);
+    }
+    return (is_shared || !editable_can_belong(studio->features, kind, false)) &&
+                   !studio->may_edit_shared
+               ? text_get(lang, MSG_OBJECTS_SHARED_ONLY)
+               : NULL;
+}
+
+bool objects_is_shared(enum content_kind kind, const json_t *object)
+{
+    return kind != CONTENT_STATION && json_word(object, "station")[0] == '\0';
+}
+
+bool objects_may_edit(const struct studio *studio, enum content_kind kind)
+{
+    return objects_refuse(studio, kind, false, LANG_ZH) == NULL;
+}
+
+bool objects_may_create(const struct studio *studio, enum content_kind kind)
+{
+    return objects_may_edit(studio, kind) && editable_find(kind)->comes_and_goes;
+}
+
+bool objects_may_edit_key(enum content_kind kind, const char *key)
+{
+    const struct editable_kind *editable = editable_find(kind);
+    return editable != NULL && !editable_is_fixed(editable, key);
+}
+
+size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_KIND_COUNT])
+{
+    size_t n = 0;
+    for (size_t i = 0; editable_at(i) != NULL; i++) {
+        /* A photo is edited with the page that shows it. */
+        if (editable_at(i)->kind != CONTENT_PHOTO &&
+            objects_may_edit(studio, editable_at(i)->kind)) {
+            out[n++] = editable_at(i)->kind;
+        }
+    }
+    return n;
+}
+
+/* ---- reading ---- */
+
+const json_t *objects_locate(const struct studio *studio, enum content_kind kind, const char *id,
+                             struct thing *thing)
+{
+    *thing = (struct thing){content_kind_word(kind), id != NULL ? id : "", "", ""};
+    const char *for_staff = content_kind_word(CONTENT_JOT);
+    if (kind == CONTENT_REQUEST && copy_object(studio->copy, for_staff, thing->id) != NULL) {
+        thing->kind = for_staff;
+    }
+    return editable_is_id(thing->id) ? copy_holder(studio->copy, thing) : NULL;
+}
+
+/* Due times and activities are counted by the calendars of this year and of later ones. */
+static bool is_calendar_in_use(const struct studio *studio, const struct thing *thing)
+{
+    int64_t year = 0;
+    return thing_kind(thing) == CONTENT_CALENDAR && copy_holder(studio->base, thing) != NULL &&
+           str_to_int(thing->id, date_of_day(studio_today(studio)).year, INT32_MAX, &year);
+}
+
+bool objects_find(const struct studio *studio, enum content_kind kind, const char *id,
+                  enum lang lang, struct arena *arena, struct object_entry *out)
+{
+    struct thing thing;
+    const json_t *object = objects_locate(studio, kind, id, &thing);
+    if (object == NULL) {
+        return false;
+    }
+    struct wording wording = {studio->features, studio->copy, lang, studio_today(studio), arena};
+    const json_t *published = copy_holder(studio->base, &thing);
+    *out = (struct object_entry){.id = arena_strdup(arena, id),
+                                 .name = words_of_object(&wording, thing.kind, object),
+                                 .state = published == NULL               ? OBJECT_NEW
+                                          : json_equal(published, object) ? OBJECT_PUBLISHED
+                                                                          : OBJECT_CHANGED,
+                                 .is_shared = objects_is_shared(kind, object),
+                                 .homes = objects_find_homes(studio, studio->copy, &thing)};
+    out->may_edit = objects_refuse(studio, kind, out->is_shared, lang) == NULL;
+    out->may_retire =
+        out->may_edit && objects_may_create(studio, kind) && !is_calendar_in_use(studio, &thing);
+    return true;
+}
+
+size_t objects_list(const struct studio *studio, enum content_kind kind, enum lang lang,
+                    struct arena *arena, const struct object_entry **out)
+{
+    json_t *all = copy_list(studio->copy, content_kind_word(kind));
+    if (kind == CONTENT_REQUEST) {
+        json_t *for_staff = copy_list(studio->copy, content_kind_word(CONTENT_JOT));
+        json_array_extend(all, for_staff);
+        json_decref(for_staff);
+    }
+    struct object_entry *entries = arena_array(arena, json_array_size(all), sizeof *entries);
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        n += objects_find(studio, kind, json_word(json_array_get(all, i), "id"), lang, arena,
+                          &entries[n]);
+    }
+    json_decref(all);
+    *out = entries;
+    return n;
+}
+
+json_t *objects_get(const struct studio *studio, enum content_kind kind, const char *id)
+{
+    struct thing thing;
+    json_t *object = json_deep_copy(objects_locate(studio, kind, id, &thing));
+    json_object_del(object, "order");
+    json_object_del(object, "station");
+    json_object_del(object, "known_until");
+    return object;
+}
+
+/* ---- the draft as a whole ---- */
+
+bool objects_has_error(const struct studio *studio, const struct content_problem *problem,
+                       enum lang lang)
+{
+    const struct content_problems *known = &studio->problems[lang];
+    for (size_t i = 0; i < known->errors; i++) {
+        if (str_equal(known->all[i].text, problem->text) &&
+            str_equal(known->all[i].id, problem->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *objects_refuse_size(const struct studio *studio, const json_t *after,
+                                const json_t *edits, enum lang lang, struct arena *arena)
+{
+    enum { CHARACTER_BYTES = 3, ROUNDED_TO = 50 };
+    size_t bytes = edits_measure(studio->features, edits);
+    if (bytes <= EDITS_BYTES_MAX || bytes <= edits_measure(studio->features, studio->edits)) {
+        return NULL;
+    }
+    json_t *step = edits_between(studio->features, studio->copy, after);
+    size_t own = edits_measure(studio->features, step);
+    json_decref(step);
+    if (own <= EDITS_BYTES_MAX) {
+        return text_get(lang, MSG_OBJECTS_DRAFT_FULL);
+    }
+    size_t characters = ((own - EDITS_BYTES_MAX) / CHARACTER_BYTES / ROUNDED_TO + 1) * ROUNDED_TO;
+    return text_fmt(arena, lang, MSG_OBJECTS_TOO_LONG, text_number(arena, (int64_t)characters));
+}
+
+bool objects_step(struct studio *studio, json_t *after, enum lang lang)
+{
+    if (studio->body.len > 0) {
+        json_decref(after);
+        return false;
+    }
+    studio_say(studio, OUTLINE_INFO, NULL);
+    studio->was_found = studio->was_refused = false;
+    return studio_step(studio, after, STEP_LENIENT, lang);
+}
+
+struct studio_next objects_publish(struct studio *studio, enum lang lang)
+{
+    return studio_touch(studio, STUDIO_REVIEW, "publish", lang);
+}

@@ -1,0 +1,55 @@
+/* The parts that the files behind objects.h share. Private to studio/. */
+#ifndef FEATURES_STUDIO_OBJECTS_PRIVATE_H
+#define FEATURES_STUDIO_OBJECTS_PRIVATE_H
+
+#include "core/content/diff/editable.h"
+#include "core/content/diff/words.h"
+#include "core/i18n/text.h"
+#include "features/studio/objects.h"
+#include "features/studio/state.h"
+
+/* ---- objects.c ---- */
+
+/* Returns the draft's object with this id, or NULL, and sets *thing to it. A form for staff only is
+ * found as a request form. */
+const json_t *objects_locate(const struct studio *studio, enum content_kind kind, const char *id,
+                             struct thing *thing);
+/* Returns why the member may not edit this kind, or an object of it that all stations share; NULL
+ * if the member may. */
+const char *objects_refuse(const struct studio *studio, enum content_kind kind, bool is_shared,
+                           enum lang lang);
+bool objects_is_shared(enum content_kind kind, const json_t *object);
+/* Whether the draft has this error already. */
+bool objects_has_error(const struct studio *studio, const struct content_problem *problem,
+                       enum lang lang);
+/* Returns why one publication cannot carry these edits, or NULL if it can. */
+const char *objects_refuse_size(const struct studio *studio, const json_t *after,
+                                const json_t *edits, enum lang lang, struct arena *arena);
+/* Makes this copy, which is taken, the draft. Returns false while the draft is being published. */
+bool objects_step(struct studio *studio, json_t *after, enum lang lang);
+
+/* ---- affected.c ---- */
+
+/* The sentences of objects_affected that are about bookings and waiting lists. */
+struct object_sentences affected_bookings(const struct studio *studio, enum lang lang,
+                                          struct arena *arena);
+
+/* ---- object_names.c ---- */
+
+/* Gives a new object its id, and its stock group or queue letter. */
+void objects_name_new(const struct studio *studio, enum content_kind kind, json_t *object);
+
+/* ---- object_tiles.c ---- */
+
+/* Returns 1 << enum visitor for each usual menu of the copy that has a tile for the object. */
+unsigned objects_find_homes(const struct studio *studio, const json_t *copy,
+                            const struct thing *thing);
+/* Adds a tile for the object to these menus. Returns false if no tile can lead to it, or if the
+ * station lacks one of the menus. */
+bool objects_add_tiles(const struct studio *studio, json_t *after, const struct thing *thing,
+                       unsigned homes, struct arena *arena);
+/* The object's tiles get its new name, line and icon, unless staff gave them their own. */
+void objects_update_tiles(const struct studio *studio, json_t *after, const struct thing *thing,
+                          struct arena *arena);
+
+#endif
