@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/version.h"
 #include "core/crypto/json_wipe.h"
+#include "ctl/api.h"
 #include "ctl/channel.h"
 #include "ctl/ctl.h"
 
@@ -51,6 +52,8 @@ static const struct command {
     {"channel", "list|add|set|test|remove [ID] --db PATH",
      "manage the group robots, webhooks, texts and calls by which the hub reaches people",
      ctl_channel},
+    {"api", "list|add|revoke [ID] --db PATH",
+     "manage the keys with which other systems use the API", ctl_api},
     {"import", "FILE --db PATH --station ID",
      "import a table of residents, buildings, past events or figures", ctl_import},
     {"report", "[PAPER FILE] --db PATH --station ID [--months 2026-11]",

@@ -220,7 +220,9 @@
     X(REPLY, "reply")                                                                              \
     X(CALL_BACK, "call_back")                                                                      \
     X(PHOTO, "photo")                                                                              \
-    X(KIOSK_NAME, "kiosk_name")
+    X(KIOSK_NAME, "kiosk_name")                                                                    \
+    X(API_KEY_ADD, "api_key_add")                                                                  \
+    X(API_KEY_REVOKE, "api_key_revoke")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -37,6 +37,7 @@
     X(member)                                                                                      \
     X(member_references)                                                                           \
     X(channel)                                                                                     \
+    X(api_keys)                                                                                    \
     X(staff_phone)                                                                                 \
     X(uploads)                                                                                     \
     X(form_draft)                                                                                  \
