@@ -1,0 +1,179 @@
+#include "features/api_keys/api_key.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/keys.h"
+#include "core/staff/administration.h"
+#include "core/store/internal.h"
+
+enum {
+    ID_BYTES = (API_KEY_ID_SIZE - 1) / 2,
+    SECRET_BYTES = 32,
+    HASH_TEXT_SIZE = 2 * HASH_SIZE + 1
+};
+
+/* ---- rights ---- */
+
+const char *api_right_word(enum api_right right)
+{
+#define API_RIGHT_WORD(name, word) word,
+    static const char *const words[] = {API_RIGHT_LIST(API_RIGHT_WORD)};
+#undef API_RIGHT_WORD
+    return words[right];
+}
+
+int api_right_parse(const char *word)
+{
+    for (int i = 0; i < API_RIGHT_COUNT; i++) {
+        if (str_equal(api_right_word((enum api_right)i), word)) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+static bool has_word(const char *words, const char *word)
+{
+    size_t len = strlen(word);
+    for (const char *at = words; *at != '\0'; at += strspn(at, " ")) {
+        size_t word_len = strcspn(at, " ");
+        if (word_len == len && memcmp(at, word, len) == 0) {
+            return true;
+        }
+        at += word_len;
+    }
+    return false;
+}
+
+bool api_key_has_right(const struct api_key *key, enum api_right right)
+{
+    return has_word(key->rights, api_right_word(right));
+}
+
+bool api_key_has_station(const struct api_key *key, const char *station)
+{
+    return key->stations[0] == '\0' || has_word(key->stations, station);
+}
+
+/* ---- reading ---- */
+
+#define KEY_COLUMNS "SELECT id, name, stations, rights, added_at, revoked_at FROM api_key"
+
+static bool read_next(struct query *query, struct api_key *out)
+{
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct api_key){.added_at = query_int(query, 4), .revoked_at = query_int(query, 5)};
+    (void)str_copy(out->id, sizeof out->id, query_text(query, 0));
+    (void)str_copy(out->name, sizeof out->name, query_text(query, 1));
+    (void)str_copy(out->stations, sizeof out->stations, query_text(query, 2));
+    (void)str_copy(out->rights, sizeof out->rights, query_text(query, 3));
+    (void)snprintf(out->actor, sizeof out->actor, "%s (API)", out->name);
+    return true;
+}
+
+static bool read_one(struct query *query, struct api_key *out)
+{
+    bool is_found = read_next(query, out);
+    query_end(query);
+    return is_found;
+}
+
+bool api_key_find(struct store *store, const char *id, struct api_key *out)
+{
+    return read_one(db_query(store->db, KEY_COLUMNS " WHERE id = ?1", "s", id), out);
+}
+
+/* A key is random and long, so a plain hash protects it, and timing the comparison of two hashes
+ * tells nothing about it. */
+static void hash_key(const struct env *env, const char *text, char out[HASH_TEXT_SIZE])
+{
+    unsigned char hash[HASH_SIZE];
+    env->hash(env->ctx, text, strlen(text), hash);
+    hex_encode(hash, sizeof hash, out);
+}
+
+bool api_key_find_presented(struct store *store, const char *text, struct api_key *out)
+{
+    char id[API_KEY_ID_SIZE] = "", hash[HASH_TEXT_SIZE];
+    if (strlen(text) != API_KEY_TEXT_SIZE - 1) {
+        return false;
+    }
+    memcpy(id, text + strlen(API_KEY_PREFIX), sizeof id - 1);
+    hash_key(store->env, text, hash);
+    return read_one(db_query(store->db, KEY_COLUMNS " WHERE id = ?1 AND hash = ?2", "ss", id, hash),
+                    out);
+}
+
+size_t api_key_list(struct store *store, struct arena *arena, struct api_key **out)
+{
+    size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM api_key", "");
+    *out = arena_array(arena, room, sizeof **out);
+    struct query *query = db_query(store->db, KEY_COLUMNS " ORDER BY name, added_at, id", "");
+    while (n < room && read_next(query, &(*out)[n])) {
+        n++;
+    }
+    query_end(query);
+    return n;
+}
+
+size_t api_key_list_handlers(struct store *store, const char *station, struct arena *arena,
+                             const char ***out)
+{
+    struct api_key *keys = NULL;
+    size_t n = 0, keys_len = api_key_list(store, arena, &keys);
+    const char **actors = (const char **)arena_array(arena, keys_len, sizeof *actors);
+    for (size_t i = 0; i < keys_len; i++) {
+        if (keys[i].revoked_at == 0 && api_key_has_right(&keys[i], API_RIGHT_MOVE) &&
+            api_key_has_station(&keys[i], station) &&
+            (n == 0 || !str_equal(actors[n - 1], keys[i].actor))) {
+            actors[n++] = keys[i].actor;
+        }
+    }
+    *out = actors;
+    return n;
+}
+
+int64_t api_key_count_open(struct store *store, const struct api_key *key)
+{
+    return db_int(store->db, 0,
+                  "SELECT count(*) FROM request WHERE owner = ?1 AND closed_at IS NULL", "s",
+                  key->actor);
+}
+
+/* ---- changes by the operator ---- */
+
+static void make_text(const struct env *env, char id[API_KEY_ID_SIZE], char text[API_KEY_TEXT_SIZE])
+{
+    unsigned char random[ID_BYTES + SECRET_BYTES];
+    env->random(env->ctx, random, sizeof random);
+    hex_encode(random, ID_BYTES, id);
+    int len = snprintf(text, API_KEY_TEXT_SIZE, API_KEY_PREFIX "%s_", id);
+    hex_encode(random + ID_BYTES, SECRET_BYTES, text + len);
+    keys_wipe(random, sizeof random);
+}
+
+enum status api_key_add(struct store *store, struct api_key *key, char text[API_KEY_TEXT_SIZE])
+{
+    char id[API_KEY_ID_SIZE], hash[HASH_TEXT_SIZE];
+    struct buf body = {0};
+    make_text(store->env, id, text);
+    hash_key(store->env, text, hash);
+    buf_printf(&body, "{\"id\":\"%s\",\"hash\":\"%s\"", id, hash);
+    put_text(&body, "name", key->name);
+    put_text(&body, "stations", key->stations);
+    put_text(&body, "rights", key->rights);
+    enum status status = admin_submit(store, NULL, OP_API_KEY_ADD, &body);
+    return status == OK && !api_key_find(store, id, key) ? ERR_DB : status;
+}
+
+enum status api_key_revoke(struct store *store, const char *id)
+{
+    struct buf body = {0};
+    buf_puts(&body, "{\"id\":");
+    buf_put_json(&body, id);
+    return admin_submit(store, NULL, OP_API_KEY_REVOKE, &body);
+}

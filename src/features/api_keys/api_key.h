@@ -1,0 +1,73 @@
+/* The keys with which other systems use the hub's API (service/api/api.h). Only the hub's operator
+ * makes and revokes them, and no kiosk receives them. The hub keeps a key's hash, never the key.
+ *
+ *   api_key_add     id name rights hash [stations]   Both lists have a space between their words.
+ *   api_key_revoke  id
+ *
+ * Keys with the same name belong to one system, so a system can get a new key and keep its
+ * requests. In ops a system is an office outside, under the name `actor`. No staff account can have
+ * that id, and every kiosk and page shows it as it is. */
+#ifndef FEATURES_API_KEYS_API_KEY_H
+#define FEATURES_API_KEYS_API_KEY_H
+
+#include "base/arena.h"
+#include "core/store/store.h"
+
+#define API_RIGHT_LIST(X)                                                                          \
+    X(READ, "read")         /* requests, without their personal part */                            \
+    X(PERSONAL, "personal") /* the personal part too */                                            \
+    X(FILE, "file")                                                                                \
+    X(MOVE, "move")                                                                                \
+    X(SESSIONS, "sessions")                                                                        \
+    X(FIGURES, "figures")
+
+#define API_RIGHT_ENUM(name, word) API_RIGHT_##name,
+enum api_right { API_RIGHT_LIST(API_RIGHT_ENUM) API_RIGHT_COUNT };
+#undef API_RIGHT_ENUM
+
+#define API_KEY_PREFIX "yzk_"
+
+enum {
+    API_KEY_ID_SIZE = 9,
+    /* The prefix, the id, an underscore, and 256 random bits in hexadecimal. */
+    API_KEY_TEXT_SIZE = sizeof API_KEY_PREFIX + API_KEY_ID_SIZE + 64,
+    API_KEY_NAME_SIZE = 41, /* With its suffix it fits wherever a staff member's name does. */
+    API_KEY_STATIONS_SIZE = 1024,
+    API_KEY_RIGHTS_SIZE = 64,
+};
+
+struct api_key {
+    char id[API_KEY_ID_SIZE];
+    char name[API_KEY_NAME_SIZE];
+    char actor[CONTENT_ID_SIZE];          /* "NAME (API)" */
+    char stations[API_KEY_STATIONS_SIZE]; /* "": all stations, also future ones */
+    char rights[API_KEY_RIGHTS_SIZE];
+    instant added_at, revoked_at; /* revoked_at 0: it is in force */
+};
+
+const char *api_right_word(enum api_right right);
+/* -1 if the word names no right. */
+int api_right_parse(const char *word);
+bool api_key_has_right(const struct api_key *key, enum api_right right);
+bool api_key_has_station(const struct api_key *key, const char *station);
+
+/* Finds a key by its id, also a revoked one. */
+bool api_key_find(struct store *store, const char *id, struct api_key *out);
+/* Finds the key that a system has presented, also a revoked one. `text` is any text. */
+bool api_key_find_presented(struct store *store, const char *text, struct api_key *out);
+/* Lists all keys by name and age, in the arena. */
+size_t api_key_list(struct store *store, struct arena *arena, struct api_key **out);
+/* Lists the `actor` of each system that can settle this station's requests, in the arena. */
+size_t api_key_list_handlers(struct store *store, const char *station, struct arena *arena,
+                             const char ***out);
+/* Counts the open requests that the key's system has. */
+int64_t api_key_count_open(struct store *store, const struct api_key *key);
+
+/* Makes a key with the name, stations and rights of `key`, and fills in the rest. The caller shows
+ * `text` once and wipes it. ERR_CONFLICT: the op was refused. */
+enum status api_key_add(struct store *store, struct api_key *key,
+                        char text[API_KEY_TEXT_SIZE]) MUST_CHECK;
+/* ERR_CONFLICT: no key with this id is in force. */
+enum status api_key_revoke(struct store *store, const char *id) MUST_CHECK;
+
+#endif
