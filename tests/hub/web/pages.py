@@ -29,6 +29,26 @@ X509_V_FLAG_NO_CHECK_TIME = 0x200000  # OpenSSL has it, but the ssl module has n
 AXE = pathlib.Path(ROOT, "build", "axe", "node_modules", "axe-core", "axe.min.js")
 
 
+# Returns the middle of an element. A live page may move the element before the click arrives, for
+# instance by showing a banner. Such a click is swallowed, so that the test can aim again.
+AIM = """(selector => {
+    const node = document.querySelector(selector);
+    if (!node) return null;
+    node.scrollIntoView({block: "center"});
+    const box = node.getBoundingClientRect();
+    window.hasMissed = false;
+    removeEventListener("click", window.judgeClick, true);
+    window.judgeClick = event => {
+        const now = document.querySelector(selector);
+        if (!now || now.contains(event.target) || now.getBoundingClientRect().top === box.top) return;
+        window.hasMissed = true;
+        event.preventDefault();
+        event.stopImmediatePropagation();
+    };
+    addEventListener("click", window.judgeClick, {capture: true, once: true});
+    return [box.left + box.width / 2, box.top + box.height / 2]; })(%s)"""
+
+
 class Browser(Chromium):
     clicks = 0
 
@@ -50,18 +70,22 @@ class Browser(Chromium):
         return self.value("document.body.innerText")
 
     def click(self, selector):
+        """Clicks with the mouse, so an element that is covered or out of sight is not clicked."""
         self.wait_for(selector)
-        # Where it is, a mouse has to find it: what is covered or out of sight is not clicked.
-        # The page may change under the question.
-        x, y = wait_until(lambda: self.value("""(() => {
-            const node = document.querySelector(%s);
-            node?.scrollIntoView({block: "center"});
-            const box = node?.getBoundingClientRect();
-            return box && [box.left + box.width / 2, box.top + box.height / 2]; })()"""
-                                             % json.dumps(selector)), selector)
         self.clicks += 1
-        for kind in ("mouseMoved", "mousePressed", "mouseReleased"):
-            self.mouse(kind, x, y)
+        for _ in range(5):
+            x, y = wait_until(lambda: self.value(AIM % json.dumps(selector)), selector)
+            for kind in ("mouseMoved", "mousePressed", "mouseReleased"):
+                self.mouse(kind, x, y)
+            if not self.has_missed():
+                return
+        raise AssertionError(selector + " keeps moving")
+
+    def has_missed(self):
+        try:
+            return self.value("window.hasMissed === true")
+        except RuntimeError:  # The click has led to another page.
+            return False
 
     def follow(self, link):
         """Clicks it and waits for its page: what is clicked next may stand on this one, too."""
