@@ -10,14 +10,13 @@
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "core/store/damage.h"
-#include "hub/alarm_page.h"
 #include "hub/dispatch.h"
 #include "hub/door.h"
 #include "hub/http/http_client.h"
 #include "hub/metrics.h"
 #include "hub/pages.h"
 #include "hub/rate.h"
-#include "hub/web/form.h"
+#include "hub/routes_private.h"
 #include "hub/web/html.h"
 #include "hub/web/pictures/pictures.h"
 #include "service/sync/server.h"
@@ -28,27 +27,6 @@
 /* A guess at a ticket's number costs more than a look at one's own. */
 enum { PAGE_COST = 1, MISS_COST = 5, RETRY_LEAST_S = 1, RETRY_SPREAD_S = 4 };
 
-struct routes {
-    atomic_bool is_starting;
-    struct hub *hub;
-    struct shell *shell;
-    struct readers *readers;
-    struct sender *sender;
-    const struct env *env;
-    const struct hub_keys *keys;
-    const char *tls_word; /* NULL: no TLS of our own */
-    struct door *door;    /* NULL: no pages for the counter */
-    bool is_door_for_all;
-    struct dispatch *dispatch; /* NULL: no folder adds routes */
-    uint64_t proxy;
-    pthread_mutex_t pages; /* protects what follows, up to the rate */
-    struct store *reader;
-    struct arena arena; /* of one page */
-    struct rate rate;
-    struct op_count *ops;
-    atomic_ullong answers[HTTP_CLASSES];
-};
-
 /* A kiosk's request while the writer has it. */
 struct call {
     struct shell_job job; /* first, so that one leads to the other */
@@ -57,7 +35,7 @@ struct call {
     struct http_request *request;
 };
 
-static void answer(struct routes *routes, struct http_request *request,
+void routes_answer(struct routes *routes, struct http_request *request,
                    const struct http_answer *said)
 {
     atomic_fetch_add(&routes->answers[said->status / 100 % HTTP_CLASSES], 1);
@@ -67,11 +45,11 @@ static void answer(struct routes *routes, struct http_request *request,
 static void answer_text(struct routes *routes, struct http_request *request, int status,
                         const char *text)
 {
-    answer(routes, request,
-           &(struct http_answer){.status = status,
-                                 .type = "text/plain; charset=utf-8",
-                                 .body = text,
-                                 .body_len = strlen(text)});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = status,
+                                        .type = "text/plain; charset=utf-8",
+                                        .body = text,
+                                        .body_len = strlen(text)});
 }
 
 /* ---- kiosks ---- */
@@ -87,12 +65,12 @@ static int retry_after_s(const struct env *env)
 static void answer_busy(struct routes *routes, struct http_request *request)
 {
     static const char body[] = "{\"error\":\"busy\"}";
-    answer(routes, request,
-           &(struct http_answer){.status = 503,
-                                 .type = "application/json",
-                                 .body = body,
-                                 .body_len = sizeof body - 1,
-                                 .retry_after_s = retry_after_s(routes->env)});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = 503,
+                                        .type = "application/json",
+                                        .body = body,
+                                        .body_len = sizeof body - 1,
+                                        .retry_after_s = retry_after_s(routes->env)});
 }
 
 /* On the writer thread. */
@@ -110,7 +88,7 @@ static void on_done(struct shell_job *job, const struct hub_answer *from_hub)
     if (said.status == 503 && said.retry_after_s == 0) {
         said.retry_after_s = retry_after_s(call->routes->env);
     }
-    answer(call->routes, call->request, &said);
+    routes_answer(call->routes, call->request, &said);
 }
 
 static void submit_call(struct call *call)
@@ -169,11 +147,11 @@ static void handle_call(struct routes *routes, struct http_request *request)
 
 static void handle_tls_word(struct routes *routes, struct http_request *request)
 {
-    answer(routes, request,
-           &(struct http_answer){.status = 200,
-                                 .type = "application/json",
-                                 .body = routes->tls_word,
-                                 .body_len = strlen(routes->tls_word)});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = 200,
+                                        .type = "application/json",
+                                        .body = routes->tls_word,
+                                        .body_len = strlen(routes->tls_word)});
 }
 
 /* ---- people and their tools ---- */
@@ -214,11 +192,11 @@ static void handle_metrics(struct routes *routes, struct http_request *request)
         answer_text(routes, request, 503, "the database does not answer\n");
         return;
     }
-    answer(routes, request,
-           &(struct http_answer){.status = 200,
-                                 .type = "text/plain; version=0.0.4; charset=utf-8",
-                                 .body = text,
-                                 .body_len = strlen(text)});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = 200,
+                                        .type = "text/plain; version=0.0.4; charset=utf-8",
+                                        .body = text,
+                                        .body_len = strlen(text)});
 }
 
 static void handle_ticket(struct routes *routes, struct http_request *request)
@@ -235,115 +213,13 @@ static void handle_ticket(struct routes *routes, struct http_request *request)
             rate_take(&routes->rate, peer, MISS_COST, now_ms);
         }
     }
-    answer(routes, request,
-           &(struct http_answer){.status = page.status,
-                                 .type = "text/html; charset=utf-8",
-                                 .body = page.html,
-                                 .body_len = strlen(page.html),
-                                 .retry_after_s = page.status == 429 ? RATE_BURST / 2 : 0,
-                                 .policy = "default-src 'none'; style-src 'unsafe-inline'"});
-}
-
-/* ---- taking an alarm by its link ---- */
-
-enum { TAKING_FORM_MAX = 1024 };
-
-/* A taking while the writer has it. */
-struct taking {
-    struct shell_job job; /* first, so that one leads to the other */
-    struct routes *routes;
-    struct http_request *request;
-    char alarm[ALARM_LINK_ID_SIZE], member[CONTENT_ID_SIZE];
-    enum lang lang;
-    enum status status;
-};
-
-/* The page says what came of it. The address is relative, because a proxy may have added a path. */
-static void answer_taking(const struct taking *taking, const char *why)
-{
-    struct buf link = {0};
-    buf_printf(&link, "?lang=%s&as=%s%s%s", taking->lang == LANG_EN ? "en" : "zh", taking->member,
-               why[0] != '\0' ? "&why=" : "", why);
-    struct routes *routes = taking->routes;
-    answer(routes, taking->request,
-           &(struct http_answer){
-               .status = 303, .body = "", .location = link.data, .policy = ALARM_PAGE_POLICY});
-    buf_fini(&link);
-}
-
-static void apply_taking(void *ctx, struct store *store)
-{
-    struct taking *taking = ctx;
-    const struct env *env = taking->routes->env;
-    taking->status = alarm_page_take(store, taking->alarm, taking->member, env->wall(env->ctx));
-}
-
-static void on_taking_done(struct shell_job *job, const struct hub_answer *from_hub)
-{
-    const struct taking *taking = (struct taking *)job;
-    answer_taking(
-        taking, from_hub->http_status == 200 && taking->status == OK ? "" : ALARM_PAGE_NOT_STORED);
-}
-
-static void begin_taking(struct routes *routes, struct http_request *request,
-                         const struct alarm_page_request *asked)
-{
-    static const char id_letters[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
-    struct taking *taking = http_memory(request, sizeof *taking);
-    *taking = (struct taking){
-        .job = {.request = {.change = apply_taking, .change_ctx = taking}, .done = on_taking_done},
-        .routes = routes,
-        .request = request,
-        .lang = asked->lang};
-    (void)str_copy(taking->alarm, sizeof taking->alarm, asked->alarm);
-    form_take(request->body != NULL ? request->body : "", "member", taking->member,
-              sizeof taking->member);
-    if (taking->member[0] == '\0' || taking->member[strspn(taking->member, id_letters)] != '\0') {
-        taking->member[0] = '\0';
-        answer_taking(taking, ALARM_PAGE_NO_NAME);
-    } else if (!alarm_page_can_take(routes->reader, taking->alarm, taking->member)) {
-        answer_taking(taking, "");
-    } else {
-        http_defer(request);
-        if (shell_submit(routes->shell, &taking->job) != SHELL_TAKEN) {
-            answer_taking(taking, ALARM_PAGE_NOT_STORED);
-        }
-    }
-}
-
-static const char *query_or_empty(struct http_request *request, const char *name)
-{
-    const char *value = http_query(request, name);
-    return value != NULL ? value : "";
-}
-
-/* No rate limit applies. Phones share their carrier's addresses, so a stranger could use it up
- * during an alarm; and a link cannot be guessed. */
-static void handle_alarm(struct routes *routes, struct http_request *request)
-{
-    char alarm[ALARM_LINK_ID_SIZE];
-    struct hub_page page;
-    bool is_genuine =
-        alarm_link_check(routes->keys, request->path + strlen(ALARM_LINK_PATH), alarm);
-    struct alarm_page_request asked = {
-        .alarm = is_genuine ? alarm : NULL,
-        .member = query_or_empty(request, "as"),
-        .why = query_or_empty(request, "why"),
-        .lang = str_equal(query_or_empty(request, "lang"), "en") ? LANG_EN : LANG_ZH,
-        .now = routes->env->wall(routes->env->ctx)};
-    if (is_genuine && str_equal(request->method, "POST")) {
-        (void)store_catalogue(routes->reader); /* It names the neighbouring stations. */
-        begin_taking(routes, request, &asked);
-        return;
-    }
-    alarm_page_write(&routes->arena, routes->reader, &asked, &page);
-    answer(routes, request,
-           &(struct http_answer){.status = page.status,
-                                 .type = "text/html; charset=utf-8",
-                                 .body = page.html,
-                                 .body_len = strlen(page.html),
-                                 .policy = ALARM_PAGE_POLICY});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = page.status,
+                                        .type = "text/html; charset=utf-8",
+                                        .body = page.html,
+                                        .body_len = strlen(page.html),
+                                        .retry_after_s = page.status == 429 ? RATE_BURST / 2 : 0,
+                                        .policy = "default-src 'none'; style-src 'unsafe-inline'"});
 }
 
 /* ---- staff at the counter ---- */
@@ -388,8 +264,8 @@ static const struct own_route {
     {"/metrics", MATCH_WHOLE, "GET, HEAD", handle_metrics, WAY_PLAIN},
     {"/T/", MATCH_PREFIX, "GET, HEAD", handle_ticket, WAY_ANY},
     {"/t/", MATCH_PREFIX, "GET, HEAD", handle_ticket, WAY_ANY},
-    {ALARM_LINK_PATH, MATCH_PREFIX, "GET, HEAD, POST", handle_alarm, WAY_ANY},
-    {"/a/", MATCH_PREFIX, "GET, HEAD, POST", handle_alarm, WAY_ANY},
+    {ALARM_LINK_PATH, MATCH_PREFIX, "GET, HEAD, POST", routes_handle_alarm, WAY_ANY},
+    {"/a/", MATCH_PREFIX, "GET, HEAD, POST", routes_handle_alarm, WAY_ANY},
     {COUNTER_ROOT, MATCH_PREFIX, "GET, HEAD, POST", handle_counter, WAY_PLAIN},
 };
 
@@ -430,10 +306,10 @@ static size_t body_max(void *ctx, const char *method, const char *path)
     if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO)) {
         return COUNTER_STUDIO_FORM_MAX;
     }
-    return route->handle == handle_call      ? BODY_MAX
-           : route->handle == handle_counter ? DOOR_FORM_MAX
-           : route->handle == handle_alarm   ? TAKING_FORM_MAX
-                                             : 0;
+    return route->handle == handle_call           ? BODY_MAX
+           : route->handle == handle_counter      ? DOOR_FORM_MAX
+           : route->handle == routes_handle_alarm ? ALARM_FORM_MAX
+                                                  : 0;
 }
 
 /* allow: methods as in the header of that name. */
@@ -458,12 +334,12 @@ static bool is_on_the_way(const struct own_route *route, const struct http_reque
 static void refuse_method(struct routes *routes, struct http_request *request, const char *allow)
 {
     static const char text[] = "this address does not take that method\n";
-    answer(routes, request,
-           &(struct http_answer){.status = 405,
-                                 .type = "text/plain; charset=utf-8",
-                                 .body = text,
-                                 .body_len = sizeof text - 1,
-                                 .allow = allow});
+    routes_answer(routes, request,
+                  &(struct http_answer){.status = 405,
+                                        .type = "text/plain; charset=utf-8",
+                                        .body = text,
+                                        .body_len = sizeof text - 1,
+                                        .allow = allow});
 }
 
 static void handle_added(struct routes *routes, const struct route *route,
@@ -510,9 +386,9 @@ static bool is_public(const struct routes *routes, const char *path)
 {
     const struct route *added = find_added(routes, path);
     const struct own_route *route = find_route(path);
-    return added != NULL
-               ? added->is_public
-               : route != NULL && (route->handle == handle_alarm || route->handle == handle_ticket);
+    return added != NULL ? added->is_public
+                         : route != NULL && (route->handle == routes_handle_alarm ||
+                                             route->handle == handle_ticket);
 }
 
 static size_t public_body_max(void *ctx, const char *method, const char *path)
@@ -537,8 +413,8 @@ static void handle_alone(void *ctx, struct http_request *request)
     if (route != NULL && route->handle == handle_counter) {
         handle_route(routes, route, request);
     } else if (str_equal(request->path, "/")) {
-        answer(routes, request,
-               &(struct http_answer){.status = 303, .body = "", .location = COUNTER_ROOT});
+        routes_answer(routes, request,
+                      &(struct http_answer){.status = 303, .body = "", .location = COUNTER_ROOT});
     } else {
         answer_text(routes, request, 404, "there is nothing here\n");
     }
