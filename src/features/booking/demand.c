@@ -11,6 +11,7 @@ const struct session_demand *demand_read(struct store *store, instant after, str
                  " sum(CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END),"
                  " sum(CASE WHEN b.state = 'waiting' THEN 0 ELSE b.seats END)"
                  " FROM session s JOIN booking b ON b.session = s.id WHERE s.ends_at > ?1"
+                 " AND s.id IN(SELECT session FROM booking WHERE ends_at > ?1)"
                  " AND b.state IN('booked','waiting','provisional') GROUP BY s.id ORDER BY s.id",
                  "i", after);
     while (query_next(query)) {
