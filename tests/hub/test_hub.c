@@ -67,8 +67,8 @@ static void test_words(void)
     CHECK(str_starts(ran.out, "yizhan-hub ") && strstr(ran.out, version_text) != NULL);
     RUN(&ran, HUB);
     EXPECT(2, "--db is missing; expected --db PATH");
-    RUN(&ran, HUB, "--prot", "80");
-    EXPECT(2, "unknown option “--prot”; expected one of --db, --listen");
+    RUN(&ran, HUB, "--socket", "80");
+    EXPECT(2, "unknown option “--socket”; expected one of --db, --listen");
     static const char any[] = "127.0.0.1:0";
     static const char config[] = "kiosk-config";
     RUN(&ran, HUB, "--db", "postgres://hub/yizhan", "--listen", any, "--content", config);

@@ -220,11 +220,11 @@ class PublishTest(FormTest):
                         ["--until", "2026-12-20"], ["--from", "2027/1/5", "--until", "2027/1/4"]):
             self.assertIn("expected", self.refused("load", self.files, *options, status=2))
         dates = ("--from", "2027/1/5", "--until", "2027-01-07", "--by", "li")
-        self.edit("demo/small.yaml", "capacity: 9", "capacity: 12")
+        self.edit("demo/station.yaml", "\n  desk:", "\n  fuzzy_sounds: [n-l]\n  desk:")
         said = self.refused("load", self.files, *dates)
-        self.assertRegex(said, "Small table.*capacity")
+        self.assertRegex(said, "Wutongli Station.*fuzzy_sounds")
         self.assertNotIn("No water", said)
-        self.edit("demo/small.yaml", "capacity: 12", "capacity: 9")
+        self.edit("demo/station.yaml", "\n  fuzzy_sounds: [n-l]", "")
 
         self.assertEqual(self.load(*dates).count(" is planned"), 2)
         self.assertEqual(self.content(), before)
