@@ -47,6 +47,8 @@ static const struct command {
      ctl_changed},
     {"badge", "--id ID --name TEXT", "create a staff badge", ctl_badge},
     {"thing", "--group GROUP --last N", "print the codes for loan items", ctl_thing},
+    {"setup", "--db PATH --name TEXT --address URL [--reserve URL]",
+     "create the database and the badge of the manager who starts the first station", ctl_setup},
     {"staff", "list|add|change|renew|phone|end --db PATH", "list or manage staff accounts",
      ctl_staff},
     {"channel", "list|add|set|test|remove [ID] --db PATH",

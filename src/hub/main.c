@@ -72,7 +72,7 @@ static const struct program_option options[VALUES_LEN] = {
                        OPTION_OPTIONAL},
     [VALUE_CONTENT] = {"--content", "DIR",
                        "the content directory (kiosk-config); loaded if the database is empty",
-                       OPTION_REQUIRED},
+                       OPTION_OPTIONAL},
     [VALUE_PUBLIC_URL] = {"--public-url", "URL", "the base URL for the QR codes on slips",
                           OPTION_OPTIONAL},
     [VALUE_PUBLIC_LISTEN] = {"--public-listen", "HOST:PORT",
@@ -164,7 +164,7 @@ static int settings_take(const char *const *values, struct settings *out)
     if (wrong != 0) {
         return wrong;
     }
-    if (!is_directory(out->content)) {
+    if (out->content != NULL && !is_directory(out->content)) {
         return options_complain(
             &program, "--content “%s”: expected a content directory, such as kiosk-config",
             out->content);
@@ -504,7 +504,7 @@ static int run(const struct settings *settings, const sigset_t *signals)
     if (status == OK) {
         status = hub_data_open(settings->db, settings->key, &env, &data, why, sizeof why);
     }
-    if (status == OK) {
+    if (status == OK && hub_data_wants_content(&data, settings->content)) {
         status = hub_data_content(&data, settings->content, settings->db, &env, why, sizeof why);
     }
     if (status == OK) {

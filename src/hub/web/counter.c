@@ -21,6 +21,7 @@
 #include "hub/web/form.h"
 #include "hub/web/html.h"
 #include "hub/web/identity.h"
+#include "service/setup/station.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/times.h"
 
@@ -91,7 +92,7 @@ bool counter_is_in_content(struct store *store, const char *station)
             return true;
         }
     }
-    return false;
+    return setup_is_needed(store); /* The first station is started on this page. */
 }
 
 /* To whom all is to go. */

@@ -22,12 +22,15 @@
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
+#include "hub/web/setup/setup.h"
 #include "hub/web/today/today.h"
+#include "service/setup/station.h"
 
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
     ROUTE_MULTIPART = 2, /* The form has a file, and is read with upload_field. */
     ROUTE_NO_DRAFT = 4,  /* The form's draft is left as it is. */
+    ROUTE_SETUP = 64, /* The page needs no station. Others lead to the wizard until one exists. */
 };
 
 /* The first row that fits the path and has a handler for the method is taken. */
@@ -41,7 +44,7 @@ static const struct route {
     /* The frame */
     {"", today_show, NULL, NAV_TODAY, 0},
     {"/", today_show, NULL, NAV_TODAY, 0},
-    {"/more", frame_show_more, NULL, NAV_NONE, 0},
+    {"/more", frame_show_more, NULL, NAV_NONE, ROUTE_SETUP},
     {"/guide", guide_show, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},
     {COUNTER_PULSE, counter_answer_pulse, NULL, NAV_NONE, ROUTE_PUBLIC},
@@ -127,6 +130,11 @@ static const struct route {
     {ADMIN_ROOT "/enrol", admin_show_enrol, admin_take_enrol, NAV_ADMIN, 0},
     {ADMIN_ROOT "/name/*", admin_show_name, admin_take_name, NAV_ADMIN, 0},
     {ADMIN_ROOT "/retire/*", admin_show_retire, admin_take_retire, NAV_ADMIN, 0},
+
+    /* Starting a station */
+    {SETUP_ROOT, setup_show_start, NULL, NAV_ADMIN, ROUTE_SETUP},
+    {SETUP_ROOT "/done", setup_show_done, NULL, NAV_ADMIN, ROUTE_SETUP},
+    {SETUP_ROOT "/*", setup_show_step, setup_take_step, NAV_ADMIN, ROUTE_SETUP},
 
     /* Pages that are data. navigation.c knows the entry of each ledger. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
@@ -221,6 +229,10 @@ static enum counter_next dispatch(struct turn *turn)
     }
     const struct route *route = find_route(turn);
     turn->entry = route != NULL ? route->entry : NAV_NONE;
+    if (route != NULL && (route->flags & (ROUTE_PUBLIC | ROUTE_SETUP)) == 0 &&
+        turn->found == SESSION_IN && setup_is_needed(turn->store)) {
+        return turn_go(turn, SETUP_ROOT);
+    }
     if (turn->request->form != NULL) {
         return take_form(turn, route);
     }
