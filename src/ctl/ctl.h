@@ -40,6 +40,7 @@ int ctl_changed(int argc, char **argv);
 int ctl_badge(int argc, char **argv);
 int ctl_thing(int argc, char **argv);
 int ctl_staff(int argc, char **argv);
+int ctl_setup(int argc, char **argv);
 int ctl_counter(int argc, char **argv);
 int ctl_printer(int argc, char **argv);
 int ctl_rebuild(int argc, char **argv);
@@ -70,6 +71,12 @@ void ctl_close(struct ctl *ctl);
             OPTION_OPTIONAL                                                                        \
     }
 int ctl_take_lang(const struct program *program, const char *value, enum lang *out);
+
+/* Checks the hub's address and its reserve, which may be NULL. Returns 0, or the exit status after
+ * a complaint. */
+struct addresses;
+int ctl_take_addresses(const struct program *program, const char *const *urls,
+                       struct addresses *out);
 
 /* A path, not a URL, or the exit status after a sentence. */
 int ctl_check_path(const struct program *program, const char *db_path);

@@ -197,9 +197,8 @@ static void warn_of_addresses(const struct program *program, const struct addres
     }
 }
 
-/* 0, or the exit status after a sentence. */
-static int take_addresses(const struct program *program, const char *const *urls,
-                          struct addresses *out)
+int ctl_take_addresses(const struct program *program, const char *const *urls,
+                       struct addresses *out)
 {
     char text[ENROL_CODE_SIZE];
     struct enrol_code longest = {0};
@@ -238,7 +237,7 @@ static int address(const struct program *program, const char *db_path, const cha
     struct ctl ctl = {0};
     struct addresses addresses, before = {0};
     bool is_told = urls[0] != NULL;
-    int exit_status = take_addresses(program, urls, &addresses);
+    int exit_status = ctl_take_addresses(program, urls, &addresses);
     if (exit_status == EXIT_SUCCESS) {
         exit_status = ctl_open(&ctl, program, db_path, CTL_MUST_EXIST,
                                is_told ? STORE_READ_WRITE : STORE_READ_ONLY);

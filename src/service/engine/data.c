@@ -1,6 +1,7 @@
 #include "service/engine/data.h"
 #include "service/registry/features.h"
 
+#include <dirent.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
@@ -9,6 +10,7 @@
 #include "base/lock.h"
 #include "core/content/load/content.h"
 #include "core/domain/calendar.h"
+#include "core/staff/member.h"
 #include "core/store/damage.h"
 #include "core/store/revision.h"
 #include "service/sync/identity.h"
@@ -111,6 +113,35 @@ static void print_errors(struct arena *arena, const struct content_report *repor
 bool hub_data_is_empty(struct hub_data *data)
 {
     return revision_in_force(data->store) == 0;
+}
+
+static bool is_empty_folder(const char *path)
+{
+    DIR *dir = opendir(path);
+    if (dir == NULL) {
+        return false;
+    }
+    const struct dirent *entry = readdir(dir);
+    while (entry != NULL && entry->d_name[0] == '.') {
+        entry = readdir(dir);
+    }
+    bool is_empty = entry == NULL;
+    closedir(dir);
+    return is_empty;
+}
+
+bool hub_data_wants_content(struct hub_data *data, const char *content_dir)
+{
+    bool has_content = !hub_data_is_empty(data);
+    if (content_dir != NULL && (!is_empty_folder(content_dir) ||
+                                (!has_content && member_list(data->store, "", NULL, 0) == 0))) {
+        return true;
+    }
+    if (!has_content) {
+        LOG_INFO("there is no station yet; a manager starts one on the staff web page, with the "
+                 "badge from yizhanctl setup");
+    }
+    return false;
 }
 
 enum status hub_data_content(struct hub_data *data, const char *content_dir, const char *db_path,

@@ -30,5 +30,8 @@ bool hub_data_is_empty(struct hub_data *data);
  * stderr and make this fail. Later a difference is only reported: yizhanctl load applies it. */
 enum status hub_data_content(struct hub_data *data, const char *content_dir, const char *db_path,
                              const struct env *env, char *why, size_t why_size) MUST_CHECK;
+/* False if the hub is to run without that directory: it is NULL, or it is empty and the database
+ * has content or a staff account, as after `yizhanctl setup`. */
+bool hub_data_wants_content(struct hub_data *data, const char *content_dir);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/content/load/trees.h"
 
 static void tell_mistake(void *ctx, struct place at, const char *text)
 {
@@ -82,12 +83,9 @@ static bool has_shared(const struct content_source *source)
     return false;
 }
 
-static enum status read_all(struct checker *checker, const struct content_file *files, size_t n,
-                            const struct content_row **rows, size_t *rows_len)
+static enum status make_rows(struct checker *checker, const struct content_row **rows,
+                             size_t *rows_len)
 {
-    for (size_t i = 0; i < n; i++) {
-        read_file(checker, &files[i]);
-    }
     size_t objects_len;
     const struct object **objects = check_whole(checker, &objects_len);
     if (checker->errors == 0) {
@@ -99,18 +97,50 @@ static enum status read_all(struct checker *checker, const struct content_file *
     return checker->errors == 0 ? OK : ERR_PARSE;
 }
 
+static enum status read_all(struct checker *checker, const struct content_file *files, size_t n,
+                            const struct content_row **rows, size_t *rows_len)
+{
+    for (size_t i = 0; i < n; i++) {
+        read_file(checker, &files[i]);
+    }
+    return make_rows(checker, rows, rows_len);
+}
+
+static struct checker make_checker(const struct content_source *source, struct arena *arena)
+{
+    return (struct checker){.features = source->features,
+                            .sections = sections_gather(source->features),
+                            .arena = arena,
+                            .today = source->today,
+                            .folder = ".",
+                            .station = "",
+                            .lang = source->lang,
+                            .fonts = source->fonts};
+}
+
+enum status content_read_trees(const struct content_source *source,
+                               const struct content_tree *trees, size_t trees_len,
+                               struct arena *arena, struct content_report *report,
+                               const struct content_row **rows, size_t *rows_len)
+{
+    struct checker checker = make_checker(source, arena);
+    checker.objects_tail = &checker.objects;
+    check_add_in_force(&checker, source->in_force, source->in_force_len);
+    for (size_t i = 0; i < trees_len; i++) {
+        checker.station = trees[i].station;
+        checker.file = trees[i].root->first != NULL ? trees[i].root->first->key : "";
+        check_file(&checker, trees[i].root);
+    }
+    enum status status = make_rows(&checker, rows, rows_len);
+    check_report(&checker, report);
+    return status;
+}
+
 enum status content_read_source(const struct content_source *source, struct arena *arena,
                                 struct content_report *report, const struct content_row **rows,
                                 size_t *rows_len)
 {
-    struct checker checker = {.features = source->features,
-                              .sections = sections_gather(source->features),
-                              .arena = arena,
-                              .today = source->today,
-                              .folder = ".",
-                              .station = "",
-                              .lang = source->lang,
-                              .fonts = source->fonts};
+    struct checker checker = make_checker(source, arena);
     checker.objects_tail = &checker.objects;
     if (source->dir == NULL) {
         enum status status = read_all(&checker, source->files, source->files_len, rows, rows_len);

@@ -9,6 +9,7 @@
 #include "core/staff/linked_phone.h"
 #include "core/staff/member.h"
 #include "hub/web/administration/parts.h"
+#include "service/setup/station.h"
 
 static const char *account_link(const struct turn *turn, const char *page,
                                 const struct member *account)
@@ -200,6 +201,9 @@ static void put_head(const struct turn *turn, struct html *html, int64_t colleag
                   "</button></form>");
     }
     html_put(html, "<div class=\"line end\">");
+    if (setup_may(&turn->member)) {
+        admin_put_link(html, "btn", "/setup", MSG_SETUP_TITLE);
+    }
     admin_put_link(html, "btn", admin_link(turn, ADMIN_ROOT "/log", station), MSG_ADMIN_LOG);
     html_wrap(html, "<a class=\"btn primary\" href=\"" COUNTER_ROOT,
               admin_link(turn, ADMIN_ROOT "/add", station), "\">");

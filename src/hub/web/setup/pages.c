@@ -1,0 +1,156 @@
+/* The pages of the wizard. */
+#include "features/notifications/pages.h"
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "hub/web/frame.h"
+#include "hub/web/setup/steps.h"
+#include "service/setup/station.h"
+
+enum counter_next setup_show_start(struct turn *turn)
+{
+    struct html html;
+    if (setup_may(&turn->member)) {
+        return turn_go(turn, step_link(turn->arena, 0));
+    }
+    frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "column");
+    html_begin_head(&html, text_get(turn->lang, MSG_SETUP_TITLE));
+    html_wrap(&html, "</div><p class=\"notice\">",
+              text_get(turn->lang,
+                       setup_is_needed(turn->store) ? MSG_SETUP_NONE_YET : MSG_SETUP_ONLY_HEADS),
+              "</p>\n");
+    return frame_end(turn, &html);
+}
+
+/* ---- steps ---- */
+
+static void put_head(const struct turn *turn, struct html *html, int step)
+{
+    const char *why = turn_query(turn, "why");
+    html_begin_head(html, text_get(html->lang, MSG_SETUP_TITLE));
+    html_wrap(html, "<p class=\"muted\">",
+              setup_is_needed(turn->store) ? text_get(html->lang, MSG_SETUP_WELCOME) : NULL,
+              "</p>");
+    html_put(html, "</div>\n<ol class=\"setup-steps\">");
+    for (int i = 0; i < SETUP_STEPS; i++) {
+        buf_printf(&html->out, "<li%s><b>%d</b> ", i == step ? " aria-current=\"step\"" : "",
+                   i + 1);
+        html_word(html, "setup_step", step_word(i));
+        html_put(html, "</li>");
+    }
+    html_put(html, "</ol>\n");
+    html_wrap(html, "<p class=\"notice bad\" role=\"alert\">",
+              why != NULL ? text_word(html->lang, "setup_failure", why) : NULL, "</p>\n");
+}
+
+/* The rows that are filled in, and some empty ones. */
+static size_t count_rows(const struct turn *turn, const struct setup_answers *answers,
+                         enum setup_table table)
+{
+    enum { ROWS_AT_FIRST = 3, ROWS_MORE = 5 };
+    size_t rows = setup_layouts[table].rows_max, most = rows;
+    while (rows > 0 && setup_row_is_empty(answers, table, rows - 1)) {
+        rows--;
+    }
+    rows += turn_query(turn, "more") != NULL ? ROWS_MORE : rows == 0 ? ROWS_AT_FIRST : 1;
+    return rows < most ? rows : most;
+}
+
+static void put_button(struct html *html, const char *move, const char *classes, enum msg label)
+{
+    buf_printf(&html->out, "<button name=\"move\" value=\"%s\" class=\"btn %s\">", move, classes);
+    html_wrap(html, "", text_get(html->lang, label), "</button>");
+}
+
+/* The Enter key presses the first button. */
+static void put_buttons(struct html *html, int step, bool has_more)
+{
+    html_put(html, "<footer>");
+    put_button(html, "next", "primary",
+               step == STEP_PROGRAMMES ? MSG_SETUP_FINISH : MSG_SETUP_NEXT);
+    if (has_more) {
+        put_button(html, "more", "", MSG_SETUP_MORE);
+    }
+    if (step > 0) {
+        put_button(html, "back", "plain", MSG_SETUP_BACK);
+    }
+    html_put(html, "</footer></form>\n");
+}
+
+enum counter_next setup_show_step(struct turn *turn)
+{
+    struct html html;
+    int step = step_require(turn);
+    if (step < 0) {
+        return COUNTER_ANSWERS;
+    }
+    struct setup_answers *answers = step_read_answers(turn);
+    struct web_draft draft = step_draft(turn, step);
+    bool checks = turn_query(turn, "check") != NULL, has_more = false;
+    int unfinished = step_find_unfinished(turn, answers, checks ? step + 1 : step);
+    if (unfinished >= 0 && unfinished < step) {
+        return step_draft(turn, unfinished).fields[0] != '\0'
+                   ? step_go_to_problems(turn, unfinished)
+                   : turn_go(turn, step_link(turn->arena, unfinished));
+    }
+    frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "setup");
+    put_head(turn, &html, step);
+    html_form(&html, draft.link, "card");
+    draft_put_permit(&html, &draft);
+    html_hidden(&html, SETUP_SEEN, "1");
+    html_hidden(&html, "first", setup_is_needed(turn->store) ? "1" : "");
+    html_hidden(&html, "started",
+                step > 0 ? setup_text(answers, SETUP_STATION, 0, SETUP_NAME) : "");
+    html_wrap(&html, "<div class=\"body muted\">",
+              text_word(turn->lang, "setup_about", step_word(step)), "</div>\n");
+    if (step != STEP_PROGRAMMES) {
+        size_t rows = count_rows(turn, answers, (enum setup_table)step);
+        step_put_table(&html, answers, (enum setup_table)step, rows);
+        has_more = rows < setup_layouts[step].rows_max;
+    } else if (!step_put_programmes(&html, draft.fields)) {
+        html_wrap(&html, "<div class=\"body error\">", text_get(turn->lang, MSG_SETUP_NO_EXAMPLES),
+                  "</div>");
+    }
+    put_buttons(&html, step, has_more);
+    return frame_end(turn, &html);
+}
+
+/* ---- the end ---- */
+
+enum counter_next setup_show_done(struct turn *turn)
+{
+    static const struct {
+        const char *path, *icon;
+        enum msg name, line;
+    } links[] = {
+        {"/content", "calendar", MSG_SETUP_THEN_CONTENT, MSG_SETUP_THEN_CONTENT_LINE},
+        {"/admin/enrol", "plus", MSG_SETUP_THEN_KIOSK, MSG_SETUP_THEN_KIOSK_LINE},
+        {COUNTER_LEDGER "/" MESSAGES_CHANNELS, "talk", MSG_SETUP_THEN_ALARMS,
+         MSG_SETUP_THEN_ALARMS_LINE},
+        {"/admin/add", "users", MSG_SETUP_THEN_STAFF, MSG_SETUP_THEN_STAFF_LINE},
+    };
+    struct html html;
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const struct station *station =
+        catalogue != NULL ? catalogue_find_station(catalogue, turn->station) : NULL;
+    if (!setup_may(&turn->member) || station == NULL) {
+        return turn_go(turn, SETUP_ROOT);
+    }
+    (void)str_copy(turn->session->station, sizeof turn->session->station, turn->station);
+    turn->query = arena_printf(turn->arena, "?station=%s", turn->station);
+    frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "column setup");
+    html_begin_head(&html, text_fmt(turn->arena, turn->lang, MSG_SETUP_DONE,
+                                    text_in(station->name, turn->lang)));
+    html_wrap(&html, "</div>\n<section class=\"card\"><header><h2>",
+              text_get(turn->lang, MSG_SETUP_THEN), "</h2></header><ul class=\"rows roomy\">");
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
+        html_put(&html, "<li>");
+        html_icon(&html, links[i].icon);
+        buf_printf(&html.out,
+                   "<div class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT "%s?station=%s\">",
+                   links[i].path, station->id);
+        html_wrap(&html, "", text_get(turn->lang, links[i].name), "</a>");
+        html_wrap(&html, "<small>", text_get(turn->lang, links[i].line), "</small></div></li>\n");
+    }
+    html_put(&html, "</ul></section>\n");
+    return frame_end(turn, &html);
+}

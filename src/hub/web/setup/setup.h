@@ -1,0 +1,17 @@
+/* The wizard that starts a station. The rules are in service/setup. Each step has a draft of its
+ * own, so the head can move between the steps in any way, and the last step reads them all. */
+#ifndef HUB_WEB_SETUP_SETUP_H
+#define HUB_WEB_SETUP_SETUP_H
+
+#include "hub/web/counter_private.h"
+
+#define SETUP_ROOT "/setup"
+
+/* Leads to the first step, or says who can start a station. */
+turn_handler setup_show_start;
+/* The step whose name is turn->rest. */
+turn_handler setup_show_step, setup_take_step;
+/* The next steps for the station of the address. */
+turn_handler setup_show_done;
+
+#endif

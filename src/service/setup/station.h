@@ -1,0 +1,37 @@
+/* Makes a new station from a head's answers and the example programmes, and publishes it as
+ * `yizhanctl load` would. The first station brings the shared content. A further station changes
+ * neither that nor any other station. */
+#ifndef SERVICE_SETUP_STATION_H
+#define SERVICE_SETUP_STATION_H
+
+#include "core/domain/calendar.h"
+#include "core/domain/member.h"
+#include "service/setup/answers.h"
+
+struct setup_order {
+    const struct member *by;
+    const struct setup_answers *answers; /* which setup_check has accepted */
+    const char *const *programmes;       /* their keys; an unknown one is passed over */
+    size_t programmes_len;
+    bool is_first; /* The head began on a hub without a station. */
+    /* The hub runs without --counter, so only the station's content can keep the staff web page on.
+     */
+    bool needs_counter_page;
+    day_number today;
+};
+
+/* True until the hub has content. */
+bool setup_is_needed(struct store *store);
+/* Only a head of all stations may start one. */
+bool setup_may(const struct member *member);
+/* The id of the station that makes this order a repeated one, as from a double click or a second
+ * tab, or NULL. */
+const char *setup_find_started(struct store *store, const char *name, bool is_first);
+
+/* Call it inside a batch. *station is the new station's id, or that of setup_find_started.
+ * ERR_AUTH: the member may not. ERR_PARSE: the result is not valid content, and the log says why.
+ */
+enum status setup_start_station(struct store *store, const struct setup_order *order,
+                                struct arena *arena, const char **station) MUST_CHECK;
+
+#endif

@@ -1,0 +1,286 @@
+/* Starts stations from the real example programmes, and searches them for remains of the demo. */
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/export/export.h"
+#include "core/store/revision.h"
+#include "features/emergency/content.h"
+#include "features/escalation/on_duty.h"
+#include "service/registry/features.h"
+#include "service/setup/examples.h"
+#include "service/setup/station.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+enum { PROGRAMMES_MAX = 100, DEMO_WORDS_MAX = 400 };
+
+struct bench {
+    struct world world;
+    struct arena arena;
+    struct arena scratch; /* holds what belongs to one station, and is emptied for the next */
+    struct clerk head;
+    struct setup_answers answers;
+    const struct content_row *demo; /* all of kiosk-config */
+    size_t demo_len;
+    const char *demo_words[DEMO_WORDS_MAX];
+    size_t demo_words_len;
+};
+
+static void fill_row(struct bench *bench, enum setup_table table, size_t row,
+                     const char *const *texts)
+{
+    for (size_t i = 0; texts[i] != NULL; i++) {
+        bench->answers.cells[table][row][i].text = texts[i];
+    }
+}
+#define FILL(bench, table, row, ...)                                                               \
+    fill_row(bench, table, row, (const char *[]){__VA_ARGS__, NULL})
+
+static void add_demo_word(struct bench *bench, const json_t *value)
+{
+    if (json_string_length(value) > 0 && bench->demo_words_len < DEMO_WORDS_MAX) {
+        bench->demo_words[bench->demo_words_len++] =
+            arena_strdup(&bench->arena, json_string_value(value));
+    }
+}
+
+/* The names, addresses, phones and badges of the demo's places and people. */
+static void gather_demo_words(struct bench *bench)
+{
+    static const char *const keys[] = {"name",       "area",          "address",
+                                       "steward",    "phone",         "night_phone",
+                                       "text_phone", "steward_phone", "badge"};
+    for (size_t i = 0; i < bench->demo_len; i++) {
+        const char *kind = arena_printf(&bench->arena, " %s ", bench->demo[i].kind);
+        if (strstr(" station grid estate road staff partner ", kind) == NULL) {
+            continue;
+        }
+        json_t *object = json_loads(bench->demo[i].json, 0, NULL);
+        for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
+            const json_t *value = json_object_get(object, keys[k]);
+            add_demo_word(bench, json_is_object(value) ? json_object_get(value, "zh") : value);
+        }
+        json_decref(object);
+    }
+    CHECK(bench->demo_words_len > 40 && bench->demo_words_len < DEMO_WORDS_MAX);
+}
+
+static void begin(struct bench *bench)
+{
+    struct content_report report;
+    *bench = (struct bench){.world.clock = {.wall = TEST_NOW, .random = 7}};
+    folder_make(bench->world.folder);
+    link_hub_start(&bench->world.hub, bench->world.folder, &bench->world.clock);
+    hire_alone(&bench->world, "head", MEMBER_HEAD, "", &bench->head);
+    CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(TEST_NOW), &bench->arena,
+                           &report, &bench->demo, &bench->demo_len),
+              OK);
+    gather_demo_words(bench);
+    FILL(bench, SETUP_STATION, 0, "幸福驿站", "东城街道幸福社区", "幸福路 1 号", "010-61234567",
+         "13900001111", "", "周一至周六", "8:30", "17:30");
+    FILL(bench, SETUP_GRIDS, 0, "东片", "小何", "13912345678");
+    FILL(bench, SETUP_GRIDS, 2, "西片");
+    FILL(bench, SETUP_ESTATES, 0, "阳光苑", "0", "1", "4", "2", "6", "2");
+    FILL(bench, SETUP_ESTATES, 1, "柳树胡同", "2", "1", "30");
+    FILL(bench, SETUP_ESTATES, 3, "阳光苑", "0", "5", "", "1", "18", "4");
+}
+
+static void end(struct bench *bench)
+{
+    link_hub_stop(&bench->world.hub);
+    fixture_remove(bench->world.folder);
+    arena_fini(&bench->arena);
+    arena_fini(&bench->scratch);
+}
+
+/* Leaves the batch open. Returns the station's id. */
+static const char *start_station(struct bench *bench, const char *const *programmes, size_t n)
+{
+    struct store *store = bench->world.hub.store;
+    const struct setup_order order = {.by = &bench->head.member,
+                                      .answers = &bench->answers,
+                                      .programmes = programmes,
+                                      .programmes_len = n,
+                                      .today = day_of_instant(TEST_NOW)};
+    const char *station = "";
+    arena_fini(&bench->scratch);
+    for (int table = 0; table < SETUP_TABLES; table++) {
+        CHECK(setup_check(store, &bench->answers, (enum setup_table)table, LANG_EN, &bench->arena));
+    }
+    CHECK_INT(store_begin(store), OK);
+    CHECK_INT(setup_start_station(store, &order, &bench->scratch, &station), OK);
+    return station;
+}
+
+static size_t read_rows(struct bench *bench, const struct content_row **rows)
+{
+    size_t n = 0;
+    CHECK_INT(revision_read(bench->world.hub.store, &bench->arena, rows, &n), OK);
+    return n;
+}
+
+static void refuse_word(const struct content_row *row, const char *word)
+{
+    if (strstr(row->json, word) != NULL) {
+        check_fail("%s %s contains “%s”", row->kind, row->id, word);
+    }
+}
+
+/* Returns the number of objects. */
+static size_t check_no_demo(struct bench *bench)
+{
+    static const char *const parts[] = {"梧桐", "Wutong",     "临河",   "Linhe", "Riverside",
+                                        "示范", "000-0",      "\"demo", "-demo", "example.org",
+                                        "二楼", "消防志愿队", "应急队"};
+    const struct content_row *rows = NULL;
+    size_t n = read_rows(bench, &rows);
+    for (size_t i = 0; i < n; i++) {
+        CHECK(!str_equal(rows[i].kind, "staff"));
+        for (size_t k = 0; k < sizeof parts / sizeof parts[0]; k++) {
+            refuse_word(&rows[i], parts[k]);
+        }
+        /* The search's vocabulary may name what any town has, such as a health post. */
+        for (size_t k = 0; !str_equal(rows[i].kind, "subject") && k < bench->demo_words_len; k++) {
+            refuse_word(&rows[i], bench->demo_words[k]);
+        }
+    }
+    return n;
+}
+
+/* The exported files pass the check, and loading them would change nothing. */
+static void check_export(struct bench *bench)
+{
+    struct export_result files;
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    int64_t revision = 0;
+    day_number today = day_of_instant(TEST_NOW);
+    size_t n = read_rows(bench, &rows);
+    CHECK_INT(export_prepare_files(mechanisms, NULL, 0, rows, n, today, &bench->arena, &files), OK);
+    CHECK_INT(content_read_files(mechanisms, files.changes, files.changes_len, today, &bench->arena,
+                                 &report, &rows, &n),
+              OK);
+    CHECK_INT(revision_compare(bench->world.hub.store, rows, n, &revision), REVISION_SAME);
+}
+
+/* Also checks that no entry of programmes.yaml has lost its example. */
+static size_t list_programmes(struct bench *bench, const char **keys)
+{
+    struct examples examples;
+    size_t listed = 0;
+    CHECK_INT(examples_read(bench->world.hub.store, day_of_instant(TEST_NOW), LANG_ZH,
+                            &bench->arena, &examples),
+              OK);
+    for (const struct node *group = yaml_first(examples.plan, "groups"); group;
+         group = group->next) {
+        for (const struct node *one = yaml_first(group, "programmes"); one; one = one->next) {
+            listed++;
+        }
+    }
+    CHECK_INT(examples.programmes_len, listed);
+    CHECK(listed > 30 && listed <= PROGRAMMES_MAX);
+    CHECK(examples_take(&examples, yaml_get(examples.plan, "always")));
+    for (size_t i = 0; i < examples.programmes_len && i < PROGRAMMES_MAX; i++) {
+        keys[i] = examples.programmes[i].key;
+    }
+    return examples.programmes_len;
+}
+
+/* At each hour of a week, an alarm calls one of the head's own numbers, and no other station. */
+static void check_somebody_is_called(const struct catalogue *catalogue, const char *station)
+{
+    for (instant at = TEST_NOW; at < TEST_NOW + 7 * DAY_S; at += HOUR_S) {
+        struct on_duty called[ON_DUTY_MAX] = {0};
+        CHECK_INT(on_duty_list(catalogue, station, at, called), 1);
+        CHECK(called[0].is_certain && called[0].kind != ON_DUTY_ROTA);
+        CHECK_STR(called[0].phone, called[0].kind == ON_DUTY_DESK ? "010-61234567" : "13900001111");
+    }
+    const struct emergency *emergency = catalogue_find_emergency(catalogue, station);
+    CHECK(emergency != NULL && emergency->neighbours_len == 0);
+}
+
+static void test_programmes_alone_and_together(struct bench *bench)
+{
+    const char *keys[PROGRAMMES_MAX];
+    begin(bench);
+    struct store *store = bench->world.hub.store;
+    size_t n = list_programmes(bench, keys);
+    start_station(bench, NULL, 0);
+    size_t bare = check_no_demo(bench);
+    check_export(bench);
+    store_rollback(store);
+    for (size_t i = 0; i < n; i++) {
+        CHECK(setup_is_needed(store));
+        start_station(bench, &keys[i], 1);
+        if (check_no_demo(bench) <= bare) {
+            check_fail("%s adds nothing to a station", keys[i]);
+        }
+        store_rollback(store);
+    }
+    const char *id = start_station(bench, keys, n);
+    CHECK_INT(store_commit(store), OK);
+    CHECK(check_no_demo(bench) > bare + n);
+    check_export(bench);
+    const struct catalogue *catalogue = store_catalogue(store);
+    CHECK_INT(catalogue->stations_len, 1);
+    CHECK_STR(catalogue->stations[0].id, id);
+    CHECK_STR(catalogue->stations[0].phone, "010-61234567");
+    CHECK(!catalogue->stations[0].has_counter_page);
+    check_somebody_is_called(catalogue, id);
+    CHECK_INT(catalogue->grids_len, 2);
+    CHECK_INT(catalogue->estates_len, 2);
+    end(bench);
+}
+
+static void check_rows_stay(struct bench *bench, const struct content_row *before,
+                            size_t before_len)
+{
+    const struct content_row *rows = NULL;
+    size_t n = read_rows(bench, &rows);
+    CHECK(n > before_len);
+    for (const struct content_row *old = before; old < before + before_len; old++) {
+        size_t i = 0;
+        while (i < n && !(str_equal(rows[i].id, old->id) && str_equal(rows[i].kind, old->kind))) {
+            i++;
+        }
+        json_t *was = json_loads(old->json, 0, NULL);
+        json_t *is = i < n ? json_loads(rows[i].json, 0, NULL) : NULL;
+        /* The order is a number across all stations. */
+        json_object_del(was, "order");
+        json_object_del(is, "order");
+        if (!json_equal(was, is)) {
+            check_fail("the new station has changed %s %s", old->kind, old->id);
+        }
+        json_decref(was);
+        json_decref(is);
+    }
+}
+
+static void test_further_stations_change_nothing_else(struct bench *bench)
+{
+    static const char *const names[] = {"幸福驿站", "河西驿站"};
+    const char *keys[PROGRAMMES_MAX];
+    int64_t revision = 0;
+    begin(bench);
+    struct store *store = bench->world.hub.store;
+    CHECK_INT(revision_publish(store, bench->demo, bench->demo_len, NULL, &revision), OK);
+    size_t n = list_programmes(bench, keys);
+    for (size_t i = 0; i < 2; i++) {
+        const struct content_row *before = NULL;
+        size_t before_len = read_rows(bench, &before);
+        FILL(bench, SETUP_STATION, 0, names[i]);
+        const char *id = start_station(bench, keys, n);
+        CHECK_INT(store_commit(store), OK);
+        check_rows_stay(bench, before, before_len);
+        check_somebody_is_called(store_catalogue(store), id);
+        CHECK_INT(store_catalogue(store)->stations_len, 3 + i);
+    }
+    end(bench);
+}
+
+int main(void)
+{
+    static struct bench bench;
+    test_programmes_alone_and_together(&bench);
+    test_further_stations_change_nothing_else(&bench);
+    return check_done();
+}
