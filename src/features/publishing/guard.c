@@ -31,10 +31,6 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
                                 const json_t *before, const json_t *after)
 {
     const json_t *object = copy_object(after, thing->kind, thing->id);
-    if (thing_kind(thing) == CONTENT_PHOTO && object != NULL && is_hub(store) &&
-        !picture_is_here(store, json_word(object, "picture"))) {
-        return REASON_UNSOUND;
-    }
     if (family_of(thing) == NULL) {
         return REASON_NONE;
     }
@@ -45,13 +41,24 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
     return loss.kind == PRIVACY_KEPT ? REASON_NONE : REASON_NO_RIGHT;
 }
 
+/* Unused uploads are deleted without an op, so only a verdict may depend on this, never an effect.
+ */
+static bool lacks_picture(struct store *store, const struct thing *thing, const json_t *after)
+{
+    const json_t *object = copy_object(after, thing->kind, thing->id);
+    return thing_kind(thing) == CONTENT_PHOTO && object != NULL && is_hub(store) &&
+           !picture_is_here(store, json_word(object, "picture"));
+}
+
 enum reason guard_judge(struct store *store, const json_t *edits, const json_t *before,
                         const json_t *after)
 {
     enum reason reason = REASON_NONE;
     for (size_t i = 0; reason == REASON_NONE && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        reason = judge_object(store, &edit.thing, before, after);
+        reason = lacks_picture(store, &edit.thing, after)
+                     ? REASON_UNSOUND
+                     : judge_object(store, &edit.thing, before, after);
     }
     return reason;
 }
@@ -65,8 +72,7 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
         /* An object that stays confidential needs its neutral title. */
         bool is_allowed = !(str_equal(edit.thing.key, "shown") && edit.now == NULL &&
                             json_is_true(json_object_get(object, "confidential")));
-        if (is_allowed &&
-            (family_of(&edit.thing) != NULL || thing_kind(&edit.thing) == CONTENT_PHOTO)) {
+        if (is_allowed && family_of(&edit.thing) != NULL) {
             json_t *after = json_copy((json_t *)before);
             (void)edit_apply(after, &edit);
             is_allowed = judge_object(store, &edit.thing, before, after) == REASON_NONE;

@@ -1,7 +1,7 @@
 /* Guards that hold for every change that a publication makes, also when it begins on a later day,
- * ends or is taken back: nothing becomes less private (core/content/diff/privacy.h), and no photo
- * lacks its picture. The hub remembers how private each published object and question was, so that
- * removing one and adding it again changes nothing. */
+ * ends or is taken back: nothing becomes less private (core/content/diff/privacy.h). A new
+ * publication is also refused if a photo lacks its picture. The hub remembers how private each
+ * published object and question was, so that removing one and adding it again changes nothing. */
 #ifndef FEATURES_PUBLISHING_GUARD_H
 #define FEATURES_PUBLISHING_GUARD_H
 

@@ -31,7 +31,7 @@ struct output {
     struct scene_look look;
     int pages;
     enum status status;
-    json_t *reports;
+    json_t *reports, *low_tiles;
 };
 
 static int fail(int exit_status, const char *why)
@@ -44,7 +44,16 @@ static bool add_report(void *ctx, int page, const struct draw_list *list)
 {
     struct output *output = ctx;
     (void)page;
-    json_array_append_new(output->reports, report_page(list, render_measure(output->render)));
+    json_array_append_new(output->reports,
+                          report_page(list, render_measure(output->render), output->low_tiles));
+    return true;
+}
+
+static bool note_low_tiles(void *ctx, int page, const struct draw_list *list)
+{
+    struct output *output = ctx;
+    (void)page;
+    report_note_low_tiles(list, output->low_tiles);
     return true;
 }
 
@@ -52,10 +61,16 @@ static int write_report(struct scene *scene, struct output *output)
 {
     json_t *looks = json_array();
     for (int i = 0; i < 2 * LANG_COUNT; i++) {
-        struct scene_look look = {i / 2 == 0 ? LANG_ZH : LANG_EN,
-                                  i % 2 == 0 ? SCALE_NORMAL : SCALE_LARGE};
+        struct scene_look look = {.lang = i / 2 == 0 ? LANG_ZH : LANG_EN,
+                                  .type_scale = i % 2 == 0 ? SCALE_NORMAL : SCALE_LARGE};
+        output->low_tiles = json_object();
+        if (scene_is_menu(scene)) {
+            (void)scene_show(scene, (struct scene_look){look.lang, look.type_scale, true},
+                             note_low_tiles, output);
+        }
         output->reports = json_array();
         bool is_whole = scene_show(scene, look, add_report, output);
+        json_decref(output->low_tiles);
         json_array_append_new(looks, json_pack("{s:s, s:b, s:b, s:o}", "lang",
                                                look.lang == LANG_ZH ? "zh" : "en", "large",
                                                look.type_scale == SCALE_LARGE, "has_more",
@@ -122,8 +137,9 @@ int main(int argc, char **argv)
     if (!str_equal(values[OPT_LANG], "zh") && !str_equal(values[OPT_LANG], "en")) {
         return options_complain(&program, "--lang %s: expected zh or en", values[OPT_LANG]);
     }
-    output.look = (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
-                                      values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL};
+    output.look =
+        (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
+                            values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL, false};
     json_error_t error;
     json_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
     if (input == NULL) {

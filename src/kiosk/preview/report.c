@@ -62,14 +62,41 @@ static void check_line(const struct draw_list *list, const struct draw_cmd *line
     arena_fini(&arena);
 }
 
-/* A tile that is too low leaves out its second line, without an ellipsis. */
-static void check_tile(const struct draw_list *list, const struct draw_cmd *tile, json_t *misfits)
+static bool lacks_line(const struct draw_list *list, const struct draw_cmd *cmd)
 {
-    if (!trial_is_drawn_whole(list, tile->box, tile->node.name)) {
-        add_misfit(misfits, "cut", tile->node.name);
+    return cmd->node.trait == TRAIT_TILE && !trial_is_drawn_whole(list, cmd->box, cmd->node.value);
+}
+
+void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles)
+{
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        if (lacks_line(list, cmd)) {
+            json_object_set_new(low_tiles, cmd->node.id, json_true());
+        }
     }
-    if (!trial_is_drawn_whole(list, tile->box, tile->node.value)) {
-        add_misfit(misfits, "cut", tile->node.value);
+}
+
+/* If one tile's line is too long, all tiles of its grid leave out their lines, without an ellipsis.
+ * The widest of those lines is the one to shorten. */
+static void check_tiles(const struct draw_list *list, const struct text_measure *measure,
+                        const json_t *low_tiles, json_t *misfits)
+{
+    const struct font any_font = {.px = 32};
+    const char *widest = NULL;
+    int widest_px = 0;
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        const struct draw_node *node = &cmd->node;
+        if (node->trait == TRAIT_TILE && !trial_is_drawn_whole(list, cmd->box, node->name)) {
+            add_misfit(misfits, "cut", node->name);
+        }
+        if (lacks_line(list, cmd) && json_object_get(low_tiles, node->id) == NULL) {
+            int px = measure->width_px(measure->ctx, any_font, node->value, strlen(node->value));
+            widest = px > widest_px ? node->value : widest;
+            widest_px = px > widest_px ? px : widest_px;
+        }
+    }
+    if (widest != NULL) {
+        add_misfit(misfits, "cut", widest);
     }
 }
 
@@ -81,7 +108,8 @@ static void add_text(json_t *texts, const char *text)
     }
 }
 
-json_t *report_page(const struct draw_list *list, const struct text_measure *measure)
+json_t *report_page(const struct draw_list *list, const struct text_measure *measure,
+                    const json_t *low_tiles)
 {
     json_t *texts = json_array(), *misfits = json_array();
     for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
@@ -91,10 +119,8 @@ json_t *report_page(const struct draw_list *list, const struct text_measure *mea
             add_text(texts, node->name);
             add_text(texts, node->value);
         }
-        if (node->trait == TRAIT_TILE) {
-            check_tile(list, cmd, misfits);
-        }
     }
+    check_tiles(list, measure, low_tiles, misfits);
     for (size_t i = 0; i < list->n; i++) {
         if (list->cmds[i].kind == DRAW_TEXT && !box_is_empty(list->cmds[i].seen)) {
             check_line(list, &list->cmds[i], measure, misfits);

@@ -9,6 +9,11 @@
 /* Returns {"texts": [TEXT…], "misfits": [{"problem", "text"}…]}, which the caller owns. A problem
  * is "cut" for a text that is shortened or left out, and "overflow" for one that leaves its place.
  */
-json_t *report_page(const struct draw_list *list, const struct text_measure *measure);
+json_t *report_page(const struct draw_list *list, const struct text_measure *measure,
+                    const json_t *low_tiles);
+/* Adds the ids of the tiles whose lines are left out to the object `low_tiles`. If the page was
+ * drawn with short lines, these tiles have no room for any line, and report_page does not blame
+ * theirs. */
+void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles);
 
 #endif

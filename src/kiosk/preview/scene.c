@@ -232,6 +232,11 @@ instant scene_moment(const struct scene *scene)
     return scene->input.at;
 }
 
+bool scene_is_menu(const struct scene *scene)
+{
+    return scene->menu != NULL;
+}
+
 /* ---- showing ---- */
 
 /* The kiosk is online, and its printer, voice and microphone work. */
@@ -352,6 +357,22 @@ static void show_object(struct scene *scene)
     }
 }
 
+static void show_home_with_short_lines(struct scene *scene)
+{
+    /* The catalogue is the scene's own. */
+    struct menu_item *items = (struct menu_item *)scene->menu->items;
+    size_t n = scene->menu->items_len;
+    struct text *lines = arena_array(&scene->arena, n, sizeof *lines);
+    for (size_t i = 0; i < n; i++) {
+        lines[i] = items[i].line;
+        items[i].line = (struct text){"1", "1"};
+    }
+    show_home(scene);
+    for (size_t i = 0; i < n; i++) {
+        items[i].line = lines[i];
+    }
+}
+
 bool scene_show(struct scene *scene, struct scene_look look, scene_visitor *visit, void *ctx)
 {
     scene->visit = visit;
@@ -359,7 +380,9 @@ bool scene_show(struct scene *scene, struct scene_look look, scene_visitor *visi
     scene->pages = 0;
     scene->is_done = scene->has_more = false;
     start_kiosk(scene, look);
-    if (scene->menu != NULL) {
+    if (scene->menu != NULL && look.has_short_lines) {
+        show_home_with_short_lines(scene);
+    } else if (scene->menu != NULL) {
         show_home(scene);
     } else {
         show_object(scene);

@@ -23,7 +23,10 @@ instant scene_moment(const struct scene *scene);
 struct scene_look {
     enum lang lang;
     enum type_scale type_scale;
+    bool has_short_lines; /* Each tile of the previewed menu gets a line of one character. */
 };
+
+bool scene_is_menu(const struct scene *scene);
 
 /* Receives a page, counted from 1. It returns false if it wants no further page. */
 typedef bool scene_visitor(void *ctx, int page, const struct draw_list *list);
