@@ -70,7 +70,10 @@ static const char schema_sql[] =
     /* Some rows of the database's tables of these names, so that both files are read alike. Tokens
        are not here: one that was used in the last half minute would pass for unused. */
     "CREATE TABLE IF NOT EXISTS meta(key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;"
-    "CREATE TABLE IF NOT EXISTS setting(key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;";
+    "CREATE TABLE IF NOT EXISTS setting(key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;"
+    /* A copy of the database's table, because an op only names an uploaded picture. */
+    "CREATE TABLE IF NOT EXISTS uploaded_picture(hash TEXT PRIMARY KEY, width INTEGER NOT NULL,"
+    "  height INTEGER NOT NULL, at INTEGER NOT NULL, bytes BLOB NOT NULL) STRICT;";
 
 /* Keys of meta: numbers that only rise (figures.c, hub/tls/tls.c), and counts
  * (service/staff_api/sign_in.c). */
@@ -162,6 +165,23 @@ static void write_notes(struct db *db)
            "ss", SETTING_ADDRESS, SETTING_RESERVE);
 }
 
+/* A restore may find a database of an earlier format, which has no uploads. */
+static void write_uploads(struct db *db)
+{
+    if (db_int(db, 0, "SELECT 1 FROM live.sqlite_schema WHERE name = 'uploaded_picture'", "") ==
+        0) {
+        return;
+    }
+    db_run(db,
+           "DELETE FROM main.uploaded_picture"
+           " WHERE hash NOT IN(SELECT hash FROM live.uploaded_picture)",
+           "");
+    db_run(db,
+           "INSERT INTO main.uploaded_picture SELECT hash, width, height, at, bytes"
+           " FROM live.uploaded_picture WHERE hash NOT IN(SELECT hash FROM main.uploaded_picture)",
+           "");
+}
+
 enum status journal_write(const char *path, const char *db_path, instant now, char *why,
                           size_t why_size)
 {
@@ -178,6 +198,7 @@ enum status journal_write(const char *path, const char *db_path, instant now, ch
     forget_old(db, now);
     write_new(db);
     write_notes(db);
+    write_uploads(db);
     db_script(db, "COMMIT");
     status = db_status(db);
     db_close(db); /* what was not committed is rolled back */
@@ -333,6 +354,31 @@ static enum status replay_all(struct store *store, struct db *journal, struct jo
     return status == OK ? db_status(journal) : status;
 }
 
+static bool has_table(struct db *db, const char *name)
+{
+    return db_int(db, 0, "SELECT 1 FROM sqlite_schema WHERE name = ?1", "s", name) != 0;
+}
+
+/* The journal of an earlier release has no uploads. */
+static void replay_uploads(struct store *store, struct db *journal)
+{
+    if (!has_table(journal, "uploaded_picture")) {
+        return;
+    }
+    struct query *query =
+        db_query(journal, "SELECT hash, width, height, at, bytes FROM uploaded_picture", "");
+    while (query_next(query)) {
+        size_t len = 0;
+        const void *bytes = query_blob(query, 4, &len);
+        db_run(store->db,
+               "INSERT INTO uploaded_picture(hash, width, height, at, bytes)"
+               " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT(hash) DO NOTHING",
+               "siiib", query_text(query, 0), query_int(query, 1), query_int(query, 2),
+               query_int(query, 3), bytes, len);
+    }
+    query_end(query);
+}
+
 enum status journal_replay(struct store *store, const char *path, struct journal_replayed *out,
                            char *why, size_t why_size)
 {
@@ -348,6 +394,7 @@ enum status journal_replay(struct store *store, const char *path, struct journal
         /* The places in the feed that come now were given to other rows before. */
         feed_run_add(store);
         out->has_gap = has_gap(store, journal);
+        replay_uploads(store, journal);
         status = batch_end(store, true, replay_all(store, journal, out));
     }
     db_close(journal);
@@ -358,11 +405,6 @@ enum status journal_replay(struct store *store, const char *path, struct journal
 }
 
 /* ---- what is no op ---- */
-
-static bool has_table(struct db *db, const char *name)
-{
-    return db_int(db, 0, "SELECT 1 FROM sqlite_schema WHERE name = ?1", "s", name) != 0;
-}
 
 /* The journal of an earlier release does not say whose it is, and has no notes. */
 static bool is_same_hub(struct store *store, struct db *other)

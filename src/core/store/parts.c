@@ -235,7 +235,11 @@ void pictures_publish(struct store *store, const json_t *pictures)
 {
     const char *hash;
     json_t *text;
-    pictures_forget_unnamed(store);
+    /* A publication that begins or is taken back may bring a picture into the content again. */
+    db_run(store->db,
+           "DELETE FROM picture WHERE NOT " IS_NAMED " AND NOT EXISTS(SELECT 1 FROM publication p"
+           " WHERE p.state IN('planned', 'in_force') AND instr(p.edits, picture.hash) > 0)",
+           "");
     json_object_foreach((json_t *)pictures, hash, text)
     {
         size_t len = json_string_length(text) / 2;

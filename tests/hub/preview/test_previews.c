@@ -1,0 +1,177 @@
+/* The hub's side of the preview, with shell scripts in the place of the preview program. */
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <errno.h>
+#include <poll.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+
+#include "base/str.h"
+#include "hub/preview/previews.h"
+#include "support/check.h"
+#include "support/fixture.h"
+
+enum { CALLERS = PREVIEWS_RUNNING_MAX + PREVIEWS_WAITING_MAX + 1, PATIENCE_MS = 120000 };
+
+struct stage {
+    char folder[FOLDER_SIZE];
+    struct env env;
+    atomic_llong now_ms, step_ms; /* The clock moves by one step whenever it is read. */
+    atomic_int answered;
+    struct previews *previews;
+    struct arena arena;
+};
+
+static int64_t read_clock(void *ctx)
+{
+    struct stage *stage = ctx;
+    return atomic_fetch_add(&stage->now_ms, atomic_load(&stage->step_ms));
+}
+
+static void hash_input(void *ctx, const void *data, size_t len, unsigned char out[HASH_SIZE])
+{
+    (void)ctx;
+    memset(out, 0, HASH_SIZE);
+    memcpy(out, data, len < HASH_SIZE ? len : HASH_SIZE);
+}
+
+static const char *program_path(struct stage *stage)
+{
+    return arena_printf(&stage->arena, "%s/yizhan-preview", stage->folder);
+}
+
+static void install(struct stage *stage, const char *script)
+{
+    FILE *file = fopen(program_path(stage), "w");
+    CHECK(file != NULL && fprintf(file, "#!/bin/sh\n%s\n", script) > 0 && fclose(file) == 0);
+    CHECK_INT(chmod(program_path(stage), S_IRWXU), 0);
+}
+
+static void begin(struct stage *stage)
+{
+    *stage = (struct stage){.env = {.ctx = stage, .mono_ms = read_clock, .hash = hash_input}};
+    folder_make(stage->folder);
+    stage->previews = previews_create(&stage->env, program_path(stage));
+}
+
+static void end(struct stage *stage)
+{
+    CHECK(waitpid(-1, NULL, WNOHANG) == -1 && errno == ECHILD); /* No program is left behind. */
+    previews_destroy(stage->previews);
+    arena_fini(&stage->arena);
+    fixture_remove(stage->folder);
+}
+
+static enum preview_outcome report(struct stage *stage, const char *input)
+{
+    char key[PREVIEW_KEY_SIZE];
+    struct preview_bytes bytes;
+    struct arena arena = {0};
+    enum preview_outcome outcome =
+        previews_report(stage->previews, "li", input, key, &arena, &bytes);
+    arena_fini(&arena);
+    return outcome;
+}
+
+static void test_a_failure_is_named_and_not_remembered(void)
+{
+    static const char *const failing[] = {"kill -KILL $$", "echo half; exit 2",
+                                          "exec head -c 20000000 /dev/zero"};
+    struct stage stage;
+    begin(&stage);
+    CHECK_INT(report(&stage, "a"), PREVIEW_MISSING);
+    for (size_t i = 0; i < sizeof failing / sizeof failing[0]; i++) {
+        install(&stage, failing[i]);
+        CHECK_INT(report(&stage, "a"), PREVIEW_FAILED);
+    }
+    install(&stage, "cat");
+    CHECK_INT(report(&stage, "a"), PREVIEW_DONE);
+    end(&stage);
+}
+
+static void test_a_program_that_closes_its_output_and_hangs_is_ended(void)
+{
+    struct stage stage;
+    begin(&stage);
+    install(&stage, "exec sleep 600 >&-");
+    stage.step_ms = PREVIEW_LIMIT_MS / 20;
+    CHECK_INT(report(&stage, "a"), PREVIEW_FAILED);
+    end(&stage);
+}
+
+struct caller {
+    struct stage *stage;
+    pthread_t thread;
+    enum preview_outcome outcome;
+};
+
+static void *call(void *ctx)
+{
+    struct caller *caller = ctx;
+    caller->outcome = report(caller->stage, "a");
+    caller->stage->answered++;
+    return NULL;
+}
+
+/* While the clock stands still, only the caller who finds no room can get an answer. */
+static void test_hanging_programs_hold_a_bounded_number_of_threads(void)
+{
+    struct stage stage;
+    struct caller callers[CALLERS];
+    int busy = 0, failed = 0;
+    begin(&stage);
+    install(&stage, "exec sleep 600");
+    for (int i = 0; i < CALLERS; i++) {
+        callers[i].stage = &stage;
+        CHECK_INT(pthread_create(&callers[i].thread, NULL, call, &callers[i]), 0);
+    }
+    for (int i = 0; i < PATIENCE_MS && stage.answered == 0; i++) {
+        (void)poll(NULL, 0, 1);
+    }
+    stage.step_ms = PREVIEW_LIMIT_MS;
+    for (int i = 0; i < CALLERS; i++) {
+        pthread_join(callers[i].thread, NULL);
+        busy += callers[i].outcome == PREVIEW_BUSY;
+        failed += callers[i].outcome == PREVIEW_FAILED;
+    }
+    CHECK_INT(busy, 1);
+    CHECK_INT(failed, CALLERS - 1);
+    stage.step_ms = 0;
+    install(&stage, "cat");
+    CHECK_INT(report(&stage, "a"), PREVIEW_DONE);
+    end(&stage);
+}
+
+static void test_pictures_belong_to_their_member_and_expire(void)
+{
+    struct stage stage;
+    struct preview_page page = {LANG_EN, true, 2};
+    struct preview_bytes bytes;
+    char key[PREVIEW_KEY_SIZE];
+    begin(&stage);
+    install(&stage, "cat; printf ' %s' \"$@\"");
+    CHECK_INT(previews_report(stage.previews, "li", "a", key, &stage.arena, &bytes), PREVIEW_DONE);
+    CHECK_INT(previews_picture(stage.previews, "li", key, page, &stage.arena, &bytes),
+              PREVIEW_DONE);
+    CHECK_STR(bytes.data, "a --lang en --page 2 --large");
+    CHECK_INT(previews_picture(stage.previews, "wang", key, page, &stage.arena, &bytes),
+              PREVIEW_UNKNOWN);
+    for (int i = 0; i < PREVIEWS_KEPT_MAX / 2; i++) {
+        CHECK_INT(report(&stage, arena_printf(&stage.arena, "%d", i)), PREVIEW_DONE);
+    }
+    CHECK_INT(previews_picture(stage.previews, "li", key, page, &stage.arena, &bytes),
+              PREVIEW_UNKNOWN);
+    end(&stage);
+}
+
+int main(void)
+{
+    test_a_failure_is_named_and_not_remembered();
+    test_a_program_that_closes_its_output_and_hangs_is_ended();
+    test_hanging_programs_hold_a_bounded_number_of_threads();
+    test_pictures_belong_to_their_member_and_expire();
+    return check_done();
+}

@@ -1,0 +1,93 @@
+"""The hub as its package installs it: with its preview program, and with one that does not work."""
+
+import concurrent.futures
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import unittest.mock
+
+import ending
+from plain_client import Client
+from stage import BIN, CONTENT, PATIENCE_S, StageTest, wait_until
+
+MENU = "/counter/studio/demo/preview/menu/%s"
+LONG_LINE = "W" * 28
+MISSING, FAILED = "服务器上没有安装预览程序", "没能画出预览"
+
+
+class InstalledTest(StageTest):
+    def install(self):
+        root = pathlib.Path(self.stage.folder, "root")
+        subprocess.run([os.environ["CMAKE"], "--install", os.path.dirname(BIN), "--prefix", "/usr",
+                        "--component", "hub"], env={**os.environ, "DESTDIR": str(root)},
+                       check=True, capture_output=True, timeout=PATIENCE_S)
+        for name in ("yizhan-preview", "faces", "icons.bin"):
+            self.assertTrue((root / "usr/lib/yizhan-hub" / name).is_file(), name)
+        self.program = root / "usr/lib/yizhan-hub/yizhan-preview"
+        return str(root / "usr/bin")
+
+    def begin(self):
+        content = pathlib.Path(self.stage.folder, "content")
+        shutil.copytree(CONTENT, content)
+        with open(content / "demo/station.yaml", "a", encoding="utf-8") as station:
+            station.write("  counter_page: true\n")
+        with unittest.mock.patch("stage.BIN", self.install()):
+            self.hub = self.stage.start_hub(content=content)
+
+    def sign_in(self, name):
+        client = Client(self.hub.port)
+        client.sign_in(self.hub.ctl("staff", "add", "--id", name, "--name", name, "--role", "head",
+                                    "--station", "demo"))
+        return client
+
+    def read_card(self, client, menu):
+        page = client.get(MENU % menu)
+        self.assertEqual(page.status, 200)
+        return re.search(r'<section id="preview".*?</section>', page.body.decode(), re.DOTALL)[0]
+
+    def replace_program(self, script):
+        self.program.unlink()
+        self.program.write_text("#!/bin/sh\n" + script)
+        self.program.chmod(0o755)
+
+    def check_misfit(self, head):
+        card = self.read_card(head, "resident")
+        self.assertIn('class="preview-fits"', card)
+        picture = head.get(re.search(r'src="(/counter/preview/[^"]+)"', card)[1])
+        self.assertTrue(picture.body.startswith(b"\x89PNG"))
+        head.fill(head.get("/counter/studio/demo/key/menu/resident/request/line"), "en",
+                  zh="办事", en=LONG_LINE)
+        misfits = self.read_card(head, "resident").split('class="preview-misfits"')[1]
+        self.assertIn(LONG_LINE, misfits)
+
+    def check_hanging(self, head, colleague):
+        """The script waits until its mark is removed, which the stage's end does too."""
+        mark = pathlib.Path(self.stage.folder, "hanging")
+        self.replace_program(
+            ": > '{0}'; for i in $(seq 6000); do [ -e '{0}' ] || exit 1; sleep 0.05; done"
+            .format(mark))
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            card = pool.submit(self.read_card, head, "elder")
+            wait_until(mark.exists, "the preview program to start")
+            self.assertEqual(self.hub.get("/healthz")[0], 200)
+            colleague.fill(colleague.get("/counter/studio/demo/new/notice"), "zh", zh="周五停水")
+            self.assertIn("周五停水", colleague.get("/counter/studio/demo/review").body.decode())
+            mark.unlink()
+            self.assertIn(FAILED, card.result(PATIENCE_S))
+
+    def test_the_card(self):
+        self.begin()
+        head, colleague = self.sign_in("zhao"), self.sign_in("qian")
+        self.check_misfit(head)
+        self.check_hanging(head, colleague)
+        for script in ("kill -KILL $$", "echo no report"):
+            self.replace_program(script)
+            self.assertIn(FAILED, self.read_card(head, "elder"))
+        self.program.unlink()
+        self.assertIn(MISSING, self.read_card(head, "rider"))
+
+
+if __name__ == "__main__":
+    ending.main()
