@@ -11,6 +11,14 @@ const char format_16_editor[] =
     "  bytes BLOB NOT NULL"
     ") STRICT;"
 
+    /* Hub: the last version of each object that a publication removed (core/store/retired.h). */
+    "CREATE TABLE retired_content("
+    "  id TEXT NOT NULL,"
+    "  kind TEXT NOT NULL,"
+    "  body TEXT NOT NULL,"
+    "  PRIMARY KEY(id, kind)"
+    ") STRICT;"
+
     /* Hub: how private each form and activity has been (features/publishing/guard.h). */
     "CREATE TABLE content_privacy("
     "  family TEXT NOT NULL," /* 'request' or 'bookable' */
