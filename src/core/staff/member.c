@@ -8,6 +8,7 @@
 #include "core/staff/right.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 
 /* ---- bodies ---- */
 
@@ -145,14 +146,18 @@ size_t member_list(struct store *store, const char *station, struct member *out,
     return n;
 }
 
-/* Of what content has lost nobody knows whether it was confidential. */
+/* If a load has removed the object, nobody knows whether it was confidential. */
 static bool is_confidential(struct store *store, const char *programme, bool is_booking)
 {
-    const struct catalogue *catalogue = store_catalogue_locked(store);
-    const struct request_kind *kind = catalogue_find_request(catalogue, programme);
-    const struct series *series = catalogue_find_bookable(catalogue, programme);
-    return is_booking ? series == NULL || series->is_confidential
-                      : kind == NULL || kind->is_confidential;
+    struct arena arena = {0};
+    const struct request_kind *kind =
+        is_booking ? NULL : retired_find_request(store, programme, &arena);
+    const struct series *series =
+        is_booking ? retired_find_bookable(store, programme, &arena) : NULL;
+    bool is = is_booking ? series == NULL || series->is_confidential
+                         : kind == NULL || kind->is_confidential;
+    arena_fini(&arena);
+    return is;
 }
 
 bool member_op_is_confidential(struct store *store, const struct op_id *op)

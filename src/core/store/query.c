@@ -9,6 +9,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 
 struct session_counts query_session_counts(struct store *store, const char *session,
                                            int32_t capacity)
@@ -424,12 +425,14 @@ static bool is_discreet(struct store *store, const char *programme, bool is_requ
 
 void query_title_json(struct store *store, const char *programme, bool is_request, struct buf *out)
 {
-    struct text title = catalogue_programme(store_catalogue_locked(store), is_request, programme);
+    struct arena arena = {0};
+    struct text title = retired_find_title(store, is_request, programme, &arena);
     buf_puts(out, "{\"zh\":");
     buf_put_json(out, title.zh);
     buf_puts(out, ",\"en\":");
     buf_put_json(out, title.en);
     buf_putc(out, '}');
+    arena_fini(&arena);
 }
 
 /* Of rows whether it is a request, programme, instant, and the minute it was moved from or "". */

@@ -5,13 +5,14 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "features/lending/thing.h"
 
 enum { PHONE_SHOWN_S = 10 * MINUTE_S };
 
 #define LOAN_COLUMNS                                                                               \
     "SELECT op, ticket, station, grp, thing, lent_at, due_at,"                                     \
-    " returned_at IS NOT NULL OR is_lost <> 0 FROM loan"
+    " returned_at IS NOT NULL OR is_lost <> 0, item FROM loan"
 /* Only items with a code have a borrower: nobody knows whose umbrella is still out. */
 #define OVERDUE_AT_STATION                                                                         \
     " WHERE station = ?1 AND due_at < ?2 AND returned_at IS NULL AND is_lost = 0 AND thing <> ''"
@@ -19,6 +20,7 @@ enum { PHONE_SHOWN_S = 10 * MINUTE_S };
 struct loan {
     int64_t op;
     char ticket[TICKET_SIZE], station[KIOSK_ID_SIZE], group[GROUP_SIZE], code[THING_SIZE];
+    char item[CONTENT_ID_SIZE];
     instant lent_at, due_at;
     bool is_over;
 };
@@ -33,6 +35,7 @@ static struct loan read_loan(struct query *query)
     str_copy(loan.station, sizeof loan.station, query_text(query, 2));
     str_copy(loan.group, sizeof loan.group, query_text(query, 3));
     str_copy(loan.code, sizeof loan.code, query_text(query, 4));
+    str_copy(loan.item, sizeof loan.item, query_text(query, 8));
     return loan;
 }
 
@@ -77,9 +80,10 @@ static const char *name_of(struct ledger_call *call, const struct loan *loan)
 {
     const struct lendable *lendable =
         catalogue_find_group(call->catalogue, loan->station, loan->group);
-    return LP(call, "%s %s",
-              lendable != NULL ? text_in(lendable->article.name, call->lang) : loan->group,
-              loan->code);
+    struct text name = lendable != NULL ? lendable->article.name
+                                        : retired_find_name(call->store, CONTENT_LENDABLE,
+                                                            loan->item, loan->group, call->arena);
+    return LP(call, "%s %s", text_in(name, call->lang), loan->code);
 }
 
 static const char *moment_of(struct ledger_call *call, instant at)

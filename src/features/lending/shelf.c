@@ -9,6 +9,7 @@
 #include "core/pages/ledger.h"
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
+#include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "features/lending/thing.h"
@@ -186,14 +187,15 @@ static void add_dropped(const struct ledger_asker *asker, const struct catalogue
 {
     struct query *query =
         db_query(store_db(asker->store),
-                 "SELECT DISTINCT station, grp FROM loan WHERE returned_at IS NULL AND thing <> ''"
-                 " AND (?1 = '' OR station = ?1)",
+                 "SELECT station, grp, max(item) FROM loan WHERE returned_at IS NULL"
+                 " AND thing <> '' AND (?1 = '' OR station = ?1) GROUP BY station, grp",
                  "s", asker->member->station);
     while (query_next(query)) {
         const char *station = query_text(query, 0), *group = query_text(query, 1);
-        struct lendable was = {
-            .article = {.station = station, .group = group, .name = {group, group}}};
+        struct lendable was = {.article = {.station = station, .group = group}};
         if (catalogue_find_group(catalogue, station, group) == NULL) {
+            was.article.name = retired_find_name(asker->store, CONTENT_LENDABLE,
+                                                 query_text(query, 2), group, &shelf->arena);
             add_loans(&(struct look){.asker = asker,
                                      .catalogue = catalogue,
                                      .article = &was.article,

@@ -6,6 +6,7 @@
 #include "core/content/diff/privacy.h"
 #include "core/store/internal.h"
 #include "core/store/parts.h"
+#include "core/store/retired.h"
 
 /* Records name a form or something bookable by its id alone, whichever kind of row it has. Returns
  * NULL for a kind that has nothing private. */
@@ -86,9 +87,42 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
     return allowed;
 }
 
+/* Whether an ordinary form has the title of a confidential one (core/content/catalogue/discreet.h).
+ */
+static bool shares_title(const json_t *copy, const json_t *form)
+{
+    const char *name, *title = json_text(json_object_get(form, "name"), LANG_ZH);
+    json_t *other;
+    json_object_foreach((json_t *)copy, name, other)
+    {
+        if (str_equal(json_text(json_object_get(other, "shown"), LANG_ZH), title)) {
+            return !json_is_true(json_object_get(form, "confidential"));
+        }
+    }
+    return false;
+}
+
+/* A form that hides a confidential one is kept as confidential, so that they still look alike. */
+static void keep_retired(struct store *store, const struct thing *thing, const json_t *before)
+{
+    struct arena arena = {0};
+    json_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
+    if (json_object_get(object, "urgencies") != NULL && shares_title(before, object)) {
+        json_object_set_new(object, "confidential", json_true());
+        json_object_set(object, "shown", json_object_get(object, "name"));
+    }
+    retired_keep(store, &(struct content_row){thing->kind, thing->id,
+                                              content_object_to_row(thing->kind, object, &arena)});
+    json_decref(object);
+    arena_fini(&arena);
+}
+
 void guard_remember(struct store *store, const struct thing *thing, const json_t *before,
                     const json_t *after)
 {
+    if (copy_object(after, thing->kind, thing->id) == NULL) {
+        keep_retired(store, thing, before);
+    }
     if (family_of(thing) == NULL) {
         return;
     }

@@ -146,7 +146,8 @@ static enum reason judge_edits(struct application *a, const struct member *membe
     json_t *edits = json_copy((json_t *)member_of(a, "edits"));
     release_extend(a->store->mechanisms, copy, edits, day_of_instant(now_of(a)));
     json_t *after = json_copy(copy), *unfit = edits_apply(after, edits);
-    enum reason reason = json_array_size(unfit) > 0 ? REASON_EDITED_MEANWHILE
+    enum reason reason = json_array_size(unfit) > 0           ? REASON_EDITED_MEANWHILE
+                         : !has_rank(a->store, member, edits) ? REASON_NO_RIGHT
                          : edits_check(a->store->mechanisms, after, edits,
                                        day_of_instant(now_of(a)), LANG_EN, &arena)
                                      .errors > 0
@@ -580,6 +581,7 @@ static const struct op_row ops[] = {
 static const struct derived_row derived[] = {
     {"publication", "op, station, origin, at, starts_at, ends_at, state, revision, left_out"},
     {"content_privacy", "family, id, marks"},
+    {"retired_content", "id, kind, body"},
     {0},
 };
 static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};

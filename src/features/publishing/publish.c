@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/store/parts.h"
+#include "core/store/retired.h"
 #include "features/booking/places.h"
 #include "features/publishing/publication.h"
 
@@ -288,6 +289,7 @@ void publish_end(struct application *a, int64_t revision)
     db_script(a->store->db,
               "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER)");
     catalogue_forget(a->store);
+    retired_forget_restored(a->store);
     follow_capacities(a);
     due_set_content(a->store);
 }

@@ -7,6 +7,7 @@
 #include "core/crypto/ticket.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "features/record_search/index.h"
 #include "features/record_search/terms.h"
@@ -247,9 +248,12 @@ bool record_search_read_loan(const struct record_search *search, const char *tic
     if (!query_next(query)) {
         return false;
     }
-    const struct lendable *lendable = catalogue_find_lendable(catalogue, query_text(query, 0));
-    const char *name =
-        lendable != NULL ? text_in(lendable->article.name, lang) : query_text(query, 0);
+    const char *item = query_text(query, 0);
+    const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
+    const char *name = text_in(lendable != NULL ? lendable->article.name
+                                                : retired_find_name(search->store, CONTENT_LENDABLE,
+                                                                    item, item, search->arena),
+                               lang);
     *out = (struct record_loan){.name = arena_strdup(search->arena, name),
                                 .code = arena_strdup(search->arena, query_text(query, 1)),
                                 .lent_at = query_int(query, 2),

@@ -12,6 +12,7 @@
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "core/store/retired.h"
 #include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
 #include "features/riders/amenity.h"
@@ -63,7 +64,8 @@ static bool is_told(struct store *store, const struct member *member, const char
 void matter_put_title(struct store *store, const struct member *member, const char *ticket,
                       const char *kind, struct buf *out)
 {
-    const struct request_kind *of = catalogue_find_request(store_catalogue_locked(store), kind);
+    struct arena arena = {0};
+    const struct request_kind *of = retired_find_request(store, kind, &arena);
     buf_puts(out, ",\"title\":");
     if (of != NULL && is_told(store, member, ticket)) {
         buf_puts(out, "{\"zh\":");
@@ -74,6 +76,7 @@ void matter_put_title(struct store *store, const struct member *member, const ch
     } else {
         query_title_json(store, kind, true, out);
     }
+    arena_fini(&arena);
 }
 
 /* Where it is: in this grid, or at the amenity that the spot names. */
@@ -309,7 +312,9 @@ void matter_put_answers(struct store *store, const char *ticket, const json_t *s
     if (shown != NULL) {
         put_shown(shown, fields, out);
     } else {
-        put_plain(catalogue_find_request(store_catalogue_locked(store), kind), fields, out);
+        struct arena arena = {0};
+        put_plain(retired_find_request(store, kind, &arena), fields, out);
+        arena_fini(&arena);
     }
     buf_putc(out, ']');
 }

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/store/retired.h"
 #include "lib/sqlite/db.h"
 
 enum {
@@ -54,7 +55,7 @@ static void find_tickets(const struct request_reader *reader, struct found found
         "sss", reader->member->station, reader->member->id, reader->member->grids);
     while (query_next(row)) {
         const struct request_kind *kind =
-            catalogue_find_request(catalogue, query_text(row, AT_KIND));
+            retired_find_request(reader->store, query_text(row, AT_KIND), reader->arena);
         const char *urgency_id = query_text(row, AT_URGENCY),
                    *station = query_text(row, AT_STATION);
         enum request_urgency urgency =

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "core/store/retired.h"
 #include "features/requests/matter.h"
 #include "lib/sqlite/db.h"
 
@@ -191,7 +192,7 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
         (void)str_copy(memo->kind, sizeof memo->kind, kind);
         (void)str_copy(memo->urgency, sizeof memo->urgency, urgency);
         (void)str_copy(memo->station, sizeof memo->station, station);
-        memo->of = catalogue_find_request(search->catalogue, kind);
+        memo->of = retired_find_request(search->reader->store, kind, search->reader->arena);
         memo->is_lost = request_urgency_is_lost(memo->of, urgency);
         memo->is_urgent =
             request_urgency_of(search->catalogue, memo->of, urgency, station) == URGENCY_URGENT;
@@ -285,7 +286,8 @@ static bool may_ring(const struct search *search, const char *ticket, const char
     }
     if (!rights.is_own) {
         rights.is_confidential = request_kind_is_discreet(
-            search->catalogue, catalogue_find_request(search->catalogue, kind));
+            search->catalogue,
+            retired_find_request(search->reader->store, kind, search->reader->arena));
     }
     return member_may(member->role, RIGHT_OPEN_REQUEST, &rights);
 }

@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/retired.h"
 #include "features/escalation/content.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
@@ -339,7 +340,8 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     if (!query_next(row)) {
         return false;
     }
-    const struct request_kind *kind = catalogue_find_request(catalogue, query_text(row, AT_KIND));
+    const struct request_kind *kind =
+        retired_find_request(reader->store, query_text(row, AT_KIND), reader->arena);
     *out = take_facts(reader, row);
     out->ticket = arena_strdup(reader->arena, ticket);
     out->due_at = query_int(row, AT_DUE);

@@ -11,6 +11,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "service/staff_api/request_summary.h"
 
 struct gathering {
@@ -124,8 +125,9 @@ static void gather_requests(struct gathering *gathering)
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_REQUEST, query);
         /* Listing a request that shares a confidential one's title would tell the two apart. */
-        bool is_discreet =
-            request_kind_is_discreet(catalogue, catalogue_find_request(catalogue, entry.subject));
+        bool is_discreet = request_kind_is_discreet(
+            catalogue,
+            retired_find_request(gathering->call->store, entry.subject, gathering->call->arena));
         if (!may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST)) {
             continue;
         }

@@ -96,6 +96,7 @@ static struct node *node_of(struct spots *spots, struct content_problem spot, co
 static void add_members(struct spots *spots, struct content_problem spot, const json_t *object,
                         const struct shape *shape, int depth, struct node *map)
 {
+    static const struct rule language = {.type = VALUE_STRING};
     struct node **tail = &map->first;
     const char *outer = spot.key, *path = spot.path, *key;
     json_t *member;
@@ -108,8 +109,10 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
             spot.key = outer[0] == '\0' ? key : arena_printf(spots->arena, "%s.%s", outer, key);
             spot.path = extend_path(spots->arena, path, key);
         }
-        *tail =
-            node_of(spots, spot, member, shape != NULL ? rule_find(shape, key) : NULL, depth + 1);
+        const struct rule *rule = shape != NULL ? rule_find(shape, key)
+                                  : str_equal(key, "zh") || str_equal(key, "en") ? &language
+                                                                                 : NULL;
+        *tail = node_of(spots, spot, member, rule, depth + 1);
         (*tail)->key = key;
         (*tail)->key_at = (*tail)->at;
         tail = &(*tail)->next;

@@ -39,7 +39,9 @@ static void mark_new_request(struct application *a)
 void history_record(struct application *a)
 {
     struct date date;
-    if (a->kind == OP_PUBLISH) {
+    bool is_publication = a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
+                          a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
+    if (a->kind == OP_PUBLISH || (is_publication && is_hub(a->store))) {
         record_content(a);
     } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH) {
         db_run(a->store->db,

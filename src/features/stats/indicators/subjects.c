@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "features/stats/indicators/months.h"
 #include "features/teams/content.h"
 
@@ -175,6 +176,10 @@ static void apply_version(const struct subjects *subjects, const struct versione
         subject = &list->all[list->n++];
         *subject = latest->earlier->subject;
         subject->removed_by = latest->op;
+        if (text_is_empty(subject->name)) { /* a version has no name that lacks English */
+            subject->name =
+                retired_find_name(subjects->store, subject->kind, subject->id, "", subjects->arena);
+        }
     }
     if (subject == NULL || then == NULL) {
         return;

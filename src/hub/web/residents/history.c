@@ -1,6 +1,7 @@
 /* A resident's care file, and their requests, bookings, loans and visits. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "hub/web/requests/rows.h"
 #include "hub/web/residents/parts.h"
@@ -246,7 +247,7 @@ static void put_request(struct resident_page *page, const struct history_entry *
 static void put_booking(struct resident_page *page, const struct history_entry *entry)
 {
     struct html *html = &page->html;
-    struct text name = catalogue_programme(page->resident.call.catalogue, false, entry->subject);
+    struct text name = retired_find_title(html->store, false, entry->subject, html->arena);
     begin_row(html, entry, text_get(html->lang, MSG_RESIDENT_BOOKINGS));
     residents_put_link(html, "open", arena_printf(html->arena, "/new/booked/%s", entry->ticket),
                        text_in(name, html->lang));
@@ -268,8 +269,11 @@ static void put_loan(struct resident_page *page, const struct history_entry *ent
         catalogue_find_lendable(page->resident.call.catalogue, entry->subject);
     bool is_out = str_equal(entry->state, "out");
     begin_row(html, entry, text_get(html->lang, MSG_RESIDENT_LOANS));
-    html_wrap(html, "<b>", item != NULL ? text_in(item->article.name, html->lang) : entry->subject,
-              "</b>");
+    struct text name = item != NULL
+                           ? item->article.name
+                           : retired_find_name(html->store, CONTENT_LENDABLE, entry->subject,
+                                               entry->subject, html->arena);
+    html_wrap(html, "<b>", text_in(name, html->lang), "</b>");
     begin_state(html, entry,
                 !is_out                     ? (str_equal(entry->state, "back") ? "green" : "")
                 : entry->due_at < html->now ? "red"

@@ -1,0 +1,89 @@
+#include "core/store/retired.h"
+
+#include <jansson.h>
+
+#include "core/store/internal.h"
+
+void retired_keep(struct store *store, const struct content_row *row)
+{
+    int kind = content_kind_parse(row->kind);
+    if (kind == CONTENT_REQUEST || kind == CONTENT_JOT || kind == CONTENT_SERIES ||
+        kind == CONTENT_ROOM || kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY) {
+        db_run(store->db,
+               "INSERT INTO retired_content(id, kind, body) VALUES(?1, ?2, ?3)"
+               " ON CONFLICT(id, kind) DO UPDATE SET body = excluded.body",
+               "sss", row->id, row->kind, row->json);
+    }
+}
+
+/* Records name a form or something bookable by its id alone, so the id counts whatever its kind. */
+void retired_forget_restored(struct store *store)
+{
+    db_run(store->db,
+           "DELETE FROM retired_content WHERE EXISTS(SELECT 1 FROM content c"
+           " WHERE c.id = retired_content.id AND c.kind IN(retired_content.kind,"
+           "  CASE retired_content.kind WHEN 'request' THEN 'jot' WHEN 'jot' THEN 'request'"
+           "  WHEN 'series' THEN 'room' WHEN 'room' THEN 'series' END))",
+           "");
+}
+
+/* Returns a catalogue of the retired objects with this id, which is empty if there are none. */
+static const struct catalogue *read_retired(struct store *store, const char *id,
+                                            struct arena *arena)
+{
+    char why[128];
+    size_t n = 0;
+    struct content_row *rows = arena_array(arena, CONTENT_KIND_COUNT, sizeof *rows);
+    struct catalogue *catalogue = arena_alloc(arena, sizeof *catalogue);
+    struct query *query =
+        db_query(store->db, "SELECT kind, id, body FROM retired_content WHERE id = ?1", "s", id);
+    while (n < CONTENT_KIND_COUNT && query_next(query)) {
+        rows[n++] = (struct content_row){arena_strdup(arena, query_text(query, 0)),
+                                         arena_strdup(arena, query_text(query, 1)),
+                                         arena_strdup(arena, query_text(query, 2))};
+    }
+    query_end(query);
+    if (n == 0 ||
+        catalogue_load(store->mechanisms, rows, n, 0, arena, catalogue, why, sizeof why) != OK) {
+        *catalogue = (struct catalogue){.features = store->mechanisms};
+    }
+    return catalogue;
+}
+
+const struct request_kind *retired_find_request(struct store *store, const char *id,
+                                                struct arena *arena)
+{
+    const struct request_kind *kind = catalogue_find_request(store_catalogue_locked(store), id);
+    return kind != NULL ? kind : catalogue_find_request(read_retired(store, id, arena), id);
+}
+
+const struct series *retired_find_bookable(struct store *store, const char *id, struct arena *arena)
+{
+    const struct series *series = catalogue_find_bookable(store_catalogue_locked(store), id);
+    return series != NULL ? series : catalogue_find_bookable(read_retired(store, id, arena), id);
+}
+
+struct text retired_find_title(struct store *store, bool is_request, const char *id,
+                               struct arena *arena)
+{
+    struct text title = catalogue_programme(store_catalogue_locked(store), is_request, id);
+    return text_is_empty(title)
+               ? catalogue_programme(read_retired(store, id, arena), is_request, id)
+               : title;
+}
+
+struct text retired_find_name(struct store *store, enum content_kind kind, const char *id,
+                              const char *otherwise, struct arena *arena)
+{
+    struct query *query =
+        db_query(store->db, "SELECT body FROM retired_content WHERE id = ?1 AND kind = ?2", "ss",
+                 id, content_kind_word(kind));
+    json_t *object = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    const json_t *name = json_object_get(object, "name");
+    const char *zh = json_is_string(name) ? json_string_value(name) : row_text(name, "zh");
+    struct text text = {arena_strdup(arena, zh[0] != '\0' ? zh : otherwise),
+                        arena_strdup(arena, row_text(name, "en"))};
+    json_decref(object);
+    return text;
+}
