@@ -173,8 +173,3 @@ bool objects_step(struct studio *studio, json_t *after, enum lang lang)
     studio->was_found = studio->was_refused = false;
     return studio_step(studio, after, STEP_LENIENT, lang);
 }
-
-struct studio_next objects_publish(struct studio *studio, enum lang lang)
-{
-    return studio_touch(studio, STUDIO_REVIEW, "publish", lang);
-}

@@ -7,26 +7,27 @@
 #include "features/studio/maker.h"
 
 #define STUDIO_PAGE_LIST(X)                                                                        \
-    X(tiles)   /* tiles.c: a menu, with one of its tiles chosen */                                 \
-    X(preview) /* … as visitors see it */                                                        \
-    X(add)     /* … what a new tile is for */                                                    \
-    X(hide)    /* … for how long one is hidden */                                                \
-    X(carry)   /* … to which other menu it goes */                                               \
-    X(thing)   /* things.c: an object or an item, key by key */                                    \
-    X(daily)   /* … all that is no tile */                                                       \
-    X(list)    /* … the objects of a kind */                                                     \
-    X(move)    /* … which session gets another time */                                           \
-    X(key)     /* values.c: one key's value */                                                     \
-    X(quick)   /* … the same, coming from the menu */                                            \
-    X(new)     /* … the first words of a new object */                                           \
-    X(seasons) /* seasons.c */                                                                     \
-    X(twin)    /* … the same season for another audience */                                      \
-    X(review)  /* review.c: 本次改动 */                                                        \
-    X(where)   /* … to which stations */                                                         \
-    X(when)    /* … from or until which day */                                                   \
-    X(records) /* records.c: what was published */                                                 \
-    X(record)  /* … one of them */                                                               \
-    X(back)    /* … before one goes back that people may have booked by */
+    X(tiles)    /* tiles.c: a menu, with one of its tiles chosen */                                \
+    X(preview)  /* … as visitors see it */                                                       \
+    X(add)      /* … what a new tile is for */                                                   \
+    X(hide)     /* … for how long one is hidden */                                               \
+    X(carry)    /* … to which other menu it goes */                                              \
+    X(thing)    /* things.c: an object or an item, key by key */                                   \
+    X(daily)    /* … all that is no tile */                                                      \
+    X(list)     /* … the objects of a kind */                                                    \
+    X(move)     /* … which session gets another time */                                          \
+    X(key)      /* values.c: one key's value */                                                    \
+    X(quick)    /* … the same, coming from the menu */                                           \
+    X(new)      /* … the first words of a new object */                                          \
+    X(seasons)  /* seasons.c */                                                                    \
+    X(twin)     /* … the same season for another audience */                                     \
+    X(review)   /* review.c: 本次改动 */                                                       \
+    X(where)    /* … to which stations */                                                        \
+    X(when)     /* … from or until which day */                                                  \
+    X(records)  /* records.c: what was published */                                                \
+    X(record)   /* … one of them */                                                              \
+    X(back)     /* … before one goes back that people may have booked by */                      \
+    X(activity) /* new_activity.c */
 
 #define X(name) bool studio_make_##name(struct maker *maker);
 STUDIO_PAGE_LIST(X)
@@ -46,6 +47,8 @@ const char *tiles_add(json_t *after, const struct thing *menu, json_t *tile, str
 bool tiles_has_offer(const json_t *menu, const json_t *offer);
 /* Returns the text's first emoji, which no font of a kiosk has, or NULL. */
 const char *studio_find_emoji(const char *text, struct arena *arena);
+/* Makes the page ask for the value of maker->key, which is a text, a phone number or a time. */
+void values_put_input(struct maker *maker, const json_t *value);
 /* Of the menu that was looked at last. */
 const char *seasons_audience(const struct studio *studio, struct arena *arena);
 /* One of that name for this audience, with the tiles of the last of its name or else the usual
@@ -58,6 +61,8 @@ void records_put_planned(struct maker *maker, const struct thing *object);
 /* What a new season has other than the usual menu, as rows; and who has none on its days. */
 void seasons_put_edits(struct maker *maker, const struct edit *season);
 void seasons_put_others(struct maker *maker);
+/* Names the kinds of content that this member edits on the staff web page. */
+void new_activity_put_elsewhere(struct maker *maker);
 /* Others' drafts. */
 void records_put_drafts(struct maker *maker);
 #endif

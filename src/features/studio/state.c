@@ -394,6 +394,7 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     bool is_new_day = day_of_instant(world->now) != studio_today(studio);
     studio->now = world->now;
     studio->is_offline = world->is_offline;
+    studio->is_at_kiosk = world->is_at_kiosk;
     studio->may_edit_shared = publication_may(world->store, &studio->member, "");
     follow_content(studio, world->store, is_new_day);
     arena_reset(&studio->read);

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/name.h"
+#include "features/studio/objects.h"
 #include "features/studio/pages.h"
 
 static bool make_page(struct maker *maker)
@@ -144,6 +145,11 @@ struct studio_next studio_touch(struct studio *studio, const char *path, const c
     return end(&doing, was_sending);
 }
 
+struct studio_next objects_publish(struct studio *studio, enum lang lang)
+{
+    return studio_touch(studio, STUDIO_REVIEW, "publish", lang);
+}
+
 struct studio_next studio_drag(struct studio *studio, const char *path, const char *id,
                                const char *onto, enum lang lang)
 {
@@ -207,25 +213,6 @@ static json_t *value_of(const struct maker *maker, const char *const text[LANG_C
         *at = *at == ' ' ? '-' : *at;
     }
     return json_string(kind == STUDIO_CLOCK ? clock_of(first, maker->arena) : first);
-}
-
-/* No font of a terminal has emoji, and the hub has no fonts to ask. NULL: there is none. */
-const char *studio_find_emoji(const char *text, struct arena *arena)
-{
-    static const uint32_t in_fonts[] = {0x2600, 0x2605, 0x2606, 0x260e, 0x2640,
-                                        0x2642, 0x2665, 0x26a0, 0x2713};
-    for (size_t at = 0, len = strlen(text), bytes = 0; at < len; at += bytes) {
-        uint32_t point = utf8_next(text + at, len - at, &bytes);
-        bool is = (point >= 0x2600 && point <= 0x27bf) || (point >= 0x2b00 && point <= 0x2bff) ||
-                  (point >= 0x231a && point <= 0x23ff) || (point >= 0x1f000 && point <= 0x1faff);
-        for (size_t i = 0; i < sizeof in_fonts / sizeof in_fonts[0]; i++) {
-            is = is && point != in_fonts[i];
-        }
-        if (is) {
-            return arena_strndup(arena, text + at, bytes);
-        }
-    }
-    return NULL;
 }
 
 uint64_t studio_stamp(const struct studio_input *input)

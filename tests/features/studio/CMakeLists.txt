@@ -9,6 +9,9 @@ foreach(test power reads)
     SOURCES test_${test}.c ../../system/sim/rng.c ../../system/sim/vfs.c ../../system/sim/vfs_disk.c ../../system/sim/vfs_lock.c
     LINKS studio_fixture)
 endforeach()
+foreach(test new_activity page_photo key_words)
+  yizhan_test(test_studio_${test} SOURCES test_${test}.c LINKS studio_fixture)
+endforeach()
 target_sources(test_studio_together PRIVATE ../../system/sim/rng.c)
 
 # These try many edits, histories or power cuts, and each of them checks all of the content.
