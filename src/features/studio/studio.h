@@ -78,7 +78,8 @@ static inline struct outline studio_outline(const struct studio_page *page)
 struct studio_world {
     struct store *store; /* read during the call */
     instant now;
-    bool is_offline; /* this is a terminal that does not reach its hub */
+    bool is_offline;  /* this is a terminal that does not reach its hub */
+    bool is_at_kiosk; /* and not on the staff web page */
 };
 
 /* With the member's draft, where there is one. The member must be allowed to (publication_may). */

@@ -331,6 +331,10 @@ bool studio_make_daily(struct maker *maker)
              STUDIO_TO_CALL_OFF);
     put_list(maker, "change", "swap");
     put_list(maker, "series", "plus");
+    if (maker->studio->is_at_kiosk) {
+        put_link(maker, "activity", "users", T(maker, MSG_NEW_ACTIVITY_TITLE),
+                 T(maker, MSG_NEW_ACTIVITY_LINE), "activity");
+    }
     put_link(maker, "station", "phone", T(maker, MSG_STUDIO_STATION),
              T(maker, MSG_STUDIO_STATION_LINE), path_make(maker->arena, "thing", &station, ""));
     put_list(maker, "calendar", "calendar");
@@ -338,6 +342,9 @@ bool studio_make_daily(struct maker *maker)
     put_list(maker, "gift", "gift");
     put_link(maker, "records", "clock", T(maker, MSG_STUDIO_RECORDS),
              T(maker, MSG_STUDIO_RECORDS_LINE), STUDIO_RECORDS);
+    if (maker->studio->is_at_kiosk) {
+        new_activity_put_elsewhere(maker);
+    }
     maker_put_publish(maker);
     return true;
 }

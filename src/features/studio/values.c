@@ -94,7 +94,7 @@ static void write_start(struct doing *doing, const json_t *starts)
     json_decref(moved);
 }
 
-static void put_input(struct maker *maker, const json_t *value)
+void values_put_input(struct maker *maker, const json_t *value)
 {
     enum { PHONE_MOST = 20, CLOCK_MOST = 5 };
     struct studio_input *input = &maker->page.input;
@@ -280,7 +280,7 @@ static bool make_key(struct maker *maker)
     } else if (key->item_type == VALUE_DATE) {
         put_dates(maker, value);
     } else {
-        put_input(maker, value);
+        values_put_input(maker, value);
     }
     json_decref(value);
     return true;
@@ -357,7 +357,7 @@ bool studio_make_new(struct maker *maker)
     }
     maker->page.line = content_key_hint(&maker->key, maker->lang);
     maker_put_news(maker);
-    put_input(maker, NULL);
+    values_put_input(maker, NULL);
     maker->write = is_holiday               ? write_holiday
                    : kind == CONTENT_SEASON ? write_season
                                             : write_object;

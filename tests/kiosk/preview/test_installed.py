@@ -86,7 +86,8 @@ class InstalledTest(StageTest):
             self.replace_program(script)
             self.assertIn(FAILED, self.read_card(head, "elder"))
         self.program.unlink()
-        self.assertIn(MISSING, self.read_card(head, "rider"))
+        if not os.path.exists("/usr/lib/yizhan-hub/yizhan-preview"):  # The hub would run that one.
+            self.assertIn(MISSING, self.read_card(head, "rider"))
 
 
 if __name__ == "__main__":

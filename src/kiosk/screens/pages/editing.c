@@ -13,7 +13,8 @@ enum { SHOWN = '#' };
 
 static struct studio_world world_of(const struct app *app)
 {
-    return (struct studio_world){app->setup.store, app->setup.now, app->link.state == LINK_OFFLINE};
+    return (struct studio_world){app->setup.store, app->setup.now, app->link.state == LINK_OFFLINE,
+                                 true};
 }
 
 static bool is_shown(const struct app *app)
