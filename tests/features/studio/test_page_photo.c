@@ -1,17 +1,24 @@
 /* An uploaded picture of an information page, from the draft to the kiosks and until it is deleted.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/content/export/export.h"
+#include "core/store/journal.h"
 #include "core/store/parts.h"
+#include "core/store/revision.h"
 #include "features/publishing/uploads.h"
 #include "features/studio/editor.h"
 #include "features/studio/objects.h"
+#include "lib/image/internal.h"
+#include "lib/image/upload.h"
+#include "service/registry/features.h"
 #include "support/check.h"
 
-enum { PICTURE_LEN = 3 * PICTURE_PART, LONG_DAYS = UPLOAD_KEPT_AFTER_END_S / DAY_S + 1 };
+enum { LONG_DAYS = UPLOAD_KEPT_AFTER_END_S / DAY_S + 1 };
 
 struct scene {
     struct world world;
@@ -36,16 +43,23 @@ static void end(struct scene *scene)
     world_stop(&scene->world);
 }
 
-/* Only a screen decodes a picture, so any bytes will do here. */
-static struct uploaded_picture upload(struct scene *scene, char fill)
+static struct uploaded_picture upload(struct scene *scene, char shade)
 {
-    struct uploaded_picture picture = {.width_px = 800, .height_px = 600};
+    enum { WIDTH_PX = UPLOAD_SIDE_LEAST_PX, HEIGHT_PX = 16, BYTES = 4 * WIDTH_PX * HEIGHT_PX };
+    struct picture pixels = {WIDTH_PX, HEIGHT_PX, memset(xalloc(BYTES), shade, BYTES)};
+    struct uploaded_picture picture = {.width_px = WIDTH_PX, .height_px = HEIGHT_PX};
     struct store *hub = scene->world.hub.store;
-    char *bytes = memset(arena_alloc(&scene->arena, PICTURE_LEN), fill, PICTURE_LEN);
-    hash_name(bytes, PICTURE_LEN, picture.hash);
+    struct packed_picture packed;
+    struct buf jpeg = {0};
+    picture_encode_jpeg(&pixels, 90, &jpeg);
+    CHECK_INT(upload_pack(jpeg.data, jpeg.len, &packed), UPLOAD_PACKED);
+    hash_name(packed.bytes.data, packed.bytes.len, picture.hash);
     CHECK_INT(store_begin(hub), OK);
-    uploads_put(hub, &picture, bytes, PICTURE_LEN, scene->world.clock.wall);
+    uploads_put(hub, &picture, packed.bytes.data, packed.bytes.len, scene->world.clock.wall);
     CHECK_INT(store_commit(hub), OK);
+    buf_fini(&packed.bytes);
+    buf_fini(&jpeg);
+    picture_fini(&pixels);
     return picture;
 }
 
@@ -84,8 +98,8 @@ static void check_kiosks_show(struct scene *scene, const struct uploaded_picture
         char hash[HASH_NAME_SIZE];
         int64_t size = 0;
         CHECK_STR(json_word(copy_object(copy, "photo", photo), "picture"), picture->hash);
-        CHECK(picture_get(scene->world.kiosks[i].store, picture->hash, 0, PICTURE_LEN, &bytes,
-                          &size));
+        CHECK(picture_get(scene->world.kiosks[i].store, picture->hash, 0, PICTURE_PACKED_MAX,
+                          &bytes, &size));
         hash_name(bytes.data, bytes.len, hash);
         CHECK_STR(hash, picture->hash);
         buf_fini(&bytes);
@@ -105,10 +119,10 @@ static void test_a_take_back_restores_the_picture_that_was_replaced(void)
 {
     struct scene scene;
     begin(&scene);
-    struct uploaded_picture first = upload(&scene, 'a'), unused = upload(&scene, 'b');
+    struct uploaded_picture first = upload(&scene, 'a'), unused = upload(&scene, 'm');
     publish(&scene, &first);
     check_kiosks_show(&scene, &first);
-    struct uploaded_picture second = upload(&scene, 'c');
+    struct uploaded_picture second = upload(&scene, 'z');
     publish(&scene, &second);
     check_kiosks_show(&scene, &second);
     CHECK(is_kept_after(&scene, LONG_DAYS, &first));
@@ -146,10 +160,93 @@ static void test_a_picture_that_the_hub_lacks_is_not_published(void)
     end(&scene);
 }
 
+static void check_restored(bool is_in_backup)
+{
+    struct scene scene;
+    struct world *world = &scene.world;
+    struct journal_replayed replayed;
+    char journal[PATH_MAX], why[400] = "";
+    begin(&scene);
+    const char *database = arena_printf(&scene.arena, "%s/hub.db", world->folder);
+    world_copy(world, "hub");
+    struct uploaded_picture picture = upload(&scene, 'a');
+    publish(&scene, &picture);
+    if (is_in_backup) {
+        world_copy(world, "hub");
+    }
+    journal_path(database, journal);
+    CHECK_INT(journal_write(journal, database, world->clock.wall, why, sizeof why), OK);
+    link_hub_stop(&world->hub);
+    world_put_back(world, "hub");
+    if (!is_in_backup) {
+        struct store *store = fixture_open(world->folder, "hub.db", STORE_HUB, &world->hub.env);
+        CHECK_INT(journal_replay(store, journal, &replayed, why, sizeof why), OK);
+        store_close(store);
+    }
+    link_hub_start(&world->hub, world->folder, &world->clock);
+    check_kiosks_show(&scene, &picture);
+    end(&scene);
+}
+
+static void test_a_restore_finds_the_picture_in_the_backup_or_the_journal(void)
+{
+    check_restored(true);
+    check_restored(false);
+}
+
+/* Exports the content of one hub into new files, and loads those into the other. */
+static void export_and_load(struct scene *from, struct scene *to)
+{
+    const char *folder = arena_printf(&to->arena, "%s/content", to->world.folder);
+    day_number today = day_of_instant(to->world.clock.wall);
+    const struct content_row *rows = NULL;
+    struct export_result result;
+    struct content_report report;
+    size_t n = 0;
+    int64_t revision = 0;
+    CHECK_INT(revision_read(from->world.hub.store, &to->arena, &rows, &n), OK);
+    CHECK_INT(export_prepare(mechanisms, folder, rows, n, today, &to->arena, &result), OK);
+    for (size_t i = 0; i < result.changes_len; i++) {
+        CHECK_INT(export_write(&result.changes[i]), OK);
+    }
+    CHECK_INT(content_read(mechanisms, folder, today, &to->arena, &report, &rows, &n), OK);
+    CHECK_INT(revision_publish(to->world.hub.store, rows, n, NULL, &revision), OK);
+    for (size_t i = 0; i < result.changes_len; i++) {
+        CHECK_INT(remove(result.changes[i].path), 0);
+    }
+    CHECK_INT(remove(arena_printf(&to->arena, "%s/demo", folder)), 0);
+    CHECK_INT(remove(folder), 0);
+}
+
+/* The second hub has the first picture only from a load, and a later load no longer names it. */
+static void test_the_picture_moves_to_another_hub_in_the_files(void)
+{
+    struct scene source, target;
+    begin(&source);
+    begin(&target);
+    struct uploaded_picture first = upload(&source, 'a'), second = upload(&target, 'z');
+    publish(&source, &first);
+    export_and_load(&source, &target);
+    target.page = source.page;
+    check_kiosks_show(&target, &first);
+
+    publish(&target, &second);
+    export_and_load(&target, &source);
+    editor_do(&source.editor, "@daily list.notice new =停水 week review publish");
+    export_and_load(&source, &target);
+    check_kiosks_show(&target, &second);
+    editor_do(&target.editor, "back");
+    check_kiosks_show(&target, &first);
+    end(&target);
+    end(&source);
+}
+
 int main(void)
 {
     test_a_take_back_restores_the_picture_that_was_replaced();
     test_a_draft_keeps_its_picture();
     test_a_picture_that_the_hub_lacks_is_not_published();
+    test_a_restore_finds_the_picture_in_the_backup_or_the_journal();
+    test_the_picture_moves_to_another_hub_in_the_files();
     return check_done();
 }
