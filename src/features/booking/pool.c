@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/retired.h"
 #include "features/booking/places.h"
 
 static void mark_pool(struct application *a, const char *session, const char *owner)
@@ -261,10 +262,12 @@ static void put_session(struct store *store, const char *id)
              (long long)query_int(query, 3), (long long)query_int(query, 4),
              (long long)query_int(query, 5), (long long)query_int(query, 6));
     query_end(query);
-    const struct series *series = catalogue_find_bookable(store_catalogue_locked(store), programme);
+    struct arena arena = {0};
+    const struct series *series = retired_find_bookable(store, programme, &arena);
     if (series != NULL && series->station[0] != '\0') {
         snprintf(scope, sizeof scope, "station:%s", series->station);
     }
+    arena_fini(&arena);
     feed_put(store, "session", id, scope, body);
 }
 

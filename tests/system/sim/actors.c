@@ -12,6 +12,7 @@
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
+#include "editors.h"
 #include "hub_node.h"
 #include "kiosk_node.h"
 #include "programme.h"
@@ -202,8 +203,12 @@ static void act_book(struct act *act, const struct session_pick *wanted)
     seal(act);
     /* A staff member stands by now and then. */
     const char *helper = rng_chance(act->rng, 100) ? ",\"helper\":\"officer-1\"" : "";
-    buf_printf(&act->body, "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\"%s}",
+    buf_printf(&act->body, "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\"%s",
                act->told.ticket, pick.id, (int)seats, is_online ? "hub" : act->kiosk_id, helper);
+    if (pick.is_time_said) {
+        buf_printf(&act->body, ",\"starts_at\":%lld", (long long)pick.starts_at);
+    }
+    buf_putc(&act->body, '}');
 }
 
 static void act_file(struct act *act)
@@ -211,6 +216,7 @@ static void act_file(struct act *act)
     struct request_pick pick = programme_pick_request(act->rng);
     act->kind = OP_FILE;
     seal(act);
+    editors_offer_form(act->world, act->kiosk, &pick);
     buf_printf(&act->body,
                "{\"ticket\":\"%s\",\"request\":\"%s\",\"grid\":\"%s\",\"urgency\":\"%s\","
                "\"fields\":{\"what\":\"%s\"}}",
@@ -403,6 +409,7 @@ static void visit(struct world *world, struct kiosk_node *kiosk, struct rng *rng
     int64_t dice = rng_range(rng, 0, 99);
     if (dice < 46) {
         struct session_pick pick = programme_pick_session(rng, true_now(world));
+        editors_offer_session(world, kiosk, true_now(world), &pick);
         if (take_number(&act)) {
             act_book(&act, &pick);
             submit(&act);

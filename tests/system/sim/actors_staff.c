@@ -9,6 +9,7 @@
 #include "lib/sqlite/db.h"
 
 #include "departures.h"
+#include "editors.h"
 #include "hub_node.h"
 #include "trace.h"
 
@@ -235,6 +236,9 @@ void actors_staff(struct world *world)
         }
         if (hub_stands(world)) {
             departures_act(world);
+        }
+        if (hub_stands(world)) {
+            editors_act(world);
             hub_stands(world);
         }
     }

@@ -47,13 +47,17 @@ static const struct subject subjects[] = {
      "SELECT id || ' ' || station || ' ' || number || ' ' || hex(key) || ' ' || state FROM kiosk"
      " WHERE ?1 <> '' ORDER BY 1",
      false},
+    /* A kiosk follows the sessions of the activities and rooms that it offers. */
     {"sessions",
      "SELECT s.id || ' ' || s.starts_at || ' ' || s.capacity || ' ' || waiting_seats || ' ' ||"
      " waiting_parties || ' ' || (p.granted - p.returned - p.drawn) FROM session s"
-     " JOIN pool p ON p.session = s.id AND p.owner = 'hub' WHERE ?1 <> '' ORDER BY 1",
+     " JOIN pool p ON p.session = s.id AND p.owner = 'hub'"
+     " WHERE s.programme IN(SELECT id FROM content WHERE body ->> 'station'"
+     "  IN('', (SELECT station FROM kiosk WHERE id = ?1))) ORDER BY 1",
      "SELECT s.id || ' ' || s.starts_at || ' ' || s.capacity || ' ' || waiting_seats || ' ' ||"
      " waiting_parties || ' ' || (p.granted - p.returned - p.drawn) FROM session s"
-     " JOIN pool p ON p.session = s.id AND p.owner = 'hub' WHERE ?1 <> '' ORDER BY 1",
+     " JOIN pool p ON p.session = s.id AND p.owner = 'hub'"
+     " WHERE ?1 <> '' AND s.programme IN(SELECT id FROM content) ORDER BY 1",
      false},
     /* The last of each kiosk: what went before stays at a terminal until the next one is told. */
     {"calls",

@@ -20,6 +20,7 @@ struct session_pick {
     char id[CONTENT_ID_SIZE];
     instant starts_at;
     int32_t party_max;
+    bool is_time_said; /* the booking carries starts_at, which a hub without the activity needs */
 };
 
 /* A session that lies ahead at `now`, sometimes one that is over or not open yet. Early ones and

@@ -1,0 +1,16 @@
+/* In every third history, a head creates, changes and retires activities and forms in the studio,
+ * and takes publications back, while visitors book and file what she has published. */
+#ifndef SYSTEM_SIM_EDITORS_H
+#define SYSTEM_SIM_EDITORS_H
+
+#include "programme.h"
+#include "world.h"
+
+/* Now and then makes one publication or take-back at the hub, which must be up. */
+void editors_act(struct world *world);
+/* These sometimes replace a visitor's pick by something that staff made and this kiosk offers. */
+void editors_offer_session(struct world *world, struct kiosk_node *kiosk, instant now,
+                           struct session_pick *pick);
+void editors_offer_form(struct world *world, struct kiosk_node *kiosk, struct request_pick *pick);
+
+#endif
