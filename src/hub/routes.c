@@ -303,7 +303,8 @@ static size_t body_max(void *ctx, const char *method, const char *path)
         str_equal(path, COUNTER_ROOT PICTURES_UPLOAD)) {
         return COUNTER_PHOTOS_FORM_MAX;
     }
-    if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO)) {
+    if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO) ||
+        str_starts(path, COUNTER_ROOT COUNTER_CONTENT)) {
         return COUNTER_STUDIO_FORM_MAX;
     }
     return route->handle == handle_call           ? BODY_MAX

@@ -1,5 +1,7 @@
 /* 改菜单: from an address to a page of the studio, and from a form to what it does there. The
  * station stands in each address and the page in each form, so tabs do not lead each other on. */
+#include "hub/web/editing.h"
+
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -79,11 +81,14 @@ static struct sitting *enter(struct turn *turn, struct address address)
     return sitting;
 }
 
-/* On to that page; by way of the writer, if there is a draft to keep or an op to apply. */
-static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const char *path)
+struct sitting *editing_enter(struct turn *turn, const char *station)
+{
+    return enter(turn, (struct address){station, ""});
+}
+
+enum counter_next editing_go_to(struct turn *turn, struct sitting *sitting, const char *link)
 {
     struct counter_job *job = turn->job;
-    const char *link = studio_link(turn->arena, sitting->station, path);
     if (!studio_take_draft(sitting->studio, &job->draft) && job->said.len == 0) {
         counter_redirect(turn->answer, link);
         return COUNTER_ANSWERS;
@@ -91,6 +96,11 @@ static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const
     job->sitting = sitting->serial;
     str_copy(job->link, sizeof job->link, link);
     return COUNTER_CHANGES;
+}
+
+static enum counter_next go_on(struct turn *turn, struct sitting *sitting, const char *path)
+{
+    return editing_go_to(turn, sitting, studio_link(turn->arena, sitting->station, path));
 }
 
 /* ---- pages ---- */

@@ -68,8 +68,10 @@ static const struct {
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
     {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/participants", NULL},
     {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
+    {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit},
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
-    {NAV_CONTENT, MSG_WEB_NAV_CONTENT, COUNTER_STUDIO, may_edit},
+    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit},
+    {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},
 };
 

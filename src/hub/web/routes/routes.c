@@ -8,6 +8,7 @@
 #include "features/residents/upload.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/editor/editor.h"
 #include "hub/web/figures/figures.h"
 #include "hub/web/form.h"
 #include "hub/web/frame.h"
@@ -117,6 +118,11 @@ static const struct route {
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
+
+    /* The content editor */
+    {COUNTER_CONTENT, editor_show_kinds, NULL, NAV_CONTENT, 0},
+    {COUNTER_CONTENT "/*", editor_show, editor_take, NAV_CONTENT, 0},
+    {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
 
     /* Administration */
     {ADMIN_ROOT, admin_show_overview, NULL, NAV_ADMIN, 0},
