@@ -61,7 +61,7 @@ const encode = form => new URLSearchParams(new FormData(form)).toString();
 
 async function saveOne(form) {
   const body = encode(form);
-  const address = root + (form.action.endsWith("/studio") ? "/studio.draft" : "/draft");
+  const address = root + (form.matches("[action$='/studio'], .editor") ? "/studio.draft" : "/draft");
   const control = new AbortController();
   const timer = setTimeout(() => control.abort(), 8000);
   /* keepalive lets it arrive after the tab has closed, but only takes small bodies. */

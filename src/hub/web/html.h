@@ -19,6 +19,8 @@ struct session;
 /* Behind the root: 改菜单, and where a script asks what that has against a text. */
 #define COUNTER_STUDIO "/studio"
 #define COUNTER_STUDIO_TRY COUNTER_STUDIO ".try"
+/* Behind the root: the content editor. Its forms may be as large as the studio's. */
+#define COUNTER_CONTENT "/content"
 #define COUNTER_LEDGER "/ledger"
 /* Behind the root: where the script asks for the lines of hub/web/alerts.c. */
 #define COUNTER_ALERTS "/alerts"

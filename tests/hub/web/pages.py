@@ -98,6 +98,8 @@ class Browser(Chromium):
         """Clicks through the frame to the page at that path below /counter."""
         if path == "/hand_over":
             self.click(".own summary")
+        if path == "/studio":
+            self.go("/content")
         if path == "/sessions":
             self.go("/participants")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)

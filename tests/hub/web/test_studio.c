@@ -149,7 +149,7 @@ static void test_rights(void)
 {
     struct browser head, li = {.home = &home}, all = {.home = &home};
     begin(&head);
-    CHECK(says(&head, "href=\"/counter/studio\""));
+    CHECK(says(&head, "href=\"/counter/content\""));
     go(&head, NAME);
     press(&head, "zh=new");
     go(&head, "/studio/east");
@@ -157,7 +157,7 @@ static void test_rights(void)
 
     sign_in(&li, home.badge, pin);
     follow(&li);
-    CHECK(is_at_desk(&li) && strstr(li.html, "/counter/studio\"") == NULL);
+    CHECK(is_at_desk(&li) && strstr(li.html, "/counter/content\"") == NULL);
     CHECK(strstr(li.html, "/review") == NULL);
     go(&li, "/studio");
     CHECK_INT(li.status, 403);

@@ -34,6 +34,11 @@ static struct content_key key_of(const struct shape *shape, const char *name, si
     return key;
 }
 
+struct content_key content_key_of(const struct shape *shape, const char *name)
+{
+    return key_of(shape, name, strlen(name));
+}
+
 size_t content_keys(const struct mechanism *const *features, enum content_kind kind,
                     const char *list, struct content_key out[CONTENT_KEYS_MAX])
 {
@@ -67,14 +72,21 @@ bool content_key_find(const struct mechanism *const *features, enum content_kind
     return false;
 }
 
+/* Keys that mean the same in several shapes share their words under the shape "any". */
+static const char *words_of(const struct content_key *key, enum lang lang, const char *what)
+{
+    const char *own = key_words(lang, what, key->shape, key->name);
+    return own != NULL ? own : key_words(lang, what, "any", key->name);
+}
+
 const char *content_key_label(const struct content_key *key, enum lang lang)
 {
-    return key_words(lang, "key", key->shape, key->name);
+    return words_of(key, lang, "key");
 }
 
 const char *content_key_hint(const struct content_key *key, enum lang lang)
 {
-    return key_words(lang, "key_hint", key->shape, key->name);
+    return words_of(key, lang, "key_hint");
 }
 
 const char *content_key_word(const struct content_key *key, enum lang lang, const char *word)

@@ -13,11 +13,13 @@
 
 #include "base/arena.h"
 #include "base/lang.h"
+#include "core/domain/calendar.h"
 #include "core/domain/content.h"
 #include "core/domain/mechanism.h"
 
 struct json_t;
 struct rule;
+struct shape;
 
 enum value_type {
     VALUE_ID,     /* [a-z0-9-]+ */
@@ -37,6 +39,9 @@ enum value_type {
     VALUE_OBJECT, /* of shape */
     VALUE_LIST,   /* of item, min … max of them */
 };
+
+/* A date without a year lies rather ahead than behind. */
+enum { CONTENT_BEHIND_DAYS = 120 };
 
 enum { CONTENT_KEYS_MAX = 16, CONTENT_KEY_SIZE = 24 };
 
@@ -59,6 +64,14 @@ bool content_key_find(const struct mechanism *const *features, enum content_kind
                       const char *list, const char *name, struct content_key *out);
 /* The top-level key of a file under which objects of this kind stand; NULL: there is none. */
 const char *content_section(const struct mechanism *const *features, enum content_kind kind);
+
+/* Describes any key of a shape, whether or not it is a daily one. */
+struct content_key content_key_of(const struct shape *shape, const char *name);
+/* Reads a typed number, date, time or phone number, or a list of them, as tolerantly as a file is
+ * read. A date without a year is the first such day from `earliest` on. The caller owns the result.
+ * If the text cannot be read, this returns NULL and sets *problem to the checker's message. */
+struct json_t *content_key_read(const struct rule *rule, const char *typed, day_number earliest,
+                                enum lang lang, struct arena *arena, const char **problem);
 
 /* What it is called, and one sentence on what it is for. */
 const char *content_key_label(const struct content_key *key, enum lang lang);

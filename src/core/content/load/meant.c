@@ -9,9 +9,6 @@
 #include "core/parse/sign.h"
 #include "core/parse/value.h"
 
-/* A date without a year lies rather ahead than behind. */
-enum { BEHIND_DAYS = 120 };
-
 #define WORD(name, word) word,
 static const char *const weekday_words[] = {WEEKDAY_LIST(WORD)};
 #undef WORD
@@ -103,11 +100,11 @@ bool meant_explain(struct checker *checker, const struct node *node, const struc
     day_number day = 0;
     int32_t second = 0;
     bool has_year = false, is_date = rule->type == VALUE_DATE;
-    enum typed_result result = is_date
-                                   ? typed_date(word, checker->today - BEHIND_DAYS, &day, &has_year)
-                               : rule->type == VALUE_CLOCK ? typed_clock(word, &second)
-                               : rule->type == VALUE_PHONE ? typed_phone(arena, word, &phone)
-                                                           : TYPED_UNFIT;
+    enum typed_result result =
+        is_date ? typed_date(word, checker->today - CONTENT_BEHIND_DAYS, &day, &has_year)
+        : rule->type == VALUE_CLOCK ? typed_clock(word, &second)
+        : rule->type == VALUE_PHONE ? typed_phone(arena, word, &phone)
+                                    : TYPED_UNFIT;
     if (result == TYPED_NO_SUCH) {
         check_say(checker, node->at, is_date ? MSG_FILE_NO_SUCH_DAY : MSG_FILE_NO_SUCH_TIME, typed);
     } else if (result == TYPED_AMBIGUOUS && is_date) {
@@ -257,7 +254,7 @@ static void read_value(struct checker *checker, struct node *node, const struct 
 void meant_section(struct checker *checker, struct node *node, const struct section *section)
 {
     const struct rule entry = {.type = VALUE_OBJECT, .shape = section->shape};
-    day_number earliest = checker->today - BEHIND_DAYS;
+    day_number earliest = checker->today - CONTENT_BEHIND_DAYS;
     int32_t year = 0;
     if (section->kind == CONTENT_CALENDAR && node_int(node, "id", &year) &&
         date_is_valid((struct date){year, 1, 1})) {
@@ -268,4 +265,31 @@ void meant_section(struct checker *checker, struct node *node, const struct sect
     } else {
         read_list(checker, node, &entry, earliest);
     }
+}
+
+json_t *content_key_read(const struct rule *rule, const char *typed, day_number earliest,
+                         enum lang lang, struct arena *arena, const char **problem)
+{
+    struct checker checker = {.arena = arena,
+                              .today = earliest + CONTENT_BEHIND_DAYS,
+                              .file = "",
+                              .folder = "",
+                              .station = "",
+                              .lang = lang,
+                              .is_edit = true};
+    struct node node = {.kind = NODE_SCALAR, .text = typed};
+    bool is_list = rule->type == VALUE_LIST;
+    read_value(&checker, &node, rule, earliest);
+    for (const struct node *one = is_list ? node.first : &node; one != NULL; one = one->next) {
+        (void)meant_explain(&checker, one, is_list ? rule->item : rule);
+    }
+    json_t *value = checker.errors == 0 ? check_value(&checker, &node, rule) : NULL;
+    for (const struct note *note = checker.notes; note != NULL; note = note->next) {
+        if (note->note.severity == CONTENT_ERROR) {
+            *problem = note->note.text;
+            json_decref(value);
+            return NULL;
+        }
+    }
+    return value;
 }

@@ -1,0 +1,145 @@
+#include "core/content/load/key_forms.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/load/schema_rules.h"
+
+static const struct key_form forms[] = {
+    {"series",
+     "#what name line | where whom bring cost | category icon #when repeat | starts ends when? "
+     "#how_many capacity party_max waiting_max room",
+     "category=$first icon=calendar cost=@free capacity=20 repeat.every=week repeat.from=$today "
+     "repeat.skip_holidays=1",
+     .locked = "confidential=1", .category = "activities", .has_tile = true},
+    {"room",
+     "#about name line | where whom cost | icon #when repeat | starts ends slot_minutes when? "
+     "#how_many capacity waiting_max opens_days",
+     "icon=room cost=@free capacity=1 repeat.every=day starts=09:00 ends=17:00 slot_minutes=60",
+     .locked = "confidential=1", .has_tile = true},
+    {"repeat", .front = "every | weekdays dates day nth weekday | from until skip_holidays"},
+    {"queue", "#about name line | icon #when during | repeat | starts ends",
+     "icon=queue repeat.every=working-day starts=08:30 ends=17:00", .automatic = "letter",
+     .has_tile = true},
+    {"service",
+     "#what name line | category icon #facts whom when | where cost | bring who #next target ref",
+     "category=$first icon=hand cost=@free", .category = "services", .has_tile = true},
+    {"request",
+     "#what name line | whom cost | category icon #questions fields #due urgencies "
+     "#privacy contact | confidential shown",
+     "category=$first icon=doc cost=@free fields=+ urgencies=+", .locked = "confidential=1",
+     .category = "requests", .has_tile = true},
+    {"field", "label kind | place min max class required | options",
+     "kind=choice required=1 place=building options=++", .locked = "class=personal"},
+    {"option", .front = "name"},
+    {"urgency", "name promise | within",
+     .defaults = "name=@usual promise=@promise within.unit=working-days within.n=3"},
+    {"within", .front = "n unit hour cutoff"},
+    {"contact", .front = "phone name"},
+    {"page", "#about name line | icon | photo #text sections", "icon=info sections=+",
+     .has_tile = true},
+    {"page_section", .front = "heading | body"},
+    {"lendable", "#about name line | icon #lending lent | count unit days hours",
+     "icon=umbrella lent=counted count=10 days=3", .automatic = "group", .has_tile = true},
+    {"supply", "#about name line | whom icon #giving count unit each | quota | from until",
+     "icon=gift count=50", .automatic = "group", .has_tile = true},
+    {"duty", .front = "#who name phone member #when weekdays | dates | starts ends overnight",
+     .defaults = "starts=08:30 ends=17:30"},
+    {"calendar", .front = "#year id announced | workdays #holidays holidays #terms terms"},
+    {"subject", .front = "zh | leads_to offered_as"},
+    {"estate", "name grid | buildings", .defaults = "grid=$first buildings=+"},
+    {"category", "name of | icon", .defaults = "of=services icon=star"},
+    {"station", .front = "name area | address hours | phone night_phone text_phone | desk"},
+};
+
+static const struct key_condition conditions[] = {
+    {"repeat", "weekdays", "every", .words = "week"},
+    {"repeat", "day or_last", "every", .words = "month-day quarter-end"},
+    {"repeat", "nth weekday", "every", .words = "month-weekday"},
+    {"repeat", "dates", "every", .words = "date"},
+    {"repeat", "from until skip_holidays", "every", "date", .is_unless = true},
+    {"series room",
+     "party_max waiting_max opens_days closes_minutes no_show_minutes answer_hours check_in "
+     "collected turn_minutes",
+     "capacity", "0", .is_unless = true},
+    {"series room request", "shown", "confidential", .words = "1"},
+    {"queue", "repeat starts ends", "during", .words = "-"},
+    {"service", "ref", "target", .words = "request series page"},
+    {"service", "settles", "target", .words = "request"},
+    {"field", "options", "kind", .words = "choice choices text"},
+    {"field", "min", "kind", .words = "choices text number date"},
+    {"field", "max", "kind", .words = "choices text number date halfdays"},
+    {"field", "working", "kind", .words = "date"},
+    {"field", "place", "kind", .words = "place"},
+    {"field", "class", "kind", "text", .is_unless = true},
+    {"within", "n", "unit", "same-day", .is_unless = true},
+    {"within", "hour cutoff", "unit", .words = "same-day"},
+    {"lendable", "contact", "lent", .words = "scanned"},
+};
+
+static const struct key_condition fallbacks[] = {
+    {"field", "max", "kind", "text", .fallback = "100"},
+    {"field", "max", "kind", "date", .fallback = "14"},
+    {"field", "max", "kind", "halfdays", .fallback = "7"},
+    {"field", "min", "kind", "number", .fallback = "1"},
+};
+
+bool key_list_has(const char *list, const char *word)
+{
+    for (const char *at = list; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " ");
+        if (len == strlen(word) && strncmp(at, word, len) == 0) {
+            return true;
+        }
+        at += len;
+    }
+    return false;
+}
+
+const char *key_list_next(const char **list, struct arena *arena)
+{
+    const char *word = *list + strspn(*list, " ");
+    size_t len = strcspn(word, " ");
+    *list = word + len;
+    return len > 0 ? arena_strndup(arena, word, len) : NULL;
+}
+
+struct key_form key_form_of(const struct shape *shape)
+{
+    struct key_form form = {.shape = shape->word};
+    for (size_t i = 0; i < LEN(forms); i++) {
+        form = str_equal(forms[i].shape, shape->word) ? forms[i] : form;
+    }
+    const char **lists[] = {&form.front, &form.defaults, &form.automatic, &form.locked,
+                            &form.category};
+    for (size_t i = 0; i < LEN(lists); i++) {
+        *lists[i] = *lists[i] != NULL ? *lists[i] : "";
+    }
+    return form;
+}
+
+static const struct key_condition *find(const struct key_condition *row,
+                                        const struct key_condition *end, const struct shape *shape,
+                                        const char *key)
+{
+    while (row < end && !(key_list_has(row->shapes, shape->word) && key_list_has(row->keys, key))) {
+        row++;
+    }
+    return row < end ? row : NULL;
+}
+
+const struct key_condition *key_condition_of(const struct shape *shape, const char *key)
+{
+    return find(conditions, conditions + LEN(conditions), shape, key);
+}
+
+const struct key_condition *key_fallback_next(const struct shape *shape, const char *key,
+                                              const struct key_condition *after)
+{
+    return find(after != NULL ? after + 1 : fallbacks, fallbacks + LEN(fallbacks), shape, key);
+}
+
+bool key_condition_holds(const struct key_condition *condition, const char *value)
+{
+    return key_list_has(condition->words, value[0] != '\0' ? value : "-") != condition->is_unless;
+}

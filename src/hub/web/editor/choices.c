@@ -1,0 +1,191 @@
+/* The choices of a key, each with the name under which staff know it. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/schema_rules.h"
+#include "core/staff/member.h"
+#include "hub/web/editor/sheet.h"
+
+enum { CHOICES_LEAST = 16 };
+
+static void add(const struct sheet *sheet, struct choices *choices, struct choice choice)
+{
+    if (choices->n == choices->size) {
+        choices->size = 2 * choices->size + CHOICES_LEAST;
+        struct choice *all = arena_array(sheet->arena, choices->size, sizeof *all);
+        for (size_t i = 0; i < choices->n; i++) {
+            all[i] = choices->all[i];
+        }
+        choices->all = all;
+    }
+    choice.value = arena_strdup(sheet->arena, choice.value);
+    choices->all[choices->n++] = choice;
+}
+
+static void add_objects(const struct sheet *sheet, struct choices *choices, uint64_t kinds)
+{
+    struct sheet_lists *lists = sheet->lists;
+    for (unsigned kind = 0; kind < CONTENT_KIND_COUNT; kind++) {
+        if ((kinds >> kind & 1U) == 0) {
+            continue;
+        }
+        if (!lists->is_listed[kind]) {
+            lists->n[kind] =
+                objects_list(sheet->studio, kind, sheet->lang, lists->arena, &lists->all[kind]);
+            lists->is_listed[kind] = true;
+        }
+        const struct object_entry *all = lists->all[kind];
+        const char *group = kinds != UINT64_C(1) << kind ? content_kind_word(kind) : NULL;
+        for (size_t i = 0; i < lists->n[kind]; i++) {
+            add(sheet, choices, (struct choice){all[i].id, all[i].name, group});
+        }
+    }
+}
+
+static void add_categories(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    struct choices all = {0};
+    add_objects(sheet, &all, KIND(CATEGORY));
+    for (size_t i = 0; i < all.n; i++) {
+        json_t *category = objects_get(sheet->studio, CONTENT_CATEGORY, all.all[i].value);
+        if (str_equal(json_word(category, "of"), key_form_of(level.shape).category)) {
+            add(sheet, choices, all.all[i]);
+        }
+        json_decref(category);
+    }
+}
+
+static void add_targets(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    (void)level;
+    add_objects(sheet, choices, KIND(REQUEST) | KIND(SERIES) | KIND(PAGE));
+}
+
+static void add_members(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    size_t most = member_list(sheet->store, sheet->station, NULL, 0);
+    struct member *all = arena_array(sheet->arena, most + 1, sizeof *all);
+    size_t n = member_list(sheet->store, sheet->station, all, most);
+    (void)level;
+    for (size_t i = 0; i < n && i < most; i++) {
+        if (all[i].is_active) {
+            add(sheet, choices, (struct choice){.value = all[i].id, .label = all[i].name});
+        }
+    }
+}
+
+static const char *get(const struct sheet *sheet, const json_t *values, const char *path,
+                       const char *key)
+{
+    return values_get(values, values_path(sheet->arena, path, key));
+}
+
+/* An entry that has no name yet is known by its number. */
+static const char *name_of(const struct sheet *sheet, const json_t *values, const char *list,
+                           size_t place, const char *key)
+{
+    const char *name = get(sheet, values, values_entry(sheet->arena, list, place), key);
+    return name[0] != '\0' ? arena_strdup(sheet->arena, name)
+                           : text_number(sheet->arena, (int64_t)place + 1);
+}
+
+static void add_urgencies(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    (void)level;
+    for (size_t i = 0, n = values_count(sheet->values, "urgencies", MANY, sheet->arena); i < n;
+         i++) {
+        const char *id =
+            get(sheet, sheet->values, values_entry(sheet->arena, "urgencies", i), "id");
+        add(sheet, choices,
+            (struct choice){id, .label = name_of(sheet, sheet->values, "urgencies", i, "name")});
+    }
+}
+
+/* Adds the answers to the questions that come before the path `end`. */
+static void add_answers(const struct sheet *sheet, const json_t *values, const char *end,
+                        struct choices *choices)
+{
+    struct arena *arena = sheet->arena;
+    for (size_t i = 0, n = values_count(values, "fields", MANY, arena); i < n; i++) {
+        const char *field = values_entry(arena, "fields", i);
+        const char *list = values_path(arena, field, "options");
+        if (str_equal(field, end)) {
+            return;
+        }
+        bool is_choice = str_starts(get(sheet, values, field, "kind"), "choice");
+        for (size_t k = 0, m = is_choice ? values_count(values, list, MANY, arena) : 0; k < m;
+             k++) {
+            const char *id = get(sheet, values, values_entry(arena, list, k), "id");
+            add(sheet, choices,
+                (struct choice){values_path(arena, get(sheet, values, field, "id"), id),
+                                .label = text_fmt(arena, sheet->lang, MSG_EDITOR_ANSWER,
+                                                  name_of(sheet, values, "fields", i, "label"),
+                                                  name_of(sheet, values, list, k, "name"))});
+        }
+    }
+}
+
+static void add_earlier_answers(const struct sheet *sheet, struct level level,
+                                struct choices *choices)
+{
+    add_answers(sheet, sheet->values, level.path, choices);
+}
+
+static void add_settled_answers(const struct sheet *sheet, struct level level,
+                                struct choices *choices)
+{
+    const struct sections sections = sections_gather(store_mechanisms(sheet->store));
+    const struct rule *rule =
+        rule_find(section_of_kind(&sections, CONTENT_REQUEST)->shape, "fields");
+    json_t *request = objects_get(sheet->studio, CONTENT_REQUEST, sheet_value(sheet, level, "ref"));
+    json_t *values = json_object();
+    sheet_fill_key(sheet, values, "fields", rule, json_object_get(request, "fields"));
+    add_answers(sheet, values, "", choices);
+    json_decref(values);
+    json_decref(request);
+}
+
+/* The table of keys leaves these references to a check function, so it does not say what they may
+ * name. */
+static const struct {
+    const char *keys;
+    void (*add)(const struct sheet *sheet, struct level level, struct choices *choices);
+} sources[] = {
+    {"category", add_categories},
+    {"ref", add_targets},
+    {"member", add_members},
+    {"urgency", add_urgencies},
+    {"asked_if asked_unless", add_earlier_answers},
+    {"settles", add_settled_answers},
+};
+
+struct choices sheet_choices(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    struct choices choices = {0};
+    struct content_key key = content_key_of(level.shape, rule->key);
+    const struct rule *one = rule->item != NULL ? rule->item : rule;
+    for (size_t i = 0; i < one->words.len; i++) {
+        const char *word = one->words.list[i];
+        add(sheet, &choices,
+            (struct choice){word, .label = content_key_word(&key, sheet->lang, word)});
+    }
+    for (int32_t number = one->min; one->type == VALUE_INT && number <= one->max; number++) {
+        const char *word = text_number(sheet->arena, number);
+        add(sheet, &choices, (struct choice){word, .label = word});
+    }
+    for (size_t i = 0; one->type == VALUE_ICON && content_icons[i] != NULL; i++) {
+        const char *name = text_word(sheet->lang, "icon", content_icons[i]);
+        if (name != NULL) {
+            add(sheet, &choices, (struct choice){content_icons[i], .label = name});
+        }
+    }
+    add_objects(sheet, &choices, one->refs);
+    for (size_t i = 0; (one->type == VALUE_ID || one->type == VALUE_NAME) && i < LEN(sources);
+         i++) {
+        if (key_list_has(sources[i].keys, rule->key)) {
+            sources[i].add(sheet, level, &choices);
+        }
+    }
+    return choices;
+}

@@ -1,0 +1,81 @@
+/* Spells out the next dates of the rhythm that is being typed. */
+#include "core/content/catalogue/catalogue_read.h"
+#include "hub/web/editor/sheet.h"
+
+enum { DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200 };
+
+/* Returns false while the rhythm is incomplete. */
+static bool read_rhythm(const struct sheet *sheet, struct recurrence *out)
+{
+    struct sheet copy = *sheet;
+    char why[WHY_SIZE];
+    struct reader reader = {sheet->arena, "", "", why, sizeof why, false};
+    struct queue queue = {0};
+    json_t *object = sheet_read(&copy);
+    const json_t *repeat = json_object_get(object, "repeat");
+    struct content_key key = content_key_of(sheet->shape, "repeat");
+    bool is_whole =
+        repeat != NULL && content_key_check(&key, repeat, sheet->lang, sheet->arena) == NULL;
+    for (size_t i = 0; i < copy.problems_len; i++) {
+        is_whole = is_whole && !values_is_within(copy.problems[i].path, "repeat");
+    }
+    if (is_whole) {
+        json_t *row = json_pack("{s:O}", "repeat", repeat);
+        read_queue(&reader, row, &queue);
+        json_decref(row);
+    }
+    json_decref(object);
+    *out = queue.recurrence;
+    return is_whole && !reader.has_failed;
+}
+
+static const char *say_days(const struct sheet *sheet, const day_number *days, size_t n)
+{
+    const char *words[DATES_SHOWN];
+    for (size_t i = 0; i < n; i++) {
+        bool is_this_year = date_of_day(days[i]).year == date_of_day(sheet->today).year;
+        words[i] = (is_this_year ? text_day : text_date_year)(sheet->arena, sheet->lang,
+                                                              instant_of_day(days[i], 0));
+    }
+    return text_join(sheet->arena, sheet->lang, words, n);
+}
+
+static void put_days(const struct sheet *sheet, struct html *html, struct recurrence rhythm)
+{
+    const struct calendar *calendar = &store_catalogue(sheet->store)->calendar;
+    day_number days[DATES_SHOWN], skipped[DATES_SHOWN];
+    day_number first = rhythm.from > sheet->today ? rhythm.from : sheet->today;
+    size_t n = recurrence_days(&rhythm, calendar, first, first + DAYS_AHEAD, days, DATES_SHOWN);
+    if (n == 0) {
+        html_msg(html, MSG_EDITOR_NO_DATES);
+        return;
+    }
+    html_msg(html, MSG_EDITOR_NEXT_DATES);
+    html_wrap(html, " <b>", say_days(sheet, days, n), "</b>");
+    struct recurrence always = rhythm;
+    size_t skipped_n = 0;
+    always.skips_holidays = false;
+    for (day_number day = first; day < days[n - 1] && skipped_n < DATES_SHOWN; day++) {
+        if (recurrence_has_day(&always, calendar, day) &&
+            !recurrence_has_day(&rhythm, calendar, day)) {
+            skipped[skipped_n++] = day;
+        }
+    }
+    if (skipped_n > 0) {
+        html_put(html, " <small>");
+        html_msg_with(html, MSG_EDITOR_SKIPPED, say_days(sheet, skipped, skipped_n));
+        html_put(html, "</small>");
+    }
+}
+
+void sheet_put_dates(const struct sheet *sheet, struct html *html)
+{
+    struct recurrence rhythm;
+    html_put(html, "<p class=\"next-dates\" id=\"next-dates\" role=\"status\" data-follows>");
+    if (read_rhythm(sheet, &rhythm)) {
+        put_days(sheet, html, rhythm);
+    } else {
+        html_msg(html, MSG_EDITOR_DATES_TO_COME);
+    }
+    html_put(html, "</p>");
+}

@@ -1,0 +1,22 @@
+/* The content editor: the pages on which staff create, copy, change and retire activities, services
+ * and the other kinds of features/studio/objects.h. The changes go into the member's draft, which
+ * the studio's review page publishes. These addresses follow COUNTER_CONTENT:
+ *
+ *     /KIND              the list of that kind
+ *     /KIND/new          a form for a new object
+ *     /KIND/copy/ID      the same form, filled from another object
+ *     /KIND/edit/ID      an object's form
+ *     /KIND/retire/ID    the question whether to retire it
+ *
+ * A member of all stations names the station in the query. */
+#ifndef HUB_WEB_EDITOR_EDITOR_H
+#define HUB_WEB_EDITOR_EDITOR_H
+
+#include "hub/web/counter_private.h"
+
+/* The preview's script sends a form here instead of to COUNTER_CONTENT, and nothing is saved. */
+#define EDITOR_FOLLOW COUNTER_CONTENT ".follow"
+
+turn_handler editor_show_kinds, editor_show, editor_take, editor_follow;
+
+#endif

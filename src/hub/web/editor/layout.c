@@ -1,0 +1,291 @@
+/* Arranges a sheet's fields in groups, rows, lists and folds (core/content/load/key_forms.h). */
+#include <string.h>
+
+#include "base/str.h"
+#include "hub/web/editor/sheet.h"
+#include "hub/web/html.h"
+
+#define OPEN " open"
+
+static void put_rows(struct sheet *sheet, struct html *html, struct level level);
+static void put_rest(struct sheet *sheet, struct html *html, struct level level);
+static void put_english(struct sheet *sheet, struct html *html, struct level level);
+
+/* Whether the key is named in the shape's `front`. */
+static bool is_listed(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    const char *front = key_form_of(level.shape).front;
+    return key_list_has(front, rule->key) ||
+           (key_list_has(front, arena_printf(sheet->arena, "%s?", rule->key)) &&
+            sheet_value(sheet, level, rule->key)[0] != '\0');
+}
+
+static bool is_front(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    return is_listed(sheet, level, rule) ||
+           (rule->presence == REQUIRED &&
+            !key_list_has(key_form_of(level.shape).automatic, rule->key));
+}
+
+/* ---- folds ---- */
+
+struct fold {
+    size_t begin, gap, inside, marks;
+};
+
+static struct fold begin_fold(const struct sheet *sheet, struct html *html, enum msg label)
+{
+    struct fold fold = {.begin = html->out.len, .marks = sheet->marks};
+    html_put(html, "<details class=\"fold\"");
+    fold.gap = html->out.len;
+    buf_printf(&html->out, "%*s><summary>", (int)strlen(OPEN), "");
+    html_msg(html, label);
+    html_icon_as(html, "down", "i caret");
+    html_put(html, "</summary><div class=\"folded\">");
+    fold.inside = html->out.len;
+    return fold;
+}
+
+/* An empty fold is taken back, and one that holds a problem or the focus is opened. */
+static void end_fold(const struct sheet *sheet, struct html *html, struct fold fold)
+{
+    if (html->out.len == fold.inside) {
+        html->out.len = fold.begin;
+        html->out.data[fold.begin] = '\0';
+        return;
+    }
+    for (size_t i = 0; sheet->marks > fold.marks && i < strlen(OPEN); i++) {
+        html->out.data[fold.gap + i] = OPEN[i];
+    }
+    html_put(html, "</div></details>\n");
+}
+
+/* ---- one key ---- */
+
+/* editor.js reads the condition, and hides or shows the element while the editor types. */
+static void begin_cell(const struct sheet *sheet, struct html *html, struct level level,
+                       const struct rule *rule, const char *classes, bool is_opposite)
+{
+    const struct key_condition *condition = key_condition_of(level.shape, rule->key);
+    const char *path = sheet_path(sheet, level, rule->key);
+    bool is_shown = sheet_applies(sheet, level, rule) != is_opposite;
+    for (size_t i = 0; !is_opposite && i < sheet->problems_len; i++) {
+        is_shown = is_shown || values_is_within(sheet->problems[i].path, path);
+    }
+    buf_printf(&html->out, "<div class=\"%s\"", classes);
+    if (condition != NULL) {
+        buf_printf(&html->out, " data-on=\"" VALUES_PREFIX "%s\" data-words=\"%s\"%s%s",
+                   sheet_path(sheet, level, condition->on), condition->words,
+                   condition->is_unless != is_opposite ? " data-unless" : "",
+                   is_shown ? "" : " hidden");
+    }
+    html_put(html, ">");
+}
+
+static void put_tool(struct html *html, const char *verb, const char *path, const char *icon,
+                     const char *label)
+{
+    buf_printf(&html->out, "<button class=\"btn plain little\" name=\"do\" value=\"%s:%s\"", verb,
+               path);
+    html_wrap(html, " aria-label=\"", label, "\"");
+    html_wrap(html, " title=\"", label, "\">");
+    html_icon(html, icon);
+    html_put(html, "</button>");
+}
+
+static const char *noun_of(const struct sheet *sheet, const struct shape *shape)
+{
+    const char *noun = text_word(sheet->lang, "editor_entry", shape->word);
+    return noun != NULL ? noun : text_get(sheet->lang, MSG_EDITOR_ENTRY);
+}
+
+static void put_entry(struct sheet *sheet, struct html *html, struct level entry, size_t place,
+                      size_t n)
+{
+    struct arena *arena = sheet->arena;
+    const char *name = arena_printf(arena, "%s %zu", noun_of(sheet, entry.shape), place + 1);
+    html_wrap(html, "<li><div class=\"entry\" role=\"group\" aria-label=\"", name, "\">");
+    html_hidden(html, arena_printf(arena, VALUES_PREFIX "%s", entry.path),
+                values_get(sheet->values, entry.path));
+    html_hidden(html, arena_printf(arena, VALUES_PREFIX "%s.id", entry.path),
+                sheet_value(sheet, entry, "id"));
+    sheet_put_problems(sheet, html, entry.path, false);
+    put_rows(sheet, html, entry);
+    struct fold fold = begin_fold(sheet, html, MSG_EDITOR_ENTRY_MORE);
+    put_rest(sheet, html, entry);
+    put_english(sheet, html, entry);
+    end_fold(sheet, html, fold);
+    html_put(html, "</div><div class=\"entry-tools\">");
+    if (place > 0) {
+        put_tool(html, "up", entry.path, "up", text_fmt(arena, sheet->lang, MSG_EDITOR_UP, name));
+    }
+    if (place + 1 < n) {
+        put_tool(html, "down", entry.path, "down",
+                 text_fmt(arena, sheet->lang, MSG_EDITOR_DOWN, name));
+    }
+    put_tool(html, "remove", entry.path, "trash",
+             text_fmt(arena, sheet->lang, MSG_EDITOR_REMOVE, name));
+    html_put(html, "</div></li>\n");
+}
+
+static void put_entries(struct sheet *sheet, struct html *html, struct level level,
+                        const struct rule *rule)
+{
+    const char *path = sheet_path(sheet, level, rule->key);
+    size_t n = sheet_count(sheet, level, rule);
+    html_put(html, n > 0 ? "<ol class=\"entries\">" : "");
+    for (size_t i = 0; i < n; i++) {
+        put_entry(sheet, html, sheet_entry(sheet, level, rule, i), i, n);
+    }
+    html_put(html, n > 0 ? "</ol>" : "");
+    if (n < (size_t)rule->max) {
+        buf_printf(&html->out, "<button class=\"btn little\" name=\"do\" value=\"add:%s\"", path);
+        sheet_put_focus(sheet, html, path);
+        html_put(html, ">");
+        html_icon(html, "plus");
+        html_msg_with(html, MSG_EDITOR_ADD, noun_of(sheet, rule->item->shape));
+        html_put(html, "</button>");
+    }
+}
+
+/* An object or a list of objects. In the front, an object's own rest is left for the fold. */
+static void put_compound(struct sheet *sheet, struct html *html, struct level level,
+                         const struct rule *rule, bool in_front)
+{
+    struct content_key key = content_key_of(level.shape, rule->key);
+    bool is_object = rule->type == VALUE_OBJECT;
+    /* A group's heading already says what the fields in it are about. */
+    bool is_named = !in_front || (!is_object && level.path[0] != '\0') ||
+                    strchr(key_form_of(sheet->shape).front, '#') == NULL;
+    html_wrap(html, is_named ? "<fieldset><legend>" : "<fieldset><legend class=\"unseen\">",
+              sheet_label(sheet, level, rule), "</legend>");
+    if (!in_front || (!is_object && level.path[0] == '\0')) {
+        html_wrap(html, "<p class=\"small\">", content_key_hint(&key, sheet->lang), "</p>");
+    }
+    sheet_put_problems(sheet, html, sheet_path(sheet, level, rule->key), false);
+    if (!is_object) {
+        put_entries(sheet, html, level, rule);
+    } else {
+        put_rows(sheet, html, sheet_inner(sheet, level, rule));
+    }
+    if (is_object && !in_front) {
+        html_put(html, "<div class=\"folded\">");
+        put_rest(sheet, html, sheet_inner(sheet, level, rule));
+        html_put(html, "</div>");
+    }
+    html_put(html, "</fieldset>");
+}
+
+static void put_key(struct sheet *sheet, struct html *html, struct level level,
+                    const struct rule *rule, bool in_front)
+{
+    enum control control = sheet_control(rule);
+    bool is_compound = control == CONTROL_OBJECT || control == CONTROL_ENTRIES;
+    const char *instead = key_words(sheet->lang, "editor_instead", level.shape->word, rule->key);
+    if (!sheet_offers(sheet, level, rule)) {
+        return;
+    }
+    begin_cell(sheet, html, level, rule,
+               is_compound || rule->type == VALUE_BODY || control == CONTROL_PICTURE ||
+                       (control == CONTROL_TICKS && !in_front)
+                   ? "key-cell whole-row"
+               : control == CONTROL_FLAG ? "key-cell flag"
+                                         : "key-cell",
+               false);
+    if (is_compound) {
+        put_compound(sheet, html, level, rule, in_front);
+    } else {
+        sheet_put_control(sheet, html, level, rule, in_front);
+    }
+    html_put(html, "</div>\n");
+    if (instead != NULL) {
+        begin_cell(sheet, html, level, rule, "key-cell", true);
+        html_wrap(html, "<div class=\"field\"><span>", sheet_label(sheet, level, rule),
+                  "</span><p class=\"locked\">");
+        html_icon(html, "lock");
+        html_wrap(html, "<small>", instead, "</small></p></div></div>\n");
+    }
+    if (in_front && str_equal(rule->key, "repeat")) {
+        begin_cell(sheet, html, level, rule, "key-cell whole-row", false);
+        sheet_put_dates(sheet, html);
+        html_put(html, "</div>\n");
+    }
+}
+
+/* ---- the three passes over a level ---- */
+
+static void put_rows(struct sheet *sheet, struct html *html, struct level level)
+{
+    const char *list = key_form_of(level.shape).front;
+    bool is_first = true;
+    for (const char *word; (word = key_list_next(&list, sheet->arena)) != NULL; is_first = false) {
+        if (word[0] == '#') {
+            html_put(html, is_first ? "<h2>" : "</div></div><div class=\"body\"><h2>");
+            html_word(html, "editor_group", word + 1);
+            html_put(html, "</h2><div class=\"key-row\">");
+            continue;
+        }
+        html_put(html, is_first ? "<div class=\"key-row\">" : "");
+        html_put(html, word[0] == '|' ? "</div><div class=\"key-row\">" : "");
+        const struct rule *rule =
+            rule_find(level.shape, arena_strndup(sheet->arena, word, strcspn(word, "?")));
+        if (rule != NULL && is_listed(sheet, level, rule)) {
+            put_key(sheet, html, level, rule, true);
+        }
+    }
+    html_put(html, is_first ? "<div class=\"key-row\">" : "");
+    for (size_t i = 0; i < level.shape->len; i++) {
+        const struct rule *rule = &level.shape->rules[i];
+        if (is_front(sheet, level, rule) && !is_listed(sheet, level, rule)) {
+            put_key(sheet, html, level, rule, true);
+        }
+    }
+    html_put(html, "</div>");
+}
+
+static void put_rest(struct sheet *sheet, struct html *html, struct level level)
+{
+    for (size_t i = 0; i < level.shape->len; i++) {
+        const struct rule *rule = &level.shape->rules[i];
+        if (!is_front(sheet, level, rule)) {
+            put_key(sheet, html, level, rule, false);
+        } else if (rule->type == VALUE_OBJECT && sheet_offers(sheet, level, rule)) {
+            put_rest(sheet, html, sheet_inner(sheet, level, rule));
+        }
+    }
+}
+
+static void put_english(struct sheet *sheet, struct html *html, struct level level)
+{
+    for (size_t i = 0; i < level.shape->len; i++) {
+        const struct rule *rule = &level.shape->rules[i];
+        if (!sheet_offers(sheet, level, rule)) {
+            continue;
+        }
+        if (sheet_control(rule) == CONTROL_TEXT) {
+            begin_cell(sheet, html, level, rule,
+                       rule->type == VALUE_BODY ? "key-cell whole-row" : "key-cell", false);
+            sheet_put_english(sheet, html, level, rule);
+            html_put(html, "</div>\n");
+        } else if (rule->type == VALUE_OBJECT) {
+            put_english(sheet, html, sheet_inner(sheet, level, rule));
+        }
+    }
+}
+
+void sheet_put_front(struct sheet *sheet, struct html *html)
+{
+    html_put(html, "<div class=\"body\">");
+    put_rows(sheet, html, sheet_top(sheet));
+    html_put(html, "</div>\n");
+}
+
+void sheet_put_folded(struct sheet *sheet, struct html *html)
+{
+    struct fold fold = begin_fold(sheet, html, MSG_EDITOR_MORE);
+    put_rest(sheet, html, sheet_top(sheet));
+    end_fold(sheet, html, fold);
+    fold = begin_fold(sheet, html, MSG_EDITOR_ENGLISH);
+    put_english(sheet, html, sheet_top(sheet));
+    end_fold(sheet, html, fold);
+}

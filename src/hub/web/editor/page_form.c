@@ -1,0 +1,409 @@
+/* The page with an object's form. Whatever is sent is first kept as the form's draft. Unless it is
+ * saved, the browser returns to the page, which is filled from that draft. */
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "hub/web/editor/editor.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/editor/sheet.h"
+#include "hub/web/form.h"
+#include "hub/web/frame.h"
+#include "hub/web/pictures/pictures.h"
+#include "hub/web/preview/preview.h"
+
+#define FORM_ID "editor"
+#define SHARED "shared"   /* the field that makes a new object one for all stations */
+#define AS_NEW "as_new"   /* the page has said that the object is gone, and will be made anew */
+#define CHECKED "checked" /* in the query: the page shows the form's problems */
+
+enum { NOT_FOUND = 404 };
+
+#define WORD(name, word) word,
+static const char *const visitor_words[] = {VISITOR_LIST(WORD)};
+#undef WORD
+enum { VISITORS = sizeof visitor_words / sizeof visitor_words[0] };
+
+static const struct section *find_section(const struct editor_place *place)
+{
+    const struct sections sections = sections_gather(store_mechanisms(place->turn->store));
+    return section_of_kind(&sections, place->kind);
+}
+
+/* The form of a new object is told apart from others by its tab. */
+static struct web_draft find_draft(const struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const char *link = place_link(place, place->page, place->id);
+    const char *titles[LANG_COUNT];
+    if (place->page != EDITOR_EDIT) {
+        link = counter_add_query(turn->arena, link, arena_printf(turn->arena, "tab=%s", turn->tab));
+    }
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *kind = text_word(lang, "file_kind", content_kind_word(place->kind));
+        titles[lang] = place->page == EDITOR_EDIT
+                           ? text_fmt(turn->arena, lang, MSG_EDITOR_CHANGING, kind)
+                           : place_say_new(place, lang);
+    }
+    return draft_for_page(&turn->author, link + 1, link,
+                          (struct text){titles[LANG_ZH], titles[LANG_EN]});
+}
+
+/* ---- the sheet ---- */
+
+static json_t *get_original(const struct editor_place *place, const struct shape *shape)
+{
+    json_t *object =
+        place->is_found ? objects_get(place->sitting->studio, place->kind, place->id) : NULL;
+    const char *own = place->page == EDITOR_COPY ? key_form_of(shape).automatic : "";
+    for (const char *key; (key = key_list_next(&own, place->turn->arena)) != NULL;) {
+        json_object_del(object, key);
+    }
+    if (place->page == EDITOR_COPY) {
+        json_object_del(object, "id");
+    }
+    return object != NULL ? object : json_object();
+}
+
+/* `sent` has the fields as a browser sends them, or is "" for a form that is opened afresh. */
+static struct sheet *open_sheet(const struct editor_place *place, const char *sent)
+{
+    struct turn *turn = place->turn;
+    const struct env *env = turn->counter->env;
+    struct sheet *sheet = arena_alloc(turn->arena, sizeof *sheet);
+    struct sheet_lists *lists = arena_alloc(turn->arena, sizeof *lists);
+    *lists = (struct sheet_lists){.arena = turn->arena};
+    *sheet = (struct sheet){.turn = turn,
+                            .lists = lists,
+                            .arena = turn->arena,
+                            .store = turn->store,
+                            .studio = place->sitting->studio,
+                            .station = place->sitting->station,
+                            .lang = turn->lang,
+                            .today = day_of_instant(env->wall(env->ctx)),
+                            .kind = place->kind,
+                            .shape = find_section(place)->shape,
+                            .is_new = place->page != EDITOR_EDIT || !place->is_found,
+                            .values = values_parse(sent, turn->arena),
+                            .sent = sent};
+    sheet->is_published = !sheet->is_new && place->entry.state != OBJECT_NEW;
+    sheet->seen = json_loads(values_get(sheet->values, VALUES_SEEN), 0, NULL);
+    if (!json_is_object(sheet->seen)) {
+        json_decref(sheet->seen);
+        sheet->seen = get_original(place, sheet->shape);
+        json_t *typed = json_copy(sheet->values);
+        sheet_fill(sheet);
+        json_object_update(sheet->values, typed);
+        json_decref(typed);
+    }
+    return sheet;
+}
+
+static void close_sheet(struct sheet *sheet)
+{
+    json_decref(sheet->values);
+    json_decref(sheet->seen);
+}
+
+static void catch_up(const struct editor_place *place, struct sheet *sheet)
+{
+    if (!sheet->is_new) {
+        json_t *now = get_original(place, sheet->shape);
+        sheet_merge(sheet, now);
+        json_decref(now);
+    }
+}
+
+static const char *home_path(const struct sheet *sheet, size_t visitor)
+{
+    return values_path(sheet->arena, OBJECT_PATH_HOMES, visitor_words[visitor]);
+}
+
+/* The caller owns *object, to which the change refers. */
+static struct object_change read_change(const struct editor_place *place, struct sheet *sheet,
+                                        json_t **object)
+{
+    *object = sheet_read(sheet);
+    struct object_change change = {.kind = place->kind,
+                                   .id = sheet->is_new ? NULL : place->id,
+                                   .object = *object,
+                                   .seen = sheet->is_new ? NULL : sheet->seen,
+                                   .is_shared = values_get(sheet->values, SHARED)[0] != '\0'};
+    if (sheet->is_new && place->kind != CONTENT_CALENDAR) {
+        json_object_del(*object, "id");
+    }
+    for (size_t i = 0; i < VISITORS; i++) {
+        change.homes |= values_get(sheet->values, home_path(sheet, i))[0] != '\0' ? 1U << i : 0;
+    }
+    return change;
+}
+
+/* Adds the checker's errors to the sheet. The caller owns the result's content. */
+static struct preview_subject try_sheet(const struct editor_place *place, struct sheet *sheet,
+                                        json_t **content)
+{
+    json_t *object = NULL;
+    size_t conflicts = sheet->problems_len;
+    struct object_change change = read_change(place, sheet, &object);
+    struct object_result result =
+        objects_try(sheet->studio, &change, sheet->lang, sheet->arena, content);
+    for (size_t i = 0; i < result.errors; i++) {
+        sheet_add_problem(sheet, result.problems[i].path, result.problems[i].text);
+    }
+    json_decref(object);
+    return (struct preview_subject){
+        .studio = sheet->studio,
+        /* A form that only staff fill in has no page at the kiosk. */
+        .kind = values_get(sheet->values, "for_staff")[0] != '\0' ? CONTENT_JOT : place->kind,
+        .id = result.id,
+        .content = *content,
+        .is_incomplete = result.errors > 0 || sheet->problems_len > conflicts,
+        .form = FORM_ID,
+        .follow = arena_printf(sheet->arena, EDITOR_FOLLOW "/%s", place->turn->rest)};
+}
+
+/* ---- the page ---- */
+
+static void put_tick(const struct sheet *sheet, struct html *html, const char *path, bool is_fixed,
+                     const char *label)
+{
+    buf_printf(&html->out,
+               "<label class=\"check\"><input type=\"checkbox\" name=\"" VALUES_PREFIX
+               "%s\" value=\"1\"%s>",
+               path,
+               is_fixed                                     ? " checked disabled"
+               : values_get(sheet->values, path)[0] != '\0' ? " checked"
+                                                            : "");
+    html_wrap(html, "", label, "</label>");
+}
+
+static void put_reach(const struct editor_place *place, struct sheet *sheet, struct html *html)
+{
+    if (key_form_of(sheet->shape).has_tile) {
+        html_wrap(html, "<div class=\"body\"><fieldset><legend><h2>",
+                  text_get(html->lang, MSG_EDITOR_HOMES), "</h2></legend><div class=\"ticks\">");
+        for (size_t i = 0; i < VISITORS; i++) {
+            put_tick(sheet, html, home_path(sheet, i),
+                     !sheet->is_new && (place->entry.homes >> i & 1U) != 0,
+                     text_word(html->lang, "visitor", visitor_words[i]));
+        }
+        html_put(html, "</div>");
+        sheet_put_problems(sheet, html, OBJECT_PATH_HOMES, true);
+        html_wrap(html, "<small>", text_get(html->lang, MSG_EDITOR_HOMES_HINT),
+                  "</small></fieldset></div>\n");
+    }
+    if (sheet->is_new && place->turn->member.station[0] == '\0' &&
+        find_section(place)->scope == SCOPE_ANY) {
+        html_put(html, "<div class=\"body\">");
+        put_tick(sheet, html, SHARED, false, text_get(html->lang, MSG_EDITOR_SHARE));
+        html_put(html, "</div>\n");
+    }
+}
+
+static void put_buttons(struct html *html, bool is_main)
+{
+    html_wrap(html, "<button class=\"btn\" form=\"" FORM_ID "\" name=\"do\" value=\"save\">",
+              text_get(html->lang, MSG_EDITOR_SAVE), "</button>");
+    buf_printf(&html->out,
+               "<button class=\"btn%s\" form=\"" FORM_ID "\" name=\"do\" value=\"publish\">",
+               is_main ? " primary" : "");
+    html_icon(html, "send");
+    html_wrap(html, "", text_get(html->lang, MSG_EDITOR_PUBLISH), "</button>");
+}
+
+static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
+                     struct web_draft draft)
+{
+    html_wrap(html,
+              "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
+              " action=\"" COUNTER_ROOT COUNTER_CONTENT "/",
+              place->turn->rest, "\">");
+    html_hidden(html, "token", html->token);
+    html_hidden(html, "station", sheet->station);
+    if (place->page != EDITOR_EDIT) {
+        html_hidden(html, "tab", place->turn->tab);
+    } else if (!place->is_found) {
+        html_hidden(html, AS_NEW, "1");
+    }
+    draft.fields = ""; /* The page has every choice already, so drafts.js need not restore any. */
+    draft_put_permit(html, &draft);
+    html_hidden(html, VALUES_PREFIX VALUES_SEEN, values_get(sheet->values, VALUES_SEEN));
+    sheet_put_front(sheet, html);
+    put_reach(place, sheet, html);
+    sheet_put_folded(sheet, html);
+    html_put(html, "<footer>");
+    if (!sheet->is_new && place->entry.may_retire) {
+        html_wrap(html, "<a class=\"btn plain\" href=\"" COUNTER_ROOT,
+                  place_link(place, EDITOR_RETIRE, place->id), "\">");
+        html_icon(html, "trash");
+        html_wrap(html, "", text_get(html->lang, MSG_EDITOR_RETIRE), "</a>");
+    }
+    html_put(html, "<span class=\"grow\"></span>");
+    put_buttons(html, false);
+    html_put(html, "</footer></form>\n");
+}
+
+/* A problem that has no field to be shown beside is shown here. */
+static void put_summary(const struct sheet *sheet, struct html *html)
+{
+    html_wrap(html, "<div class=\"notice bad\" role=\"alert\" id=\"problems\"><div>",
+              text_get(html->lang, MSG_EDITOR_NOT_SAVED), "");
+    for (size_t i = 0; i < sheet->problems_len; i++) {
+        html_wrap(html, "<p class=\"typed\">",
+                  sheet->problems[i].is_shown ? NULL : sheet->problems[i].text, "</p>");
+    }
+    html_put(html, "</div></div>\n");
+}
+
+static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
+{
+    place_begin_head(place, html, place_link(place, EDITOR_LIST, ""), place_kind_title(place),
+                     sheet->is_new ? place_say_new(place, html->lang) : place->entry.name);
+    /* Enter in a field presses the form's first button, which only checks. */
+    html_put(html, "<div class=\"line\"><button form=\"" FORM_ID
+                   "\" name=\"do\" value=\"check\" hidden></button>");
+    put_buttons(html, true);
+    html_put(html, "</div></div>\n");
+    bool is_for_all =
+        sheet->is_new ? find_section(place)->scope == SCOPE_ALL : place->entry.is_shared;
+    if (place->page == EDITOR_EDIT && !place->is_found) {
+        html_wrap(html, "<p class=\"notice warn\" role=\"alert\">",
+                  text_get(html->lang, MSG_EDITOR_GONE_MEANWHILE), "</p>\n");
+    } else if (is_for_all && store_catalogue(html->store)->stations_len > 1) {
+        html_wrap(html, "<p class=\"notice\">", text_get(html->lang, MSG_EDITOR_FOR_ALL), "</p>\n");
+    }
+}
+
+static enum counter_next put_page(const struct editor_place *place, struct sheet *sheet,
+                                  const struct web_draft *draft,
+                                  const struct preview_subject *subject)
+{
+    struct turn *turn = place->turn;
+    struct html html;
+    turn->query = strchr(draft->link, '?');
+    frame_begin(turn, &html, place_kind_title(place), "editing");
+    struct html form = html;
+    form.out = (struct buf){0};
+    put_form(place, sheet, &form, *draft);
+    put_head(place, sheet, &html);
+    if (sheet->problems_len > 0) {
+        put_summary(sheet, &html);
+    } else {
+        draft_put_notice(&html, draft);
+    }
+    html_put(&html, preview_can_show(subject->kind) ? "<div class=\"split narrow\">" : "<div>");
+    html_put(&html, html_end(&form));
+    preview_put_card(turn, &html, subject);
+    html_put(&html, "</div>\n");
+    return frame_end(turn, &html);
+}
+
+enum counter_next editor_show_form(const struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    struct web_draft draft = find_draft(place);
+    const char *tab = turn_query(turn, "tab"), *checked = turn_query(turn, CHECKED);
+    bool is_typed = draft.fields[0] != '\0';
+    if (place->page != EDITOR_NEW && !place->is_found && !is_typed) {
+        counter_refuse(turn, NOT_FOUND, MSG_EDITOR_NO_SUCH);
+        return COUNTER_ANSWERS;
+    }
+    if (place->page != EDITOR_EDIT && (tab == NULL || !str_equal(tab, turn->tab))) {
+        return turn_go(turn, draft.link);
+    }
+    struct sheet *sheet = open_sheet(place, draft.fields);
+    json_t *content = NULL;
+    /* A draft does not keep the name of a file that was chosen and not uploaded. */
+    if (checked != NULL && str_equal(checked, PICTURES_FILE_FIELD)) {
+        sheet->sent = arena_printf(turn->arena, "%s" PICTURES_FILE_FIELD "=1", draft.fields);
+    }
+    catch_up(place, sheet);
+    size_t conflicts = sheet->problems_len;
+    struct preview_subject subject = try_sheet(place, sheet, &content);
+    sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
+    sheet->focus = sheet->problems_len > 0      ? sheet->problems[0].path
+                   : sheet->is_new && !is_typed ? ""
+                                                : turn_query(turn, "focus");
+    enum counter_next next = put_page(place, sheet, &draft, &subject);
+    json_decref(content);
+    close_sheet(sheet);
+    return next;
+}
+
+enum counter_next editor_follow_form(const struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const struct env *env = turn->counter->env;
+    struct sheet *sheet = open_sheet(place, turn->request->form);
+    struct html html = {turn->arena, turn->store, turn->lang, .now = env->wall(env->ctx)};
+    json_t *content = NULL;
+    catch_up(place, sheet);
+    sheet_prune(sheet);
+    struct preview_subject subject = try_sheet(place, sheet, &content);
+    if (rule_find(sheet->shape, "repeat") != NULL) {
+        sheet_put_dates(sheet, &html);
+    }
+    preview_put_card(turn, &html, &subject);
+    counter_answer_page(turn->answer, 200, html_end(&html));
+    json_decref(content);
+    close_sheet(sheet);
+    return COUNTER_ANSWERS;
+}
+
+/* ---- the form arrives ---- */
+
+static bool save(const struct editor_place *place, struct sheet *sheet)
+{
+    const char *form = place->turn->request->form;
+    size_t len = 0;
+    json_t *object = NULL;
+    if (hash_text(HASH_BEGIN, form) == place->sitting->form) {
+        return true; /* A double click has sent it twice. */
+    }
+    if (place->page == EDITOR_EDIT && !place->is_found && form_find(form, AS_NEW, &len) == NULL) {
+        return false;
+    }
+    /* The merge is made on a copy, so that the page can still show what has conflicted. */
+    struct sheet merged = *sheet;
+    merged.values = json_copy(sheet->values);
+    json_incref(merged.seen);
+    catch_up(place, &merged);
+    struct object_change change = read_change(place, &merged, &object);
+    bool is_saved =
+        merged.problems_len == 0 &&
+        objects_put(place->sitting->studio, &change, sheet->lang, sheet->arena).errors == 0;
+    json_decref(object);
+    close_sheet(&merged);
+    return is_saved;
+}
+
+enum counter_next editor_take_form(const struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const char *form = turn->request->form;
+    const char *command = form_take_pasted(form, "do", false, turn->arena);
+    struct web_draft draft = find_draft(place);
+    struct sheet *sheet = open_sheet(place, form);
+    bool is_to_review = str_equal(command, "publish"), is_saved = false;
+    size_t file_len = 0;
+    (void)form_find(form, PICTURES_FILE_FIELD, &file_len);
+    const char *query = file_len > 0 ? CHECKED "=" PICTURES_FILE_FIELD : CHECKED "=1";
+    if (is_to_review || str_equal(command, "save")) {
+        sheet_prune(sheet);
+        is_saved = save(place, sheet);
+    } else if (strchr(command, ':') != NULL) {
+        query = arena_printf(turn->arena, "focus=%s", sheet_rearrange(sheet, command));
+    }
+    if (!is_saved) {
+        sheet_name_entries(sheet);
+        draft.fields = values_encode(sheet->values, turn->arena);
+    }
+    close_sheet(sheet);
+    if (is_saved) {
+        counter_discard_draft(turn, draft.key);
+        return place_go_on(place, is_to_review);
+    }
+    counter_keep_draft(turn, &draft);
+    return turn_go(turn, counter_add_query(turn->arena, draft.link, query));
+}

@@ -1,0 +1,266 @@
+/* The editor's start page with the kinds of content, and the list of each kind. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "hub/web/editor/editor.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+#include "hub/web/page_studio.h"
+
+/* A longer list gets a search field. */
+enum { SHORT_LIST_MOST = 20, SUMMARY_MOST = 8 };
+
+static const char *const kind_icons[CONTENT_KIND_COUNT] = {
+    [CONTENT_SERIES] = "calendar",  [CONTENT_SERVICE] = "hand",   [CONTENT_ROOM] = "room",
+    [CONTENT_PAGE] = "info",        [CONTENT_REQUEST] = "doc",    [CONTENT_LENDABLE] = "umbrella",
+    [CONTENT_SUPPLY] = "gift",      [CONTENT_QUEUE] = "queue",    [CONTENT_DUTY] = "phone",
+    [CONTENT_CALENDAR] = "lantern", [CONTENT_SUBJECT] = "search", [CONTENT_CATEGORY] = "blocks",
+    [CONTENT_STATION] = "home",     [CONTENT_GRID] = "map",       [CONTENT_ESTATE] = "building"};
+
+static const char *kind_icon(enum content_kind kind)
+{
+    return kind_icons[kind] != NULL ? kind_icons[kind] : "list";
+}
+
+static void put_unpublished(const struct editor_place *place, struct html *html)
+{
+    const struct turn *turn = place->turn;
+    const char *reminder = studio_reminder(turn->store, &turn->member, place->sitting->station,
+                                           turn->lang, turn->arena);
+    if (turn_query(turn, "saved") != NULL) {
+        /* The review page has the news if the hub could not store the draft. */
+        struct studio_page review =
+            studio_page(place->sitting->studio, STUDIO_REVIEW, turn->lang, turn->arena);
+        bool is_well = true;
+        for (size_t i = 0; i < review.n; i++) {
+            if (review.parts[i].kind == OUTLINE_NOTE && review.parts[i].tone == OUTLINE_WRONG) {
+                html_wrap(html, "<p class=\"notice bad\" role=\"alert\">", review.parts[i].label,
+                          "</p>\n");
+                is_well = false;
+            }
+        }
+        html_wrap(html, "<p class=\"notice good\" role=\"status\">",
+                  is_well ? text_get(turn->lang, MSG_EDITOR_SAVED) : NULL, "</p>\n");
+    }
+    if (reminder != NULL) {
+        html_wrap(html, "<p class=\"notice warn to-publish\"><span class=\"grow text\">", reminder,
+                  "</span>");
+        html_wrap(html, "<a class=\"btn little\" href=\"" COUNTER_ROOT, place_review_link(place),
+                  "\">");
+        html_wrap(html, "", text_get(turn->lang, MSG_EDITOR_TO_REVIEW), "</a></p>\n");
+    }
+}
+
+static void put_add(const struct editor_place *place, struct html *html, bool is_main)
+{
+    const char *words = place_say_new(place, html->lang);
+    if (!objects_may_create(place->sitting->studio, place->kind)) {
+        return;
+    }
+    html_put(html, is_main ? "<a class=\"btn primary\"" : "<a class=\"btn little\"");
+    html_wrap(html, " href=\"" COUNTER_ROOT, place_link(place, EDITOR_NEW, ""), "\">");
+    html_icon(html, "plus");
+    html_text(html, is_main ? words : text_get(html->lang, MSG_EDITOR_ADD_ONE));
+    html_wrap(html, "<span class=\"unseen\"> ", is_main ? NULL : place_kind_title(place),
+              "</span>");
+    html_put(html, "</a>");
+}
+
+/* ---- the start page ---- */
+
+static void put_kind(const struct editor_place *place, struct html *html)
+{
+    const struct object_entry *all = NULL;
+    size_t n = objects_list(place->sitting->studio, place->kind, html->lang, html->arena, &all);
+    bool is_only = n == 1 && !objects_may_create(place->sitting->studio, place->kind);
+    html_put(html, "<li class=\"card\">");
+    html_icon(html, kind_icon(place->kind));
+    html_wrap(html, "<span class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT,
+              is_only && all[0].may_edit ? place_link(place, EDITOR_EDIT, all[0].id)
+                                         : place_link(place, EDITOR_LIST, ""),
+              "\">");
+    html_wrap(html, "", place_kind_title(place), "</a>");
+    html_wrap(html, " <span class=\"tag\">", is_only ? NULL : text_number(html->arena, (int64_t)n),
+              "</span>");
+    html_wrap(html, "<small>",
+              text_word(html->lang, "editor_about", content_kind_word(place->kind)), "</small>");
+    html_put(html, "</span>");
+    put_add(place, html, false);
+    html_put(html, "</li>\n");
+}
+
+static void put_stations(const struct editor_place *place, struct html *html)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    if (place->turn->member.station[0] != '\0' || catalogue->stations_len < 2) {
+        return;
+    }
+    html_wrap(html, "<nav class=\"tabs\" aria-label=\"", text_get(html->lang, MSG_WEB_STATIONS),
+              "\">");
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        const struct station *station = &catalogue->stations[i];
+        html_wrap(html, "<a href=\"" COUNTER_ROOT COUNTER_CONTENT "?station=", station->id,
+                  str_equal(station->id, place->sitting->station) ? "\" aria-current=\"true\">"
+                                                                  : "\">");
+        html_wrap(html, "", text_in(station->name, html->lang), "</a>");
+    }
+    html_put(html, "</nav>\n");
+}
+
+enum counter_next editor_show_kinds(struct turn *turn)
+{
+    struct editor_place place;
+    struct html html;
+    enum content_kind kinds[CONTENT_KIND_COUNT];
+    if (!place_enter(turn, &place)) {
+        return COUNTER_ANSWERS;
+    }
+    turn->query = strchr(place_start(&place), '?');
+    frame_begin(turn, &html, NULL, "editing");
+    place_begin_head(&place, &html, NULL, NULL, text_get(turn->lang, MSG_EDITOR_TITLE));
+    html_wrap(&html, "<a class=\"btn\" href=\"",
+              studio_link(turn->arena, place.sitting->station, STUDIO_RECORDS), "\">");
+    html_wrap(&html, "", text_get(turn->lang, MSG_STUDIO_RECORDS), "</a></div>\n");
+    put_stations(&place, &html);
+    put_unpublished(&place, &html);
+    html_put(&html, "<ul class=\"content-kinds\">\n");
+    for (size_t i = 0, n = objects_kinds(place.sitting->studio, kinds); i < n; i++) {
+        place.kind = kinds[i];
+        if (place.kind != CONTENT_PHOTO) { /* A picture is edited with its page. */
+            put_kind(&place, &html);
+        }
+    }
+    html_put(&html, "</ul>\n");
+    return frame_end(turn, &html);
+}
+
+/* ---- a list ---- */
+
+/* Says enough to tell two objects of the same name apart, such as two duties. */
+static const char *summarise(const struct html *html, const json_t *object)
+{
+    const json_t *repeat = json_object_get(object, "repeat");
+    const json_t *weekdays = json_object_get(repeat != NULL ? repeat : object, "weekdays");
+    const char *days[SUMMARY_MOST], *summary = "";
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(weekdays) && n < SUMMARY_MOST; i++) {
+        days[n] = text_word(html->lang, "key_word.weekdays",
+                            json_text_only(json_array_get(weekdays, i), LANG_ZH));
+        n += days[n] != NULL;
+    }
+    const char *starts = json_word(object, "starts");
+    const char *parts[] = {
+        n > 0 ? text_join(html->arena, html->lang, days, n) : "",
+        starts[0] != '\0' ? arena_printf(html->arena, "%s–%s", starts, json_word(object, "ends"))
+                          : "",
+        json_text(json_object_get(object, "line"), html->lang), json_word(object, "phone"),
+        json_word(object, "zh")};
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        summary = arena_printf(html->arena, "%s%s%s", summary,
+                               summary[0] != '\0' && parts[i][0] != '\0' ? " · " : "", parts[i]);
+    }
+    return summary;
+}
+
+static void put_tag(struct html *html, bool is_shown, const char *colour, enum msg label)
+{
+    if (is_shown) {
+        buf_printf(&html->out, " <span class=\"tag %s\">", colour);
+        html_wrap(html, "", text_get(html->lang, label), "</span>");
+    }
+}
+
+static void put_row(const struct editor_place *place, struct html *html,
+                    const struct object_entry *entry, const char *icon, const char *summary)
+{
+    html_put(html, "<li>");
+    html_icon(html, icon[0] != '\0' ? icon : kind_icon(place->kind));
+    html_put(html, "<span class=\"grow\">");
+    if (entry->may_edit) {
+        html_wrap(html, "<a class=\"open\" href=\"" COUNTER_ROOT,
+                  place_link(place, EDITOR_EDIT, entry->id), "\">");
+    }
+    html_text(html, entry->name);
+    html_put(html, entry->may_edit ? "</a>" : "");
+    put_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW);
+    put_tag(html, entry->state == OBJECT_CHANGED, "yellow", MSG_EDITOR_IS_CHANGED);
+    put_tag(html, entry->homes != 0, "green", MSG_EDITOR_IS_ON_HOME);
+    put_tag(html, entry->is_shared, "blue", MSG_EDITOR_IS_SHARED);
+    html_wrap(html, "<small>", summary, "</small>");
+    html_put(html, "</span>");
+    /* Next year's dates have nothing in common with this year's. */
+    if (objects_may_create(place->sitting->studio, place->kind) &&
+        place->kind != CONTENT_CALENDAR) {
+        html_wrap(html, "<a class=\"btn little\" href=\"" COUNTER_ROOT,
+                  place_link(place, EDITOR_COPY, entry->id), "\">");
+        html_msg(html, MSG_EDITOR_COPY);
+        html_wrap(html, "<span class=\"unseen\"> ", entry->name, "</span>");
+        html_put(html, "</a>");
+    }
+    html_put(html, "</li>\n");
+}
+
+static void put_filter(const struct editor_place *place, struct html *html, const char *words)
+{
+    html_wrap(html, "<form class=\"filters\" action=\"" COUNTER_ROOT COUNTER_CONTENT "/",
+              content_kind_word(place->kind), "\">");
+    html_hidden(html, "station", place->sitting->station);
+    html_wrap(html, "<input class=\"grow\" type=\"search\" name=\"words\" aria-label=\"",
+              text_get(html->lang, MSG_EDITOR_FILTER), "\"");
+    html_wrap(html, " placeholder=\"", text_get(html->lang, MSG_EDITOR_FILTER), "\"");
+    html_wrap(html, " value=\"", words, "\"");
+    html_wrap(html, "><button class=\"btn\">", text_get(html->lang, MSG_WEB_SEARCH),
+              "</button></form>\n");
+}
+
+static void put_rows(const struct editor_place *place, struct html *html, const char *words)
+{
+    const struct studio *studio = place->sitting->studio;
+    const struct object_entry *all = NULL;
+    size_t n = objects_list(studio, place->kind, html->lang, html->arena, &all), shown = 0;
+    bool has_foreign = false;
+    if (n > SHORT_LIST_MOST || words[0] != '\0') {
+        put_filter(place, html, words);
+    }
+    /* Objects with unpublished changes come first. */
+    for (size_t i = 0; i < 2 * n; i++) {
+        const struct object_entry *entry = &all[i < n ? i : i - n];
+        if ((entry->state == OBJECT_PUBLISHED) == (i < n)) {
+            continue;
+        }
+        json_t *object = objects_get(studio, place->kind, entry->id);
+        const char *summary = summarise(html, object);
+        if (strstr(entry->name, words) != NULL || strstr(summary, words) != NULL) {
+            html_put(html, shown++ == 0 ? "<ul class=\"rows\">\n" : "");
+            put_row(place, html, entry, json_word(object, "icon"), summary);
+            has_foreign = has_foreign || (entry->is_shared && !entry->may_edit);
+        }
+        json_decref(object);
+    }
+    html_put(html, shown > 0 ? "</ul>" : "");
+    html_wrap(html, "<p class=\"empty\">",
+              shown > 0 ? NULL
+                        : text_get(html->lang, n > 0 ? MSG_EDITOR_NO_MATCH : MSG_EDITOR_EMPTY),
+              "</p>");
+    html_wrap(html, "<footer class=\"small\">",
+              has_foreign ? text_get(html->lang, MSG_EDITOR_SHARED_NOT_YOURS) : NULL, "</footer>");
+}
+
+enum counter_next editor_show_list(const struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const char *words = turn_query(turn, "words");
+    struct html html;
+    turn->query = strchr(place_start(place), '?');
+    frame_begin(turn, &html, place_kind_title(place), "editing column");
+    place_begin_head(place, &html, place_start(place), text_get(turn->lang, MSG_EDITOR_TITLE),
+                     place_kind_title(place));
+    put_add(place, &html, true);
+    html_put(&html, "</div>\n");
+    put_unpublished(place, &html);
+    html_put(&html, "<div class=\"card content-list\">");
+    put_rows(place, &html, words != NULL ? words : "");
+    html_put(&html, "</div>\n");
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,209 @@
+#include "hub/web/editor/place.h"
+
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/check.h"
+#include "hub/web/editor/editor.h"
+#include "hub/web/page_studio.h"
+
+enum { FORBIDDEN = 403, NOT_FOUND = 404 };
+
+static const char *const page_words[] = {[EDITOR_LIST] = "",
+                                         [EDITOR_NEW] = "new",
+                                         [EDITOR_COPY] = "copy",
+                                         [EDITOR_EDIT] = "edit",
+                                         [EDITOR_RETIRE] = "retire"};
+
+static const char *find_station(const struct turn *turn)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    const char *named[] = {turn->station, turn->member.station, turn->session->station};
+    for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
+        if (named[i][0] != '\0') {
+            return named[i];
+        }
+    }
+    return catalogue != NULL && catalogue->stations_len > 0 ? catalogue->stations[0].id : "";
+}
+
+bool place_enter(struct turn *turn, struct editor_place *out)
+{
+    *out = (struct editor_place){turn, editing_enter(turn, find_station(turn)), .id = ""};
+    if (out->sitting != NULL) {
+        /* The frame then shows the station that is being edited. */
+        (void)str_copy(turn->station, sizeof turn->station, out->sitting->station);
+    }
+    return out->sitting != NULL;
+}
+
+/* ---- links and headings ---- */
+
+static const char *add_station(const struct editor_place *place, const char *link)
+{
+    const struct turn *turn = place->turn;
+    return turn->member.station[0] == '\0'
+               ? arena_printf(turn->arena, "%s?station=%s", link, place->sitting->station)
+               : link;
+}
+
+const char *place_start(const struct editor_place *place)
+{
+    return add_station(place, COUNTER_CONTENT);
+}
+
+const char *place_link(const struct editor_place *place, enum editor_page page, const char *id)
+{
+    return add_station(place,
+                       arena_printf(place->turn->arena, COUNTER_CONTENT "/%s%s%s%s%s",
+                                    content_kind_word(place->kind), page != EDITOR_LIST ? "/" : "",
+                                    page_words[page], id[0] != '\0' ? "/" : "", id));
+}
+
+const char *place_review_link(const struct editor_place *place)
+{
+    return studio_link(place->turn->arena, place->sitting->station, STUDIO_REVIEW) +
+           strlen(COUNTER_ROOT);
+}
+
+const char *place_kind_title(const struct editor_place *place)
+{
+    const char *word = content_kind_word(place->kind);
+    const char *title = text_word(place->turn->lang, "editor_kind", word);
+    return title != NULL ? title : text_word(place->turn->lang, "file_kind", word);
+}
+
+const char *place_say_new(const struct editor_place *place, enum lang lang)
+{
+    const char *own = text_word(lang, "editor_new", content_kind_word(place->kind));
+    return own != NULL ? own : text_get(lang, MSG_EDITOR_ADD_ONE);
+}
+
+void place_begin_head(const struct editor_place *place, struct html *html, const char *up,
+                      const char *up_label, const char *title)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct station *station = catalogue_find_station(catalogue, place->sitting->station);
+    html_put(html, "<div class=\"head\"><div class=\"grow text\">");
+    if (up != NULL) {
+        html_wrap(html, "<a class=\"crumb\" href=\"" COUNTER_ROOT, up, "\">");
+        html_icon_as(html, "back", "i caret");
+        html_wrap(html, " ", up_label, "</a>");
+    }
+    html_wrap(html, "<h1>", title, "");
+    if (place->turn->member.station[0] == '\0' && catalogue->stations_len > 1) {
+        html_wrap(html, " <small>", text_in(station->name, html->lang), "</small>");
+    }
+    html_put(html, "</h1></div>");
+}
+
+/* ---- from an address to its page ---- */
+
+static const char *next_step(const char **at, struct arena *arena)
+{
+    const char *step = *at;
+    size_t len = strcspn(step, "/");
+    *at += len + (step[len] == '/');
+    return arena_strndup(arena, step, len);
+}
+
+static bool parse(struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const char *at = turn->rest;
+    place->kind = thing_kind(&(struct thing){.kind = next_step(&at, turn->arena)});
+    const char *word = next_step(&at, turn->arena);
+    while (place->page < EDITOR_RETIRE && !str_equal(page_words[place->page], word)) {
+        place->page++;
+    }
+    place->id = at;
+    return place->kind < CONTENT_KIND_COUNT && place->kind != CONTENT_PHOTO &&
+           str_equal(page_words[place->page], word) &&
+           (place->page > EDITOR_NEW ? id_is_valid(at) : at[0] == '\0');
+}
+
+static bool is_allowed(const struct editor_place *place)
+{
+    const struct studio *studio = place->sitting->studio;
+    switch (place->page) {
+    case EDITOR_LIST:
+        break;
+    case EDITOR_NEW:
+    case EDITOR_COPY:
+        return objects_may_create(studio, place->kind);
+    case EDITOR_EDIT:
+        return place->is_found ? place->entry.may_edit : objects_may_create(studio, place->kind);
+    case EDITOR_RETIRE:
+        return !place->is_found || place->entry.may_retire;
+    }
+    return true;
+}
+
+/* Returns false if it has made a refusal the answer. */
+static bool find(struct turn *turn, struct editor_place *place)
+{
+    /* A form's draft is discarded only once its object is saved. */
+    turn->job->uses_kept = false;
+    if (!place_enter(turn, place)) {
+        return false;
+    }
+    if (!parse(place)) {
+        counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
+        return false;
+    }
+    const struct studio *studio = place->sitting->studio;
+    place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,
+                                                           turn->lang, turn->arena, &place->entry);
+    if (!objects_may_edit(studio, place->kind) || !is_allowed(place)) {
+        counter_refuse(turn, FORBIDDEN,
+                       place->is_found && place->entry.is_shared ? MSG_EDITOR_SHARED_NOT_YOURS
+                                                                 : MSG_EDITOR_NOT_YOURS);
+        return false;
+    }
+    return true;
+}
+
+enum counter_next editor_show(struct turn *turn)
+{
+    struct editor_place place;
+    if (!find(turn, &place)) {
+        return COUNTER_ANSWERS;
+    }
+    return place.page == EDITOR_LIST     ? editor_show_list(&place)
+           : place.page == EDITOR_RETIRE ? editor_show_retire(&place)
+                                         : editor_show_form(&place);
+}
+
+enum counter_next editor_take(struct turn *turn)
+{
+    struct editor_place place;
+    if (!find(turn, &place)) {
+        return COUNTER_ANSWERS;
+    }
+    return place.page == EDITOR_LIST     ? turn_go(turn, place_link(&place, EDITOR_LIST, ""))
+           : place.page == EDITOR_RETIRE ? editor_take_retire(&place)
+                                         : editor_take_form(&place);
+}
+
+enum counter_next editor_follow(struct turn *turn)
+{
+    struct editor_place place;
+    return find(turn, &place) ? editor_follow_form(&place) : COUNTER_ANSWERS;
+}
+
+enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
+{
+    struct turn *turn = place->turn;
+    struct sitting *sitting = place->sitting;
+    const char *link =
+        is_to_review
+            ? place_review_link(place)
+            : counter_add_query(turn->arena, place_link(place, EDITOR_LIST, ""), "saved=1");
+    /* A review page that is open in another tab must not publish this step unseen. */
+    sitting->steps++;
+    sitting->form = hash_text(HASH_BEGIN, turn->request->form);
+    (void)str_copy(sitting->shown, sizeof sitting->shown, STUDIO_REVIEW);
+    return editing_go_to(turn, sitting, arena_printf(turn->arena, COUNTER_ROOT "%s", link));
+}

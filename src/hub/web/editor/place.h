@@ -1,0 +1,45 @@
+/* The station, kind and object that an address of the editor names (hub/web/editor/editor.h). */
+#ifndef HUB_WEB_EDITOR_PLACE_H
+#define HUB_WEB_EDITOR_PLACE_H
+
+#include "features/studio/objects.h"
+#include "hub/web/editing.h"
+
+enum editor_page { EDITOR_LIST, EDITOR_NEW, EDITOR_COPY, EDITOR_EDIT, EDITOR_RETIRE };
+
+struct editor_place {
+    struct turn *turn;
+    struct sitting *sitting;
+    enum content_kind kind;
+    enum editor_page page;
+    const char *id; /* "" for a list or a new object */
+    bool is_found;  /* the draft has an object with this id */
+    struct object_entry entry;
+};
+
+/* ---- place.c ---- */
+/* Returns false if the member may not edit the station's content. The answer then says so. */
+bool place_enter(struct turn *turn, struct editor_place *out);
+/* Both return an address that follows COUNTER_ROOT. */
+const char *place_start(const struct editor_place *place);
+const char *place_link(const struct editor_place *place, enum editor_page page, const char *id);
+const char *place_review_link(const struct editor_place *place);
+/* Returns the name of the kind as a heading. */
+const char *place_kind_title(const struct editor_place *place);
+const char *place_say_new(const struct editor_place *place, enum lang lang);
+/* Opens the page's head, with a way back to `up` unless that is NULL. The caller closes the div. */
+void place_begin_head(const struct editor_place *place, struct html *html, const char *up,
+                      const char *up_label, const char *title);
+/* Notes that the form of this request has changed the draft, and goes on to the review page or to
+ * the list. */
+enum counter_next place_go_on(const struct editor_place *place, bool is_to_review);
+
+/* ---- page_lists.c, page_form.c and page_retire.c ---- */
+enum counter_next editor_show_list(const struct editor_place *place);
+enum counter_next editor_show_form(const struct editor_place *place);
+enum counter_next editor_take_form(const struct editor_place *place);
+enum counter_next editor_follow_form(const struct editor_place *place);
+enum counter_next editor_show_retire(const struct editor_place *place);
+enum counter_next editor_take_retire(const struct editor_place *place);
+
+#endif

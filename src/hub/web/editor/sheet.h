@@ -1,0 +1,145 @@
+/* A sheet is one object while it is being edited. The files of this folder walk the table of
+ * content keys to fill its fields, to write them as HTML, and to turn them into an object again. */
+#ifndef HUB_WEB_EDITOR_SHEET_H
+#define HUB_WEB_EDITOR_SHEET_H
+
+#include "core/content/load/key_forms.h"
+#include "core/pages/html.h"
+#include "features/studio/objects.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/editor/values.h"
+
+enum { SHEET_PROBLEMS_MAX = 100 };
+
+struct sheet_problem {
+    const char *path, *text;
+    bool is_shown; /* it has been written beside its field */
+};
+
+/* The objects that fields may refer to. Each kind is listed once, when a field first needs it. */
+struct sheet_lists {
+    struct arena *arena;
+    const struct object_entry *all[CONTENT_KIND_COUNT];
+    size_t n[CONTENT_KIND_COUNT];
+    bool is_listed[CONTENT_KIND_COUNT];
+};
+
+struct sheet {
+    const struct turn *turn;
+    struct arena *arena;
+    struct store *store;
+    const struct studio *studio;
+    struct sheet_lists *lists;
+    const char *station;
+    enum lang lang;
+    day_number today;
+    enum content_kind kind;
+    const struct shape *shape;
+    bool is_new, is_published;
+    json_t *values;   /* owned (hub/web/editor/values.h) */
+    const char *sent; /* the fields as a browser sends them, for the picture's field */
+    json_t *seen;     /* owned: the object that the form began with, or an empty one */
+    struct sheet_problem problems[SHEET_PROBLEMS_MAX];
+    size_t problems_len;
+    const char *focus; /* the first field at or below this path gets the focus; NULL: none does */
+    size_t marks;      /* counts the problems and the focus as they are written */
+};
+
+/* The sheet's object, or an object inside it. */
+struct level {
+    const struct shape *shape;
+    const char *path;
+    const json_t *seen;  /* NULL if it is new */
+    bool may_be_missing; /* it is optional, so even its required keys can be left empty */
+};
+
+/* How a key is edited. */
+enum control {
+    CONTROL_TEXT,    /* Chinese, with English beside it */
+    CONTROL_TYPED,   /* a number, a time, a phone number, or one or more dates */
+    CONTROL_STRING,  /* words without a language */
+    CONTROL_LINES,   /* a list of such words, one entry in each line */
+    CONTROL_FLAG,    /* a check box */
+    CONTROL_CHOICE,  /* one of sheet_choices */
+    CONTROL_TICKS,   /* any of a few choices */
+    CONTROL_CHOICES, /* any of many choices */
+    CONTROL_PICTURE,
+    CONTROL_OBJECT,
+    CONTROL_ENTRIES, /* a list of objects */
+};
+
+/* ---- walk.c ---- */
+enum control sheet_control(const struct rule *rule);
+struct level sheet_top(const struct sheet *sheet);
+struct level sheet_inner(const struct sheet *sheet, struct level level, const struct rule *rule);
+struct level sheet_entry(const struct sheet *sheet, struct level level, const struct rule *rule,
+                         size_t place);
+size_t sheet_count(const struct sheet *sheet, struct level level, const struct rule *rule);
+const char *sheet_path(const struct sheet *sheet, struct level level, const char *key);
+const char *sheet_value(const struct sheet *sheet, struct level level, const char *key);
+/* Whether the key has a field. A key without one keeps its value. */
+bool sheet_offers(const struct sheet *sheet, struct level level, const struct rule *rule);
+/* Whether the key applies, given the other fields (struct key_condition). */
+bool sheet_applies(const struct sheet *sheet, struct level level, const struct rule *rule);
+bool sheet_is_locked(const struct sheet *sheet, struct level level, const struct rule *rule);
+/* Keeps the first problem of each path. */
+void sheet_add_problem(struct sheet *sheet, const char *path, const char *text);
+
+/* ---- fill.c: from an object to fields ---- */
+/* Returns what the field of a number, a word or a flag holds for this value. */
+const char *sheet_spell(const struct sheet *sheet, const struct rule *rule, const json_t *value);
+void sheet_fill_key(const struct sheet *sheet, json_t *values, const char *path,
+                    const struct rule *rule, const json_t *value);
+/* Writes sheet->seen into its hidden field. */
+void sheet_note_seen(struct sheet *sheet);
+/* Fills the fields from sheet->seen, or with the defaults if that is empty. */
+void sheet_fill(struct sheet *sheet);
+/* Carries out "add:LIST", "remove:ENTRY", "up:ENTRY" or "down:ENTRY". Returns the path that should
+ * get the focus, or "" if the sheet has no such list or entry. */
+const char *sheet_rearrange(struct sheet *sheet, const char *command);
+/* Removes the entries that were added and left empty. */
+void sheet_prune(struct sheet *sheet);
+
+/* ---- read.c: from fields to an object ---- */
+/* The caller owns the result. A value that cannot be read becomes a problem of the sheet. */
+json_t *sheet_read(struct sheet *sheet);
+/* Gives new entries their ids, so that other fields can refer to them. */
+void sheet_name_entries(struct sheet *sheet);
+
+/* ---- merge.c ---- */
+/* Makes `now`, the object as it is by now, the one that the form began with. Untouched fields take
+ * its values. A field that was changed on both sides keeps what was typed, and gets a problem. */
+void sheet_merge(struct sheet *sheet, const json_t *now);
+
+/* ---- choices.c ---- */
+struct choice {
+    const char *value, *label;
+    const char *group; /* the kind of object that it is, or NULL */
+};
+struct choices {
+    struct choice *all;
+    size_t n, size;
+};
+struct choices sheet_choices(const struct sheet *sheet, struct level level,
+                             const struct rule *rule);
+
+/* ---- controls.c and layout.c: HTML ---- */
+const char *sheet_label(const struct sheet *sheet, struct level level, const struct rule *rule);
+/* Writes the problems of exactly this path, or also those below it. */
+void sheet_put_problems(struct sheet *sheet, struct html *html, const char *path, bool with_inner);
+/* Writes " autofocus" if the focus belongs to this path. */
+void sheet_put_focus(struct sheet *sheet, struct html *html, const char *path);
+/* Writes the field of a key that is no object and no list of objects. */
+void sheet_put_control(struct sheet *sheet, struct html *html, struct level level,
+                       const struct rule *rule, bool is_front);
+void sheet_put_english(struct sheet *sheet, struct html *html, struct level level,
+                       const struct rule *rule);
+/* The fields that are always in view, and those that are folded away. */
+void sheet_put_front(struct sheet *sheet, struct html *html);
+void sheet_put_folded(struct sheet *sheet, struct html *html);
+
+/* ---- dates.c ---- */
+/* Writes the next dates of the object's rhythm. */
+void sheet_put_dates(const struct sheet *sheet, struct html *html);
+
+#endif

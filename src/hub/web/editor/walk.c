@@ -1,0 +1,139 @@
+/* The questions that each walk over a sheet asks about a key. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/copy.h"
+#include "hub/web/editor/sheet.h"
+
+enum { TICKS_MOST = 12 };
+
+static enum control list_control(const struct rule *item)
+{
+    switch (item->type) {
+    case VALUE_OBJECT:
+        return CONTROL_ENTRIES;
+    case VALUE_WORD:
+        return CONTROL_TICKS;
+    case VALUE_INT:
+        return item->max - item->min < TICKS_MOST ? CONTROL_TICKS : CONTROL_TYPED;
+    case VALUE_REF:
+        return CONTROL_CHOICES;
+    case VALUE_DATE:
+    case VALUE_CLOCK:
+    case VALUE_TENTHS:
+        return CONTROL_TYPED;
+    default:
+        return CONTROL_LINES;
+    }
+}
+
+enum control sheet_control(const struct rule *rule)
+{
+    switch (rule->type) {
+    case VALUE_TEXT:
+    case VALUE_BODY:
+        return CONTROL_TEXT;
+    case VALUE_STRING:
+        return CONTROL_STRING;
+    case VALUE_FLAG:
+        return CONTROL_FLAG;
+    case VALUE_ID:
+        return str_equal(rule->key, "id") ? CONTROL_STRING : CONTROL_CHOICE;
+    case VALUE_REF:
+        return rule->refs == UINT64_C(1) << CONTENT_PHOTO ? CONTROL_PICTURE : CONTROL_CHOICE;
+    case VALUE_WORD:
+    case VALUE_ICON:
+    case VALUE_NAME:
+        return CONTROL_CHOICE;
+    case VALUE_OBJECT:
+        return CONTROL_OBJECT;
+    case VALUE_LIST:
+        return list_control(rule->item);
+    default:
+        return CONTROL_TYPED;
+    }
+}
+
+const char *sheet_path(const struct sheet *sheet, struct level level, const char *key)
+{
+    return values_path(sheet->arena, level.path, key);
+}
+
+const char *sheet_value(const struct sheet *sheet, struct level level, const char *key)
+{
+    return values_get(sheet->values, sheet_path(sheet, level, key));
+}
+
+struct level sheet_top(const struct sheet *sheet)
+{
+    return (struct level){.shape = sheet->shape, .path = "", .seen = sheet->seen};
+}
+
+struct level sheet_inner(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    return (struct level){
+        rule->shape, sheet_path(sheet, level, rule->key), json_object_get(level.seen, rule->key),
+        rule->presence == OPTIONAL && key_condition_of(level.shape, rule->key) == NULL};
+}
+
+struct level sheet_entry(const struct sheet *sheet, struct level level, const struct rule *rule,
+                         size_t place)
+{
+    const char *path = values_entry(sheet->arena, sheet_path(sheet, level, rule->key), place);
+    int64_t was = 0;
+    bool is_old = str_to_int(values_get(sheet->values, path), 0, rule->max, &was);
+    const json_t *list = json_object_get(level.seen, rule->key);
+    const char *id = values_get(sheet->values, values_path(sheet->arena, path, "id"));
+    struct level entry = {.shape = rule->item->shape, .path = path};
+    /* A colleague may have reordered the list, so an id counts for more than a place. */
+    for (size_t i = 0; is_old && i < json_array_size(list); i++) {
+        const json_t *old = json_array_get(list, i);
+        if (id[0] != '\0' ? str_equal(json_word(old, "id"), id) : i == (size_t)was) {
+            entry.seen = old;
+        }
+    }
+    return entry;
+}
+
+size_t sheet_count(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    return values_count(sheet->values, sheet_path(sheet, level, rule->key), (size_t)rule->max,
+                        sheet->arena);
+}
+
+bool sheet_offers(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    bool is_top = level.path[0] == '\0';
+    if (str_equal(rule->key, "id")) {
+        return is_top && sheet->is_new && sheet->kind == CONTENT_CALENDAR;
+    }
+    return !is_top || objects_may_edit_key(sheet->kind, rule->key);
+}
+
+bool sheet_applies(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    const struct key_condition *condition = key_condition_of(level.shape, rule->key);
+    return condition == NULL ||
+           key_condition_holds(condition, sheet_value(sheet, level, condition->on));
+}
+
+bool sheet_is_locked(const struct sheet *sheet, struct level level, const struct rule *rule)
+{
+    const char *value = sheet_spell(sheet, rule, json_object_get(level.seen, rule->key));
+    return sheet->is_published &&
+           key_list_has(key_form_of(level.shape).locked,
+                        arena_printf(sheet->arena, "%s=%s", rule->key, value));
+}
+
+void sheet_add_problem(struct sheet *sheet, const char *path, const char *text)
+{
+    for (size_t i = 0; i < sheet->problems_len; i++) {
+        const struct sheet_problem *known = &sheet->problems[i];
+        if (str_equal(known->path, path) && (path[0] != '\0' || str_equal(known->text, text))) {
+            return;
+        }
+    }
+    if (sheet->problems_len < SHEET_PROBLEMS_MAX) {
+        sheet->problems[sheet->problems_len++] = (struct sheet_problem){path, text, false};
+    }
+}

@@ -1,0 +1,183 @@
+"""The content editor in a real browser, and what it publishes at a real kiosk."""
+
+import json
+import os
+import pathlib
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+
+from pages import SIZES, PageTest  # noqa: E402
+
+import ending  # noqa: E402
+
+NARROW = (320, 640)
+MARKUP = "<i>\"&lt;"
+
+
+def named(path):
+    return "[name='f.%s']" % path
+
+
+class EditorTest(PageTest):
+    typed = 0
+
+    def fill(self, path, text):
+        if self.browser.value("document.activeElement.name") != "f." + path:
+            self.browser.click(named(path))
+        self.browser.run("document.activeElement.select()")
+        self.browser.type(text)
+        self.typed += 1
+
+    def open_new(self, kind):
+        self.browser.go("/content")
+        self.browser.follow("a[href='/counter/content/%s/new']" % kind)
+        self.browser.wait("document.activeElement.name === 'f.name'")
+
+    def publish(self):
+        self.browser.follow(".head [value=publish]")
+        self.browser.follow("[data-part=publish]")
+        self.browser.wait("location.pathname.includes('/record/')")
+
+    def look(self, name):
+        """Checks the page at a PC and on the narrowest phone."""
+        browser, folder = self.browser, os.environ.get("YIZHAN_SHOTS")
+        self.check_with_axe(browser, name)
+        for width, height in (NARROW, SIZES[0]):
+            browser.resize((width, height))
+            browser.wait("innerWidth === %d" % width)
+            self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), width, name)
+            if folder:
+                browser.resize((width, min(3000, browser.value("document.body.scrollHeight"))))
+                browser.screenshot(os.path.join(folder, "editor-%s-%d.png" % (name, width)))
+                browser.resize((width, height))
+
+    def id_of(self, kind, name):
+        found, = (row["id"] for row in self.hub.rows("SELECT * FROM content WHERE kind = ?", kind)
+                  if json.loads(row["body"])["name"] == name)
+        return found
+
+    def tap_tile(self, name):
+        self.kiosk.wait(lambda tree: tree.screen == "home" and tree.has(name), name)
+        return self.kiosk.tap(name)
+
+    def publish_weekly_class(self):
+        browser = self.browser
+        browser.clicks = 0
+        self.open_new("series")
+        self.fill("name", "手机课堂")
+        browser.press("Tab", 9)
+        self.fill("line", "一对一，教到会为止")
+        browser.click(named("repeat.weekdays.tue"))
+        self.fill("starts", "15：00")
+        browser.press("Tab", 9)
+        self.fill("ends", "16:30")
+        browser.click(named("homes.resident"))
+        browser.wait("/1月12日.*1月19日.*1月26日/.test(document.getElementById('next-dates').innerText)")
+        browser.wait_for("#preview img")
+        self.look("activity")
+        self.publish()
+        self.assertLessEqual(browser.clicks, 8)
+        self.assertLessEqual(self.typed, 4)
+        return self.id_of("series", "手机课堂")
+
+    def book(self, series):
+        kiosk = self.kiosk
+        tree = self.tap_tile("手机课堂")
+        self.assertIn("session.%s.2027-01-19" % series, tree.ids(), str(tree))
+        kiosk.tap("session.%s.2027-01-12" % series)
+        kiosk.tap("session.book")
+        kiosk.type("13812345678")
+        kiosk.tap("field.agree")
+        kiosk.tap("contact.next")
+        self.assertEqual(kiosk.tap("submit").screen, "result")
+        kiosk.wait_handed_over()
+        kiosk.tap("nav.home")
+
+    def publish_holiday(self, series):
+        browser = self.browser
+        browser.go("/content")
+        self.look("kinds")
+        browser.follow("a[href='/counter/content/calendar']")
+        browser.follow("a[href='/counter/content/calendar/edit/2027']")
+        browser.follow("[value='add:holidays']")
+        browser.wait("document.activeElement.name?.startsWith('f.holidays')")
+        entry = browser.value("document.activeElement.name")[len("f."):-len("name")]
+        self.fill(entry + "name", "社区节")
+        self.fill(entry + "from", "1月19日")
+        self.fill(entry + "until", "1月19日")
+        self.look("calendar")
+        self.publish()
+        self.tap_tile("手机课堂")
+        self.kiosk.wait(lambda tree: "session.%s.2027-01-19" % series not in tree.ids()
+                        and "session.%s.2027-01-12" % series in tree.ids(), "the holiday")
+        self.kiosk.tap("nav.home")
+
+    def publish_service(self):
+        browser = self.browser
+        self.open_new("service")
+        self.fill("name", "代收快递")
+        self.fill("where", MARKUP)
+        browser.click(".icon-picker summary")
+        browser.click(named("icon") + "[value=box]")
+        browser.click(named("homes.resident"))
+        browser.follow(".head [value=publish]")
+        browser.wait("document.activeElement.name === 'f.line'")
+        self.assertEqual(browser.value("[editor['f.where'].value, editor['f.icon'].value]"),
+                         [MARKUP, "box"])
+        self.look("error")
+        self.fill("line", "放在前台")
+        self.publish()
+        self.assertIn(MARKUP, self.tap_tile("代收快递").text())
+        self.kiosk.tap("nav.home")
+
+    def publish_request_form(self):
+        browser = self.browser
+        self.open_new("request")
+        for path, text in (("name", "借轮椅"), ("line", "送到家门口"), ("fields.0.label", "用多久？"),
+                           ("fields.0.options.0.name", "一天"), ("fields.0.options.1.name", "一周")):
+            self.fill(path, text)
+        browser.follow("[value='add:fields']")
+        self.fill("fields.1.label", "还有什么要说的？")
+        browser.run("editor['f.fields.1.kind'].value = 'text';"
+                    "editor['f.fields.1.kind'].dispatchEvent(new Event('input', {bubbles: true}))")
+        self.assertFalse(browser.value("!!editor['f.fields.1.class'].offsetParent"))
+        browser.click(named("homes.resident"))
+        self.look("request")
+        self.publish()
+        self.tap_tile("借轮椅")
+        self.assertIn("送到家门口", self.kiosk.tree().text())
+
+    def retire(self, series):
+        browser = self.browser
+        browser.go("/content")
+        browser.follow("a[href='/counter/content/series']")
+        browser.switch_language()
+        self.look("list")
+        browser.follow("a[href='/counter/content/series/edit/%s']" % series)
+        browser.run("document.querySelectorAll('.fold').forEach(fold => { fold.open = true; })")
+        self.look("english")
+        browser.follow(".editor footer a")
+        self.look("retire")
+        browser.follow(".retire button")
+        self.assertIn("1 booking", browser.text())
+        self.look("review")
+        browser.follow("[data-part=publish]")
+        browser.follow("main a[href^='/counter/tell']")
+        self.assertIn("手机课堂", browser.text())
+
+    def test_from_the_browser_to_a_kiosk(self):
+        self.begin(count=1)
+        self.kiosk = self.stage.start_kiosk()
+        self.browser = self.open_browser()
+        self.sign_in(self.browser, self.head)
+        series = self.publish_weekly_class()
+        self.book(series)
+        self.publish_holiday(series)
+        self.publish_service()
+        self.publish_request_form()
+        self.retire(series)
+
+
+if __name__ == "__main__":
+    ending.main()
