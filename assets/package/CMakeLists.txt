@@ -37,6 +37,7 @@ install_programs(hub yizhan-hub yizhanctl)
 install(TARGETS yizhan-preview DESTINATION lib/yizhan-hub COMPONENT hub)
 install(FILES ${built}/icons.bin DESTINATION lib/yizhan-hub COMPONENT hub)
 install(DIRECTORY ${built}/examples DESTINATION lib/yizhan-hub COMPONENT hub)
+install(PROGRAMS ../examples/city_platform.py DESTINATION share/doc/yizhan-hub/examples COMPONENT hub)
 install(PROGRAMS hub/yizhan-backup DESTINATION bin COMPONENT hub)
 install(FILES hub/yizhan-backup.service hub/yizhan-backup.timer DESTINATION lib/systemd/system
   COMPONENT hub)

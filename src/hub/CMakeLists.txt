@@ -18,3 +18,11 @@ add_executable(yizhan-hub main.c)
 target_link_libraries(yizhan-hub PRIVATE flags hub)
 # The hub does not link the screens. It runs this program, which it looks for beside itself.
 add_dependencies(yizhan-hub yizhan-preview)
+
+# The API's description is compiled in too.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS api/openapi.json)
+file(READ api/openapi.json openapi HEX)
+string(REGEX REPLACE "(..)" "'\\\\x\\1'," openapi "${openapi}")
+file(GENERATE OUTPUT ${generated}/openapi.c
+  CONTENT "#include \"hub/api/openapi.h\"\nconst char api_openapi_text[] = {${openapi}0};\n")
+target_sources(hub PRIVATE ${generated}/openapi.c)

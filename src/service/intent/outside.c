@@ -71,7 +71,8 @@ void outside_submit(struct store *store, const struct env *env, struct outside_o
 {
     const struct jot *jot = &op->jot;
     const struct envelope *envelope = jot->box != NULL ? &jot->envelope : NULL;
-    struct apply_context context = {.arrived_at = env->wall(env->ctx), .proof = op->proof};
+    struct apply_context context = {
+        .arrived_at = env->wall(env->ctx), .proof = op->proof, .by_staff = op->is_authorised};
     struct buf other = {0};
     bool is_final = false;
     op->is_repeat = query_op_verdict(store, &jot->op, &op->verdict, &is_final);

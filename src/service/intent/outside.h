@@ -31,6 +31,7 @@ struct outside_op {
     enum op_kind kind;
     struct jot jot;         /* `ticket` is the new ticket, or "" if the op makes none */
     enum token_proof proof; /* of the token in a move; the caller has checked it */
+    bool is_authorised;     /* The caller has checked the rights, so no rule asks for an account. */
     enum status status;     /* of outside_submit; ERR_CONFLICT: use another seed */
     bool is_repeat;         /* The op was there already. */
     struct verdict verdict; /* if the status is OK */
@@ -40,7 +41,8 @@ struct outside_op {
  * ERR_NOT_FOUND: the intent is a request, and its station has no kiosk. */
 enum status outside_make(const struct outside_source *source, const struct intent *intent,
                          struct outside_op *out) MUST_CHECK;
-/* Applies the op with a visitor's rights, and sets its status and verdict. */
+/* Applies the op with a visitor's rights unless it is authorised, and sets its status and verdict.
+ */
 void outside_submit(struct store *store, const struct env *env, struct outside_op *op);
 void outside_fini(struct outside_op *op);
 
