@@ -80,6 +80,7 @@ class Proxy(PageTest):
         stranger = self.browser()
         self.assertEqual(stranger.ask("/metrics")[0], 404)
         self.assertEqual(stranger.ask("/v1/sync")[0], 405)
+        self.assertEqual(stranger.ask("/api/v1/stations")[0], 401)
         self.assertIn('id="badge"', stranger.ask("/")[1])
         # A stranger uses up the address's tries, whatever address he claims to have.
         with concurrent.futures.ThreadPoolExecutor(12) as pool:

@@ -7,6 +7,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
+#include "features/api_keys/api_key.h"
 #include "hub/web/browser.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -220,6 +221,29 @@ static void test_a_confidential_request_looks_like_its_companion(struct stage *s
     CHECK(lacks(&s->greeter, "Monday") && lacks(&s->greeter, "Violence"));
 }
 
+static void test_a_request_is_passed_to_another_system(struct stage *s)
+{
+    char text[API_KEY_TEXT_SIZE];
+    struct api_key keys[] = {{.name = "<City>", .stations = "demo", .rights = "read move"},
+                             {.name = "Reader", .rights = "read"},
+                             {.name = "Distant", .stations = "other", .rights = "read move"},
+                             {.name = "Revoked", .rights = "read move"}};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        CHECK_INT(api_key_add(s->hub, &keys[i], text), OK);
+    }
+    CHECK_INT(api_key_revoke(s->hub, keys[3].id), OK);
+    look(&s->head, arena_printf(&s->arena, "/matter/%s/transfer", file(s, "harm", "now", "g1")));
+    CHECK(says(&s->head, "name=\"to\"") && lacks(&s->head, " (API)"));
+    const char *ticket = file(s, "repair", "usual", "g1");
+    look(&s->head, arena_printf(&s->arena, "/matter/%s/transfer", ticket));
+    CHECK(says(&s->head, "value=\"&lt;City&gt; (API)\">&lt;City&gt; (API)</label>"));
+    CHECK(lacks(&s->head, "Reader (API)") && lacks(&s->head, "Distant (API)") &&
+          lacks(&s->head, "Revoked (API)"));
+    send(s, &s->head, ticket, "move=transfer&to=%3CCity%3E+%28API%29&why=5");
+    CHECK(says(&s->head, "<b>wang</b> 转给 <b>&lt;City&gt; (API)</b>"));
+    CHECK_INT(api_key_count_open(s->hub, &keys[0]), 1);
+}
+
 static int64_t count_steps(struct stage *s)
 {
     return world_int(s->hub, "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0");
@@ -380,6 +404,7 @@ int main(void)
         test_a_request_stays_urgent_without_its_kind,
         test_own_words_need_the_right_and_are_recorded,
         test_a_confidential_request_looks_like_its_companion,
+        test_a_request_is_passed_to_another_system,
         test_the_work_does_not_grow_with_the_years,
         test_a_reply_reaches_the_kiosk_and_a_note_never,
         test_notes_are_erased_with_their_request,

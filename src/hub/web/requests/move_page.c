@@ -3,6 +3,7 @@
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
+#include "features/api_keys/api_key.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "service/staff_api/times.h"
@@ -42,6 +43,21 @@ static void end_choices(struct html *html)
     html_put(html, "</div></fieldset>\n");
 }
 
+/* Other systems settle requests through the API, which tells them nothing confidential. */
+static void put_systems(const struct request_view *view, const char *owner, const char *chosen)
+{
+    struct html *html = view->html;
+    const char **systems = NULL;
+    size_t n = view->summary.is_discreet ? 0
+                                         : api_key_list_handlers(html->store, view->summary.station,
+                                                                 html->arena, &systems);
+    for (size_t i = 0; i < n; i++) {
+        if (!str_equal(systems[i], owner)) {
+            put_choice(html, "to", systems[i], str_equal(systems[i], chosen), systems[i]);
+        }
+    }
+}
+
 /* Those who could have the request, with the officers of its grid marked. */
 static void put_colleagues(const struct request_view *view, const struct web_draft *draft)
 {
@@ -64,6 +80,7 @@ static void put_colleagues(const struct request_view *view, const struct web_dra
                            : one->name);
         }
     }
+    put_systems(view, owner, chosen);
     put_choice(html, "to", "", false, text_get(html->lang, MSG_COUNTER_TO_ANYBODY));
     end_choices(html);
 }

@@ -1,0 +1,24 @@
+#include "core/crypto/api_mac.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include <sodium.h>
+
+/* This is hashed first, so that the result is of no use for anything else. */
+static const char tag[] = "yizhan.api.1";
+
+void api_mac(const struct hub_keys *keys, const char *const *parts, unsigned char out[API_MAC_SIZE])
+{
+    crypto_generichash_state state;
+    int failed = crypto_generichash_init(&state, keys->sign_secret, SECRET_KEY_SIZE, API_MAC_SIZE);
+    failed |= crypto_generichash_update(&state, (const unsigned char *)tag, sizeof tag);
+    for (; *parts != NULL; parts++) {
+        failed |=
+            crypto_generichash_update(&state, (const unsigned char *)*parts, strlen(*parts) + 1);
+    }
+    failed |= crypto_generichash_final(&state, out, API_MAC_SIZE);
+    assert(failed == 0);
+    (void)failed;
+    keys_wipe(&state, sizeof state);
+}

@@ -1,0 +1,84 @@
+#include "service/api/filing.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+#include "service/api/form_values.h"
+#include "service/api/request.h"
+#include "service/api/write.h"
+#include "service/staff_api/request_summary.h"
+
+bool api_may_file(const struct catalogue *catalogue, const char *station,
+                  const struct request_kind *kind)
+{
+    return !request_kind_is_discreet(catalogue, kind) && catalogue_is_for(kind->station, station);
+}
+
+/* The seed gives only the ticket's number. It is random, so that a call that has met a number in
+ * use gets another one when it is sent again. */
+static void make_op(struct api_call *call, const char *station, const struct intent *intent)
+{
+    unsigned char random[OP_ID_SIZE];
+    char seed[2 * sizeof random + 1];
+    call->env->random(call->env->ctx, random, sizeof random);
+    hex_encode(random, sizeof random, seed);
+    struct outside_source source = {.store = call->store,
+                                    .env = call->env,
+                                    .cost = call->cost,
+                                    .via = OUTSIDE_VIA_API,
+                                    .station = station,
+                                    .seed = seed,
+                                    .is_seed_alone = true};
+    if (outside_make(&source, intent, &call->op) == OK) {
+        api_write_complete(call);
+    } else {
+        api_fail_busy(call);
+    }
+}
+
+static void prepare(struct api_call *call, const json_t *body, const char *station)
+{
+    char kiosk[KIOSK_ID_SIZE];
+    const struct catalogue *catalogue = store_catalogue(call->store);
+    const struct request_kind *kind = catalogue_find_request(catalogue, row_text(body, "kind"));
+    if (!api_may_file(catalogue, station, kind)) {
+        api_fail_field(call, "kind", "Expected one of the kinds that /kinds lists.");
+        return;
+    }
+    if (!jot_find_kiosk(call->store, station, kiosk)) {
+        api_fail_field(call, "station",
+                       "The station takes requests once it has an enrolled kiosk.");
+        return;
+    }
+    struct member member = api_member(&call->key, station);
+    struct intent *intent = arena_alloc(call->arena, sizeof *intent);
+    struct form_values values = {.form = {.store = call->store,
+                                          .arena = call->arena,
+                                          .member = &member,
+                                          .station = station,
+                                          .now = call->now,
+                                          .kind = kind}};
+    if (form_values_compose(&values, body, intent)) {
+        make_op(call, station, intent);
+    } else {
+        api_fail_fields(call, values.problems);
+    }
+    keys_wipe(intent, sizeof *intent);
+}
+
+void api_prepare_filing(struct api_call *call)
+{
+    static const char *const members[] = {"station", "kind", "answers", "contact", "urgency", NULL};
+    json_t *body = api_write_begin(call);
+    if (body != NULL && api_write_check_members(call, body, "", members)) {
+        const char *station = row_text(body, "station");
+        if (catalogue_find_station(store_catalogue(call->store), station) != NULL &&
+            api_key_has_station(&call->key, station)) {
+            prepare(call, body, station);
+        } else {
+            api_fail_field(call, "station", "Expected one of the stations that /stations lists.");
+        }
+    }
+    json_decref(body);
+}

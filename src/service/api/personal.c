@@ -1,0 +1,77 @@
+#include "service/api/personal.h"
+
+#include <jansson.h>
+
+#include "core/store/body.h"
+#include "lib/sqlite/db.h"
+#include "service/api/request.h"
+#include "service/api/values.h"
+#include "service/staff_api/request_summary.h"
+
+static bool find_readable(struct api_call *call, struct api_request *out)
+{
+    return api_find_request(call, out) &&
+           (!out->is_discreet ||
+            api_fail(call, API_CONFIDENTIAL, "Only staff can read a confidential request."));
+}
+
+void api_prepare_personal(struct api_call *call)
+{
+    struct api_request request;
+    struct access_shown shown = {.n = 0};
+    if (find_readable(call, &request)) {
+        access_add_shown(&shown, call->ticket);
+        /* With this path the manager's log links to the request. */
+        access_describe_reading(call->key.actor, request.station,
+                                arena_printf(call->arena, "matter/%s", call->ticket), &shown,
+                                &call->access);
+    }
+}
+
+void api_record_personal(struct api_call *call)
+{
+    if (access_record(call->store, &call->access) != OK) {
+        api_fail_busy(call);
+    }
+}
+
+static json_t *make_contact(const json_t *person)
+{
+    json_t *contact = json_object();
+    api_set_string(contact, "name", row_text(person, "name"));
+    api_set_string(contact, "salutation", row_text(person, "address"));
+    api_set_string(contact, "phone", row_text(person, "phone"));
+    api_set_string(contact, "notify", row_text(person, "notify"));
+    api_set_string(contact, "home", row_text(person, "home"));
+    return contact;
+}
+
+void api_show_personal(struct api_call *call)
+{
+    struct api_request request;
+    struct access_shown shown = {.n = 0};
+    struct request_reader reader = {.store = call->store, .keys = call->keys, .shown = &shown};
+    if (!find_readable(call, &request)) {
+        return;
+    }
+    struct query *row = db_query(store_db(call->store),
+                                 "SELECT r.op, o.envelope_hash IS NOT NULL, length(e.box)"
+                                 " FROM request r JOIN op o ON o.n = r.op"
+                                 " LEFT JOIN envelope e ON e.op = r.op WHERE r.ticket = ?1",
+                                 "s", call->ticket);
+    if (!query_next(row)) {
+        api_fail_busy(call);
+        return;
+    }
+    json_t *person = request_reader_open(&reader, call->ticket, query_int(row, 0));
+    /* A kiosk sends a large envelope after its op. */
+    const char *state = person != NULL           ? "shown"
+                        : query_int(row, 1) == 0 ? "none"
+                        : query_is_null(row, 2)  ? "erased"
+                                                 : "unavailable";
+    query_end(row);
+    api_answer(call, 200,
+               json_pack("{ss so so}", "state", state, "contact", make_contact(person), "answers",
+                         api_answers_json(call->store, call->ticket, person)));
+    json_decref(person);
+}

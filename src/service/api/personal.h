@@ -1,0 +1,12 @@
+/* GET /requests/{number}/personal shows the contact and the personal answers. Nothing is decrypted
+ * before the reading is on record (core/staff/access.h). */
+#ifndef SERVICE_API_PERSONAL_H
+#define SERVICE_API_PERSONAL_H
+
+#include "service/api/call.h"
+
+void api_prepare_personal(struct api_call *call);
+void api_record_personal(struct api_call *call);
+void api_show_personal(struct api_call *call);
+
+#endif

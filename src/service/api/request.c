@@ -1,0 +1,156 @@
+#include "service/api/request.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/store/body.h"
+#include "features/requests/matter.h"
+#include "lib/sqlite/db.h"
+#include "service/api/values.h"
+#include "service/staff_api/request_timeline.h"
+
+struct member api_member(const struct api_key *key, const char *station)
+{
+    struct member member = {.role = MEMBER_OFFICER, .is_active = true};
+    (void)str_copy(member.id, sizeof member.id, key->actor);
+    (void)str_copy(member.station, sizeof member.station, station);
+    return member;
+}
+
+bool api_find_request(struct api_call *call, struct api_request *out)
+{
+    const struct catalogue *catalogue = store_catalogue(call->store);
+    struct query *row = db_query(store_db(call->store),
+                                 "SELECT k.station, r.kind FROM request r"
+                                 " JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1",
+                                 "s", call->ticket);
+    bool is_found = query_next(row) && api_key_has_station(&call->key, query_text(row, 0));
+    if (is_found) {
+        out->station = arena_strdup(call->arena, query_text(row, 0));
+        out->is_discreet = request_kind_is_discreet(
+            catalogue, catalogue_find_request(catalogue, query_text(row, 1)));
+        struct member member = api_member(&call->key, out->station);
+        is_found = member_matter(call->store, &member, call->ticket, &out->rights);
+    }
+    query_end(row);
+    if (!is_found) {
+        api_fail(call, API_NOT_FOUND, "The stations of this key have no request with this number.");
+    }
+    return is_found;
+}
+
+json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)
+{
+    struct buf text = {0};
+    buf_puts(&text, "{\"ticket\":0");
+    matter_put_answers(store, ticket, said, &text);
+    buf_putc(&text, '}');
+    json_t *pairs = json_loads(text.data, 0, NULL), *pair = NULL, *answers = json_array();
+    buf_wipe(&text);
+    size_t i = 0;
+    json_array_foreach(json_object_get(pairs, "answers"), i, pair)
+    {
+        json_t *answer = json_array_get(pair, 1);
+        json_t *one = json_pack("{sO}", "question", json_array_get(pair, 0));
+        if (json_is_string(answer)) {
+            json_object_set(one, "answer", answer);
+        }
+        api_set_count(one, "spoken_seconds", row_int(answer, "note_s"));
+        json_array_append_new(answers, one);
+    }
+    json_decref(pairs);
+    return answers;
+}
+
+/* These steps are the staff's own business, and most of them do not count as a change. */
+static bool is_internal(const char *step)
+{
+    return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
+           str_equal(step, op_kind_word(OP_REPRINT)) ||
+           str_starts(step, op_kind_word(OP_CALL_BACK));
+}
+
+static json_t *make_history(const struct request_reader *reader, const char *ticket)
+{
+    struct request_step *steps = NULL;
+    json_t *history = json_array();
+    for (size_t i = request_timeline_read(reader, ticket, &steps); i-- > 0;) {
+        const struct request_step *step = &steps[i];
+        if (is_internal(step->kind)) {
+            continue;
+        }
+        json_t *one = json_pack("{ss}", "step", str_equal(step->kind, "jot") ? "file" : step->kind);
+        api_set_time(one, "at", step->at);
+        api_set_string(one, "by", step->staff[0] != '\0' ? step->staff : step->helper);
+        api_set_string(one, "to", step->to);
+        api_set_string(one, "note", step->words);
+        api_set_count(one, "rating", step->rating);
+        json_array_append_new(history, one);
+    }
+    return history;
+}
+
+static void add_filed(const struct api_call *call, const char *ticket, json_t *request)
+{
+    struct query *row = db_query(store_db(call->store),
+                                 "SELECT r.kind, r.grid, r.urgency, o.body FROM request r"
+                                 " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                                 "s", ticket);
+    if (query_next(row)) {
+        api_set_string(request, "kind", query_text(row, 0));
+        api_set_string(request, "grid", query_text(row, 1));
+        api_set_string(request, "urgency", query_text(row, 2));
+        json_t *body = json_loads(query_text(row, 3), 0, NULL);
+        query_end(row);
+        json_object_set_new(request, "answers", api_answers_json(call->store, ticket, body));
+        json_decref(body);
+    }
+}
+
+/* The reader has no keys, so nothing personal and no internal note can get in here. */
+json_t *api_request_json(const struct api_call *call, const char *ticket)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    struct member member = api_member(&call->key, "");
+    struct request_summary zh, en;
+    struct request_reader reader = {
+        .store = call->store, .member = &member, .arena = call->arena, .now = call->now};
+    reader.lang = LANG_EN;
+    bool is_found = request_summary_read(&reader, ticket, &en);
+    reader.lang = LANG_ZH;
+    if (!is_found || !request_summary_read(&reader, ticket, &zh)) {
+        return NULL;
+    }
+    number_show(ticket, number);
+    json_t *request =
+        json_pack("{ss ss ss sb sb}", "number", number, "station", zh.station, "state",
+                  request_state_word(zh.state), "yours", zh.is_own, "confidential", zh.is_discreet);
+    api_set_text(request, "title", (struct text){zh.kind, en.kind});
+    api_set_time(request, "filed_at", zh.filed_at);
+    api_set_time(request, "closed_at", zh.closed_at);
+    if (!zh.is_discreet) {
+        api_set_time(request, "due_at", zh.due_at);
+        api_set_text(request, "summary", (struct text){zh.what, en.what});
+        api_set_text(request, "place", (struct text){zh.where, en.where});
+        api_set_string(request, "handler", zh.handler);
+        api_set_count(request, "rating", zh.rating);
+        add_filed(call, ticket, request);
+        json_object_set_new(request, "history", make_history(&reader, ticket));
+    }
+    return request;
+}
+
+void api_show_request(struct api_call *call)
+{
+    struct api_request request;
+    if (!api_find_request(call, &request)) {
+        return;
+    }
+    json_t *json = api_request_json(call, call->ticket);
+    if (json != NULL) {
+        api_answer(call, 200, json);
+    } else {
+        api_fail_busy(call);
+    }
+}

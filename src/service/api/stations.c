@@ -1,0 +1,82 @@
+/* GET /stations */
+#include <jansson.h>
+
+#include "service/api/station.h"
+#include "service/api/values.h"
+
+static json_t *add_list(json_t *object, const char *name)
+{
+    json_t *list = json_array();
+    json_object_set_new(object, name, list);
+    return list;
+}
+
+static json_t *make_estate(const struct estate *estate)
+{
+    json_t *object = api_name(estate->id, estate->name), *runs = add_list(object, "buildings");
+    api_set_string(object, "grid", estate->grid);
+    for (size_t i = 0; i < estate->buildings_len; i++) {
+        const struct building_run *run = &estate->buildings[i];
+        json_array_append_new(runs, json_pack("{si si si si si}", "first", run->first, "last",
+                                              run->last, "units", run->units, "floors", run->floors,
+                                              "rooms", run->rooms));
+    }
+    return object;
+}
+
+static json_t *make_road(const struct road *road)
+{
+    json_t *object = api_name(road->id, road->name), *landmarks = add_list(object, "landmarks");
+    for (size_t i = 0; i < road->landmarks_len; i++) {
+        json_array_append_new(landmarks, api_name(road->landmarks[i].id, road->landmarks[i].name));
+    }
+    return object;
+}
+
+static json_t *make_station(const struct catalogue *catalogue, const struct station *station)
+{
+    json_t *object = api_name(station->id, station->name);
+    json_t *grids = add_list(object, "grids"), *estates = add_list(object, "estates");
+    json_t *roads = add_list(object, "roads"), *points = add_list(object, "points");
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        const struct grid *grid = &catalogue->grids[i];
+        if (catalogue_is_for(grid->station, station->id)) {
+            json_array_append_new(grids, api_name(grid->id, grid->name));
+        }
+    }
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        if (catalogue_is_for(catalogue->estates[i].station, station->id)) {
+            json_array_append_new(estates, make_estate(&catalogue->estates[i]));
+        }
+    }
+    for (size_t i = 0; i < catalogue->roads_len; i++) {
+        if (catalogue_is_for(catalogue->roads[i].station, station->id)) {
+            json_array_append_new(roads, make_road(&catalogue->roads[i]));
+        }
+    }
+    const struct ground_plan *plan = catalogue_find_plan(catalogue, station->id);
+    for (size_t i = 0; plan != NULL && i < plan->points_len; i++) {
+        json_t *point = api_name(plan->points[i].id, plan->points[i].name);
+        api_set_count(point, "building", plan->points[i].number);
+        json_array_append_new(points, point);
+    }
+    return object;
+}
+
+void api_list_stations(struct api_call *call)
+{
+    const struct catalogue *catalogue = store_catalogue(call->store);
+    json_t *answer = json_pack("{ss}", "system", call->key.actor);
+    json_t *rights = add_list(answer, "rights"), *stations = add_list(answer, "stations");
+    for (enum api_right right = 0; right < API_RIGHT_COUNT; right++) {
+        if (api_key_has_right(&call->key, right)) {
+            json_array_append_new(rights, json_string(api_right_word(right)));
+        }
+    }
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        if (api_key_has_station(&call->key, catalogue->stations[i].id)) {
+            json_array_append_new(stations, make_station(catalogue, &catalogue->stations[i]));
+        }
+    }
+    api_answer(call, 200, answer);
+}

@@ -1,0 +1,186 @@
+/* A client that follows the cursor misses no change and gets none twice. */
+#include <limits.h>
+
+#include "base/str.h"
+#include "core/store/journal.h"
+#include "lib/sqlite/db.h"
+#include "service/api/changes.h"
+#include "support/hire.h"
+
+#include "scene.h"
+
+/* The client's copy of the requests. */
+struct mirror {
+    const char *cursor;
+    json_t *requests;
+};
+
+/* Reads one page, and returns how many requests it had. None may be as the mirror has it. */
+static size_t read_page(struct scene *s, struct mirror *mirror, int limit)
+{
+    size_t i = 0;
+    json_t *request = NULL;
+    CHECK_INT(scene_get(s, "/requests?limit=%d%s%s", limit,
+                        mirror->cursor != NULL ? "&cursor=" : "",
+                        mirror->cursor != NULL ? mirror->cursor : ""),
+              200);
+    json_array_foreach(json_object_get(s->json, "requests"), i, request)
+    {
+        const char *number = json_string_value(json_object_get(request, "number"));
+        CHECK(!json_equal(request, json_object_get(mirror->requests, number)));
+        json_object_set(mirror->requests, number, request);
+    }
+    mirror->cursor = scene_find(s, "cursor");
+    return i;
+}
+
+/* Reads to the end, and checks the mirror against the hub. Returns how many requests came. */
+static size_t catch_up(struct scene *s, struct mirror *mirror)
+{
+    size_t n = read_page(s, mirror, 2);
+    for (int i = 0; i < 100 && str_equal(scene_find(s, "has_more"), "true"); i++) {
+        n += read_page(s, mirror, 2);
+    }
+    CHECK_INT(json_object_size(mirror->requests),
+              world_int(s->world.hub.store, "SELECT count(*) FROM request"));
+    const char *number = NULL;
+    json_t *request = NULL;
+    json_object_foreach(mirror->requests, number, request)
+    {
+        CHECK_INT(scene_get(s, "/requests/%s", number), 200);
+        CHECK(json_equal(request, s->json));
+    }
+    return n;
+}
+
+static void test_changes_between_pages(struct scene *s, struct mirror *mirror)
+{
+    static const char *const moves[] = {"{'move':'take'}", "{'move':'reply','note':'稍等'}",
+                                        "{'move':'give_back','note':'退'}"};
+    enum { REQUESTS = 7 };
+    const char *tickets[REQUESTS];
+    CHECK_INT(catch_up(s, mirror), 0);
+    for (int i = 0; i < REQUESTS; i++) {
+        tickets[i] = i % 2 == 0 ? scene_file(s, A_LAMP) : scene_file_at_kiosk(s, "property");
+    }
+    for (int i = 0; i < 3 * REQUESTS; i++) {
+        CHECK_INT(scene_move(s, tickets[i * 3 % REQUESTS], moves[i / REQUESTS]), 200);
+        if (i % 2 == 0) {
+            read_page(s, mirror, 1 + i % 3);
+        }
+    }
+    catch_up(s, mirror);
+    CHECK_INT(catch_up(s, mirror), 0);
+
+    /* One op changes five requests, and the pages end in the middle of them. */
+    struct clerk officer;
+    hire(&s->world, "wang", MEMBER_OFFICER, "demo", &officer);
+    for (int i = 0; i < 5; i++) {
+        CHECK_INT(work(&s->world, &officer, OP_TAKE, tickets[i], "").code, VERDICT_ACCEPTED);
+    }
+    CHECK_INT(catch_up(s, mirror), 5);
+    hire_end(&s->world, "wang");
+    CHECK_INT(catch_up(s, mirror), 5);
+}
+
+static void put_back(struct scene *s)
+{
+    link_hub_stop(&s->world.hub);
+    world_put_back(&s->world, "hub");
+    link_hub_start(&s->world.hub, s->world.folder, &s->world.clock);
+}
+
+static void test_a_restore_with_the_journal(struct scene *s, struct mirror *mirror)
+{
+    char journal[PATH_MAX], why[256];
+    struct journal_replayed replayed;
+    journal_path(store_path(s->world.hub.store), journal);
+    world_copy(&s->world, "hub");
+    scene_file_at_kiosk(s, "property");
+    CHECK_INT(catch_up(s, mirror), 1);
+    s->idempotency_key = "kept";
+    const char *ticket = scene_file(s, A_LAMP);
+    CHECK_INT(journal_write(journal, store_path(s->world.hub.store), s->world.clock.wall, why,
+                            sizeof why),
+              OK);
+    put_back(s);
+    CHECK_INT(journal_replay(s->world.hub.store, journal, &replayed, why, sizeof why), OK);
+    CHECK_STR(scene_file(s, A_LAMP), ticket);
+    s->idempotency_key = NULL;
+    CHECK_INT(catch_up(s, mirror), 1);
+    CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
+    CHECK_INT(catch_up(s, mirror), 0);
+}
+
+/* The kiosk sends its op again, and that gets its old place, after another op than before. */
+static void test_a_restore_that_loses_changes(struct scene *s, struct mirror *mirror)
+{
+    world_settle(&s->world);
+    world_copy(&s->world, "hub");
+    struct mirror earlier = {mirror->cursor, json_deep_copy(mirror->requests)};
+    scene_file(s, A_LAMP);
+    scene_file_at_kiosk(s, "property");
+    CHECK_INT(catch_up(s, mirror), 2);
+    const char *last = "SELECT max(op) FROM request WHERE kind = 'property'";
+    int64_t place = world_int(s->world.hub.store, last);
+    s->world.clock.wall += 5;
+    put_back(s);
+    EXPECT_ERROR(s, scene_get(s, "/requests?cursor=%s", mirror->cursor), "cursor_lost");
+    scene_file(s, A_LAMP);
+    world_settle(&s->world);
+    CHECK_INT(world_int(s->world.hub.store, last), place);
+    EXPECT_ERROR(s, scene_get(s, "/requests?cursor=%s", mirror->cursor), "cursor_lost");
+    CHECK_INT(catch_up(s, &earlier), 2);
+    json_decref(mirror->requests);
+    *mirror = earlier;
+}
+
+/* Storing that many ops would take long, so the test skips their numbers. */
+static void test_a_long_stretch_without_changes(struct scene *s, struct mirror *mirror)
+{
+    scene_add_key(s, "城运", "demo", ALL_RIGHTS);
+    db_run(store_db(s->world.hub.store),
+           "UPDATE op SET n = n + ?1, turn = turn + ?1 * 1024 WHERE n = (SELECT max(n) FROM op)",
+           "i", (int64_t)API_WINDOW_OPS);
+    scene_file(s, A_LAMP);
+    CHECK_INT(read_page(s, mirror, 2), 0);
+    EXPECT(s, "has_more", "true");
+    CHECK_INT(catch_up(s, mirror), 1);
+}
+
+/* Counts the steps of SQLite for a call that finds no change. */
+static int64_t count_idle_steps(struct scene *s, struct mirror *mirror)
+{
+    const char *sql = "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0";
+    int64_t before = world_int(s->world.hub.store, sql);
+    CHECK_INT(read_page(s, mirror, 2), 0);
+    return world_int(s->world.hub.store, sql) - before;
+}
+
+static void test_polling_does_not_grow_with_the_requests(struct scene *s, struct mirror *mirror)
+{
+    enum { MORE = 60 };
+    int64_t before = count_idle_steps(s, mirror);
+    for (int i = 0; i < MORE; i++) {
+        const char *ticket = scene_file(s, A_LAMP);
+        CHECK(i % 2 == 0 || scene_move(s, ticket, "{'move':'take'}") == 200);
+    }
+    CHECK_INT(catch_up(s, mirror), MORE);
+    int64_t after = count_idle_steps(s, mirror);
+    CHECK(after > 0 && after < before + MORE);
+}
+
+int main(void)
+{
+    struct scene scene;
+    struct mirror mirror = {NULL, json_object()};
+    scene_begin(&scene);
+    test_changes_between_pages(&scene, &mirror);
+    test_a_restore_with_the_journal(&scene, &mirror);
+    test_a_restore_that_loses_changes(&scene, &mirror);
+    test_polling_does_not_grow_with_the_requests(&scene, &mirror);
+    test_a_long_stretch_without_changes(&scene, &mirror);
+    json_decref(mirror.requests);
+    scene_end(&scene);
+    return check_done();
+}
