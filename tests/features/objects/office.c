@@ -65,7 +65,7 @@ struct studio *office_studio(struct editor *editor)
 {
     struct world *world = editor->world;
     struct store *store = editor->at == AT_HUB ? world->hub.store : world->kiosks[editor->at].store;
-    studio_follow(editor->studio, &(struct studio_world){store, world->clock.wall, false});
+    studio_follow(editor->studio, &(struct studio_world){.store = store, .now = world->clock.wall});
     return editor->studio;
 }
 

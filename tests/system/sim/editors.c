@@ -72,7 +72,7 @@ static void change(struct studio *studio, enum content_kind kind, const char *id
 static void publish(struct world *world, struct rng *rng)
 {
     const struct env *env = &world->hub.env.env;
-    struct studio_world around = {world->hub.ctl, env->wall(env->ctx), false};
+    struct studio_world around = {.store = world->hub.ctl, .now = env->wall(env->ctx)};
     struct studio *studio = NULL;
     struct arena arena = {0};
     enum content_kind kind = rng_chance(rng, 700) ? CONTENT_SERIES : CONTENT_REQUEST;
