@@ -44,8 +44,6 @@ extern const char format_15_photos[];
 extern const char format_15_indexes[];
 /* … and of format 16. */
 extern const char format_16_editor[];
-extern const char format_16_public[];
-extern const char format_16_sensors[];
 extern const char format_16_api[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
