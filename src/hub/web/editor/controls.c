@@ -98,18 +98,25 @@ static void put_typed(const struct box *box, const char *more)
     html_put(box->html, has_lines ? "</textarea></label>" : "\"></label>");
 }
 
+/* Names the empty choice of a list, if possible by what happens when it is chosen. */
+static const char *say_empty(const struct box *box)
+{
+    enum lang lang = box->html->lang;
+    const char *usual = key_words(lang, "editor_usual", box->level.shape->word, box->rule->key);
+    bool has_default = box->rule->type == VALUE_WORD && box->rule->presence == OPTIONAL;
+    return usual != NULL ? usual
+                         : text_get(lang, box->is_required ? MSG_EDITOR_CHOOSE
+                                          : has_default    ? MSG_EDITOR_AS_USUAL
+                                                           : MSG_EDITOR_NONE);
+}
+
 static void put_options(const struct box *box, struct choices choices, const char *value)
 {
     struct html *html = box->html;
     const char *group = NULL, *target = sheet_value(box->sheet, box->level, "target");
     bool is_found = value[0] == '\0';
     if (!box->is_required || value[0] == '\0') {
-        html_put(html, "<option value=\"\">");
-        html_msg(html, box->is_required ? MSG_EDITOR_CHOOSE
-                       : box->rule->type == VALUE_WORD && box->rule->presence == OPTIONAL
-                           ? MSG_EDITOR_AS_USUAL
-                           : MSG_EDITOR_NONE);
-        html_put(html, "</option>");
+        html_wrap(html, "<option value=\"\">", say_empty(box), "</option>");
     }
     for (size_t i = 0; i < choices.n; i++) {
         const struct choice *choice = &choices.all[i];
@@ -291,8 +298,9 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         put_picture(&box);
         return;
     }
-    /* Most fields that are in view explain themselves, but a number or a list of dates does not. */
-    if (!is_front || rule->type == VALUE_INT || rule->type == VALUE_STRING ||
+    /* Most fields that are in view explain themselves. Numbers, switches and dates do not. */
+    if (!is_front || (control == CONTROL_FLAG && level.path[0] == '\0') ||
+        rule->type == VALUE_INT || rule->type == VALUE_STRING ||
         (rule->type == VALUE_LIST && control == CONTROL_TYPED)) {
         box.hint = content_key_hint(&key, sheet->lang);
     }

@@ -149,7 +149,8 @@ static struct preview_subject try_sheet(const struct editor_place *place, struct
     struct object_result result =
         objects_try(sheet->studio, &change, sheet->lang, sheet->arena, content);
     for (size_t i = 0; i < result.errors; i++) {
-        sheet_add_problem(sheet, result.problems[i].path, result.problems[i].text);
+        const char *path = result.problems[i].path;
+        sheet_add_problem(sheet, path, sheet_reword(sheet, path, result.problems[i].text));
     }
     json_decref(object);
     return (struct preview_subject){
@@ -319,6 +320,7 @@ enum counter_next editor_show_form(const struct editor_place *place)
         sheet->sent = arena_printf(turn->arena, "%s" PICTURES_FILE_FIELD "=1", draft.fields);
     }
     catch_up(place, sheet);
+    sheet_name_entries(sheet);
     size_t conflicts = sheet->problems_len;
     struct preview_subject subject = try_sheet(place, sheet, &content);
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;

@@ -106,6 +106,10 @@ json_t *sheet_read(struct sheet *sheet);
 /* Gives new entries their ids, so that other fields can refer to them. */
 void sheet_name_entries(struct sheet *sheet);
 
+/* ---- reword.c ---- */
+/* Returns the checker's message about this path, with labels in place of the keys it quotes. */
+const char *sheet_reword(const struct sheet *sheet, const char *path, const char *text);
+
 /* ---- merge.c ---- */
 /* Makes `now`, the object as it is by now, the one that the form began with. Untouched fields take
  * its values. A field that was changed on both sides keeps what was typed, and gets a problem. */

@@ -117,7 +117,8 @@ void picture_field_put(const struct turn *turn, struct html *html,
     html_hidden(html, PICTURES_HASH_FIELD, state.has_upload ? state.upload.hash : "");
     put_chosen(html, &state);
     put_chooser(html, state.has_upload || state.saved != NULL);
-    html_wrap(html, "<p class=\"error\" role=\"alert\">", problem != NULL ? problem : "", "");
+    html_put(html, "<p class=\"error\" role=\"alert\">");
+    html_text(html, problem != NULL ? problem : "");
     html_put(html, "</p><p class=\"muted\" role=\"status\"></p></fieldset>\n");
     json_decref(state.saved);
 }

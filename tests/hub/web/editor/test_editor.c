@@ -260,6 +260,7 @@ static void test_errors_are_beside_their_fields(void)
     CHECK(strstr(head.html, "<b>\"课") == NULL && strstr(head.html, "id=\"error-ends\"") == NULL);
     CHECK_STR(field(&head, "f.name"), "<b>\"课\"</b>");
     CHECK_STR(field(&head, "f.starts"), "三点多");
+    CHECK(says(&head, "还缺“一句话介绍”") && says(&head, "“多久一次: 每周”还要写“星期几”"));
 
     /* Pasted text is cleaned, and a double click makes one activity. */
     send_times(&head,
@@ -324,6 +325,9 @@ static void test_copying_and_retiring(void)
 static void test_questions_and_options(void)
 {
     go(&head, "/content/request/new");
+    /* An option can choose the time limit that a new form begins with. */
+    const char *limit = field(&head, "f.urgencies.0.id");
+    CHECK(limit[0] != '\0' && says(&head, arena_printf(&arena, "<option value=\"%s\">", limit)));
     send_form(&head, "do=add:fields|f.name=借轮椅|f.line=送上门|f.fields.0.label=用多久？"
                      "|f.fields.0.options.0.name=一天|f.fields.0.options.1.name=一周");
     send_form(&head, "do=up:fields.1|f.fields.1.label=怎么了？|f.fields.1.kind=text");

@@ -10,7 +10,9 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
 from pages import SIZES, PageTest  # noqa: E402
 
 import ending  # noqa: E402
+from stage import ROOT, wait_until  # noqa: E402
 
+PICTURE = os.path.join(ROOT, "kiosk-config", "demo", "lane-lamp.png")
 NARROW = (320, 640)
 MARKUP = "<i>\"&lt;"
 
@@ -57,9 +59,15 @@ class EditorTest(PageTest):
                   if json.loads(row["body"])["name"] == name)
         return found
 
-    def tap_tile(self, name):
-        self.kiosk.wait(lambda tree: tree.screen == "home" and tree.has(name), name)
-        return self.kiosk.tap(name)
+    def tap_tile(self, made, holds=lambda tree: True):
+        """Visitors come until one finds the tile and the page, as a visit keeps its content."""
+        def visit():
+            tree = self.kiosk.tree()
+            if tree.has("nav.end"):
+                tree = self.kiosk.end_visit()
+            tree = "menu." + made in tree.ids() and self.kiosk.tap("menu." + made)
+            return tree if tree and holds(tree) else None
+        return wait_until(visit, made)
 
     def publish_weekly_class(self):
         browser = self.browser
@@ -83,23 +91,24 @@ class EditorTest(PageTest):
 
     def book(self, series):
         kiosk = self.kiosk
-        tree = self.tap_tile("手机课堂")
+        tree = self.tap_tile(series)
         self.assertIn("session.%s.2027-01-19" % series, tree.ids(), str(tree))
         kiosk.tap("session.%s.2027-01-12" % series)
         kiosk.tap("session.book")
+        for part in ("field.name", "key.王", "name.done"):
+            kiosk.tap(part)
         kiosk.type("13812345678")
         kiosk.tap("field.agree")
         kiosk.tap("contact.next")
         self.assertEqual(kiosk.tap("submit").screen, "result")
         kiosk.wait_handed_over()
-        kiosk.tap("nav.home")
 
     def publish_holiday(self, series):
         browser = self.browser
         browser.go("/content")
         self.look("kinds")
-        browser.follow("a[href='/counter/content/calendar']")
-        browser.follow("a[href='/counter/content/calendar/edit/2027']")
+        browser.follow("a[href='/counter/content/calendar/new']")
+        self.assertEqual(browser.value("editor['f.id'].value"), "2027")
         browser.follow("[value='add:holidays']")
         browser.wait("document.activeElement.name?.startsWith('f.holidays')")
         entry = browser.value("document.activeElement.name")[len("f."):-len("name")]
@@ -108,10 +117,9 @@ class EditorTest(PageTest):
         self.fill(entry + "until", "1月19日")
         self.look("calendar")
         self.publish()
-        self.tap_tile("手机课堂")
-        self.kiosk.wait(lambda tree: "session.%s.2027-01-19" % series not in tree.ids()
-                        and "session.%s.2027-01-12" % series in tree.ids(), "the holiday")
-        self.kiosk.tap("nav.home")
+        holiday = "session.%s.2027-01-19" % series
+        tree = self.tap_tile(series, lambda tree: holiday not in tree.ids())
+        self.assertIn("session.%s.2027-01-26" % series, tree.ids())
 
     def publish_service(self):
         browser = self.browser
@@ -128,8 +136,7 @@ class EditorTest(PageTest):
         self.look("error")
         self.fill("line", "放在前台")
         self.publish()
-        self.assertIn(MARKUP, self.tap_tile("代收快递").text())
-        self.kiosk.tap("nav.home")
+        self.assertIn(MARKUP, self.tap_tile(self.id_of("service", "代收快递")).text())
 
     def publish_request_form(self):
         browser = self.browser
@@ -145,8 +152,26 @@ class EditorTest(PageTest):
         browser.click(named("homes.resident"))
         self.look("request")
         self.publish()
-        self.tap_tile("借轮椅")
+        self.tap_tile(self.id_of("request", "借轮椅"))
         self.assertIn("送到家门口", self.kiosk.tree().text())
+
+    def publish_page_with_picture(self):
+        browser = self.browser
+        self.open_new("page")
+        for path, text in (("name", "办卡"), ("sections.0.heading", "谁能办"),
+                           ("sections.0.body", "都能办")):
+            self.fill(path, text)
+        chooser = browser.ask("Runtime.evaluate", expression="editor.querySelector('[type=file]')")
+        browser.ask("DOM.setFileInputFiles", files=[PICTURE],
+                    objectId=chooser["result"]["objectId"])
+        browser.wait("editor.querySelector('.picture-field img').naturalWidth > 0")
+        self.fill("picture_zh", "一盏路灯")
+        browser.wait_for("#preview img")
+        self.look("page")
+        self.publish()
+        browser.open("%s/counter/content/page/edit/%s" % (self.page, self.id_of("page", "办卡")))
+        browser.wait("editor['f.picture_zh'].value === '一盏路灯' &&"
+                     "editor.querySelector('.picture-field img').naturalWidth > 0")
 
     def retire(self, series):
         browser = self.browser
@@ -176,6 +201,7 @@ class EditorTest(PageTest):
         self.publish_holiday(series)
         self.publish_service()
         self.publish_request_form()
+        self.publish_page_with_picture()
         self.retire(series)
 
 
