@@ -25,6 +25,8 @@ from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
 
 # An unescaped bracket, an unescaped quote, or a mark that was escaped twice.
 BROKEN = re.compile(r'<z:|"&lt;z:|&amp;lt;z:')
+# Links to the same page in another language, to files and to the pictures of a preview.
+NOT_FOLLOWED = re.compile(r"lang=|\.(css|js|svg|png|pdf|xlsx|csv)\b|^/counter/preview/")
 ALIKE_MAX = 2
 PAGES_MAX = 1500
 # The marks of staff names, content, search words and imported cells, which ops.txt does not have.
@@ -90,7 +92,7 @@ class EscapingTest(StageTest):
             self.press_look_buttons(page)
             for link in re.findall(r'href="(/counter[^"#]*)', page):
                 link = html.unescape(link)
-                if link in paths or re.search(r"lang=|\.(css|js|svg|png|pdf|xlsx|csv)\b", link):
+                if link in paths or NOT_FOLLOWED.search(link):
                     continue
                 counts[shape(link)] += 1
                 if counts[shape(link)] <= ALIKE_MAX:
