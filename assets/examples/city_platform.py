@@ -3,7 +3,7 @@
 
 `serve` receives the hub's webhooks. Each one makes it read what has changed, and take the waiting
 requests that staff have passed to this system or that are of the kinds it was given. A folder
-stands in for the platform: each request becomes a work order ORDER.json there. `settle` reports
+replaces the platform here: each request becomes a work order ORDER.json there. `settle` reports
 that an order is done.
 
 The API key is in YIZHAN_API_KEY, and the webhook's secret in YIZHAN_WEBHOOK_SECRET.
