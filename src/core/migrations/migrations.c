@@ -563,6 +563,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_16_editor, format_16_api},
     {format_17_phones, format_17_posters, format_17_sensors},
     {format_18_remote, format_18_sensors},
+    {format_19_updates},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

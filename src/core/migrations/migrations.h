@@ -52,6 +52,8 @@ extern const char format_17_sensors[];
 /* The parts of format 18. */
 extern const char format_18_remote[];
 extern const char format_18_sensors[];
+/* The parts of format 19. */
+extern const char format_19_updates[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char report_views[], report_access_view[];
