@@ -15,6 +15,7 @@
 #include "ctl/installation.h"
 #include "ctl/remote.h"
 #include "ctl/sensors.h"
+#include "ctl/update.h"
 
 /* The help lists the commands in this order, so the rows of one group stay together. A command
  * whose use has "--db PATH" gets the installed hub's database if none is given. */
@@ -43,6 +44,8 @@ static const struct command {
     {MSG_CTL_GROUP_KIOSKS, "retire", "KIOSK --db PATH", MSG_CTL_COMMAND_RETIRE, ctl_retire},
     {MSG_CTL_GROUP_KIOSKS, "remote", "KIOSK [screenshot|log|print|restart|pause|resume] --db PATH",
      MSG_CTL_COMMAND_REMOTE, ctl_remote},
+    {MSG_CTL_GROUP_KIOSKS, "update", "[list|add|release|withdraw] [FILE or VERSION] --db PATH",
+     MSG_CTL_COMMAND_UPDATE, ctl_update},
     {MSG_CTL_GROUP_KIOSKS, "printer", "test URI", MSG_CTL_COMMAND_PRINTER, ctl_printer},
 
     {MSG_CTL_GROUP_CONTENT, "check", "DIR", MSG_CTL_COMMAND_CHECK, ctl_check},

@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "core/store/examine.h"
 #include "core/store/internal.h"
+#include "core/store/repair_report.h"
 #include "core/store/rescue.h"
 #include "core/store/verify.h"
 #include "lib/sqlite/inspect.h"
@@ -19,6 +20,7 @@
 
 #define BUILDING ".building"
 #define REPAIRED ".repaired"
+#define UNDONE ".undone"
 
 enum { FILE_MAX = 1 << 30 };
 
@@ -286,11 +288,22 @@ enum status repair_open_store(const struct store_options *options,
     struct store_options checked = *options;
     checked.has_checksums = checked.notes_damage = true;
     spare_read(options->path, key, &spare);
+    struct name undone = name_of(options->path, UNDONE);
+    bool is_rolled_back = size_of(undone.text, "") >= 0;
+    if (is_rolled_back) {
+        LOG_INFO("an update was rolled back; the changes since then are taken from %s",
+                 undone.text);
+        spare_add_database(undone.text, &spare);
+    }
     enum status status = open_or_repair(&checked, &spare, key, &store, why, why_size);
     spare_contents_fini(&spare);
     if (status == OK && !db_has_checksums(store->db)) {
         add_checksums(store, options->path);
         status = store_open(&checked, &store, why, why_size);
+    }
+    if (status == OK && is_rolled_back) {
+        repair_report_drop_if_harmless(store);
+        remove_database(undone.text);
     }
     if (status == OK) {
         *spare_out = spare_open(store);

@@ -4,7 +4,10 @@
  *   1. The new database is built as PATH.building, and the old files are only read.
  *   2. It is renamed to PATH.repaired. From here on, a start continues with step 3.
  *   3. The old database becomes PATH.damaged-1, and its contact keys are overwritten.
- *   4. PATH.repaired becomes PATH. */
+ *   4. PATH.repaired becomes PATH.
+ *
+ * When an update is rolled back, PATH is the copy from before the update, and PATH.undone is what
+ * the failed version left. The same steps then recover the ops that were made in between. */
 #ifndef CORE_STORE_REPAIR_H
 #define CORE_STORE_REPAIR_H
 

@@ -57,6 +57,16 @@ bool repair_is_pending(struct store *store)
     return store_meta_int(store, META_SYNCED_AT, -1) == 0;
 }
 
+void repair_report_drop_if_harmless(struct store *store)
+{
+    json_t *tickets = load_tickets(store);
+    if (repair_is_pending(store) && json_object_size(tickets) == 0 &&
+        store_meta_int(store, META_HAS_GAPS, 0) == 0) {
+        db_run(store->db, "DELETE FROM meta WHERE key = ?1", "s", META_ID);
+    }
+    json_decref(tickets);
+}
+
 enum status repair_note_synced(struct store *store, instant hub_now)
 {
     instant synced_at = store_meta_int(store, META_SYNCED_AT, -1);

@@ -17,6 +17,8 @@ enum status repair_report_begin(struct store *store, struct json_t *tickets,
 /* True from a repair until the hub has all of the kiosk's ops and the kiosk has all of the hub's
  * rows. Until then the kiosk does not know how many of its places are left. */
 bool repair_is_pending(struct store *store);
+/* After a rollback the disk is not at fault, so staff are told only if something may be lost. */
+void repair_report_drop_if_harmless(struct store *store);
 /* Call this when both sides have everything. It ends the pending state, and later the report. */
 enum status repair_note_synced(struct store *store, instant hub_now) MUST_CHECK;
 /* Appends ,"repair":{…} to a sync request, if there is a report. */

@@ -227,7 +227,11 @@ static bool store_op(struct store *store, const struct found_op *found, int64_t 
                             .has_clock = found->op.has_offset,
                             .verdict = found->verdict};
     if (kind < 0 || body_parse(op_row_of(store, a.kind)->members, a.op->body, &a.body) != OK) {
-        return false;
+        /* A later version has made it before a rollback. The hub may understand it. */
+        if (found->is_from_spare) {
+            insert_op(&a, found);
+        }
+        return found->is_from_spare;
     }
     insert_op(&a, found);
     bool makes_ticket = op_makes_ticket(a.kind) && a.body.ticket[0] != '\0';

@@ -38,6 +38,9 @@ struct spare_contents {
 /* `key` is the kiosk's public key. A spare that belongs to another key counts as missing. */
 void spare_read(const char *db_path, const unsigned char key[HASH_SIZE],
                 struct spare_contents *out);
+/* Adds the ops of the database at `path`, which may have a later format, as far as it can be read.
+ */
+void spare_add_database(const char *path, struct spare_contents *contents);
 void spare_contents_fini(struct spare_contents *contents);
 
 /* Brings the spare up to date with the store, which must have been checked for damage, and attaches

@@ -297,6 +297,28 @@ void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct 
     }
 }
 
+void spare_add_database(const char *path, struct spare_contents *contents)
+{
+    char why[256];
+    struct db *db = NULL;
+    struct db_options options = {.path = path, .is_read_only = true, .synchronous = 2};
+    if (db_open(&options, &db, why, sizeof why) != OK) {
+        LOG_WARN("%s", why);
+        return;
+    }
+    struct query *query = db_query(db, SPARE_OPS_SQL " ORDER BY o.n", "");
+    while (query_next(query)) {
+        json_t *line = json_loads(query_text(query, 1), 0, NULL);
+        if (query_int(query, 0) > contents->newest_n) {
+            take_line(line, contents);
+        } else {
+            json_array_append(contents->ops, line);
+        }
+        json_decref(line);
+    }
+    db_close(db);
+}
+
 void spare_contents_fini(struct spare_contents *contents)
 {
     json_decref(contents->identity);
