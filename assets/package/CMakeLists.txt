@@ -51,11 +51,17 @@ install(FILES ${built}/pinyin-words.txt ${built}/pinyin-names.txt DESTINATION li
 install(DIRECTORY ${built}/pinyin-empty DESTINATION lib/yizhan-kiosk COMPONENT kiosk
   FILE_PERMISSIONS OWNER_READ GROUP_READ WORLD_READ)
 install(FILES ../strokes/ARPHICPL.TXT DESTINATION share/doc/yizhan-kiosk COMPONENT kiosk)
-install(PROGRAMS kiosk/yizhan-kiosk-check kiosk/yizhan-kiosk-screen DESTINATION bin COMPONENT kiosk)
+install(PROGRAMS kiosk/yizhan-kiosk-check kiosk/yizhan-kiosk-screen kiosk/yizhan-kiosk-update
+  DESTINATION bin COMPONENT kiosk)
+install(FILES kiosk/yizhan-kiosk-update.service kiosk/yizhan-kiosk-update.path
+  DESTINATION lib/systemd/system COMPONENT kiosk)
+# yizhan-kiosk-update needs the unedited settings to make the installed package again.
+install(FILES kiosk/kiosk.conf DESTINATION share/yizhan-kiosk COMPONENT kiosk)
 install(FILES kiosk/72-yizhan-kiosk.rules DESTINATION lib/udev/rules.d COMPONENT kiosk)
 
 include(help.cmake)
 install_help(kiosk yizhan-kiosk-screen "turn the picture and the touch panel of a Yizhan kiosk")
+install_help(kiosk yizhan-kiosk-update "install the update that a Yizhan kiosk has downloaded")
 
 # Only packages write into /etc: an installation under a prefix stays under it. Only they have a changelog.
 set(maintainer "The Yizhan project <maintainers@yizhan.invalid>")

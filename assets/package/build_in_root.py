@@ -140,7 +140,7 @@ def build(target: Target) -> list[Path]:
                ["ninja", "-C", BUILD])
     run_inside(target, "making the packages", ["rm", "-rf", made],
                ["cpack", "--config", BUILD + "/CPackConfig.cmake", "-B", made])
-    for old in target.packages.glob("*.deb"):
+    for old in (*target.packages.glob("*.deb"), *target.packages.glob("*.update")):
         old.unlink()
     return [Path(shutil.copy(package, target.packages))
             for package in sorted(Path(f"{target.root}{made}").glob("*.deb"))]

@@ -1,7 +1,7 @@
 #include "kiosk/ending.h"
 
 #include "base/signals.h"
-#include "kiosk/app/visit.h"
+#include "kiosk/app/use.h"
 
 /* To the thread itself: it is over. */
 enum { SIGNAL_OVER = SIGUSR1 };
@@ -57,7 +57,7 @@ void ending_note_touch(struct ending *ending, int64_t at_ms)
 
 bool ending_is_due(const struct ending *ending, const struct app *app, int64_t now_ms)
 {
-    return ending->is_waiting && now_ms >= ending->quiet_ms && !visit_is_on(app) &&
+    return ending->is_waiting && app_find_use(app, ending->quiet_ms, now_ms) == REMOTE_USE_NONE &&
            app_is_settled(app);
 }
 

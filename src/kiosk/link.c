@@ -12,6 +12,7 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/query.h"
+#include "features/updates/fetcher.h"
 #include "kiosk/link_line.h"
 #include "kiosk/link_route.h"
 #include "lib/transport/link_curl.h"
@@ -40,6 +41,7 @@ struct link {
     /* ---- the thread's ---- */
     CURL *curl;
     struct sync_client *client;
+    struct update_fetcher *fetcher; /* NULL: the kiosk takes no updates */
     struct link_route route;
     struct link_line line;
     enum sync_problem stranger; /* SYNC_NO_HUB after a request that another one has answered */
@@ -298,6 +300,7 @@ static void take_code_and_vitals(struct link *self)
     memcpy(vitals.address, self->route.own_address, sizeof vitals.address);
     sync_client_set_vitals(self->client, &vitals);
     sync_client_set_remote(self->client, setup->remote);
+    sync_client_set_fetcher(self->client, self->fetcher);
 }
 
 enum outcome {
@@ -420,6 +423,9 @@ static enum outcome exchange(struct link *self, const struct sync_request *reque
 {
     long http_status = 0;
     link_route_choose(&self->route, &self->setup, &self->line);
+    if (self->fetcher != NULL) {
+        update_fetcher_set_hub(self->fetcher, self->route.url);
+    }
     struct link_try try = {.is_enrolling = sync_client_state(self->client) == SYNC_ENROLLING};
     enum outcome outcome = send_proved(self, request, &http_status);
     bool is_given_up = outcome == OUTCOME_ABANDONED || outcome == OUTCOME_STOPPED;
@@ -475,6 +481,7 @@ static void *run(void *arg)
 static void destroy(struct link *self)
 {
     sync_client_close(self->client);
+    update_fetcher_close(self->fetcher);
     if (self->curl) {
         self->lib.easy_cleanup(self->curl);
     }
@@ -496,6 +503,7 @@ enum status link_start(const struct link_setup *setup, const struct link_calls *
     self->setup = *setup;
     self->calls = *calls;
     self->vitals = setup->vitals;
+    self->fetcher = update_fetcher_open(setup->dir, setup->updates, setup->env);
     link_route_open(setup, &self->route);
     enum status status =
         sync_client_open(setup->store, setup->keys, setup->env, self->route.token, &self->client);

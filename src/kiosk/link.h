@@ -27,6 +27,7 @@ struct link_calls {
 struct link_setup {
     const char *url;     /* "http://127.0.0.1:8080", without a path; "": none of its own */
     const char *dir;     /* the data directory: for the enrolment code, and how full its disk is */
+    const char *updates; /* --updates, or NULL */
     const char *token;   /* --enroll, or NULL */
     struct store *store; /* this thread's from now on */
     struct kiosk_keys *keys;

@@ -27,6 +27,7 @@ enum value {
     VALUE_VOICE,
     VALUE_VOICE_EN,
     VALUE_SWITCHES,
+    VALUE_UPDATES,
     VALUE_RESUME,
     VALUES_LEN
 };
@@ -65,6 +66,9 @@ static const struct program_option options[VALUES_LEN] = {
                         "the number of accessibility switches; with 2, the first only moves the "
                         "focus (default: 1)",
                         OPTION_OPTIONAL},
+    [VALUE_UPDATES] = {"--updates", "DIR",
+                       "the directory of yizhan-kiosk-update (default: fetch no updates)",
+                       OPTION_OPTIONAL},
     [VALUE_RESUME] = {"--resume", NULL,
                       "put a kiosk that staff took out of service back into service, even while "
                       "it runs; use with --data DIR only",
@@ -217,6 +221,7 @@ enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kios
         .enroll = values[VALUE_ENROLL],
         .printer = values[VALUE_PRINTER] ? values[VALUE_PRINTER] : "none:",
         .inspect = values[VALUE_INSPECT],
+        .updates = values[VALUE_UPDATES],
         .jack = values[VALUE_JACK],
         .voices = {[LANG_ZH] = values[VALUE_VOICE], [LANG_EN] = values[VALUE_VOICE_EN]},
     };

@@ -14,6 +14,7 @@ struct kiosk_options {
     int width_px, height_px;        /* 0: full screen */
     const char *printer;            /* URI, "none:" by default */
     const char *inspect;            /* NULL: no inspection */
+    const char *updates;            /* NULL: it takes no updates */
     const char *jack;               /* NULL: it is looked for */
     const char *voices[LANG_COUNT]; /* commands; NULL: the built-in voice */
     bool has_two_switches;

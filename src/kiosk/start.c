@@ -221,6 +221,7 @@ static enum status start_threads(struct shell *shell, char *why, size_t why_size
         struct link_setup setup = {
             .url = shell->options->hub,
             .dir = shell->options->data,
+            .updates = shell->options->updates,
             .token = is_of_use ? token : NULL,
             .store = shell->data.linked,
             .keys = &shell->data.keys,

@@ -58,6 +58,7 @@ size_t troubles_of(const struct fleet_status *status, const struct vitals *vital
         vitals->disk_free < 0 ? "disk_error" : of_disk(vitals->disk_free),
         llabs(vitals->clock_ahead_s) >= CLOCK_OFF_S ? "clock_off" : NULL,
         vitals->has_voice_failed ? "voice_failed" : NULL,
+        update_state_is_failure(vitals->update_state) ? "update_failed" : NULL,
     };
     size_t n = 0;
     for (size_t i = 0; i < TROUBLES_OF_ONE_MAX; i++) {

@@ -19,7 +19,7 @@ struct json_t;
 /* In the hub's table meta: why the staff web page does not listen; "" or absent if it does. */
 #define META_COUNTER_PROBLEM "counter_problem"
 
-enum { TROUBLES_OF_ONE_MAX = 5, TROUBLES_MAX = 12, TROUBLE_PLACE_SIZE = 96 };
+enum { TROUBLES_OF_ONE_MAX = 6, TROUBLES_MAX = 12, TROUBLE_PLACE_SIZE = 96 };
 
 /* The words of all that is wrong with it, the worst first: "paper_out", "disk_low" …; static. Of
  * one that is "silent" nothing else is known. */

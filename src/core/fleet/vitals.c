@@ -31,15 +31,38 @@ void vitals_put(const struct vitals *vitals, struct buf *out)
     if (vitals->width_px > 0) {
         buf_printf(out, ",\"width\":%d,\"height\":%d", vitals->width_px, vitals->height_px);
     }
+    if (vitals->platform[0] != '\0') {
+        put_text(out, "platform", vitals->platform);
+    }
+    if (vitals->update_id[0] != '\0') {
+        put_text(out, "update", vitals->update_id);
+        put_text(out, "update_state", update_state_name(vitals->update_state));
+    }
     buf_putc(out, '}');
+}
+
+bool vitals_copy_word(char out[VITALS_WORD_SIZE], const char *text)
+{
+    size_t len = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789_.+-");
+    (void)str_copy(out, VITALS_WORD_SIZE, text[len] == '\0' ? text : "");
+    return out[0] != '\0';
 }
 
 static void take_word(const json_t *object, const char *name, char out[VITALS_WORD_SIZE])
 {
-    const char *text = row_text(object, name);
-    size_t len = strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789_.+-");
-    bool is_word = len > 0 && len < VITALS_WORD_SIZE && text[len] == '\0';
-    (void)str_copy(out, VITALS_WORD_SIZE, is_word ? text : "unknown");
+    if (!vitals_copy_word(out, row_text(object, name))) {
+        (void)str_copy(out, VITALS_WORD_SIZE, "unknown");
+    }
+}
+
+static void take_update(const json_t *object, struct vitals *out)
+{
+    const char *id = row_text(object, "update");
+    bool is_offered = update_id_is_valid(id);
+    (void)vitals_copy_word(out->platform, row_text(object, "platform"));
+    (void)str_copy(out->update_id, sizeof out->update_id, is_offered ? id : "");
+    out->update_state =
+        is_offered ? update_state_parse(row_text(object, "update_state")) : UPDATE_OFFERED;
 }
 
 static int64_t take_number(const json_t *object, const char *name, int64_t min, int64_t max,
@@ -72,6 +95,7 @@ bool vitals_take(const json_t *object, struct vitals *out)
     }
     out->width_px = (int)take_number(object, "width", SCREEN_PX_MIN, SCREEN_PX_MAX, 0);
     out->height_px = (int)take_number(object, "height", SCREEN_PX_MIN, SCREEN_PX_MAX, 0);
+    take_update(object, out);
     return true;
 }
 
@@ -88,7 +112,8 @@ bool vitals_differ(const struct vitals *a, const struct vitals *b)
            llabs(a->clock_ahead_s - b->clock_ahead_s) >= CLOCK_OFF_S / 2 || a->queue != b->queue ||
            a->is_paused != b->is_paused || !str_equal(a->address, b->address) ||
            a->has_voice_failed != b->has_voice_failed || a->width_px != b->width_px ||
-           a->height_px != b->height_px;
+           a->height_px != b->height_px || !str_equal(a->update_id, b->update_id) ||
+           a->update_state != b->update_state;
 }
 
 static void name_of(const char *kiosk, char out[NAME_SIZE])

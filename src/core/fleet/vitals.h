@@ -10,6 +10,7 @@
 #include "base/buf.h"
 #include "base/instant.h"
 #include "base/status.h"
+#include "core/fleet/update_state.h"
 #include "core/store/store.h"
 
 struct json_t;
@@ -39,7 +40,13 @@ struct vitals {
     bool is_paused;                      /* staff have taken it out of service */
     char address[VITALS_ADDRESS_SIZE];   /* its IP address towards the hub; "": unknown */
     int width_px, height_px;             /* of its window; 0: unknown */
+    char platform[VITALS_WORD_SIZE];     /* such as "bookworm-arm64"; "": it takes no updates */
+    char update_id[UPDATE_ID_SIZE];      /* the update that it is offered; "": none */
+    enum update_state update_state;
 };
+
+/* False: the text is no such word, and `out` becomes "". */
+bool vitals_copy_word(char out[VITALS_WORD_SIZE], const char *text);
 
 /* One JSON object. */
 void vitals_put(const struct vitals *vitals, struct buf *out);

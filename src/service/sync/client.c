@@ -9,6 +9,7 @@
 #include "core/store/spare.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/agent.h"
+#include "features/updates/fetcher.h"
 #include "lib/sqlite/db.h"
 #include "service/staff_api/copy.h"
 #include "service/sync/exchange.h"
@@ -157,6 +158,11 @@ static const char *prepare(struct sync_client *client, bool *is_poll)
         *is_poll = false;
         return "/v1/ask";
     }
+    if (*is_poll && client->fetcher != NULL &&
+        update_fetcher_put_question(client->fetcher, &client->body)) {
+        client->awaited = EXCHANGE_UPDATE;
+        return "/v1/ask";
+    }
     return "/v1/sync";
 }
 
@@ -262,6 +268,10 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
     if (client->awaited == EXCHANGE_PICTURE) {
         return exchange_picture_answer(client, http_status, answer);
     }
+    if (client->awaited == EXCHANGE_UPDATE) {
+        update_fetcher_take_part(client->fetcher, answer);
+        return true;
+    }
     if (client->awaited == EXCHANGE_REMOTE) {
         bool is_answered = http_status == 200 || http_status == 400; /* by an older hub */
         if (is_answered) {
@@ -278,6 +288,9 @@ static bool take_session_answer(struct sync_client *client, int http_status, con
     }
     if (client->remote != NULL) {
         remote_agent_take_commands(client->remote, json_object_get(answer, "commands"));
+    }
+    if (client->fetcher != NULL) {
+        update_fetcher_take_offer(client->fetcher, json_object_get(answer, "update"));
     }
     if (client->state != SYNC_ONLINE) {
         LOG_INFO("online");
@@ -343,6 +356,11 @@ void sync_client_set_vitals(struct sync_client *client, const struct vitals *vit
 void sync_client_set_remote(struct sync_client *client, struct remote_agent *agent)
 {
     client->remote = agent;
+}
+
+void sync_client_set_fetcher(struct sync_client *client, struct update_fetcher *fetcher)
+{
+    client->fetcher = fetcher;
 }
 
 void sync_client_kick(struct sync_client *client)

@@ -18,6 +18,7 @@
 
 struct remote_agent;
 struct sync_client;
+struct update_fetcher;
 
 struct sync_request {
     const char *path;    /* "/v1/…", POST; all pointers valid until the next call on the client */
@@ -81,6 +82,8 @@ void sync_client_set_vitals(struct sync_client *client, const struct vitals *vit
 
 /* The agent gets the hub's commands from now on, and its reports are sent. It may be NULL. */
 void sync_client_set_remote(struct sync_client *client, struct remote_agent *agent);
+/* The same for the updates that the hub offers. */
+void sync_client_set_fetcher(struct sync_client *client, struct update_fetcher *fetcher);
 
 /* There are ops to send: the next request is made at once when the link is up. */
 void sync_client_kick(struct sync_client *client);

@@ -9,6 +9,7 @@
 #include "core/store/query.h"
 #include "core/store/repair_report.h"
 #include "core/store/replica.h"
+#include "features/updates/fetcher.h"
 #include "service/sync/standing.h"
 
 #define LOG_MODULE "sync"
@@ -408,6 +409,9 @@ static enum status put_part(struct sync_client *client)
 static bool must_hear_news(const struct sync_client *client)
 {
     enum { NEWS_MS = 10000 };
+    if (client->fetcher != NULL && update_fetcher_is_sync_due(client->fetcher)) {
+        return true;
+    }
     return client->picture[0] != '\0' &&
            client->env->mono_ms(client->env->ctx) - client->news_ms >= NEWS_MS;
 }
@@ -426,6 +430,10 @@ static void put_vitals(struct sync_client *client, int64_t remaining)
         offset = 0;
     }
     *vitals = client->vitals;
+    if (client->fetcher != NULL) {
+        update_fetcher_fill_vitals(client->fetcher, vitals);
+        buf_printf(&client->body, ",\"platform\":\"%s\"", vitals->platform);
+    }
     vitals->queue = remaining;
     vitals->clock_ahead_s = -offset;
     vitals->touched_at += vitals->touched_at != 0 ? offset : 0;

@@ -19,6 +19,7 @@ enum exchange_kind {
     EXCHANGE_COPY,    /* a question of this kiosk's own (service/staff_api/copy.h) */
     EXCHANGE_REMOTE,  /* a report on a command (features/remote_help/agent.h) */
     EXCHANGE_PICTURE, /* a part of a picture that content names (core/store/parts.h) */
+    EXCHANGE_UPDATE,  /* a part of an update (features/updates/fetcher.h) */
 };
 
 struct sync_client {
@@ -65,7 +66,8 @@ struct sync_client {
     int failures;
     int64_t next_try_ms;
 
-    struct remote_agent *remote; /* NULL: it takes no commands */
+    struct remote_agent *remote;    /* NULL: it takes no commands */
+    struct update_fetcher *fetcher; /* NULL: it takes no updates */
 
     bool has_vitals;
     struct vitals vitals;

@@ -13,6 +13,7 @@
 #include "features/booking/advice.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
+#include "features/updates/offers.h"
 #include "service/staff_api/day.h"
 #include "service/staff_api/rider.h"
 #include "service/sync/server_private.h"
@@ -111,6 +112,7 @@ static void sync_answer(struct handling *h, const struct buf *verdicts, const st
                page->is_snapshot ? "true" : "false", page->has_more ? "true" : "false",
                page->cursor.run, (long long)page->cursor.seq);
     remote_put_open(h->server->store, h->session->kiosk, &body);
+    update_put_offer(h->server->store, h->session->kiosk, wire_text(h->body, "platform"), &body);
     buf_puts(&body, ",\"wants\":");
     server_put_wants(h, &body);
     buf_putc(&body, '}');
@@ -270,6 +272,9 @@ static void handle_ask(struct handling *h)
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "picture")) {
         server_ask_picture(h, &out);
+        server_answer(h, 200, &out);
+    } else if (str_equal(ask, "update")) {
+        update_put_part(h->server->store, h->body, &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "remote")) {
         take_remote_report(h, &out);

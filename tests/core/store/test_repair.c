@@ -412,6 +412,41 @@ static void test_hub_rows(struct scene *scene)
     }
 }
 
+/* A version with a later format has made a booking, and an op that this one does not know. */
+static void test_rollback(struct scene *scene, bool has_spare)
+{
+    struct world *world = &scene->world;
+    struct path db = path_in(world->folder, "k0.db");
+    char ticket[TICKET_SIZE], other[TICKET_SIZE];
+    reset(scene);
+    start_kiosk(scene);
+    CHECK_INT(book(scene, 7001, ticket), VERDICT_ACCEPTED);
+    CHECK_INT(book(scene, 7002, other), VERDICT_ACCEPTED);
+    db_run(store_db(world->kiosks[0].store), "UPDATE op SET kind = 'novel' WHERE ticket = ?1", "s",
+           other);
+    spare_note_erasure(world->kiosks[0].store);
+    spare_follow(world->kiosks[0].store);
+    db_script(store_db(world->kiosks[0].store), "PRAGMA user_version = 9999");
+    stop_kiosk(scene);
+    CHECK_INT(rename(db.text, path_in(world->folder, "k0.db.undone").text), 0);
+    copy_file(path_in(scene->saved, "k0.db").text, db.text);
+    if (has_spare) {
+        overwrite(scene, "k0.db.undone", 0, SECTOR, 0);
+    } else {
+        CHECK_INT(unlink(path_in(world->folder, "k0.db.spare").text), 0);
+    }
+    start_kiosk(scene);
+    CHECK_INT(size_of(scene, "k0.db.undone"), -1);
+    link_hub_start(&world->hub, world->folder, &world->clock);
+    world_settle(world);
+    CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM booking"), SENT + UNSENT + 1);
+    CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM op WHERE kind = 'novel'"), 1);
+    CHECK_INT(
+        world_int(world->hub.store, "SELECT count(*) FROM staff_item WHERE kind = 'repaired'"), 0);
+    stop_kiosk(scene);
+    link_hub_stop(&world->hub);
+}
+
 int main(int argc, char **argv)
 {
     static struct scene scene;
@@ -429,6 +464,8 @@ int main(int argc, char **argv)
     test_met_while_running(&scene, "k0.db");
     test_met_while_running(&scene, "k0.db-wal");
     test_power_cut(&scene);
+    test_rollback(&scene, true);
+    test_rollback(&scene, false);
     test_hub_rows(&scene);
     fixture_remove(scene.world.folder);
     fixture_remove(scene.saved);

@@ -7,9 +7,13 @@ add_test(NAME fleet_images
 add_test(NAME fleet
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_fleet.py ${images}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+add_test(NAME fleet_updates
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_updates.py ${images}
+    ${PROJECT_SOURCE_DIR}/build/packages)
 add_test(NAME fleet_images_removed COMMAND ${CMAKE_COMMAND} -E rm -f ${images})
 set_tests_properties(fleet_images PROPERTIES FIXTURES_SETUP fleet)
 set_tests_properties(fleet PROPERTIES FIXTURES_REQUIRED fleet RUN_SERIAL ON)
+set_tests_properties(fleet_updates PROPERTIES FIXTURES_REQUIRED fleet)
 set_tests_properties(fleet_images_removed PROPERTIES FIXTURES_CLEANUP fleet)
 
 add_test(NAME installed
@@ -18,6 +22,6 @@ add_test(NAME installed
 set_tests_properties(installed PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/system/e2e")
 
-yizhan_long_tests(fleet_images fleet fleet_images_removed installed)
-yizhan_test_seconds(100 fleet_images)
+yizhan_long_tests(fleet_images fleet fleet_updates fleet_images_removed installed)
+yizhan_test_seconds(100 fleet_images fleet_updates)
 yizhan_test_seconds(30 installed)

@@ -1,5 +1,6 @@
 /* The overview's card of the kiosks. */
 #include "core/fleet/manage.h"
+#include "features/updates/offers.h"
 #include "hub/web/administration/parts.h"
 
 /* The hub writes down a kiosk's contact only every ten minutes. */
@@ -30,6 +31,9 @@ static void put_facts(struct html *html, const struct kiosk_health *kiosk)
         const char *word = arena_printf(html->arena, "printer_%s", kiosk->vitals.printer);
         put_fact(html, MSG_MACHINE_PRINTER, text_word(html->lang, "machine", word));
         put_fact(html, MSG_ADMIN_VERSION, kiosk->vitals.version);
+        put_fact(html, MSG_UPDATE_LABEL,
+                 update_describe_kiosk(html->store, html->arena, html->lang, kiosk->status.kiosk.id,
+                                       &kiosk->vitals));
         put_fact(html, MSG_REMOTE_ADDRESS, kiosk->vitals.address);
     }
     put_fact(html, MSG_ADMIN_KIOSK_ID, kiosk->status.kiosk.id);

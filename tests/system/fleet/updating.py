@@ -1,0 +1,185 @@
+"""A hub and two kiosks that take updates, and the good and bad updates that they are offered."""
+
+import pathlib
+import shutil
+import sys
+import time
+import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
+
+import boxes  # noqa: E402
+import roots  # noqa: E402
+import sign_update  # noqa: E402
+import stage  # noqa: E402
+from machines import HubMachine, Terminal  # noqa: E402
+from make_images import newest_package  # noqa: E402
+from roots import run  # noqa: E402
+
+stage.PATIENCE_S = 240
+DATA, STATE = "/var/lib/yizhan-kiosk", "/var/lib/yizhan-kiosk-update"
+PROGRAM = "usr/lib/yizhan-kiosk/yizhan-kiosk"
+INSTALLER = "yizhan-kiosk-update"
+
+
+def wait_slowly(holds, what):
+    return stage.wait_until(lambda: holds() or time.sleep(0.5), what)
+
+
+def edit(name, script):
+    """Returns a change to a package, which sed makes in one of its files."""
+    return lambda tree: run("sed", "-i", script, tree / name)
+
+
+def before_each_start(script):
+    """Returns a change that makes the kiosk run this shell code before its program."""
+    def change(tree):
+        link = tree / "usr/bin/yizhan-kiosk"
+        link.unlink()
+        link.write_text(f'#!/bin/bash\ncd {DATA}\n{script}\nexec /{PROGRAM} "$@"\n')
+        link.chmod(0o755)
+    return change
+
+
+def without_files(tree):
+    """Makes a package quick to download, if it is never to be installed."""
+    shutil.rmtree(tree / "usr")
+
+
+class UpdatingTest(unittest.TestCase):
+    """The command line has the archive of make_images.py and the folder with the packages."""
+
+    @classmethod
+    def enter(cls):
+        cls.folder = roots.enter()
+        cls.images, cls.packages = sys.argv.pop(1), sys.argv.pop(1)
+
+    def run_steps(self, *steps):
+        self.machines = []
+        try:
+            for step in (self.install, *steps):
+                begun = time.monotonic()
+                step()
+                print(f"{step.__name__}: {time.monotonic() - begun:.0f} s", flush=True)
+        except Exception:
+            for machine in self.machines:
+                machine.tell()
+            raise
+        finally:
+            for machine in self.machines:
+                if machine.init is not None:
+                    machine.lose_power()
+
+    def install(self):
+        self.tickets, self.versions = [], 0
+        self.key = self.folder / "yizhan/update-key"
+        self.first = pathlib.Path(shutil.copy(newest_package(self.packages, "yizhan-kiosk"),
+                                              self.folder))
+        run(sys.executable, "-B", sign_update.__file__, self.first,
+            env={"XDG_CONFIG_HOME": str(self.folder), "DPKG_DEB_COMPRESSOR_TYPE": "zstd"})
+        self.first_version = sign_update.read_field(self.first, "Version")
+        self.platform = sign_update.read_field(self.first, "Yizhan-Platform")
+        bare, image = roots.unpack(self.images, self.folder)
+        shutil.copy(newest_package(self.packages, "yizhan-hub"), bare / "srv/yizhan-hub.deb")
+        shutil.copy(self.first, image / "srv/yizhan-kiosk.deb")
+        # The kiosks can reach no Debian mirror, and apt is quicker without its lists.
+        run("find", image / "var/lib/apt/lists", "-type", "f", "-delete")
+        roots.apt(image, "install", "--reinstall", "/srv/yizhan-kiosk.deb")
+        roots.apt(bare, "install", "/srv/yizhan-hub.deb")
+        content = bare / "etc/yizhan/kiosk-config"
+        shutil.copytree(stage.CONTENT, content, dirs_exist_ok=True)
+        (content / "demo/small.yaml").write_text(stage.SMALL_SERIES
+                                                 % (20, 1, 0, "{phone: none, name: none}"))
+
+        roots.leave_network()
+        self.net = boxes.Boxes(["hub", "east", "west"]).__enter__()  # It ends with the process.
+        self.hub = HubMachine(self.folder, "hub", bare, self.net)
+        self.east, self.west = (Terminal(self.folder, name, image, self.net) for name in ("east",
+                                                                                          "west"))
+        self.machines = [self.hub, self.east, self.west]
+        self.hub.boot()
+        stage.wait_until(self.hub.answers, "the hub")
+        for number, kiosk in enumerate((self.east, self.west), 1):
+            token = self.hub.ctl("enroll", "--station", "demo").splitlines()[0]
+            kiosk.id = f"demo-{number}"
+            kiosk.configure(f"--hub {self.hub.url} --station demo --enroll {token}")
+            self.set_trial(kiosk, 3)
+            kiosk.boot()
+            self.wait_listed(kiosk, self.platform)
+
+    def set_trial(self, kiosk, seconds):
+        with kiosk.path("/etc/yizhan/kiosk.conf").open("a") as settings:
+            settings.write(f"UPDATE_TRIAL_SECONDS={seconds}\n")
+
+    # ---- the technician ----
+
+    def build(self, *changes, key=None):
+        """Returns a later version than all before, and the files of its repository."""
+        self.versions += 1
+        version = f"{self.first_version.partition('+')[0]}+29990101.{self.versions:06}"
+        tree, package = self.folder / "tree", self.folder / "next.deb"
+        run("dpkg-deb", "--raw-extract", self.first, tree)
+        for file in (tree / "DEBIAN/control", tree / PROGRAM):
+            file.write_bytes(file.read_bytes().replace(self.first_version.encode(),
+                                                       version.encode()))
+        for change in changes:
+            change(tree)
+        run("dpkg-deb", "-Zzstd", "--build", tree, package)
+        shutil.rmtree(tree)
+        return version, sign_update.make_repository(package, key or self.key)
+
+    def offer(self, version, repository, *kiosks):
+        """The hub accepts any file with a matching hash, so it can be made to serve a forgery."""
+        self.hub.path("/srv/next.update").write_bytes(sign_update.pack_update(
+            version, self.platform, repository))
+        self.hub.ctl("update", "add", "/srv/next.update", "--first",
+                     ",".join(kiosk.id for kiosk in kiosks))
+        for kiosk in kiosks:
+            self.end_poll(kiosk)
+        return version
+
+    def end_poll(self, kiosk):
+        """Saves the up to 25 seconds until the kiosk's next sync."""
+        self.hub.ctl("remote", kiosk.id, "log", "--wait", "0", check=False)
+
+    def listed(self, kiosk):
+        return next((line for line in self.hub.ctl("update").splitlines()
+                     if line.startswith(kiosk.id)), "")
+
+    def wait_listed(self, kiosk, words):
+        wait_slowly(lambda: words in self.listed(kiosk) or self.end_poll(kiosk),
+                    f"“{words}” about {kiosk.name}")
+
+    def wait_status(self, kiosk, state):
+        status = kiosk.path(STATE + "/status")
+        wait_slowly(lambda: status.exists() and status.read_text().split()[1] == state,
+                    f"{state} on {kiosk.name}")
+
+    def version_of(self, kiosk):
+        """Checks that the package and the running program agree."""
+        status, version = kiosk.run("dpkg-query", "-Wf", "${db:Status-Status} ${Version}",
+                                    kiosk.unit).split()
+        self.assertEqual((status, self.listed(kiosk).split()[1]), ("installed", version))
+        return version
+
+    # ---- visitors ----
+
+    def book(self, kiosk):
+        if kiosk.come().screen == "attract":
+            kiosk.tap("attract.start")
+        if not kiosk.settled().has("menu.book"):
+            kiosk.tap("nav.home")
+        code = kiosk.book_small_table().of_role("qr")[0].value
+        self.tickets.append(code.rsplit("/T/", 1)[1].split(".")[0])
+
+    def leave(self, kiosk):
+        if kiosk.tap("result.done").has("nav.end"):
+            kiosk.end_visit()
+        kiosk.let_go()
+
+    def booked(self):
+        return sorted(row["ticket"] for row in self.hub.rows(
+            "SELECT ticket FROM report_booking WHERE state = 'booked'"))
+
+    def check_bookings(self):
+        wait_slowly(lambda: self.booked() == sorted(self.tickets), "each slip's booking at the hub")
