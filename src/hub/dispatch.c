@@ -45,8 +45,15 @@ static void read_clock(struct route_call *call)
     call->now = call->host->env->wall(call->host->env->ctx);
 }
 
+static void wait_in_lane(long gap_ms)
+{
+    if (gap_ms > 0) {
+        (void)nanosleep(&(struct timespec){gap_ms / 1000, gap_ms % 1000 * 1000000}, NULL);
+    }
+}
+
 /* The passage is gone afterwards. */
-static void send_answer(struct passage *passage)
+static void send_answer(struct passage *passage, int pause_ms)
 {
     struct route_call *call = &passage->call;
     struct arena arena = call->arena;
@@ -57,7 +64,11 @@ static void send_answer(struct passage *passage)
     if (passage->route->end != NULL) {
         passage->route->end(call);
     }
-    http_answer(passage->request, &call->answer);
+    if (pause_ms > 0) {
+        http_answer_after(passage->request, &call->answer, pause_ms);
+    } else {
+        http_answer(passage->request, &call->answer);
+    }
     arena_wipe(&arena);
     arena_fini(&arena);
 }
@@ -71,7 +82,7 @@ static void run_finish(struct reader_job *step, struct store *reader)
     store_hold(reader);
     passage->route->finish(&passage->call, reader);
     store_let_go(reader);
-    send_answer(passage);
+    send_answer(passage, 0);
 }
 
 static void finish(struct passage *passage, enum route_outcome outcome)
@@ -109,10 +120,7 @@ static void run_change(void *ctx, struct store *store)
 
 static void begin_change(struct passage *passage)
 {
-    long gap_ms = passage->route->service->change_gap_ms;
-    if (gap_ms > 0) {
-        (void)nanosleep(&(struct timespec){gap_ms / 1000, gap_ms % 1000 * 1000000}, NULL);
-    }
+    wait_in_lane(passage->route->service->change_gap_ms);
     passage->job = (struct shell_job){.request = {.change = run_change, .change_ctx = passage},
                                       .done = on_committed};
     if (atomic_fetch_add(&passage->service->writing, 1) >= DISPATCH_WRITES_MAX ||
@@ -127,6 +135,7 @@ static void begin_change(struct passage *passage)
 static void run_read(struct reader_job *step, struct store *reader)
 {
     struct passage *passage = PASSAGE_OF(step, step);
+    wait_in_lane(passage->route->service->read_gap_ms);
     read_clock(&passage->call);
     store_hold(reader);
     enum route_next next = passage->route->read(&passage->call, reader);
@@ -135,7 +144,7 @@ static void run_read(struct reader_job *step, struct store *reader)
     if (next == ROUTE_CHANGES) {
         begin_change(passage);
     } else {
-        send_answer(passage);
+        send_answer(passage, 0);
     }
 }
 
@@ -167,7 +176,7 @@ static void answer_busy(struct passage *passage)
                            "too much at once, try again\n");
     }
     passage->call.answer.retry_after_s = RETRY_S;
-    send_answer(passage);
+    send_answer(passage, passage->route->service->refusal_pause_ms);
 }
 
 void dispatch_handle(struct dispatch *dispatch, const struct route *route,
@@ -191,7 +200,8 @@ void dispatch_handle(struct dispatch *dispatch, const struct route *route,
     read_clock(call);
     http_each_query(request, keep_value, call);
     if (route->arrive != NULL && route->arrive(route, call, request) == ROUTE_ANSWERS) {
-        send_answer(passage);
+        http_defer(request);
+        send_answer(passage, route->service->refusal_pause_ms);
         return;
     }
     bool is_post = str_equal(call->method, "POST");

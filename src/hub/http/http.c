@@ -20,8 +20,8 @@
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "hub/http/http_fields.h"
+#include "hub/http/http_kept.h"
 #include "hub/http/http_listen.h"
-#include "hub/http/http_pack.h"
 #include "hub/http/http_watch.h"
 
 #define LOG_MODULE "http"
@@ -29,7 +29,7 @@
 
 /* What is over a limit is read and thrown away up to here, so that the client gets to read its
  * answer; beyond, the connection is closed on it. */
-enum { DISCARD_MAX = 8 * 1024 * 1024, MAC_TEXT_SIZE = 129 };
+enum { DISCARD_MAX = 8 * 1024 * 1024 };
 
 const struct http_limits http_limits_usual = {
     .connections_max = 4096, /* two for each of 2,048 terminals, or phones in their place */
@@ -56,6 +56,7 @@ struct http {
     pthread_mutex_t mutex;
     pthread_cond_t is_idle;
     unsigned under_way; /* requests begun and not completed; protected by mutex */
+    unsigned paused;    /* those of them that wait in http_answer_after */
 };
 
 /* What the library remembers for us from the first call for a request to its completion. */
@@ -75,10 +76,7 @@ struct exchange_state {
     atomic_bool is_answered;
     void *memory;
     size_t memory_size;
-    struct http_answer answer; /* its pointers are not used but for those below */
-    char *answer_body;         /* the library reads it until the request is completed */
-    char mac[MAC_TEXT_SIZE];
-    char *location, *cookies[2], *disposition;
+    struct http_kept kept;
 };
 
 static struct exchange_state *state_of(struct http_request *request)
@@ -141,12 +139,7 @@ static void state_end(struct exchange_state *state)
     LIST_REMOVE(state, others);
     drop_body(state);
     wipe_and_free(state->memory, state->memory_size);
-    wipe_and_free(state->answer_body, state->answer.body_len);
-    free(state->location);
-    free(state->disposition);
-    for (size_t i = 0; i < 2; i++) {
-        wipe_and_free(state->cookies[i], state->cookies[i] != NULL ? strlen(state->cookies[i]) : 0);
-    }
+    http_kept_fini(&state->kept);
     free(state);
     pthread_mutex_lock(&http->mutex);
     http->under_way--;
@@ -193,94 +186,33 @@ static void on_connection(void *ctx, struct MHD_Connection *connection, void **w
 
 /* ---- answering ---- */
 
-static void add_header(struct MHD_Response *response, const char *name, const char *value)
-{
-    if (MHD_add_response_header(response, name, value) != MHD_YES) {
-        LOG_WARN("cannot add the HTTP header %s to a response", name);
-    }
-}
-
-static void add_headers(struct MHD_Response *response, const struct exchange_state *state)
-{
-    const struct http_answer *answer = &state->answer;
-    char number[16];
-    if (answer->type != NULL) {
-        add_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, answer->type);
-    }
-    add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL,
-               answer->is_kept_for_back ? "private, max-age=0" : "no-store");
-    add_header(response, "X-Content-Type-Options", "nosniff");
-    if (answer->retry_after_s > 0) {
-        snprintf(number, sizeof number, "%d", answer->retry_after_s);
-        add_header(response, MHD_HTTP_HEADER_RETRY_AFTER, number);
-    }
-    if (answer->allow != NULL) {
-        add_header(response, MHD_HTTP_HEADER_ALLOW, answer->allow);
-    }
-    if (answer->mac != NULL) {
-        add_header(response, "Yizhan-Mac", state->mac);
-    }
-    if (answer->policy != NULL) {
-        add_header(response, "Content-Security-Policy", answer->policy);
-        /* A ticket's address holds its token: it must not travel on in a Referer. */
-        add_header(response, "Referrer-Policy", "no-referrer");
-    }
-    if (state->location != NULL) {
-        add_header(response, MHD_HTTP_HEADER_LOCATION, state->location);
-    }
-    if (state->disposition != NULL) {
-        add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, state->disposition);
-    }
-    for (size_t i = 0; i < 2 && state->cookies[i] != NULL; i++) {
-        add_header(response, MHD_HTTP_HEADER_SET_COOKIE, state->cookies[i]);
-    }
-    if (state->refusal != 0 || atomic_load(&state->http->is_stopping)) {
-        add_header(response, MHD_HTTP_HEADER_CONNECTION, "close");
-    }
-}
-
 /* Hands the stored answer to the library. */
 static enum MHD_Result send_answer(struct exchange_state *state)
 {
-    /* Terminals' only: where a visitor chooses part of a page, its length would tell the rest. */
-    bool is_packed = state->answer.mac != NULL &&
-                     http_pack(http_header(&state->request, MHD_HTTP_HEADER_ACCEPT_ENCODING),
-                               &state->answer_body, &state->answer.body_len);
-    struct MHD_Response *response = MHD_create_response_from_buffer(
-        state->answer.body_len, state->answer_body, MHD_RESPMEM_PERSISTENT);
+    struct MHD_Response *response = http_kept_make_response(
+        &state->kept, http_header(&state->request, MHD_HTTP_HEADER_ACCEPT_ENCODING),
+        state->refusal != 0 || atomic_load(&state->http->is_stopping));
     if (response == NULL) {
         return MHD_NO;
-    }
-    add_headers(response, state);
-    if (is_packed) {
-        add_header(response, MHD_HTTP_HEADER_CONTENT_ENCODING, "gzip");
     }
     const struct http_limits *limits = &state->http->limits;
     http_watch_set(state->http->watch, state->watched,
                    limits->answer_ms +
-                       (int64_t)state->answer.body_len * 1000 / limits->least_speed);
+                       (int64_t)state->kept.answer.body_len * 1000 / limits->least_speed);
     enum MHD_Result result =
-        MHD_queue_response(state->connection, (unsigned)state->answer.status, response);
+        MHD_queue_response(state->connection, (unsigned)state->kept.answer.status, response);
     MHD_destroy_response(response);
     return result;
 }
 
-void http_answer(struct http_request *request, const struct http_answer *answer)
+static void keep_answer(struct exchange_state *state, const struct http_answer *answer)
 {
-    struct exchange_state *state = state_of(request);
     assert(!atomic_load(&state->is_answered));
-    state->answer = *answer;
-    state->answer_body = xalloc(answer->body_len);
-    if (answer->body_len > 0) {
-        memcpy(state->answer_body, answer->body, answer->body_len);
-    }
-    if (answer->mac != NULL && !str_copy(state->mac, sizeof state->mac, answer->mac)) {
-        assert(false);
-    }
-    state->location = answer->location != NULL ? xstrdup(answer->location) : NULL;
-    state->disposition = answer->disposition != NULL ? xstrdup(answer->disposition) : NULL;
-    state->cookies[0] = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
-    state->cookies[1] = answer->second_cookie != NULL ? xstrdup(answer->second_cookie) : NULL;
+    http_kept_copy(&state->kept, answer);
+}
+
+static void release_answer(struct exchange_state *state)
+{
     /* From here on another thread may finish the request and free it. */
     struct MHD_Connection *connection = state->connection;
     bool is_deferred = state->is_deferred;
@@ -288,6 +220,36 @@ void http_answer(struct http_request *request, const struct http_answer *answer)
     if (is_deferred) {
         MHD_resume_connection(connection);
     }
+}
+
+void http_answer(struct http_request *request, const struct http_answer *answer)
+{
+    keep_answer(state_of(request), answer);
+    release_answer(state_of(request));
+}
+
+static void end_pause(void *ctx)
+{
+    struct exchange_state *state = ctx;
+    struct http *http = state->http;
+    release_answer(state);
+    pthread_mutex_lock(&http->mutex);
+    http->paused--;
+    pthread_cond_signal(&http->is_idle);
+    pthread_mutex_unlock(&http->mutex);
+}
+
+void http_answer_after(struct http_request *request, const struct http_answer *answer, int pause_ms)
+{
+    struct exchange_state *state = state_of(request);
+    struct http *http = state->http;
+    assert(state->is_deferred);
+    keep_answer(state, answer);
+    drop_body(state); /* Other requests may need its room meanwhile. */
+    pthread_mutex_lock(&http->mutex);
+    http->paused++;
+    pthread_mutex_unlock(&http->mutex);
+    http_watch_pause(http->watch, state->watched, pause_ms, end_pause, state);
 }
 
 /* ---- a request's way through the library's calls ---- */
@@ -569,6 +531,9 @@ void http_join(struct http *http)
     int waited = 0;
     while (http->under_way > 0 && waited == 0) {
         waited = pthread_cond_timedwait(&http->is_idle, &http->mutex, &until);
+    }
+    while (http->paused > 0) { /* The library cannot stop while a connection is suspended. */
+        pthread_cond_wait(&http->is_idle, &http->mutex);
     }
     pthread_mutex_unlock(&http->mutex);
     MHD_stop_daemon(http->daemon);

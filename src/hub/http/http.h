@@ -126,7 +126,11 @@ void http_defer(struct http_request *request);
 
 /* Exactly once per request; from any thread if deferred. The request is gone afterwards. */
 void http_answer(struct http_request *request, const struct http_answer *answer);
-/* The same with a short plain text. */
+/* The same for a deferred request, but only within `handle`, and the answer leaves after a pause.
+ * This slows down a client that asks again as soon as it has been refused. */
+void http_answer_after(struct http_request *request, const struct http_answer *answer,
+                       int pause_ms);
+/* http_answer with a short plain text. */
 void http_answer_text(struct http_request *request, int status, const char *text);
 
 #endif

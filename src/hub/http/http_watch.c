@@ -14,7 +14,10 @@ enum { NEVER = 0, LATE_MS = 50 };
 struct http_watched {
     struct http_watched *next, *previous;
     int fd;
-    int64_t deadline_ms; /* NEVER: none */
+    int64_t deadline_ms;     /* NEVER: none */
+    void (*wake)(void *ctx); /* If it is set, the deadline is the end of a pause. */
+    void *wake_ctx;
+    struct http_watched *next_woken;
 };
 
 struct http_watch {
@@ -31,8 +34,9 @@ static int64_t now_ms(void)
     return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
-/* Shuts down what is overdue; returns the next deadline, or NEVER. */
-static int64_t sweep(struct http_watch *watch, int64_t now)
+/* Shuts down what is overdue and lists the pauses that are over. Returns the next deadline, or
+ * NEVER. */
+static int64_t sweep(struct http_watch *watch, int64_t now, struct http_watched **woken)
 {
     int64_t next = NEVER;
     for (struct http_watched *w = watch->first; w != NULL; w = w->next) {
@@ -40,7 +44,12 @@ static int64_t sweep(struct http_watch *watch, int64_t now)
             continue;
         }
         if (w->deadline_ms <= now) {
-            shutdown(w->fd, SHUT_RDWR);
+            if (w->wake != NULL) {
+                w->next_woken = *woken;
+                *woken = w;
+            } else {
+                shutdown(w->fd, SHUT_RDWR);
+            }
             w->deadline_ms = NEVER;
         } else if (next == NEVER || w->deadline_ms < next) {
             next = w->deadline_ms;
@@ -49,14 +58,30 @@ static int64_t sweep(struct http_watch *watch, int64_t now)
     return next;
 }
 
+/* The library takes its own locks in `wake`, and may remove the connection at once. */
+static void wake_all(struct http_watch *watch, struct http_watched *woken)
+{
+    while (woken != NULL) {
+        struct http_watched copy = *woken;
+        woken->wake = NULL;
+        thread_unlock(&watch->thread);
+        copy.wake(copy.wake_ctx);
+        thread_lock(&watch->thread);
+        woken = copy.next_woken;
+    }
+}
+
 static void *watch_run(void *arg)
 {
     struct http_watch *watch = arg;
     thread_lock(&watch->thread);
     while (!watch->thread.is_stopping) {
         int64_t now = now_ms();
-        int64_t next = sweep(watch, now);
-        if (next == NEVER) {
+        struct http_watched *woken = NULL;
+        int64_t next = sweep(watch, now, &woken);
+        if (woken != NULL) {
+            wake_all(watch, woken);
+        } else if (next == NEVER) {
             watch->wakes_ms = NEVER;
             thread_sleep(&watch->thread);
         } else {
@@ -147,12 +172,23 @@ void http_watch_set(struct http_watch *watch, struct http_watched *watched, int6
     thread_unlock(&watch->thread);
 }
 
+void http_watch_pause(struct http_watch *watch, struct http_watched *watched, int64_t pause_ms,
+                      void (*wake)(void *ctx), void *ctx)
+{
+    assert(pause_ms > 0);
+    thread_lock(&watch->thread);
+    watched->wake = wake;
+    watched->wake_ctx = ctx;
+    set_deadline(watch, watched, pause_ms);
+    thread_unlock(&watch->thread);
+}
+
 void http_watch_shed(struct http_watch *watch)
 {
     struct http_watched *nearest = NULL;
     thread_lock(&watch->thread);
     for (struct http_watched *w = watch->first; w != NULL; w = w->next) {
-        if (w->deadline_ms != NEVER &&
+        if (w->deadline_ms != NEVER && w->wake == NULL &&
             (nearest == NULL || w->deadline_ms <= nearest->deadline_ms)) {
             nearest = w;
         }

@@ -22,6 +22,10 @@ struct http_watched *http_watch_add(struct http_watch *watch, int fd, int64_t wi
 void http_watch_remove(struct http_watch *watch, struct http_watched *watched);
 /* A new deadline from now; within_ms 0: none. */
 void http_watch_set(struct http_watch *watch, struct http_watched *watched, int64_t within_ms);
+/* Calls `wake` once, on the watch's thread, after at least so long. Until then the connection has
+ * no deadline, and must not be given one or be removed. */
+void http_watch_pause(struct http_watch *watch, struct http_watched *watched, int64_t pause_ms,
+                      void (*wake)(void *ctx), void *ctx);
 /* Shuts down the connection whose deadline is nearest, if any has one. */
 void http_watch_shed(struct http_watch *watch);
 unsigned http_watch_count(struct http_watch *watch);

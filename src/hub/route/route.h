@@ -75,6 +75,10 @@ struct route_service {
     /* Each change waits so long in its lane before it goes to the writer. This bounds the changes
      * in a second, each of which the writer must also send to every kiosk. */
     int change_gap_ms;
+    /* These two keep a flood from occupying the listener's thread, which kiosks may share. Each
+     * request waits in its lane before it is read, and one that `arrive` or a full lane refuses
+     * gets its answer after a pause. */
+    int read_gap_ms, refusal_pause_ms;
 };
 
 struct route {

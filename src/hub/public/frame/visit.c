@@ -27,7 +27,9 @@ const struct route_service public_service = {.name = "phones",
                                              .open = open_limits,
                                              .close = close_limits,
                                              .answer_busy = answer_busy,
-                                             .change_gap_ms = 25};
+                                             .change_gap_ms = 25,
+                                             .read_gap_ms = 2,
+                                             .refusal_pause_ms = 250};
 
 static const char *make_root(struct arena *arena, const char *path)
 {

@@ -1,0 +1,112 @@
+#include "hub/http/http_kept.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <microhttpd.h>
+
+#include "base/arena.h"
+#include "base/str.h"
+#include "core/crypto/keys.h"
+#include "hub/http/http_pack.h"
+
+#define LOG_MODULE "http"
+#include "base/log.h"
+
+void http_kept_copy(struct http_kept *kept, const struct http_answer *answer)
+{
+    kept->answer = *answer;
+    kept->body = xalloc(answer->body_len);
+    if (answer->body_len > 0) {
+        memcpy(kept->body, answer->body, answer->body_len);
+    }
+    if (answer->mac != NULL && !str_copy(kept->mac, sizeof kept->mac, answer->mac)) {
+        assert(false);
+    }
+    kept->location = answer->location != NULL ? xstrdup(answer->location) : NULL;
+    kept->disposition = answer->disposition != NULL ? xstrdup(answer->disposition) : NULL;
+    kept->cookies[0] = answer->cookie != NULL ? xstrdup(answer->cookie) : NULL;
+    kept->cookies[1] = answer->second_cookie != NULL ? xstrdup(answer->second_cookie) : NULL;
+}
+
+static void add_header(struct MHD_Response *response, const char *name, const char *value)
+{
+    if (MHD_add_response_header(response, name, value) != MHD_YES) {
+        LOG_WARN("cannot add the HTTP header %s to a response", name);
+    }
+}
+
+static void add_headers(struct MHD_Response *response, const struct http_kept *kept, bool is_last)
+{
+    const struct http_answer *answer = &kept->answer;
+    char number[16];
+    if (answer->type != NULL) {
+        add_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, answer->type);
+    }
+    add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL,
+               answer->is_kept_for_back ? "private, max-age=0" : "no-store");
+    add_header(response, "X-Content-Type-Options", "nosniff");
+    if (answer->retry_after_s > 0) {
+        snprintf(number, sizeof number, "%d", answer->retry_after_s);
+        add_header(response, MHD_HTTP_HEADER_RETRY_AFTER, number);
+    }
+    if (answer->allow != NULL) {
+        add_header(response, MHD_HTTP_HEADER_ALLOW, answer->allow);
+    }
+    if (answer->mac != NULL) {
+        add_header(response, "Yizhan-Mac", kept->mac);
+    }
+    if (answer->policy != NULL) {
+        add_header(response, "Content-Security-Policy", answer->policy);
+        /* A ticket's address holds its token: it must not travel on in a Referer. */
+        add_header(response, "Referrer-Policy", "no-referrer");
+    }
+    if (kept->location != NULL) {
+        add_header(response, MHD_HTTP_HEADER_LOCATION, kept->location);
+    }
+    if (kept->disposition != NULL) {
+        add_header(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, kept->disposition);
+    }
+    for (size_t i = 0; i < 2 && kept->cookies[i] != NULL; i++) {
+        add_header(response, MHD_HTTP_HEADER_SET_COOKIE, kept->cookies[i]);
+    }
+    if (is_last) {
+        add_header(response, MHD_HTTP_HEADER_CONNECTION, "close");
+    }
+}
+
+struct MHD_Response *http_kept_make_response(struct http_kept *kept, const char *encodings,
+                                             bool is_last)
+{
+    /* Terminals' only: where a visitor chooses part of a page, its length would tell the rest. */
+    bool is_packed =
+        kept->answer.mac != NULL && http_pack(encodings, &kept->body, &kept->answer.body_len);
+    struct MHD_Response *response =
+        MHD_create_response_from_buffer(kept->answer.body_len, kept->body, MHD_RESPMEM_PERSISTENT);
+    if (response == NULL) {
+        return NULL;
+    }
+    add_headers(response, kept, is_last);
+    if (is_packed) {
+        add_header(response, MHD_HTTP_HEADER_CONTENT_ENCODING, "gzip");
+    }
+    return response;
+}
+
+void http_kept_fini(struct http_kept *kept)
+{
+    if (kept->body != NULL) {
+        keys_wipe(kept->body, kept->answer.body_len);
+    }
+    free(kept->body);
+    free(kept->location);
+    free(kept->disposition);
+    for (size_t i = 0; i < 2; i++) {
+        if (kept->cookies[i] != NULL) {
+            keys_wipe(kept->cookies[i], strlen(kept->cookies[i]));
+        }
+        free(kept->cookies[i]);
+    }
+}
