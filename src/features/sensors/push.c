@@ -27,6 +27,17 @@ int sensor_format_parse(const char *word)
     return -1;
 }
 
+/* One odd value must not cost the alarm beside it: a text may be padded with NULs, and a SIM card's
+ * number has more digits than an integer holds. */
+static json_t *load_json(const char *text, size_t len)
+{
+    json_error_t error;
+    json_t *root = json_loadb(text, len, JSON_ALLOW_NUL, &error);
+    return root == NULL && json_error_code(&error) == json_error_numeric_overflow
+               ? json_loadb(text, len, JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL, NULL)
+               : root;
+}
+
 /* Platforms send the same value as a number in one product and as a string in the next. */
 static const char *text_of(const json_t *value, struct arena *arena)
 {
@@ -37,7 +48,9 @@ static const char *text_of(const json_t *value, struct arena *arena)
         return arena_printf(arena, "%lld", (long long)json_integer_value(value));
     }
     if (json_is_real(value)) {
-        return arena_printf(arena, "%g", json_real_value(value));
+        /* From a million on, %g would round a time or a device's number. */
+        double number = json_real_value(value);
+        return arena_printf(arena, number < 1e6 ? "%g" : "%.0f", number);
     }
     return json_is_true(value) ? "true" : json_is_false(value) ? "false" : "";
 }
@@ -85,7 +98,7 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     out->msg = out->identity = field_text(root, "msg", arena);
     out->nonce = field_text(root, "nonce", arena);
     out->signature = field_text(root, "signature", arena);
-    json_t *msg = json_loads(out->msg, 0, NULL);
+    json_t *msg = load_json(out->msg, strlen(out->msg));
     json_t *data = json_object_get(msg, "data"), *params = json_object_get(data, "params");
     bool is_object = json_is_object(msg);
     out->device = field_text(msg, "deviceName", arena);
@@ -130,7 +143,7 @@ const char *sensor_push_parse(enum sensor_format format, const char *body, size_
 {
     const char *problem = NULL;
     *out = (struct sensor_push){.device = "", .msg = "", .nonce = "", .signature = ""};
-    json_t *root = len <= SENSOR_PUSH_MAX ? json_loadb(body, len, 0, NULL) : NULL;
+    json_t *root = len <= SENSOR_PUSH_MAX ? load_json(body, len) : NULL;
     if (!json_is_object(root)) {
         json_decref(root);
         return "The body must be a JSON object of at most 32 kB.";

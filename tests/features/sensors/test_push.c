@@ -18,6 +18,10 @@ static void test_onenet(void)
          "{\"params\":{\"fire\":{\"eventType\":\"alert\",\"time\":1799999000000,\"value\":{\"smoke\":1}}}}",
          true, false, 1799999000},
         {"lifeCycle", "{\"status\":\"offline\",\"time\":1799999000000}", false, true, 1799999000},
+        {"notify",
+         "{\"params\":{\"iccid\":89860012345678901234,\"model\":\"S1\\u0000\","
+         "\"smoke\":{\"time\":1799999001000,\"value\":1}}}",
+         true, false, 1799999001},
         /* The device's clock was never set. */
         {"notify", "{\"params\":{\"smoke\":{\"time\":946684800000,\"value\":1}}}", true, false,
          1800000000},
@@ -43,8 +47,24 @@ static void test_onenet(void)
     arena_fini(&arena);
 }
 
+static void test_odd_values_do_not_hide_an_alarm(void)
+{
+    static const char body[] =
+        "{\"deviceId\":861234567890123,\"timestamp\":1799999001234,\"payload\":"
+        "{\"iccid\":89860012345678901234,\"state\":\"fire\\u0000\\u0000\"}}";
+    const struct sensor_event fire = {.field = "state", .is = "fire"};
+    struct arena arena = {0};
+    struct sensor_push parsed;
+    CHECK(sensor_push_parse(SENSOR_AEP, body, sizeof body - 1, &arena, &parsed) == NULL);
+    CHECK_STR(parsed.device, "861234567890123");
+    CHECK_INT(parsed.at, 1799999001);
+    CHECK(sensor_push_matches(&parsed, &fire));
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     test_onenet();
+    test_odd_values_do_not_hide_an_alarm();
     return check_done();
 }
