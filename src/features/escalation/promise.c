@@ -3,18 +3,21 @@
 #include "core/content/catalogue/staffing.h"
 #include "core/store/query.h"
 #include "features/escalation/reach.h"
+#include "features/requests/outside_ticket.h"
 
 const struct station *promise_find_unreached(struct store *store, const struct catalogue *catalogue,
                                              const struct untaken_request *request, instant now)
 {
     struct kiosk_row kiosk;
     struct reach reach;
-    /* A number that no kiosk issued is of a request that staff entered themselves. */
-    if (catalogue == NULL || request->due_at == 0 ||
-        query_ticket_key(store, request->number, &kiosk) == NULL) {
+    if (catalogue == NULL || request->due_at == 0) {
         return NULL;
     }
-    const struct station *station = catalogue_find_station(catalogue, kiosk.station);
+    /* A request that staff entered themselves gets no station here, because they know of it. */
+    const struct station *station =
+        query_ticket_key(store, request->number, &kiosk) != NULL
+            ? catalogue_find_station(catalogue, kiosk.station)
+            : outside_ticket_find_station(store, catalogue, request->number);
     instant until = now < request->due_at ? request->due_at : now + 1;
     if (station == NULL || staffing_is_there_between(catalogue, station, request->since, until)) {
         return NULL;

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/requests/outside_ticket.h"
 
 /* As long as a terminal keeps what is over. */
 enum { KEPT_S = 45 * DAY_S };
@@ -123,17 +124,17 @@ size_t desk_orders_due(struct store *store, struct desk_order *out, size_t max, 
 /* Where it is settled, if that station has a printer at its counter. */
 static bool find_station(struct application *a, char station[KIOSK_ID_SIZE])
 {
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
     struct query *query = db_query(a->store->db,
                                    "SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
                                    " WHERE t.number = ?1 LIMIT 1",
                                    "s", a->body.ticket);
-    if (!query_next(query)) {
-        return false;
-    }
-    str_copy(station, KIOSK_ID_SIZE, query_text(query, 0));
+    const struct station *found =
+        query_next(query) ? catalogue_find_station(catalogue, query_text(query, 0))
+                          : outside_ticket_find_station(a->store, catalogue, a->body.ticket);
     query_end(query);
-    const struct station *found = catalogue_find_station(store_catalogue_locked(a->store), station);
-    return found != NULL && found->desk_printer_uri[0] != '\0';
+    return found != NULL && found->desk_printer_uri[0] != '\0' &&
+           str_copy(station, KIOSK_ID_SIZE, found->id);
 }
 
 /* False: nobody at the counter needs to hear of it now. */
@@ -177,14 +178,15 @@ static bool is_of_request(enum op_kind kind)
 }
 
 /* An op that is known already, as to a hub that was restored, has been on paper long since. What
- * the hub itself files was noted at the counter (features/requests/jot.h), where they know, as they
- * know whom they have let in. */
+ * staff file at the hub was noted at the counter (features/requests/jot.h), where they know, as
+ * they know whom they have let in. */
 static bool is_from_elsewhere(struct application *a)
 {
     char own[META_VALUE_MAX] = "";
     bool is_order = is_of_request(a->kind) || a->kind == OP_BOOK || a->kind == OP_CANCEL ||
                     a->kind == OP_REBOOK;
-    bool is_noted = a->kind == OP_FILE && str_equal(a->op->kiosk, "hub");
+    bool is_noted = a->kind == OP_FILE && str_equal(a->op->kiosk, "hub") &&
+                    row_text(a->body.json, "via")[0] == '\0';
     bool is_let_in = a->kind == OP_BOOK && row_int(a->body.json, "there") != 0;
     if (!is_order || is_noted || is_let_in || row_int(a->body.json, "on_paper") != 0 ||
         (a->context->recorded != NULL && a->judged_at < a->context->arrived_at - DAY_S)) {

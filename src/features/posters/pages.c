@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "features/posters/poster.h"
+#include "features/requests/jot.h"
 
 static const char *name_place(struct ledger_call *call, const char *spot)
 {
@@ -34,6 +35,10 @@ static void show_list(struct ledger_call *call)
     struct poster *all = NULL;
     size_t n = poster_list(call->store, call->station, call->arena, &all);
     ledger_title(call, LT(call, MSG_POSTER_TITLE), LT(call, MSG_POSTER_LINE));
+    char kiosk[KIOSK_ID_SIZE];
+    if (!jot_find_kiosk(call->store, call->station, kiosk)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KIOSK), NULL);
+    }
     if (!poster_offers_any(call->catalogue, call->station)) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KINDS), NULL);
     }

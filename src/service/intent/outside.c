@@ -8,8 +8,8 @@
 #include "core/store/submit.h"
 #include "service/intent/body.h"
 
-static void make_ids(const struct outside_source *source, const struct intent *intent,
-                     struct jot *out)
+void outside_make_ids(const struct outside_source *source, const struct intent *intent,
+                      struct jot *out)
 {
     struct buf text = {0};
     buf_printf(&text, "yizhan outside 1 %s %s ", op_kind_word(intent->kind), source->seed);
@@ -20,15 +20,6 @@ static void make_ids(const struct outside_source *source, const struct intent *i
     stead_make_ids(source->store, source->env, intent->kind, text.data, &out->op,
                    op_makes_ticket(intent->kind) ? out->ticket : NULL);
     buf_wipe(&text);
-}
-
-bool outside_is_repeat(const struct outside_source *source, const struct intent *intent)
-{
-    struct jot ids = {0};
-    struct verdict verdict;
-    bool is_final = false;
-    make_ids(source, intent, &ids);
-    return query_op_verdict(source->store, &ids.op, &verdict, &is_final);
 }
 
 static void add_member(struct buf *body, const char *name, const char *value)
@@ -61,7 +52,7 @@ enum status outside_make(const struct outside_source *source, const struct inten
     struct jot *jot = &out->jot;
     char kiosk[KIOSK_ID_SIZE];
     out->kind = intent->kind;
-    make_ids(source, intent, jot);
+    outside_make_ids(source, intent, jot);
     intent_put_body(intent, jot->ticket[0] != '\0' ? jot->ticket : intent_ticket(intent), "hub",
                     &jot->body);
     if (intent->kind == OP_FILE) {
@@ -69,6 +60,9 @@ enum status outside_make(const struct outside_source *source, const struct inten
             return ERR_NOT_FOUND;
         }
         add_member(&jot->body, "kiosk", kiosk);
+    }
+    if (intent->kind == OP_BOOK && source->via != NULL) {
+        add_member(&jot->body, "station", source->station);
     }
     if (source->via != NULL) {
         add_member(&jot->body, "via", source->via);

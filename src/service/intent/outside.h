@@ -20,7 +20,7 @@ struct outside_source {
     const struct env *env;
     const struct contact_cost *cost;
     const char *via;     /* NULL: staff enter it, and the intent names them as its helper. */
-    const char *station; /* settles a request; other kinds do not need it */
+    const char *station; /* of a request or a booking; other kinds do not need it */
     /* Nobody else can guess the seed, and it is the same when the same thing is sent again. */
     const char *seed;
     bool is_seed_alone; /* The id depends on the seed only, and not also on the intent. */
@@ -41,9 +41,9 @@ struct outside_op {
  * ERR_NOT_FOUND: the intent is a request, and its station has no kiosk. */
 enum status outside_make(const struct outside_source *source, const struct intent *intent,
                          struct outside_op *out) MUST_CHECK;
-/* Whether the hub already has the op that outside_make would make. It seals nothing, so it is
- * quick. */
-bool outside_is_repeat(const struct outside_source *source, const struct intent *intent);
+/* Sets only the op's id and the ticket's number that outside_make would give. It is quick. */
+void outside_make_ids(const struct outside_source *source, const struct intent *intent,
+                      struct jot *out);
 /* Applies the op with a visitor's rights unless it is authorised, and sets its status and verdict.
  */
 void outside_submit(struct store *store, const struct env *env, struct outside_op *op);

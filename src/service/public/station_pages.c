@@ -7,6 +7,7 @@
 #include "core/pages/ledger.h"
 #include "core/store/mechanism.h"
 #include "features/notifications/code_text.h"
+#include "features/requests/jot.h"
 #include "features/wall/content.h"
 #include "service/public/switch.h"
 
@@ -88,6 +89,10 @@ static bool show(struct ledger_call *call)
     if (home == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STATION_LINKS_NO_ADDRESS), NULL);
         return true;
+    }
+    char kiosk[KIOSK_ID_SIZE];
+    if (!jot_find_kiosk(call->store, call->station, kiosk)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KIOSK), NULL);
     }
     enum code_text_state codes = code_text_find_state(call->store, call->station, call->now);
     if (station->confirms_phones && codes != CODE_TEXT_READY) {

@@ -8,6 +8,7 @@
 #include "core/domain/request.h"
 #include "core/store/retired.h"
 #include "features/escalation/promise.h"
+#include "features/requests/outside_ticket.h"
 #include "features/riders/sighting.h"
 #include "features/wall/posting.h"
 #include "service/staff_api/token.h"
@@ -33,6 +34,9 @@ static bool read_view(struct store *store, struct arena *arena, const char *numb
     out->station = series != NULL ? catalogue_find_station(catalogue, series->station) : NULL;
     if (out->station == NULL && query_kiosk(store, kiosk_id, &kiosk)) {
         out->station = catalogue_find_station(catalogue, kiosk.station);
+    }
+    if (out->station == NULL) {
+        out->station = outside_ticket_find_station(store, catalogue, number);
     }
     return true;
 }
@@ -154,6 +158,17 @@ const char *public_ticket_state(const struct public_ticket *ticket, instant now)
         view->is_request ? view->state : booking_told_word(view->state, view->ends_at, now);
     return view->is_offered && str_equal(state, booking_state_word(BOOKING_BOOKED)) ? "offered"
                                                                                     : state;
+}
+
+bool public_ticket_is_open(const struct public_ticket *ticket, instant now)
+{
+    const struct ticket_view *view = &ticket->view;
+    if (view->is_request) {
+        return view->closed_at == 0;
+    }
+    int state = booking_state_parse(view->state);
+    return now < view->ends_at && (state == BOOKING_BOOKED || state == BOOKING_WAITING ||
+                                   state == BOOKING_PROVISIONAL || state == BOOKING_CHECKED_IN);
 }
 
 const struct ticket_event *public_ticket_event(const struct public_ticket *ticket,

@@ -40,6 +40,8 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
 
 /* The word of its state, for the message groups request_state and booking_state. */
 const char *public_ticket_state(const struct public_ticket *ticket, instant now);
+/* Whether the request is still to be settled, or the booking still has or awaits its places. */
+bool public_ticket_is_open(const struct public_ticket *ticket, instant now);
 /* Its latest event of this kind since it was last reopened, or NULL. */
 const struct ticket_event *public_ticket_event(const struct public_ticket *ticket,
                                                enum op_kind kind);

@@ -25,6 +25,7 @@ static struct verdict by_phone(struct world *world, const char *session, int sea
     struct outside_source source = {.store = world->hub.store,
                                     .env = &world->hub.env,
                                     .via = OUTSIDE_VIA_PHONE,
+                                    .station = "demo",
                                     .seed = arena_printf(&arena, "%lld", (long long)ops)};
     struct outside_op op = {0};
     intent->kind = OP_BOOK;

@@ -1,8 +1,10 @@
 /* What one terminal prints at the counter for all of its station's. */
 #include <string.h>
 
+#include "base/str.h"
 #include "features/order_slips/desk_order.h"
 #include "lib/sqlite/db.h"
+#include "service/intent/outside.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -98,6 +100,54 @@ static void test_orders_from_elsewhere(void)
     world_stop(&world);
 }
 
+/* `via` is NULL for what staff enter themselves. */
+static void enter_at_hub(struct world *world, const struct intent *intent, const char *via,
+                         char ticket[TICKET_SIZE])
+{
+    const struct outside_source source = {.store = world->hub.store,
+                                          .env = &world->hub.env,
+                                          .via = via,
+                                          .station = "demo",
+                                          .seed = via != NULL ? via : "staff"};
+    struct outside_op op = {0};
+    CHECK_INT(outside_make(&source, intent, &op), OK);
+    outside_submit(source.store, source.env, &op);
+    CHECK(op.status == OK && op.verdict.code == VERDICT_ACCEPTED);
+    str_copy(ticket, TICKET_SIZE, op.jot.ticket);
+    outside_fini(&op);
+    world_settle(world);
+}
+
+static void test_orders_from_phones(void)
+{
+    static const struct intent report = {.kind = OP_FILE,
+                                         .file = {.request = "hazard", .urgency = "urgent"}};
+    static const struct intent booking = {.kind = OP_BOOK,
+                                          .book = {.session = "hall.2026-11-25", .seats = 1}};
+    struct world world;
+    struct desk_order due[4];
+    char ticket[TICKET_SIZE];
+    bool has_more;
+    world_start(&world, 1);
+    fixture_publish_changed(
+        world.hub.store, 2, NULL, NULL,
+        ",[\"series\",\"hall\",{\"id\":\"hall\",\"station\":\"demo\",\"name\":\"Hall\","
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
+        "\"capacity\":9,\"by_phone\":true}]");
+    set_printer(&world, true);
+    enter_at_hub(&world, &report, NULL, ticket);
+    CHECK_INT(due_at(&world, 0, due, &has_more), 0);
+    enter_at_hub(&world, &report, OUTSIDE_VIA_PHONE, ticket);
+    CHECK_INT(due_at(&world, 0, due, &has_more), 1);
+    CHECK_STR(due[0].ticket, ticket);
+    enter_at_hub(&world, &booking, OUTSIDE_VIA_PHONE, ticket);
+    (void)world_do(world.hub.store, &world.hub.env, OP_CANCEL, ticket, "", PROOF_GENUINE);
+    CHECK_INT(
+        world_int(world.hub.store, "SELECT count(*) FROM desk_order WHERE ref LIKE '%/cancel'"), 1);
+    set_printer(&world, false);
+    world_stop(&world);
+}
+
 /* A restored hub hears anew of what was on paper long since, of a move before its ticket. */
 static void test_restored(void)
 {
@@ -132,5 +182,6 @@ int main(void)
     test_restored();
     test_one_goes_first();
     test_orders_from_elsewhere();
+    test_orders_from_phones();
     return check_done();
 }

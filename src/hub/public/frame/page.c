@@ -126,15 +126,14 @@ void public_put_form(struct public_visit *visit, const char *path, const char *c
     put_form(visit, path, classes, has_photos, NULL);
 }
 
-void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos,
-                           bool is_new_attempt)
+void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos)
 {
     const char *path = own_path(visit);
     visit->is_kept_for_back = !visit->is_post; /* An empty form holds nothing personal. */
     put_form(visit,
              arena_printf(visit->html.arena, "%s%c" SENT "=1", path,
                           strchr(path, '?') != NULL ? '&' : '?'),
-             classes, has_photos, visit->is_post && !is_new_attempt ? visit->form.nonce : NULL);
+             classes, has_photos, visit->is_post ? visit->form.nonce : NULL);
 }
 
 void public_put_contact(struct public_visit *visit)

@@ -36,10 +36,9 @@ void public_put_link(struct public_visit *visit, const char *classes, const char
 void public_put_form(struct public_visit *visit, const char *path, const char *classes,
                      bool has_photos);
 /* Opens the form of a page that makes a ticket. The form keeps its nonce when it comes back with a
- * mistake, and when the visitor returns to it with Back, so that the same answers make one ticket.
- * After its op was refused, set `is_new_attempt`; otherwise the refusal would only be repeated. */
-void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos,
-                           bool is_new_attempt);
+ * mistake, and when the visitor returns to it with Back, so that the same answers make one ticket
+ * (service/public/attempt.h). */
+void public_put_entry_form(struct public_visit *visit, const char *classes, bool has_photos);
 /* The card with the phone number, address and hours of `visit->station`, if that is set. */
 void public_put_contact(struct public_visit *visit);
 
@@ -57,6 +56,7 @@ enum public_notice {
     NOTICE_OFF,
     NOTICE_CROSS_SITE,
     NOTICE_BAD_FORM,
+    NOTICE_USED_UP,
     /* After a POST, these three offer to send the same form again. */
     NOTICE_BUSY,
     NOTICE_NOT_STORED,

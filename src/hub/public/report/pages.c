@@ -23,7 +23,7 @@ static void put_kinds(struct report *report)
 {
     struct html *html = &report->visit.html;
     const struct catalogue *catalogue = store_catalogue(html->store);
-    if (!poster_offers_any(catalogue, report->origin.station)) {
+    if (!report->has_kiosk || !poster_offers_any(catalogue, report->origin.station)) {
         html_wrap(html, "<p class=\"notice warn\">", text_get(html->lang, MSG_REPORT_NOTHING),
                   "</p>");
         return;
@@ -205,8 +205,7 @@ enum route_next report_show_form(struct report *report, int status)
                    .script = arena_printf(html->arena, "%s%s%s", public_conditions_js,
                                           public_form_js, public_report_js),
                    .is_docked = true});
-    public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true,
-                          report->was_submitted);
+    public_put_entry_form(visit, visit->is_post ? "ask report posted" : "ask report", true);
     phone_form_put_errors(&report->form);
     if (report->alike_n > 0) {
         /* Enter in a text field presses the form's first button, which must not join. */

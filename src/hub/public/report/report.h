@@ -21,14 +21,15 @@ struct report {
     struct report_origin origin;
     const char *home; /* /R/CODE */
     const char *kind_id;
+    bool has_kiosk; /* A station without one can get no request. */
     struct draft_place place;
     struct phone_form form;
     const struct sighting *alike[ALIKE_MAX]; /* are offered for joining */
     size_t alike_n;
     struct public_photos photos;
+    size_t photos_stored;
     struct confirm confirm;
     struct outside_op op;
-    bool was_submitted; /* The writer has had the op. */
 };
 
 /* ---- pages.c; each sets the answer ---- */

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/store/query.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/report/report.h"
+#include "service/public/attempt.h"
 
 enum { SHOWN = 200, NOT_FOUND = 404, GONE = 410, HAS_MISTAKES = 422, TOO_OFTEN = 429 };
 
@@ -71,6 +71,12 @@ static bool begin(struct report *report)
     bool has_place =
         poster_name_place(catalogue, origin->station, origin->spot, LANG_ZH, html->arena) != NULL &&
         place_from_spot(origin->spot, &report->place);
+    char kiosk[KIOSK_ID_SIZE];
+    report->has_kiosk = jot_find_kiosk(html->store, origin->station, kiosk);
+    if (!report->has_kiosk && !visit->is_post) {
+        (void)report_show_kinds(report, SHOWN, NULL);
+        return false;
+    }
     const struct request_kind *kind = catalogue_find_request(catalogue, report->kind_id);
     if (kind != NULL && poster_offers(kind, origin->station)) {
         report->form = (struct phone_form){.html = html,
@@ -139,9 +145,8 @@ static bool turn_into_join(const struct report *report, const char *ticket, stru
     return false;
 }
 
-static enum status make_op(struct report *report, struct intent *intent)
+static void add_card(const struct report *report, struct intent *intent)
 {
-    const struct outside_source source = public_source(&report->visit, report->origin.station);
     struct intent_person *person = &intent->person;
     if (report->origin.is_card) {
         (void)str_copy(person->card, sizeof person->card, report->origin.code.id);
@@ -149,14 +154,6 @@ static enum status make_op(struct report *report, struct intent *intent)
             (void)str_copy(person->json, sizeof person->json, "{}");
         }
     }
-    return outside_make(&source, intent, &report->op);
-}
-
-static bool is_repeat(struct report *report)
-{
-    struct verdict verdict;
-    bool is_final = false;
-    return query_op_verdict(report->visit.html.store, &report->op.jot.op, &verdict, &is_final);
 }
 
 static enum route_next prepare(struct report *report, struct intent *intent)
@@ -164,18 +161,24 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     struct public_visit *visit = &report->visit;
     enum lang lang = visit->html.lang;
     const char *join = phone_form_value(&report->form, REPORT_JOIN_FIELD);
+    if (!report->has_kiosk) {
+        return refuse(report, HAS_MISTAKES, text_get(lang, MSG_REPORT_NO_KIOSK));
+    }
     if (!str_equal(join, REPORT_OWN)) {
         find_alike(report, intent);
         if (join[0] != '\0' && !turn_into_join(report, join, intent)) {
             return refuse(report, HAS_MISTAKES, text_get(lang, MSG_REPORT_JOIN_GONE));
         }
     }
-    enum status status = make_op(report, intent);
-    if (status == ERR_NOT_FOUND) {
-        return refuse(report, HAS_MISTAKES, text_get(lang, MSG_REPORT_NO_KIOSK));
+    struct outside_source source = public_source(visit, report->origin.station);
+    add_card(report, intent);
+    enum public_attempt attempt =
+        public_attempt_choose(&source, intent, visit->html.now, visit->html.arena);
+    if (attempt == ATTEMPT_TOO_MANY) {
+        return public_notice(visit, NOTICE_USED_UP);
     }
     /* A form that is sent twice must neither be offered its own request nor be counted again. */
-    if (status == OK && !is_repeat(report)) {
+    if (attempt == ATTEMPT_NEW) {
         if (join[0] == '\0' && report->alike_n > 0) {
             return report_show_form(report, SHOWN);
         }
@@ -189,6 +192,7 @@ static enum route_next prepare(struct report *report, struct intent *intent)
             return refuse(report, TOO_OFTEN, text_get(lang, MSG_REPORT_TOO_MANY));
         }
     }
+    enum status status = outside_make(&source, intent, &report->op);
     if (status == OK && intent->kind == OP_FILE) {
         status = public_photos_seal(visit, &report->photos, report->op.jot.ticket);
     }
@@ -231,8 +235,20 @@ static void change_report(struct public_visit *visit, struct store *store)
     }
     outside_submit(store, visit->call->host->env, &report->op);
     if (is_accepted(&report->op) && report->op.kind == OP_FILE) {
-        (void)public_photos_submit(visit, &report->photos, store, report->op.jot.ticket);
+        report->photos_stored =
+            public_photos_submit(visit, &report->photos, store, report->op.jot.ticket);
     }
+}
+
+/* A form that is sent again may bring more photos than its request has room for. */
+static const char *make_ticket_path(const struct report *report)
+{
+    const struct public_visit *visit = &report->visit;
+    const char *path =
+        public_ticket_path(visit, report->op.jot.ticket, TICKET_REQUEST, report->op.verdict.code);
+    size_t left_out = report->photos.n - report->photos_stored;
+    return left_out > 0 ? arena_printf(visit->html.arena, "%s?left_out=%zu", path, left_out)
+                        : arena_printf(visit->html.arena, "%s?new=1", path);
 }
 
 static void finish_report(struct public_visit *visit)
@@ -242,17 +258,14 @@ static void finish_report(struct public_visit *visit)
     const struct outside_op *op = &report->op;
     bool is_join = op->kind == OP_JOIN;
     report->alike_n = 0;
-    report->was_submitted = !report->confirm.is_sending;
     if (report->confirm.is_sending) {
         if (begin(report)) {
             (void)report_show_form(report, SHOWN);
         }
     } else if (is_accepted(op)) {
-        const char *path =
-            is_join ? report->home
-                    : public_ticket_path(visit, op->jot.ticket, TICKET_REQUEST, op->verdict.code);
-        (void)public_redirect(
-            visit, arena_printf(html->arena, "%s?%s=1", path, is_join ? "joined" : "new"));
+        (void)public_redirect(visit, is_join
+                                         ? arena_printf(html->arena, "%s?joined=1", report->home)
+                                         : make_ticket_path(report));
     } else if (begin(report)) {
         const char *reason = op->status == OK
                                  ? text_word(html->lang, "reason", reason_word(op->verdict.reason))

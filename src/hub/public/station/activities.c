@@ -95,16 +95,39 @@ static const char *name_day(struct arena *arena, day_number day)
     return arena_strdup(arena, strchr(id, '.') + 1);
 }
 
-/* Returns the chosen tab. A link that was shared on an earlier day shows today. */
+static struct agenda load_day(const struct station_visit *page, day_number day)
+{
+    struct agenda_source source = source_of(page);
+    struct agenda_range range = {.of = AGENDA_ACTIVITIES, .from = day, .days = 1};
+    return agenda_load(&source, &range, page->visit.html.arena);
+}
+
+/* Returns the first tab with a session that is not over, or else the last tab. */
+static int find_first_tab(const struct station_visit *page)
+{
+    instant now = page->visit.html.now;
+    for (int tab = 0; tab < DAY_TABS; tab++) {
+        struct agenda agenda = load_day(page, day_of_instant(now) + tab);
+        for (size_t i = 0; i < agenda.n; i++) {
+            if (agenda.items[i].ends_at > now) {
+                return tab;
+            }
+        }
+    }
+    return DAY_TABS;
+}
+
+/* Returns the chosen tab. A link to a day that has passed is like a link without a day. */
 static int put_tabs(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
     const char *wanted = route_query(page->visit.call, "day");
     day_number today = day_of_instant(html->now);
-    int chosen = str_equal(wanted, LATER) ? DAY_TABS : 0;
+    int chosen = str_equal(wanted, LATER) ? DAY_TABS : -1;
     for (int i = 0; i < DAY_TABS; i++) {
         chosen = str_equal(wanted, name_day(html->arena, today + i)) ? i : chosen;
     }
+    chosen = chosen < 0 ? find_first_tab(page) : chosen;
     html_wrap(html, "<nav class=\"tabs even\" aria-label=\"", SAY(page, MSG_ACTIVITIES_BY_DAY),
               "\">");
     for (int i = 0; i <= DAY_TABS; i++) {
@@ -131,9 +154,7 @@ static int put_tabs(struct station_visit *page)
 static size_t put_day(struct station_visit *page, day_number day, bool has_heading)
 {
     struct html *html = &page->visit.html;
-    struct agenda_source source = source_of(page);
-    struct agenda_range range = {.of = AGENDA_ACTIVITIES, .from = day, .days = 1};
-    struct agenda agenda = agenda_load(&source, &range, html->arena);
+    struct agenda agenda = load_day(page, day);
     size_t listed = 0;
     for (size_t i = 0; i < agenda.n; i++) {
         if (agenda.items[i].ends_at <= html->now) {

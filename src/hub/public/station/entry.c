@@ -2,6 +2,7 @@
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
 #include "hub/web/html.h"
+#include "service/public/attempt.h"
 
 static const char *get_posted(const void *ctx, const char *name)
 {
@@ -18,12 +19,18 @@ void entry_begin(struct station_visit *page, struct phone_form *form)
     phone_form_begin(form);
 }
 
-/* Returns as entry_take does. A form that is sent again needs no new code and is not counted. */
+/* Returns as entry_take does. */
 static bool prepare(struct station_visit *page, const struct intent *intent, enum route_next *next)
 {
     struct public_visit *visit = &page->visit;
     struct outside_source source = public_source(visit, visit->station->id);
-    if (!outside_is_repeat(&source, intent)) {
+    enum public_attempt attempt =
+        public_attempt_choose(&source, intent, visit->html.now, visit->html.arena);
+    if (attempt == ATTEMPT_TOO_MANY) {
+        *next = public_notice(visit, NOTICE_USED_UP);
+        return true;
+    }
+    if (attempt == ATTEMPT_NEW) {
         enum confirm_next step = confirm_check(&page->confirm, visit, intent->person.phone);
         if (step != CONFIRM_PASSED) {
             *next = ROUTE_CHANGES;
@@ -75,6 +82,11 @@ void entry_put_refusal(struct station_visit *page)
     if (!was_refused(page)) {
         return;
     }
+    if (page->op.verdict.reason == REASON_POSTING_CLAIMED) {
+        html_wrap(html, "<p class=\"notice warn\" role=\"alert\">",
+                  SAY(page, MSG_STATION_PAGE_CLAIM_HOLDS), "</p>\n");
+        return;
+    }
     /* Anybody can type a number, so the page cannot lead to that number's ticket. */
     if (page->op.verdict.reason == REASON_ALREADY_BOOKED) {
         html_wrap(html, "<p class=\"notice warn\" role=\"alert\"><span><b>", explain(page),
@@ -93,7 +105,7 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
 {
     struct html *html = &page->visit.html;
     html_put(html, "<div class=\"card\">");
-    public_put_entry_form(&page->visit, "ask body", false, was_refused(page));
+    public_put_entry_form(&page->visit, "ask body", false);
     phone_form_put_errors(form);
     phone_form_put_questions(form);
     phone_form_put_contact(form);

@@ -87,7 +87,9 @@ static void put_support(struct station_visit *page, const struct wall *wall,
 static enum route_next show_posting(struct station_visit *page, const struct wall *wall,
                                     const struct page *about, const struct posting *posting)
 {
-    const struct request_kind *kind = wall->manner == WALL_CLAIM && wall->is_by_phone
+    char kiosk[KIOSK_ID_SIZE];
+    bool has_kiosk = jot_find_kiosk(page->visit.html.store, page->visit.station->id, kiosk);
+    const struct request_kind *kind = has_kiosk && wall->manner == WALL_CLAIM && wall->is_by_phone
                                           ? catalogue_find_request(page->catalogue, wall->answers)
                                           : NULL;
     struct answered_posting answered = {.id = ""};
@@ -105,14 +107,18 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     }
     station_begin(page, SAY_TEXT(page, posting->words), SAY_TEXT(page, about->name));
     entry_put_refusal(page);
+    if (kind == NULL && page->visit.is_post && !page->is_shown_again) {
+        station_put_note(page, "bad", SAY(page, MSG_STATION_PAGE_NOT_CLAIMED));
+    }
     if (kind != NULL && is_free(wall, posting)) {
         station_put_note(page, "", SAY(page, MSG_STATION_PAGE_CLAIM_HOW));
         station_put_facts(page, &kind->facts);
         entry_put(page, &form, SAY(page, MSG_WALL_CLAIM));
-    } else if (posting->ended_at == 0) {
+    } else if (posting->ended_at == 0 && page->op.verdict.reason != REASON_POSTING_CLAIMED) {
         station_put_note(page, "",
                          SAY(page, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL
-                                                             : MSG_STATION_PAGE_ANSWER_THERE));
+                                   : has_kiosk               ? MSG_STATION_PAGE_ANSWER_THERE
+                                                             : MSG_STATION_PAGE_ANSWER_BY_CALL));
     }
     put_support(page, wall, posting);
     put_steps(page, wall, posting);

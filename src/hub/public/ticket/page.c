@@ -58,6 +58,14 @@ void ticket_put_next(struct ticket_work *work)
     html_wrap(html, "<p>", next, "</p>\n");
 }
 
+/* The visitor is asked to bookmark the address with `new`, and opens it again much later. */
+static bool is_new(const struct ticket_work *work)
+{
+    instant now = work->visit.html.now;
+    return route_query(work->visit.call, "new")[0] != '\0' &&
+           now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
+}
+
 /* Anybody can write `did` into an address, so the ticket must bear it out. */
 static const char *find_news(const struct ticket_work *work)
 {
@@ -81,14 +89,25 @@ static const char *find_news(const struct ticket_work *work)
         request_photos_list(html->store, view->ticket, html->arena, &photos) > 0) {
         return text_get(html->lang, MSG_PHONES_PHOTOS_ADDED);
     }
-    bool is_new = route_query(work->visit.call, "new")[0] != '\0';
-    return is_new ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : NULL;
+    return is_new(work) ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : NULL;
+}
+
+const char *ticket_explain_left_out(const struct html *html, int64_t count)
+{
+    return text_fmt(html->arena, html->lang, MSG_PHONES_PHOTOS_REFUSED,
+                    text_number(html->arena, count),
+                    text_number(html->arena, REQUEST_VISITOR_PHOTOS_MAX));
 }
 
 static void put_news(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     const char *error = work->error != NULL ? work->error : work->photos.error;
+    int64_t left_out = 0;
+    if (error == NULL && work->ticket.access == ACCESS_CODE &&
+        str_to_int(route_query(work->visit.call, "left_out"), 1, PUBLIC_FILES_MAX, &left_out)) {
+        error = ticket_explain_left_out(html, left_out);
+    }
     if (error != NULL) {
         html_wrap(html, "<p class=\"notice bad\" role=\"alert\">", error, "</p>\n");
     } else if (work->ticket.access == ACCESS_CODE) {
@@ -102,9 +121,8 @@ static void put_code(struct ticket_work *work)
     struct html *html = &work->visit.html;
     char qr[QR_TEXT_MAX + 1];
     token_qr_text(html->store, work->ticket.number, work->ticket.token, qr);
-    bool is_open = route_query(work->visit.call, "new")[0] != '\0' ||
-                   str_equal(public_ticket_state(&work->ticket, html->now),
-                             booking_state_word(BOOKING_BOOKED));
+    bool is_open = is_new(work) || str_equal(public_ticket_state(&work->ticket, html->now),
+                                             booking_state_word(BOOKING_BOOKED));
     buf_printf(&html->out, "<details class=\"card fold\" id=\"code\"%s><summary>",
                is_open ? " open" : "");
     html_icon(html, "scan");

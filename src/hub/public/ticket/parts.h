@@ -1,9 +1,10 @@
 /* The parts of a ticket's page, at /T/NUMBER[.TOKEN]. Its query may have:
  *
- *   date    the ticket of one date on a slip with several
- *   photo   the id of a photo, which is then sent instead of the page
- *   did     the move that was just made
- *   new     the ticket was just made on this phone
+ *   date      the ticket of one date on a slip with several
+ *   photo     the id of a photo, which is then sent instead of the page
+ *   did       the move that was just made
+ *   new       the ticket was just made on this phone
+ *   left_out  how many photos of a report found no room
  *
  * Its forms have the field `move`: the kind of op, or TICKET_CANCEL_ALL. */
 #ifndef HUB_PUBLIC_TICKET_PARTS_H
@@ -37,6 +38,8 @@ const char *ticket_path(const struct ticket_work *work, const char *query);
 const char *ticket_date_query(const struct ticket_work *work, const char *date);
 /* … "Wed 25 Nov 9:00". It never says "today", because people keep screenshots of the page. */
 const char *ticket_moment(const struct html *html, instant at);
+/* … The sentence for so many photos that were not added. */
+const char *ticket_explain_left_out(const struct html *html, int64_t count);
 void ticket_put_fact(struct html *html, enum msg label, const char *value);
 enum route_next ticket_write_page(struct ticket_work *work, int status);
 

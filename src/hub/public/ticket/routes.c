@@ -78,6 +78,11 @@ static bool add_op(struct ticket_work *work, struct intent *intent, const char *
     return outside_make(&source, intent, op) == OK;
 }
 
+static bool is_verdict(enum op_kind kind)
+{
+    return kind == OP_CONFIRM || kind == OP_RATE || kind == OP_REOPEN;
+}
+
 /* Reads the rating and the reason for reopening. False: `work->error` says what is wrong. */
 static bool take_verdict(struct ticket_work *work, struct intent *intent)
 {
@@ -119,9 +124,8 @@ static enum route_next prepare_ops(struct ticket_work *work, bool is_for_all)
     struct public_visit *visit = &work->visit;
     const struct public_ticket *ticket = &work->ticket;
     struct intent *intent = arena_array(visit->html.arena, 1, sizeof *intent);
-    bool is_verdict = work->kind == OP_CONFIRM || work->kind == OP_RATE || work->kind == OP_REOPEN;
     intent->kind = work->kind;
-    if (is_verdict && !take_verdict(work, intent)) {
+    if (is_verdict(work->kind) && !take_verdict(work, intent)) {
         return ticket_write_page(work, BAD_FORM);
     }
     bool is_made =
@@ -195,22 +199,31 @@ static void change_ticket(struct public_visit *visit, struct store *store)
     work->photos_stored = public_photos_submit(visit, &work->photos, store, work->about);
 }
 
-/* A second tab, or a relative at a kiosk, may have made the same move a moment ago. */
+/* A second tab, or a relative at a kiosk, may have made the same move a moment ago. A move that
+ * carries a rating or a reason is not the same, because these were not stored. */
 static bool is_as_wanted(const struct ticket_work *work)
 {
     const struct ticket_view *view = &work->ticket.view;
-    return work->kind != OP_RATE && work->kind != OP_CONFIRM && work->ops_n == 1 &&
-           view->events_len > 0 &&
+    return !is_verdict(work->kind) && work->ops_n == 1 && view->events_len > 0 &&
            str_equal(view->events[view->events_len - 1].kind, op_kind_word(work->kind));
+}
+
+/* A form that is sent again changes nothing. If the page offers its move now, the ticket has
+ * changed since, and neither the earlier success nor the earlier refusal is true any more. */
+static bool is_outdated(const struct ticket_work *work)
+{
+    return work->ops_n > 0 && work->ops[work->ops_n - 1].is_repeat &&
+           public_ticket_offers(&work->ticket, work->kind, work->visit.html.now);
 }
 
 static const char *find_refusal(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
+    if (is_outdated(work)) {
+        return text_get(html->lang, MSG_PHONES_CHANGED_SINCE);
+    }
     if (work->photos_stored < work->photos.n) {
-        return text_fmt(html->arena, html->lang, MSG_PHONES_PHOTOS_REFUSED,
-                        text_number(html->arena, (int64_t)(work->photos.n - work->photos_stored)),
-                        text_number(html->arena, REQUEST_VISITOR_PHOTOS_MAX));
+        return ticket_explain_left_out(html, (int64_t)(work->photos.n - work->photos_stored));
     }
     for (size_t i = 0; i < work->ops_n; i++) {
         const struct verdict *verdict = &work->ops[i].verdict;

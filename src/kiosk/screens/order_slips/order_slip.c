@@ -376,8 +376,12 @@ void order_slip_elsewhere(struct app *app, const struct lookup_ticket *ticket, c
             (struct slip_field){T(&canvas, MSG_ORDER_PARTY), TN(&canvas, ticket->seats)};
     }
     out->station = heading((enum op_kind)order->event);
-    out->printed_at = TF(&canvas, MSG_ORDER_FROM, moment_words(&canvas, ticket->created_at),
-                         kiosk_name(app->setup.store, canvas.arena, canvas.lang, from));
+    const char *moment = moment_words(&canvas, ticket->created_at);
+    /* An order from the hub may come from a phone, so the slip must not name the desk's PC. */
+    out->printed_at = str_equal(from, "hub")
+                          ? moment
+                          : TF(&canvas, MSG_ORDER_FROM, moment,
+                               kiosk_name(app->setup.store, canvas.arena, canvas.lang, from));
     put_how(&canvas, order);
     slip_data_keep(out, &order->arena);
     order->intent = 0;

@@ -97,6 +97,9 @@ class ReportTest(PageTest):
         return self.ask(path or self.path + "/road", body + b"--edge--\r\n",
                         Content_Type="multipart/form-data; boundary=edge", **headers)
 
+    def follow(self, page):
+        return self.ask(page.location[page.location.index("/T/"):])
+
 
 class FormsTest(ReportTest):
     wakes = True
@@ -177,6 +180,18 @@ class FormsTest(ReportTest):
         self.assertEqual(self.filed(), [ticket])
         for different in ({"f.a.passable": "no"}, {"f.a.what": "puddle"}, {"join": "own"}):
             self.assertIn("/T/", self.post({**HOLE, **different}).location, different)
+
+        # After the request has been settled, the same form reports the problem anew.
+        once, count = {**once, "join": "own"}, len(self.filed())
+        self.assertIn(ticket, self.post(once, jpeg).location)
+        for words in (["take"], ["done", "--note", "填好了"]):
+            self.hub.ctl("request", ticket, *words, "--by", "wang")
+        for angle in range(0, 12, 3):  # Further photos go to the new request, until it has nine.
+            page = self.post(once, *(magick("convert", "rose:", "-rotate", str(angle + i), "png:-")
+                                     for i in range(3)))
+        again, = self.filed()[count:]
+        self.assertEqual(self.count_photos(again), 9)
+        self.assertIn("有 3 张照片没有加上", self.follow(page).text)
 
     def test_staff_learn_of_a_new_photo(self):
         jpeg, png = pathlib.Path(self.photo).read_bytes(), magick("convert", "rose:", "png:-")
@@ -261,6 +276,9 @@ class FormsTest(ReportTest):
         self.assertEqual(read("flood", night), warning)
         self.assertNotIn(warning[0], read("street-light", night))
         self.assertEqual(read("flood", holiday), warning)
+        sent = self.post({**HOLE, "f.a.passable": "no"})
+        self.assertNotIn("最晚时间", self.follow(sent).text)
+        self.assertIn('<a class="whole" href="tel:000-0102"', self.follow(sent).text)
         robot = self.enterContext(MessagingServer(now=self.stage.clocks.now)).add("wecom")
         self.add_channel("--kind", "wecom", "--url", robot.url, "--station", "demo")
         self.assertEqual(read("flood", holiday), ["come within 30"])

@@ -95,6 +95,15 @@ class BrowserTest(StationTest):
             browser.follow("form.ask button")
             self.assertEqual(browser.value("location.pathname").split(".")[0], ticket.split(".")[0])
             self.assertEqual(len(self.hub.report("booking")), count)
+        browser.click("#cancel summary")
+        browser.follow("#cancel button")
+        self.assertEqual(self.booked(), 1)
+        browser.back()
+        browser.wait("location.search === '?new=1'")
+        browser.back()
+        browser.follow("form.ask button")
+        self.assertNotIn(ticket.split(".")[0], browser.value("location.pathname"))
+        self.assertEqual(self.booked(), 2)
 
     def test_the_station_on_a_phone(self):
         self.begin(capacity=1, contact="{phone: none, name: none}", station="confirm_phones: true")

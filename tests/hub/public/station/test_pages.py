@@ -30,6 +30,9 @@ class Answer:
         found = re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)"', self.text)
         return {name: html.unescape(value) for name, value in found}
 
+    def ticket_path(self):
+        return self.location[self.location.index("/T/"):]
+
 
 class PagesTest(StationTest):
     wakes = True
@@ -66,6 +69,39 @@ class PagesTest(StationTest):
     def assert_ticket(self, answer):
         self.assertEqual(answer.status, 303, answer.text.partition("<body")[2])
         self.assertRegex(answer.location, r"/T/\w{10}\.\w+\?new=1")
+
+    def send_twice(self, path, fields):
+        """Both answers must lead to the same new ticket."""
+        first, second = (self.ask(path, fields) for _ in range(2))
+        self.assert_ticket(first)
+        self.assertEqual(first.ticket_path().split(".")[0], second.ticket_path().split(".")[0])
+        self.assert_says(self.ask(first.ticket_path()), "请收藏")
+        return first
+
+    def end_ticket(self, answer, move):
+        path = answer.ticket_path()
+        self.assertEqual(self.ask(path, {**self.ask(path).hidden(), "move": move}).status, 303)
+        self.assertNotIn("请收藏", self.ask(path).text)
+
+    def make_poster(self, staff):
+        form = next(form for form in staff.get(POSTERS + "/new").forms
+                    if ["station"] in form.fields.values())
+        staff.submit(form, {name: values[0] for name, values in form.fields.items()})
+        poster, = self.hub.rows("SELECT id FROM poster")
+        link = scan(staff.get(f"{POSTERS}/sheet/{poster['id']}").body.decode())
+        return link[link.index("/R/"):]
+
+    def check_without_a_kiosk(self, staff, wish):
+        poster = self.make_poster(staff)
+        for path, words in ((wish, "不能在手机上办"), (poster, "不收手机上报"),
+                            (poster + "/road", "不收手机上报")):
+            page = self.ask(path)
+            self.assert_says(page, words)
+            self.assertNotIn("<form", page.text)
+        self.assert_says(self.ask(wish, {"nonce": "0" * 32}), "没有认领上")
+        self.assert_says(self.ask(poster + "/road", {"nonce": "0" * 32, **HOLE}), "暂时不能收", 422)
+        for path in (POSTERS, "/counter/ledger/phone-pages"):
+            self.assertIn("还没有登记驿站机", staff.get(path).body.decode())
 
     def test_every_link_leads_to_a_page(self):
         self.begin(capacity=3)
@@ -141,7 +177,7 @@ class PagesTest(StationTest):
         self.assertEqual(find_in_clear(self.stage.folder, PHONE), [])
         self.hub.ctl("rebuild")
 
-    def test_a_form_keeps_its_nonce_until_it_is_refused(self):
+    def test_a_form_keeps_its_nonce(self):
         self.begin(capacity=1)
         page, other = self.ask(TOMORROW), self.ask(TOMORROW + "?lang=en")
         self.assertEqual(page.cache, "private, max-age=0")
@@ -157,6 +193,23 @@ class PagesTest(StationTest):
         for _ in range(12):  # A number may make only ten entries.
             self.assert_ticket(self.ask(TOMORROW, self.fill(page, PHONE)))
         self.assertEqual(self.booked(), 1)
+
+        # The form that was refused gets the place once it is free, and the first is then refused.
+        self.assert_says(self.ask(TOMORROW, self.fill(other)), "没有约上")
+        self.end_ticket(ticket, "cancel")
+        second = self.send_twice(TOMORROW, self.fill(other))
+        self.assert_says(self.ask(TOMORROW, self.fill(page, PHONE)), "没有约上")
+        self.end_ticket(second, "cancel")
+        third = self.send_twice(TOMORROW, self.fill(page, PHONE))
+        self.assertEqual((self.booked(), len(self.hub.report("booking", state="cancelled"))),
+                         (1, 2))
+
+        self.stage.clocks.pass_s(13 * 3600)  # At night, the list opens on the next day.
+        self.assert_says(self.ask("/S/demo/activities"), 'day=2027-01-13" aria-current')
+        self.assertNotIn("请收藏", self.ask(third.ticket_path()).text)
+        (self.content / "demo/small.yaml").unlink()
+        self.hub.ctl("load", str(self.content), "--yes")
+        self.assert_says(self.ask(third.ticket_path()), 'href="tel:000-0102"')
 
     def test_guides(self):
         self.begin(capacity=1)
@@ -174,15 +227,17 @@ class PagesTest(StationTest):
 
     def test_a_wish_is_claimed_once(self):
         self.begin(capacity=1)
-        self.stage.start_kiosk(content=str(self.content))
         staff = self.sign_in()
         wish = self.post_wish(staff)
+        self.check_without_a_kiosk(staff, wish)
+        self.stage.start_kiosk(content=str(self.content))
         pages = [self.ask(wish) for _ in range(2)]
         how = re.search(r'name="([\w.]+)" value="bring"', pages[0].text)[1]
         first, second = (self.fill(page, phone, **{how: "bring"})
                          for page, phone in zip(pages, (PHONE, "13900000000")))
         self.assert_ticket(self.ask(wish, first))
-        self.assert_says(self.ask(wish, second), "刚有邻居先认领了")
+        self.assert_says(self.ask(wish, second), "已经有人认领了")
+        self.assert_says(self.ask(wish, {**first, "f.name": "王"}), "原来的认领还算数")
         self.assert_ticket(self.ask(wish, first))
         claim, = self.hub.report("request")
         self.assertEqual(self.hub.rows("SELECT claim FROM posting"), [{"claim": claim["ticket"]}])
@@ -203,6 +258,9 @@ class PagesTest(StationTest):
         self.assert_says(lapsed, "<h1>认领已结束")
         self.assertNotRegex(lapsed.text, 'value="reopen"|办完时间')
         self.assertIn("认领过期，自动结束", self.sign_in("zhao").get(matter).body.decode())
+        for fields in (first, second):  # One of these forms has lapsed, and one was refused.
+            self.end_ticket(self.send_twice(wish, fields), "withdraw")
+        self.assertEqual(len(self.hub.report("request", state="withdrawn")), 2)
 
     def test_the_content_hides_pages(self):
         self.begin(capacity=1, station="not_on_phone: [activities, walls]")
@@ -262,12 +320,7 @@ class PagesTest(StationTest):
         self.begin(capacity=1, station="confirm_phones: true")
         self.stage.start_kiosk(content=str(self.content))
         staff, texts = self.sign_in(), self.add_texts()
-        form = next(form for form in staff.get(POSTERS + "/new").forms
-                    if ["station"] in form.fields.values())
-        staff.submit(form, {name: values[0] for name, values in form.fields.items()})
-        poster, = self.hub.rows("SELECT id FROM poster")
-        link = scan(staff.get(f"{POSTERS}/sheet/{poster['id']}").body.decode())
-        path = link[link.index("/R/"):] + "/road"
+        path = self.make_poster(staff) + "/road"
         self.assert_ticket(self.book(path, **HOLE))
         # The same hole is offered for joining, and the visitor reports it separately.
         page = self.book(path, phone=PHONE, join="own", **HOLE)

@@ -113,6 +113,7 @@ static void test_reopened_confirmed_and_rated(struct stage *stage)
     phone_send(phone, reopen, "why=1");
     CHECK_STR(world_state(stage->hub, stage->ticket), "done");
     CHECK_INT(count_ops(stage), 1);
+    CHECK(phone->status == 409 && phone_shows(phone, text_get(LANG_ZH, MSG_PHONES_CHANGED_SINCE)));
 
     const char *english = arena_printf(&phone->arena, "%s?lang=en", stage->page);
     struct phone_form confirm = open_form(stage, english, "confirm");
@@ -169,6 +170,8 @@ static void test_only_settled_work_is_called_finished(struct stage *stage)
     struct phone_form reopen = open_form(stage, stage->page, "reopen");
     CHECK(phone_shows(phone, "答复时间") && !phone_shows(phone, "办完时间"));
     phone_send(phone, reopen, "why=1");
+    phone_send(phone, reopen, "why=2"); /* The second reason is not stored, and the page says so. */
+    CHECK_INT(phone->status, 409);
     phone_send(phone, open_form(stage, stage->page, "withdraw"), "");
     phone_follow(phone);
     CHECK(phone_shows(phone, "撤回时间") && !phone_shows(phone, "办完时间"));

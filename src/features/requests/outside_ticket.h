@@ -1,0 +1,16 @@
+/* Tickets that came from a resident's phone, a sensor or another system. Their numbers are the
+ * hub's, like those that staff enter, but nobody at the station has seen them being made. */
+#ifndef FEATURES_REQUESTS_OUTSIDE_TICKET_H
+#define FEATURES_REQUESTS_OUTSIDE_TICKET_H
+
+#include "core/content/catalogue/catalogue.h"
+
+struct store;
+
+/* Returns the station of such a ticket. NULL: a kiosk or staff made it, the catalogue has lost the
+ * station, or the store is not the hub's. */
+const struct station *outside_ticket_find_station(struct store *store,
+                                                  const struct catalogue *catalogue,
+                                                  const char *number);
+
+#endif

@@ -1,0 +1,75 @@
+#include "service/public/attempt.h"
+
+#include "base/str.h"
+#include "core/domain/request.h"
+#include "service/public/ticket.h"
+
+enum { ATTEMPTS_MAX = 100 };
+
+/* A booking may have been changed at a kiosk since. A claim whose wish was granted still holds. */
+static bool is_as_asked(const struct public_ticket *ticket, const struct intent *intent,
+                        instant now)
+{
+    const struct ticket_view *view = &ticket->view;
+    if (intent->kind == OP_BOOK) {
+        return public_ticket_is_open(ticket, now) &&
+               str_equal(view->session, intent->book.session) && view->seats == intent->book.seats;
+    }
+    int state = request_state_parse(view->state);
+    return public_ticket_is_open(ticket, now) ||
+           (intent->file.posting[0] != '\0' &&
+            (state == REQUEST_DONE || state == REQUEST_CONFIRMED));
+}
+
+static bool still_holds(struct store *store, const struct jot *ids, const struct intent *intent,
+                        instant now, struct arena *arena)
+{
+    struct verdict verdict;
+    bool is_final = false;
+    if (!query_op_verdict(store, &ids->op, &verdict, &is_final) ||
+        (verdict.code != VERDICT_ACCEPTED && verdict.code != VERDICT_WAITING)) {
+        return false;
+    }
+    if (ids->ticket[0] == '\0') {
+        return true; /* It has joined a report, and only open reports can be chosen for that. */
+    }
+    struct public_ticket *ticket = arena_alloc(arena, sizeof *ticket);
+    public_ticket_find(store, arena, ids->ticket, "", now, ticket);
+    return ticket->access == ACCESS_NUMBER && is_as_asked(ticket, intent, now);
+}
+
+/* By chance, the number may belong to somebody else's ticket. */
+static bool are_taken(struct store *store, const struct jot *ids)
+{
+    struct verdict verdict;
+    struct buf other = {0};
+    bool is_final = false;
+    bool is_taken = query_op_verdict(store, &ids->op, &verdict, &is_final) ||
+                    query_ticket_json(store, ids->ticket, &other, NULL);
+    buf_fini(&other);
+    return is_taken;
+}
+
+enum public_attempt public_attempt_choose(struct outside_source *source,
+                                          const struct intent *intent, instant now,
+                                          struct arena *arena)
+{
+    const char *form_seed = source->seed, *last_seed = NULL;
+    struct jot last = {0};
+    int made = 0;
+    for (; made < ATTEMPTS_MAX; made++) {
+        struct jot ids = {0};
+        outside_make_ids(source, intent, &ids);
+        if (!are_taken(source->store, &ids)) {
+            break;
+        }
+        last = ids;
+        last_seed = source->seed;
+        source->seed = arena_printf(arena, "%s after %d", form_seed, made + 1);
+    }
+    if (made > 0 && still_holds(source->store, &last, intent, now, arena)) {
+        source->seed = last_seed;
+        return ATTEMPT_REPEATED;
+    }
+    return made < ATTEMPTS_MAX ? ATTEMPT_NEW : ATTEMPT_TOO_MANY;
+}

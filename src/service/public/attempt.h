@@ -1,0 +1,22 @@
+/* Decides what it means when a form that makes a ticket is sent again with the same answers.
+ *
+ * While the ticket of its last attempt holds, the form leads to that ticket. If that attempt was
+ * refused or its ticket has ended, the visitor wants a new one. Each attempt has its own seed,
+ * which follows from the form's, so the new attempt also counts once however often it is sent. */
+#ifndef SERVICE_PUBLIC_ATTEMPT_H
+#define SERVICE_PUBLIC_ATTEMPT_H
+
+#include "service/intent/outside.h"
+
+enum public_attempt {
+    ATTEMPT_NEW,
+    ATTEMPT_REPEATED, /* The hub has the op. It needs no confirmation code and is not counted. */
+    ATTEMPT_TOO_MANY, /* This form has been used up. */
+};
+
+/* Replaces the source's seed with that of the attempt, which lies in the arena. */
+enum public_attempt public_attempt_choose(struct outside_source *source,
+                                          const struct intent *intent, instant now,
+                                          struct arena *arena);
+
+#endif
