@@ -106,7 +106,7 @@ staff web page, and the administration tool yizhanctl.")
 # Documents and previews are set in the font, and libcurl is loaded when the first message is sent.
 set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk, libcurl3-gnutls, ca-certificates")
 set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
-  "systemd-timesyncd | time-daemon, fonts-hanazono")
+  "systemd-timesyncd | time-daemon, fonts-hanazono, rclone")
 
 set(CPACK_DEBIAN_KIOSK_DESCRIPTION
   "Residents book activities, borrow things and ask for help at Yizhan's kiosks.

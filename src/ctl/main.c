@@ -25,14 +25,16 @@ static const struct command {
     enum msg purpose;
     int (*run)(int argc, char **argv);
 } commands[] = {
-    {MSG_CTL_GROUP_HUB, "setup", "--db PATH --name TEXT --address URL [--reserve URL]",
+    {MSG_CTL_GROUP_HUB, "setup", "--db PATH [--name TEXT] [--address URL] [--reserve URL]",
      MSG_CTL_COMMAND_SETUP, ctl_setup},
+    {MSG_CTL_GROUP_HUB, "doctor", "--db PATH", MSG_CTL_COMMAND_DOCTOR, ctl_doctor},
     {MSG_CTL_GROUP_HUB, "status", "--db PATH", MSG_CTL_COMMAND_STATUS, ctl_status},
     {MSG_CTL_GROUP_HUB, "address", "[URL [RESERVE]] --db PATH", MSG_CTL_COMMAND_ADDRESS,
      ctl_address},
     {MSG_CTL_GROUP_HUB, "counter", "--db PATH", MSG_CTL_COMMAND_COUNTER, ctl_counter},
 
     {MSG_CTL_GROUP_BACKUPS, "backup", "--db PATH FILE", MSG_CTL_COMMAND_BACKUP, ctl_backup},
+    {MSG_CTL_GROUP_BACKUPS, "offsite", "--db PATH", MSG_CTL_COMMAND_OFFSITE, ctl_offsite},
     {MSG_CTL_GROUP_BACKUPS, "restore", "FILE --db PATH [--recovery CODE]", MSG_CTL_COMMAND_RESTORE,
      ctl_restore},
     {MSG_CTL_GROUP_BACKUPS, "recovery", "--db PATH", MSG_CTL_COMMAND_RECOVERY, ctl_recovery},
