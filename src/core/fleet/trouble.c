@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/fleet/offsite.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 #include "core/store/damage.h"
@@ -132,6 +133,10 @@ static void put_hub(struct telling *telling)
     if (word != NULL && store_meta_is_absent(telling->store, "kiosk")) {
         telling->kiosk = &hub;
         put_one(telling, word, "");
+    }
+    if (offsite_needs_person(telling->store, telling->now)) {
+        telling->kiosk = &hub;
+        put_one(telling, "hub_offsite", "");
     }
 }
 
