@@ -74,8 +74,8 @@ static void read_host(const struct http_address *address, struct tls_counter *tl
 
 /* What both have. */
 static bool begin_certificate(const struct tls_counter *tls, gnutls_x509_crt_t certificate,
-                              gnutls_x509_privkey_t key, const char *name, instant from,
-                              instant until)
+                              gnutls_x509_privkey_t key, const char *name_oid, const char *name,
+                              instant from, instant until)
 {
     unsigned char serial[SERIAL_SIZE];
     tls->env->random(tls->env->ctx, serial, sizeof serial);
@@ -84,7 +84,7 @@ static bool begin_certificate(const struct tls_counter *tls, gnutls_x509_crt_t c
            is_ok(gnutls_x509_crt_set_serial(certificate, serial, sizeof serial)) &&
            is_ok(gnutls_x509_crt_set_activation_time(certificate, from)) &&
            is_ok(gnutls_x509_crt_set_expiration_time(certificate, until)) &&
-           is_ok(gnutls_x509_crt_set_dn_by_oid(certificate, GNUTLS_OID_X520_COMMON_NAME, 0, name,
+           is_ok(gnutls_x509_crt_set_dn_by_oid(certificate, name_oid, 0, name,
                                                (unsigned)strlen(name))) &&
            is_ok(gnutls_x509_crt_set_key(certificate, key)) &&
            is_ok(gnutls_x509_crt_set_key_purpose_oid(certificate, GNUTLS_KP_TLS_WWW_SERVER, 0));
@@ -132,7 +132,8 @@ static bool make_authority(struct tls_counter *tls)
     snprintf(name, sizeof name, "Yizhan counter %s", tls->url);
     bool is_good =
         key != NULL && is_ok(gnutls_x509_crt_init(&certificate)) &&
-        begin_certificate(tls, certificate, key, name, AUTHORITY_FROM, AUTHORITY_UNTIL) &&
+        begin_certificate(tls, certificate, key, GNUTLS_OID_X520_COMMON_NAME, name, AUTHORITY_FROM,
+                          AUTHORITY_UNTIL) &&
         is_ok(gnutls_x509_crt_set_basic_constraints(certificate, 1, 0)) &&
         is_ok(gnutls_x509_crt_set_key_usage(certificate, GNUTLS_KEY_KEY_CERT_SIGN)) &&
         is_ok(gnutls_x509_crt_get_key_id(certificate, GNUTLS_KEYID_USE_SHA256, id, &id_len)) &&
@@ -152,7 +153,8 @@ static bool read_certificate(const char *pem, gnutls_x509_crt_t *out)
            is_ok(gnutls_x509_crt_import(*out, &text, GNUTLS_X509_FMT_PEM));
 }
 
-/* One for the browser, by the authority. */
+/* One for the browser, by the authority. It has no common name, because GnuTLS would take that for
+ * a host name, which the authority may not vouch for. */
 static bool fill_shown(struct tls_counter *tls, gnutls_x509_crt_t authority,
                        gnutls_x509_privkey_t signer, gnutls_x509_privkey_t key, struct shown *out)
 {
@@ -163,8 +165,9 @@ static bool fill_shown(struct tls_counter *tls, gnutls_x509_crt_t authority,
     out->until = now + SHOWN_S;
     bool is_good =
         is_ok(gnutls_x509_crt_init(&certificate)) &&
-        begin_certificate(tls, certificate, key, "Yizhan counter",
-                          now > SLOW_CLOCK_S ? now - SLOW_CLOCK_S : 0, out->until) &&
+        begin_certificate(tls, certificate, key, GNUTLS_OID_X520_ORGANIZATION_NAME,
+                          "Yizhan counter", now > SLOW_CLOCK_S ? now - SLOW_CLOCK_S : 0,
+                          out->until) &&
         is_ok(gnutls_x509_crt_set_basic_constraints(certificate, 0, -1)) &&
         is_ok(gnutls_x509_crt_set_key_usage(certificate, GNUTLS_KEY_DIGITAL_SIGNATURE)) &&
         is_ok(gnutls_x509_crt_set_subject_alt_name(certificate, GNUTLS_SAN_IPADDRESS, tls->host,
