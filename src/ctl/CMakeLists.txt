@@ -1,4 +1,5 @@
-yizhan_library(ctl EXCEPT "^main.c$" LINKS service writers printer transport PkgConfig::FREETYPE)
+yizhan_library(ctl EXCEPT "^main.c$" LINKS service writers printer transport PkgConfig::FREETYPE
+  PkgConfig::GNUTLS)
 target_compile_definitions(ctl PRIVATE YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts")
 
 add_executable(yizhanctl main.c)

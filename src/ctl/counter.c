@@ -19,15 +19,28 @@ static const struct program program = {
     .options_len = LEN,
 };
 
+static void read_meta(struct ctl *ctl, const char *key, char *out, size_t size)
+{
+    if (!store_meta_get(ctl->store, key, out, size)) {
+        out[0] = '\0';
+    }
+}
+
+void ctl_read_staff_page(struct ctl *ctl, struct ctl_staff_page *out)
+{
+    read_meta(ctl, META_COUNTER_PROBLEM, out->problem, sizeof out->problem);
+    read_meta(ctl, "counter_url", out->url, sizeof out->url);
+    read_meta(ctl, "counter_authority", out->certificate, sizeof out->certificate);
+}
+
 static int tell(struct ctl *ctl)
 {
-    char url[META_VALUE_MAX], authority[2 * PATH_MAX + 32];
-    char problem[META_VALUE_MAX];
-    if (store_meta_get(ctl->store, META_COUNTER_PROBLEM, problem, sizeof problem) && problem[0]) {
-        return ctl_fail(&program, "the staff web page is off: %s", problem);
+    struct ctl_staff_page page;
+    ctl_read_staff_page(ctl, &page);
+    if (page.problem[0] != '\0') {
+        return ctl_fail(&program, "the staff web page is off: %s", page.problem);
     }
-    if (!store_meta_get(ctl->store, "counter_url", url, sizeof url) || url[0] == '\0' ||
-        !store_meta_get(ctl->store, "counter_authority", authority, sizeof authority)) {
+    if (page.url[0] == '\0' || page.certificate[0] == '\0') {
         return ctl_fail(&program,
                         "the staff web page is off: restart the hub with --counter HOST:PORT, "
                         "where HOST is the hub's address on the counter's network");
@@ -41,7 +54,7 @@ static int tell(struct ctl *ctl)
            "Windows: open it, Install Certificate, Local Machine, place it in “Trusted Root\n"
            "Certification Authorities”; then restart the browser\n"
            "to see who can sign in: yizhanctl staff\n",
-           url, authority);
+           page.url, page.certificate);
     return EXIT_SUCCESS;
 }
 

@@ -4,6 +4,7 @@
 #ifndef CTL_CTL_H
 #define CTL_CTL_H
 
+#include <limits.h>
 #include <stdbool.h>
 
 #include "base/arena.h"
@@ -41,6 +42,8 @@ int ctl_badge(int argc, char **argv);
 int ctl_thing(int argc, char **argv);
 int ctl_staff(int argc, char **argv);
 int ctl_setup(int argc, char **argv);
+int ctl_doctor(int argc, char **argv);
+int ctl_offsite(int argc, char **argv);
 int ctl_counter(int argc, char **argv);
 int ctl_printer(int argc, char **argv);
 int ctl_rebuild(int argc, char **argv);
@@ -103,6 +106,21 @@ enum status ctl_submit(struct ctl *ctl, const struct intent *intent, struct verd
 void ctl_print_addresses(struct ctl *ctl);
 /* "2026-11-22T09:00:00+08:00"; "never" for 0. */
 void ctl_format_time(instant at, char out[CTL_TIME_SIZE]);
+
+/* Prints the off-site backup's lines of status. Returns whether a recent trial restore passed. */
+bool ctl_print_offsite(struct ctl *ctl);
+
+/* What the hub last stored about its --counter. A text that does not apply is "". */
+struct ctl_staff_page {
+    char url[META_VALUE_MAX], problem[META_VALUE_MAX], certificate[2 * PATH_MAX + 32];
+};
+void ctl_read_staff_page(struct ctl *ctl, struct ctl_staff_page *out);
+
+/* Prints a new recovery code on stdout, and on the printer `uri` unless that is NULL, and then
+ * writes its public key to `path`. Returns the exit status. */
+struct hub_place;
+int ctl_make_recovery_code(const struct hub_place *place, const struct env *env, const char *path,
+                           const char *uri);
 
 /* Ends a line about a kiosk's id with its name in brackets, if it has been given one. */
 void ctl_print_kiosk_name(struct ctl *ctl, const char *id);

@@ -49,8 +49,8 @@ static int print_slip(const char *uri, const char *code, instant now)
 }
 
 /* A code counts only once somebody has it: an earlier one stays until then. */
-static int make(const struct hub_place *place, const struct env *env, const char *path,
-                const char *uri)
+int ctl_make_recovery_code(const struct hub_place *place, const struct env *env, const char *path,
+                           const char *uri)
 {
     char code[RECOVERY_CODE_SIZE], lock[RECOVERY_LOCK_SIZE], fresh[PATH_MAX];
     struct recovery recovery;
@@ -64,11 +64,11 @@ static int make(const struct hub_place *place, const struct env *env, const char
     }
     if (exit_status == EXIT_SUCCESS && (printf("%s\n", code) < 0 || fflush(stdout) != 0)) {
         exit_status = ctl_fail(
-            &program, "the code cannot be shown, so none was created: run this command where "
-                      "you can read its output");
+            place->program, "the code cannot be shown, so none was created: run this command where "
+                            "you can read its output");
     }
     if (exit_status == EXIT_SUCCESS && file_move(fresh, path) != OK) {
-        exit_status = ctl_fail(&program,
+        exit_status = ctl_fail(place->program,
                                "%s cannot be written, so this code is not valid: check the disk "
                                "and create another code",
                                path);
@@ -105,8 +105,8 @@ int ctl_recovery(int argc, char **argv)
     if (env_real_init(&env) != OK) {
         return ctl_fail(&program, "the crypto library cannot be initialised");
     }
-    exit_status = make(&(struct hub_place){.program = &program, .db = values[DB]}, &env, path,
-                       values[PRINTER]);
+    exit_status = ctl_make_recovery_code(&(struct hub_place){.program = &program, .db = values[DB]},
+                                         &env, path, values[PRINTER]);
     if (exit_status == EXIT_SUCCESS) {
         fprintf(stderr,
                 "%s: this code is not shown again: write it down, lock it away separately from "

@@ -43,6 +43,11 @@ static void name_part(const struct hub_place *place, int part, char out[PATH_MAX
     place_name_file(out, parts[part].is_by_key ? place->key : place->db, parts[part].ending);
 }
 
+void place_name_recovery(const struct hub_place *place, char out[PATH_MAX])
+{
+    name_part(place, SEALED_LOCK, out);
+}
+
 static void name_staged(const struct hub_place *place, int part, char out[PATH_MAX])
 {
     char path[PATH_MAX];

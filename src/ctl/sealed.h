@@ -24,6 +24,8 @@ struct hub_place {
 /* All that give an int: 0, or the exit status after a sentence was printed. */
 
 void place_name_file(char out[PATH_MAX], const char *path, const char *ending);
+/* The file with the public key of the recovery code. */
+void place_name_recovery(const struct hub_place *place, char out[PATH_MAX]);
 /* Who restores is often root, and the hub is not: what is made here belongs to whom the database
  * belonged, or its folder. SQLite does the same for the logs that it makes. */
 void place_give_file(const struct hub_place *place, int fd, const char *path);

@@ -8,7 +8,6 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/member.h"
 #include "core/domain/phone.h"
-#include "core/fleet/address.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"
 #include "ctl/ctl.h"
@@ -278,72 +277,6 @@ int ctl_staff(int argc, char **argv)
                                what == 0 ? STORE_READ_ONLY : STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS) {
         exit_status = run(&ctl, words[what], values);
-    }
-    ctl_close(&ctl);
-    return exit_status;
-}
-
-/* ---- setup ---- */
-
-enum { SETUP_DB, SETUP_NAME, SETUP_ADDRESS, SETUP_RESERVE, SETUP_LEN };
-
-static const struct program_option setup_options[SETUP_LEN] = {
-    {"--db", "PATH", "the hub's database; created if missing", OPTION_REQUIRED},
-    {"--name", "TEXT", "the manager's name: a surname and a form of address", OPTION_REQUIRED},
-    {"--address", "URL", "the address at which kiosks reach the hub", OPTION_REQUIRED},
-    {"--reserve", "URL", "the address that they try when the first does not answer",
-     OPTION_OPTIONAL},
-};
-static const struct program setup_program = {
-    .name = "yizhanctl setup",
-    .purpose = "Creates the first account of a new hub, a manager of all stations, and prints its "
-               "badge and PIN.\nThat manager starts the first station on the staff web page.",
-    .options = setup_options,
-    .options_len = SETUP_LEN,
-};
-
-/* The address comes first, so that the command can be repeated after any failure. */
-static int set_up(struct ctl *ctl, const struct addresses *addresses, struct member *member)
-{
-    if (member_list(ctl->store, "", NULL, 0) > 0) {
-        return ctl_fail(&setup_program,
-                        "this hub already has staff accounts; yizhanctl staff list "
-                        "shows them, and yizhanctl staff renew replaces a lost badge");
-    }
-    enum status status = addresses_write(ctl->store, addresses);
-    if (status != OK) {
-        return ctl_fail(&setup_program, "the database cannot be written: %s", status_text(status));
-    }
-    int exit_status = issue_badge(ctl, ACCOUNT_ADD, member);
-    if (exit_status == EXIT_SUCCESS) {
-        printf(
-            "the account's id is %s; start the hub with --counter HOST:PORT, and sign in there\n",
-            member->id);
-    }
-    return exit_status;
-}
-
-int ctl_setup(int argc, char **argv)
-{
-    const char *values[SETUP_LEN] = {NULL};
-    const char *arguments[1];
-    struct ctl ctl = {0};
-    struct addresses addresses;
-    struct member member = {.id = "head", .role = MEMBER_HEAD};
-    enum options_result parsed = options_parse(&setup_program, argc, argv, values, arguments);
-    if (parsed != OPTIONS_OK) {
-        return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
-    }
-    int exit_status = take_words((const char *const[LEN]){[NAME] = values[SETUP_NAME]}, &member);
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status = ctl_take_addresses(&setup_program, &values[SETUP_ADDRESS], &addresses);
-    }
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status =
-            ctl_open(&ctl, &setup_program, values[SETUP_DB], CTL_MAY_CREATE, STORE_READ_WRITE);
-    }
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status = set_up(&ctl, &addresses, &member);
     }
     ctl_close(&ctl);
     return exit_status;

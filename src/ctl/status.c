@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/fleet/offsite.h"
 #include "core/fleet/trouble.h"
 #include "core/i18n/text.h"
 #include "core/store/examine.h"
@@ -76,11 +77,10 @@ static void print_kiosk(void *ctx, const struct fleet_status *status)
 
 static void print_backup(instant at, instant now)
 {
-    enum { LATE_S = 2 * DAY_S };
     char time[CTL_TIME_SIZE];
     ctl_format_time(at, time);
     printf("last backup      %s", time);
-    if (at != 0 && now - at >= LATE_S) {
+    if (at != 0 && now - at >= BACKUP_LATE_S) {
         printf(" (%" PRId64 " days ago: see journalctl -u yizhan-backup)", (now - at) / DAY_S);
     }
     printf("\n");
@@ -130,6 +130,7 @@ static int print_status(const struct program *program, struct ctl *ctl)
     ctl_print_addresses(ctl);
     print_counter_problem(ctl->store);
     print_backup(figures.backed_up_at, ctl->env.wall(ctl->env.ctx));
+    (void)ctl_print_offsite(ctl);
     printf("content revision %" PRId64 "\n", figures.revision);
     printf("feed head        %" PRId64 " in run %" PRId64 "\n", figures.feed_head, figures.runs);
     printf("requests         %" PRId64 " open, %" PRId64 " overdue\n", figures.open_requests,

@@ -7,3 +7,11 @@ yizhan_test_seconds(14 test_ctl)
 
 add_test(NAME ctl_help COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_help.py)
 set_tests_properties(ctl_help PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+set(helpers ${PROJECT_SOURCE_DIR}/tests/system/e2e:${PROJECT_SOURCE_DIR}/tests/hub/web)
+foreach(name setup doctor offsite kept)
+  add_test(NAME ctl_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
+  set_tests_properties(ctl_${name} PROPERTIES
+    ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${helpers}")
+  yizhan_long_tests(ctl_${name})
+endforeach()

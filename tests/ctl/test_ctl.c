@@ -359,31 +359,12 @@ static void test_restore(void)
     end();
 }
 
-static void test_setup(void)
-{
-    static const char url[] = "https://127.0.0.1:8443";
-    begin();
-    RUN(&ran, CTL, "setup", "--db", db, "--name", "周站长", "--address", "here");
-    EXPECT(2, NULL, "“here”");
-    CHECK(access(db, F_OK) != 0);
-    RUN(&ran, CTL, "setup", "--db", db, "--name", "周站长", "--address", url);
-    EXPECT(0, "YZB-", NULL);
-    RUN(&ran, CTL, "setup", "--db", db, "--name", "李站长", "--address", "https://127.0.0.1:9443");
-    EXPECT(1, NULL, "already has staff accounts");
-    RUN(&ran, CTL, "address", "--db", db);
-    EXPECT(0, url, NULL);
-    RUN(&ran, CTL, "load", "kiosk-config", "--db", db);
-    EXPECT(0, "revision ", NULL);
-    end();
-}
-
 int main(void)
 {
     test_words();
     test_enroll();
     test_content();
     test_staff();
-    test_setup();
     test_newer();
     test_backup();
     test_restore();

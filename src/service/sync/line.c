@@ -91,8 +91,8 @@ void line_open(struct store *store, const unsigned char hub_key[KEY_SIZE], struc
     }
 }
 
-static enum line_heard word_read(const unsigned char hub_key[KEY_SIZE], const char *body,
-                                 size_t len, struct line_word *out)
+enum line_heard line_word_read(const unsigned char hub_key[KEY_SIZE], const char *body, size_t len,
+                               struct line_word *out)
 {
     char number[NUMBER_SIZE];
     struct wire_part parts[PARTS];
@@ -116,7 +116,7 @@ enum line_heard line_hear(struct line *line, struct store *store,
     char text[META_VALUE_MAX];
     struct line_word word;
     enum line_proof failed = line->proof;
-    enum line_heard heard = word_read(hub_key, body, len, &word);
+    enum line_heard heard = line_word_read(hub_key, body, len, &word);
     if (heard == LINE_OTHER_HUB) {
         return heard;
     }

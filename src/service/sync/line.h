@@ -47,6 +47,9 @@ enum line_heard {
     LINE_UNPROVED,  /* none does */
     LINE_OTHER_HUB, /* it is another hub's word */
 };
+/* Reads an answer to GET /v1/tls, and returns LINE_AGAIN if this hub has signed it. */
+enum line_heard line_word_read(const unsigned char hub_key[KEY_SIZE], const char *body, size_t len,
+                               struct line_word *out);
 /* After a line that was not proved, or had no proof yet: what whoever is there answers to GET
  * /v1/tls, "" for nothing. What is new is kept in the store. */
 enum line_heard line_hear(struct line *line, struct store *store,

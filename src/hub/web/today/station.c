@@ -212,7 +212,8 @@ void today_put_kiosks(const struct turn *turn, struct html *html, const struct j
     html_put(html, "</header>\n");
     for (int i = 0; i < kiosks.troubles.n; i++) {
         /* A fault of the hub's database is shown at the top of every page. */
-        if (!str_starts(kiosks.troubles.items[i].word, "hub_")) {
+        const char *word = kiosks.troubles.items[i].word;
+        if (!str_starts(word, "hub_") || str_equal(word, "hub_offsite")) {
             put_trouble(&kiosks, &kiosks.troubles.items[i]);
         }
     }

@@ -1,0 +1,45 @@
+#include "core/fleet/offsite.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+
+/* Its value is "", "passed TIME TEXT" or "failed TIME TEXT". */
+#define META_OFFSITE "offsite"
+
+struct offsite_report offsite_read(struct store *store, instant now)
+{
+    struct offsite_report report = {.state = OFFSITE_UNUSED};
+    char value[META_VALUE_MAX], *text = NULL;
+    if (!store_meta_get(store, META_OFFSITE, value, sizeof value) || value[0] == '\0') {
+        return report;
+    }
+    report.at = strtoll(value + strcspn(value, " "), &text, 10);
+    (void)str_copy(report.text, sizeof report.text, text + strspn(text, " "));
+    /* A time that a wrong clock has put far ahead must not count as recent for years. */
+    bool is_recent = report.at > now - BACKUP_LATE_S && report.at < now + BACKUP_LATE_S;
+    report.state = !str_starts(value, "passed ") ? OFFSITE_FAILED
+                   : is_recent                   ? OFFSITE_PASSED
+                                                 : OFFSITE_LATE;
+    return report;
+}
+
+enum status offsite_write(struct store *store, const struct offsite_report *report)
+{
+    char value[META_VALUE_MAX] = "";
+    if (report->state != OFFSITE_UNUSED) {
+        (void)snprintf(value, sizeof value, "%s %" PRId64 " %s",
+                       report->state == OFFSITE_FAILED ? "failed" : "passed", report->at,
+                       report->text);
+    }
+    return store_meta_set(store, META_OFFSITE, value);
+}
+
+bool offsite_needs_person(struct store *store, instant now)
+{
+    enum offsite_state state = offsite_read(store, now).state;
+    return state == OFFSITE_FAILED || state == OFFSITE_LATE;
+}

@@ -1,0 +1,23 @@
+/* What the nightly backup last reported about its copy on another machine. */
+#ifndef CORE_FLEET_OFFSITE_H
+#define CORE_FLEET_OFFSITE_H
+
+#include "core/store/store.h"
+
+/* A nightly job counts as late when it has missed two nights. */
+enum { BACKUP_LATE_S = 2 * DAY_S, OFFSITE_TEXT_SIZE = 448 };
+
+enum offsite_state { OFFSITE_UNUSED, OFFSITE_PASSED, OFFSITE_FAILED, OFFSITE_LATE };
+
+struct offsite_report {
+    enum offsite_state state;
+    instant at;
+    char text[OFFSITE_TEXT_SIZE]; /* the copy's place, or the reason for the failure */
+};
+
+/* A success that is too old comes back as OFFSITE_LATE. */
+struct offsite_report offsite_read(struct store *store, instant now);
+enum status offsite_write(struct store *store, const struct offsite_report *report) MUST_CHECK;
+bool offsite_needs_person(struct store *store, instant now);
+
+#endif

@@ -1,0 +1,29 @@
+/* One GET request to one of the hub's own addresses. It uses no proxy and follows no redirect. */
+#ifndef CTL_PROBE_H
+#define CTL_PROBE_H
+
+#include <stdbool.h>
+
+#include "base/instant.h"
+#include "lib/transport/link_curl.h"
+
+enum { PROBE_BODY_SIZE = 1024 };
+
+struct probe {
+    const char *url;
+    bool checks_certificate;
+    const char *authority; /* a file of trusted certificates, or NULL for this machine's */
+};
+
+enum probe_outcome { PROBE_ANSWERED, PROBE_NO_ANSWER, PROBE_BAD_CERTIFICATE };
+
+struct probe_result {
+    enum probe_outcome outcome; /* A server's error counts as no answer. */
+    char reason[CURL_ERROR_SIZE];
+    char body[PROBE_BODY_SIZE]; /* its beginning */
+    instant certificate_ends;   /* 0 without TLS */
+};
+
+struct probe_result probe_run(const struct link_curl *curl, const struct probe *probe);
+
+#endif
