@@ -179,6 +179,9 @@ static int load(struct publishing *publishing, const char *dir, const char *cons
     }
     wrong = wrong != EXIT_SUCCESS ? wrong
                                   : check_removed(store_catalogue(publishing->ctl.store), &loading);
+    if (wrong == EXIT_SUCCESS) {
+        wrong = kept_check(publishing, dir, loading.rows, loading.n, values[REMOVED]);
+    }
     if (wrong != EXIT_SUCCESS) {
         return wrong;
     }

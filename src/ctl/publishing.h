@@ -102,6 +102,13 @@ const char *telling_parties(struct publishing *publishing, const json_t *copy,
 const char *dangling_describe(struct publishing *publishing, const json_t *before,
                               const json_t *after);
 
+/* ---- kept.c ---- */
+
+/* Refuses rows that would bring errors into a station which the load keeps, and prints those
+ * errors. `removed` is the station that the load removes, or NULL. */
+int kept_check(struct publishing *publishing, const char *dir, const struct content_row *rows,
+               size_t n, const char *removed);
+
 /* ---- load.c ---- */
 
 /* Makes the rows the revision in force; `what` is what they are called. */

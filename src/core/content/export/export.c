@@ -43,6 +43,8 @@ struct job {
     struct content_file *recordings; /* by row: the bytes of those that are to be written */
     const char *path;                /* being parsed */
     struct export_result *out;
+    enum lang lang;               /* of the report */
+    struct content_report report; /* on the files when they are read back */
 };
 
 static void fail(struct job *job, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -454,18 +456,21 @@ static bool is_same_entry(const struct entry *a, const struct entry *b)
 
 static void prove(struct job *job, const struct content_file *files, size_t n, day_number today)
 {
-    struct content_report report;
+    struct content_source source = {.features = job->features,
+                                    .files = files,
+                                    .files_len = n,
+                                    .today = today,
+                                    .lang = job->lang};
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
-    if (content_read_files(job->features, files, n, today, job->arena, &report, &rows, &rows_len) !=
-        OK) {
+    if (content_read_source(&source, job->arena, &job->report, &rows, &rows_len) != OK) {
         fail(job,
              "%s could not be loaded after the export; the exported files would have these "
              "errors:",
              job->dir);
-        for (size_t i = 0; i < report.notes_len; i++) {
-            if (report.notes[i].severity == CONTENT_ERROR) {
-                fail(job, "%s", content_note_line(job->arena, &report.notes[i]));
+        for (size_t i = 0; i < job->report.notes_len; i++) {
+            if (job->report.notes[i].severity == CONTENT_ERROR) {
+                fail(job, "%s", content_note_line(job->arena, &job->report.notes[i]));
             }
         }
         return;
@@ -525,9 +530,27 @@ enum status export_prepare_files(const struct mechanism *const *features,
                       .dir = ".",
                       .rows = rows,
                       .rows_len = rows_len,
-                      .out = out};
+                      .out = out,
+                      .lang = LANG_EN};
     *out = (struct export_result){0};
     return run(&job, files, files_len, today);
+}
+
+struct content_report export_check_rows(const struct mechanism *const *features,
+                                        const struct content_row *rows, size_t rows_len,
+                                        day_number today, enum lang lang, struct arena *arena)
+{
+    struct export_result result = {0};
+    struct job job = {.features = features,
+                      .sections = sections_gather(features),
+                      .arena = arena,
+                      .dir = ".",
+                      .rows = rows,
+                      .rows_len = rows_len,
+                      .out = &result,
+                      .lang = lang};
+    (void)run(&job, NULL, 0, today);
+    return job.report;
 }
 
 enum status export_prepare(const struct mechanism *const *features, const char *dir,
@@ -545,7 +568,8 @@ enum status export_prepare(const struct mechanism *const *features, const char *
                       .is_folder = true,
                       .rows = rows,
                       .rows_len = rows_len,
-                      .out = out};
+                      .out = out,
+                      .lang = LANG_EN};
     struct export_names stations = {0};
     struct content_file *files = NULL;
     size_t n = 0;

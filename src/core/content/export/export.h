@@ -41,6 +41,12 @@ enum status export_prepare_files(const struct mechanism *const *features,
                                  const struct content_row *rows, size_t rows_len, day_number today,
                                  struct arena *arena, struct export_result *out) MUST_CHECK;
 
+/* Returns what the checker says about the files that these rows would give in an empty directory.
+ * The report is empty if this release cannot write them as files at all. */
+struct content_report export_check_rows(const struct mechanism *const *features,
+                                        const struct content_row *rows, size_t rows_len,
+                                        day_number today, enum lang lang, struct arena *arena);
+
 /* Makes one change, and the folders that it needs. A file keeps its owner and rights; a new one
  * gets those of its folder. ERR_IO, ERR_FULL: that file is as it was. */
 enum status export_write(const struct content_file *change) MUST_CHECK;
