@@ -4,11 +4,13 @@ machines that nobody looks after. One story: each step begins where the one befo
 usage: test_fleet.py ARCHIVE, which make_images.py has made
 """
 
+import concurrent.futures
 import os
 import pathlib
 import re
 import shutil
 import statistics
+import subprocess
 import sys
 import time
 import unittest
@@ -21,35 +23,62 @@ import ending
 import roots
 import stage
 from machines import DB, HubMachine, Terminal
+from staff_pc import StaffPC
 from stage import wait_until
 
 stage.PATIENCE_S = 90
 PLACES = 20
+STEPS_MOST = 8
+STORAGE = "10.77.0.254"  # the test's own address on its switch
+RCLONE = ("rclone", "--config", "/var/lib/yizhan-hub/rclone.conf")
 FOLDER = None
 IMAGES = None
 
 
 # ---- what the manual says ----
 
-def name_addresses(hub, *machines):
-    hub.ctl("address", *(machine.url for machine in machines))
+class Guide:
+    """The numbered steps of install.md. The test must take each of them, in that order."""
+
+    def __init__(self):
+        text = pathlib.Path(stage.ROOT, "assets/manual/install.md").read_text(encoding="utf-8")
+        section = text.split("\n## From packages to the first booking\n")[1].split("\n## ")[0]
+        self.steps = re.split(r"^\d+\. ", section, flags=re.MULTILINE)[1:]
+        self.taken = 0
+
+    def take(self, words):
+        """Returns the step's one command, or None if it is a scan."""
+        step = self.steps[self.taken]
+        self.taken += 1
+        commands = re.findall(r"^ {7}(\S.*)", step, re.MULTILINE)
+        assert words in step and len(commands) + step.count("**scan") == 1, step
+        return commands[0] if commands else None
 
 
-def make_recovery_code(hub):
-    return hub.ctl("recovery").splitlines()[0]
-
-
-def enrol_by_scanner(hub, terminal):
-    code = next(line for line in hub.ctl("enroll", "--station", "demo", "--qr").splitlines()
-                if line.startswith("YZH "))
-    terminal.come()
-    terminal.scan(code)
-
-
-def enrol_by_file(hub, terminal):
-    token = hub.ctl("enroll", "--station", "demo").splitlines()[0]
-    terminal.configure("--hub %s --station demo --enroll %s" % (hub.url, token))
+def enrol_by_file(hub, terminal, station):
+    token = hub.ctl("enroll", "--station", station).splitlines()[0]
+    terminal.configure("--hub %s --station %s --enroll %s" % (hub.url, station, token))
     terminal.run("systemctl", "restart", terminal.unit)
+
+
+def start_storage():
+    """Returns an SFTP server's process, and its keys as lines of known_hosts."""
+    log = FOLDER / "storage.log"
+    log.touch()
+    (FOLDER / "storage").mkdir()
+    server = subprocess.Popen(
+        ["rclone", "serve", "sftp", FOLDER / "storage", "--addr", STORAGE + ":22", "--user", "hub",
+         "--pass", "test", "--authorized-keys", "", "--config", "", "--cache-dir", FOLDER, "--log-file", log],
+        env=roots.ENV)
+    wait_until(lambda: "listening" in log.read_text(), "the SFTP server")
+    return server, "".join(STORAGE + " " + key.read_text() for key in FOLDER.glob("serve-sftp/*.pub"))
+
+
+def describe_storage(hub, known_hosts):
+    shutil.copy(shutil.which("rclone"), hub.path("/usr/bin"))  # The images have no recommended packages.
+    hub.write("/var/lib/yizhan-hub/known_hosts", known_hosts)
+    hub.run(*RCLONE, "config", "create", "offsite", "sftp", "host=" + STORAGE, "user=hub", "pass=test",
+            "known_hosts_file=/var/lib/yizhan-hub/known_hosts")
 
 
 def back_up(hub):
@@ -85,10 +114,10 @@ class FleetTest(unittest.TestCase):
         self.machines = []
         self.tickets = set()
         try:
-            for step in (self.make_machines, self.install_hub, self.enrol, self.take_last_place,
-                         self.restart_and_cut_off, self.replace_hub, self.measure, self.hang,
-                         self.fill_disks, self.offer_other_releases, self.update, self.lock_down,
-                         self.miss_backup_disk, self.remove_and_purge):
+            for step in (self.make_machines, self.install_hub, self.open_station, self.add_kiosk,
+                         self.take_last_place, self.restart_and_cut_off, self.replace_hub, self.measure,
+                         self.hang, self.fill_disks, self.offer_other_releases, self.update,
+                         self.lock_down, self.miss_backup_disk, self.remove_and_purge):
                 begun = time.monotonic()
                 step()
                 print("%s: %.0f s" % (step.__name__, time.monotonic() - begun), flush=True)
@@ -121,7 +150,8 @@ class FleetTest(unittest.TestCase):
             """Places that are lent to terminals are not shown."""
             free = {row["owner"]: row["free"] for row in self.hub.rows(
                 "SELECT owner, granted - returned - drawn AS free FROM pool WHERE session = ?", session)}
-            return free["hub"] if sum(free.values()) == PLACES - (len(self.tickets) - 1) else -1
+            taken = len(self.tickets) - 2  # without the room and the small table
+            return free["hub"] if sum(free.values()) == PLACES - taken else -1
 
         for terminal in self.terminals:
             terminal.wait_handed_over()
@@ -151,25 +181,69 @@ class FleetTest(unittest.TestCase):
             machine.boot()
 
     def install_hub(self):
-        hub = self.hub
-        hub.apt("install", "/srv/yizhan-hub.deb")
+        hub, self.guide = self.hub, Guide()
+        self.guide.take("apt install ./yizhan-hub_")
+        with concurrent.futures.ThreadPoolExecutor() as pool:  # The spare is needed later.
+            list(pool.map(lambda machine: machine.apt("install", "/srv/yizhan-hub.deb"), (hub, self.spare)))
         self.assertFalse(hub.db.exists())
         self.assertEqual(hub.run("systemctl", "is-active", "yizhan-backup.timer"), "active\n")
+        command = self.guide.take("yizhanctl setup")
+        command = command.replace("192.168.1.10", hub.address).replace("192.168.1.11", self.spare.address)
+        self.said = hub.run(*command.split())
+        print(self.said)
+        self.assertTrue(hub.answers())
+        self.recovery_code = re.search(r"(\w{4}-){7}\w{4}", self.said)[0]
+
+        running = hub.show("MainPID")
+        self.assertNotIn("YZB-", hub.run(*command.split()))
+        self.assertEqual(hub.show("MainPID"), running)
+
+    def open_station(self):
+        hub, east, guide = self.hub, self.east, self.guide
+        certificate = re.search(r":(/\S+)", guide.take("scp"))[1]
+        self.assertIn(certificate, self.said)
+        manager = StaffPC(re.search(r"^ +(https://\S+)", self.said, re.MULTILINE)[1], hub.path(certificate))
+        guide.take("the manager's badge")
+        manager.sign_in(self.said)
+        manager.start_station()
+        badge, pin = manager.add_clerk()
+        token = manager.make_enrolment_token()
+
+        guide.take("apt install ./yizhan-kiosk_")  # make_images.py has done this,
+        guide.take("reboot")  # and make_machines this.
+        guide.take("the enrolment code")
+        east.come()
+        east.scan_until("YZH %s %s %s" % (token, hub.url, self.spare.url),
+                        lambda tree: "还没有登记码" not in tree.text())
+        east.wait(lambda tree: tree.has("menu.rooms") and tree.link["state"] == "online", "home")
+        for what in ("menu.rooms", "共享会议室", "day.1"):
+            tree = east.tap(what)
+        for what in (tree.ids("session.")[0], "session.book", "contact.none"):
+            east.tap(what)
+        self.submit(east)
+
+        guide.take("the clerk's badge")
+        east.scan_until(badge, lambda tree: tree.screen == "sign_in")
+        for digit in pin:
+            east.tap("key." + digit)
+        east.wait(lambda tree: tree.screen == "desk", "the clerk's screen")
+        print("commands and scans to a booking and a signed-in clerk: %d; at most %d" % (guide.taken, STEPS_MOST))
+        self.assertEqual(guide.taken, len(guide.steps))
+        self.assertLessEqual(guide.taken, STEPS_MOST)
+        east.end_visit()
+
+    def add_kiosk(self):
+        """The station also gets two activities from files."""
+        hub, content = self.hub, "/etc/yizhan/kiosk-config"
         hub.run("yizhanctl", "check", "/usr/share/yizhan-hub/kiosk-config")
-        content = hub.path("/etc/yizhan/kiosk-config")
-        shutil.copytree(stage.CONTENT, content, dirs_exist_ok=True)
+        hub.ctl("export", content)
+        station = next(hub.path(content).glob("*/station.yaml")).parent
         nobody = "{phone: none, name: none}"
         many = stage.SMALL_SERIES % (PLACES, 1, 0, nobody)
-        (content / "demo/small.yaml").write_text(stage.SMALL_SERIES % (1, 1, 0, nobody))
-        (content / "demo/many.yaml").write_text(many.replace("small", "many").replace("小桌", "大桌"))
-        hub.run("systemctl", "start", hub.unit)
-        self.assertTrue(hub.answers())
-        name_addresses(hub, hub, self.spare)
-        self.recovery_code = make_recovery_code(hub)
-
-    def enrol(self):
-        enrol_by_scanner(self.hub, self.east)
-        enrol_by_file(self.hub, self.west)
+        (station / "small.yaml").write_text(stage.SMALL_SERIES % (1, 1, 0, nobody))
+        (station / "many.yaml").write_text(many.replace("small", "many").replace("小桌", "大桌"))
+        hub.ctl("load", content)
+        enrol_by_file(hub, self.west, station.name)
         for terminal in self.terminals:
             terminal.come()
             terminal.wait(lambda tree: tree.screen == "home" and tree.link["state"] == "online",
@@ -204,21 +278,33 @@ class FleetTest(unittest.TestCase):
         folder = self.hub.path("/var/backups/yizhan")
         for day in range(1, 21):
             (folder / ("hub-2020-01-%02d.db" % day)).touch()
-        back_up(self.hub)
-        copies = sorted(folder.glob("*.db"))
-        self.assertEqual((len(copies), copies[0].name), (14, "hub-2020-01-08.db"))
-        for file in folder.glob(copies[-1].name + "*"):
-            shutil.copy(file, self.spare.path("/srv"))
+        storage, known_hosts = start_storage()
+        told = self.hub.ctl("setup", "--backup-to", "offsite:yizhan", check=False)
+        self.assertEqual((told.returncode, "apt install rclone" in told.stdout), (1, True), told)
+        self.assertRegex(self.hub.ctl("doctor", check=False).stdout, "PROBLEM The last run.*\n.*\nPROBLEM The off-site")
+        describe_storage(self.hub, known_hosts)
+        self.hub.ctl("setup", "--backup-to", "offsite:yizhan")
+        diagnosis = self.hub.ctl("doctor")
+        print(diagnosis)
+        copy = re.search(r"offsite:yizhan/(\S+) passed a trial restore", diagnosis)[1]
+        days = sorted({file.name[4:14] for file in folder.glob("*.db")})
+        self.assertEqual((len(days), days[-1] in copy), (14, True))
+        self.assertEqual(max(day for day in days if day < "2021"), "2020-01-20")
         self.book(self.east)  # known to the hub, and not to its backup
         self.east.wait_handed_over()
         self.hub.lose_power()
         self.book(self.west)
 
         self.hub = self.spare
-        self.hub.apt("install", "/srv/yizhan-hub.deb")
-        restore(self.hub, "/srv/" + copies[-1].name, self.recovery_code)
+        describe_storage(self.hub, known_hosts)
+        self.hub.run(*RCLONE, "copy", "offsite:yizhan", "/srv")
+        storage.terminate()
+        storage.wait(stage.PATIENCE_S)
+        restore(self.hub, "/srv/" + copy, self.recovery_code)
         self.hub.ctl("export", "/etc/yizhan/kiosk-config")
-        self.hub.run("systemctl", "start", self.hub.unit)
+        self.hub.ctl("address", self.hub.url)
+        self.assertNotIn("YZB-", self.hub.ctl("setup", "--counter", self.hub.address + ":8444"))
+        self.hub.ctl("doctor")
         self.assertNotIn("yizhanctl check lists", self.hub.journal())
         self.check_agreement()
 
@@ -360,10 +446,11 @@ class FleetTest(unittest.TestCase):
             self.assertIn("yizhan-backup.service", hub.run("systemctl", "--failed"))
             print(hub.wait_log(words, "yizhan-backup"))
 
+        before = os.listdir(hub.path(folder))
         for place in (folder, "/var/backups"):
             hub.write("/etc/fstab", "LABEL=backup %s ext4 defaults,nofail 0 2\n" % place)
             fails("LABEL=backup, which /etc/fstab lists for %s, is not" % place)
-        self.assertEqual(os.listdir(hub.path(folder)), [])
+        self.assertEqual(os.listdir(hub.path(folder)), before)
         hub.run("mount", "-t", "tmpfs", "-o", "mode=755", "none", "/var/backups")
         fails("there is no folder")
         hub.run("mkdir", folder)

@@ -1,4 +1,5 @@
-"""The command lines in the README and the English manual use only commands and options that exist.
+"""The command lines in the README and the manual use only commands and options that exist, and a
+Chinese page has the same commands as its English original.
 
 YIZHAN_BIN is the folder of the programs.
 """
@@ -16,6 +17,7 @@ PAGES = [ROOT / "README.md", *sorted((ROOT / "assets/manual").glob("*.md"))]
 COMMAND = re.compile(
     r"(?:^ {4,}|`)(yizhanctl [a-z]+|yizhan-hub|yizhan-kiosk|\./yizhan [a-z]+)(?= |`|$)([^`#\n]*)",
     re.MULTILINE)
+BLOCK = re.compile(r"^```(?s:.*?)^```|^ {4,}\S.*", re.MULTILINE)
 
 
 @functools.cache
@@ -31,7 +33,24 @@ def usage(command):
     return done.stdout if done.returncode == 0 else None
 
 
+def code_by_section(page):
+    """Yields each section's heading, its blocks' lines without comments, and its code spans."""
+    for section in re.split(r"^##+ ", page.read_text(encoding="utf-8"), flags=re.MULTILINE):
+        lines = "\n".join(BLOCK.findall(section)).splitlines()
+        yield (section.partition("\n")[0], [line.partition("# ")[0].strip() for line in lines],
+               set(re.findall(r"`([^`]+)`", BLOCK.sub("", section))))
+
+
 class Commands(unittest.TestCase):
+    def test_both_languages_have_the_same_commands(self):
+        for name in ("install", "operate"):
+            pages = (code_by_section(ROOT / f"assets/manual/{name}{end}")
+                     for end in (".md", ".zh.md"))
+            for (heading, lines, spans), (_, zh_lines, zh_spans) in zip(*pages, strict=True):
+                with self.subTest(f"{name}: {heading}"):
+                    self.assertEqual(lines, zh_lines)
+                    self.assertEqual(spans, zh_spans)
+
     def test_commands_and_options_exist(self):
         found = [(page.name, command, rest) for page in PAGES
                  for command, rest in COMMAND.findall(page.read_text(encoding="utf-8"))]

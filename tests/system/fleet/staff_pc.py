@@ -1,0 +1,56 @@
+"""A manager at a PC that trusts only the certificate of the hub's staff web page."""
+
+import http.cookiejar
+import pathlib
+import re
+import ssl
+import sys
+import urllib.request
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+
+from plain_client import PATIENCE_S, Client, Page  # noqa: E402
+
+WIZARD = (
+    {"name": "幸福社区驿站", "area": "幸福社区", "address": "幸福路 1 号", "phone": "010-61234567",
+     "hours": "每天 8:30–18:00", "opens": "8:30", "closes": "17:30", "night_phone": "13900001111"},
+    {"name.0": "东片"},
+    {"name.0": "阳光苑", "first.0": "1", "last.0": "4", "floors.0": "6", "rooms.0": "2"},
+    {"take.rooms.meeting": "1"},
+)
+
+
+class StaffPC(Client):
+    def __init__(self, url, certificate):
+        super().__init__(port=None)
+        self.url = url
+        self.opener = urllib.request.build_opener(
+            urllib.request.ProxyHandler({}),
+            urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=certificate)),
+            urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar()))
+
+    def send(self, method, target, body=None, kind="application/x-www-form-urlencoded"):
+        request = urllib.request.Request(self.url + target, body and body.encode(),
+                                         {"Content-Type": kind}, method=method)
+        with self.opener.open(request, timeout=PATIENCE_S) as answer:
+            return Page(answer.status, None, answer.read(), True)
+
+    def start_station(self):
+        """Its only programme is a room, which can be booked on any day."""
+        page = self.get("/counter")
+        for answers in WIZARD:
+            typed = {"f." + key: text for key, text in answers.items()}
+            form, = (form for form in page.forms if typed.keys() <= form.fields.keys())
+            offered = {name: values[0] for name, values in form.fields.items()
+                       if ".take." not in name}
+            page = self.submit(form, {**offered, **typed, "move": "next"})
+        assert "开通了" in page.body.decode(), page.body.decode()
+
+    def add_clerk(self):
+        """Returns the badge's code and the PIN."""
+        page = self.fill(self.get("/counter/admin/add"), "role", name="李姐", role="greeter")
+        return re.findall(r'id="badge-(?:code|pin)"[^>]*>([^<]+)', page.body.decode())
+
+    def make_enrolment_token(self):
+        page = self.fill(self.get("/counter/admin/enrol"), "move", move="make")
+        return re.search(r"<code>--enroll ([^<]+)", page.body.decode())[1]
