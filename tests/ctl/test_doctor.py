@@ -64,7 +64,8 @@ class Doctor(stage.StageTest):
         hub.ctl("address", hub.url)
         self.expect("yizhanctl recovery", "No backup.*start yizhan-backup")
         self.make_healthy()
-        self.assertRegex(self.expect(), r"(?s)warning The hub does not copy.*certificate is valid.*no channel")
+        self.assertRegex(self.expect(),
+                         r"(?s)warning The hub does not copy.*certificate is valid.*no channel")
         self.assertIn("故障 0 项", hub.ctl("doctor", "--lang", "zh"))
 
         other = self.stage.start_hub(tls=True, counter=True)

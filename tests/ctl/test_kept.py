@@ -27,7 +27,8 @@ class Kept(stage.StageTest):
         before = self.hub.rows("SELECT * FROM content")
         refused = self.hub.ctl("load", stage.CONTENT, "--lang", "en", check=False)
         self.assertEqual(refused.returncode, 1)
-        self.assertRegex(refused.stderr, r'riverside/menus.yaml.*"fire-risk" belongs to station "demo"')
+        self.assertRegex(refused.stderr,
+                         r'riverside/menus.yaml.*"fire-risk" belongs to station "demo"')
         self.assertRegex(refused.stderr, r'riverside/requests.yaml.*there is no category "voice"')
         self.assertNotIn("Sanitizer", refused.stderr)
         self.assertEqual(self.hub.rows("SELECT * FROM content"), before)

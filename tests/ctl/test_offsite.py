@@ -40,7 +40,8 @@ class Offsite(stage.StageTest):
 
     def fail_with(self, reason, **options):
         self.back_up(status=1, **options)
-        self.assertRegex(self.hub.ctl("status"), "off-site backup  failed.*\n +needs a person: .*" + reason)
+        self.assertRegex(self.hub.ctl("status"),
+                         "off-site backup  failed.*\n +needs a person: .*" + reason)
 
     def spoil_after(self, program, verb, argument):
         """After that command, the file that the shell expression `argument` names loses its end."""
@@ -56,7 +57,8 @@ class Offsite(stage.StageTest):
         others.parent.mkdir()
         stay = ["hub-2026-10-02.db", "hub-2099-01-01.db", "notes-2020-01-01.db"]
         go = ["hub-2026-10-01.db", "hub-2026-10-01.db.key.sealed", "hub-2026-09-01_120000.db"]
-        for file in (others, self.local / "hub-2027-01-11.db", *(self.far / name for name in stay + go)):
+        for file in (others, self.local / "hub-2027-01-11.db",
+                     *(self.far / name for name in stay + go)):
             file.touch()
         self.back_up()
         self.assertCountEqual(os.listdir(self.far), [*stay, TODAY, TODAY + ".key.sealed"])

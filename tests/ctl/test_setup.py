@@ -62,7 +62,8 @@ class Setup(stage.StageTest):
         self.ctl("load", stage.CONTENT)
         self.ctl("enroll", "--station", "demo")  # This makes the hub's keys.
         self.ctl("backup", "copy.db")
-        self.ctl("restore", "copy.db", "--db", "new.db", "--recovery", re.search(RECOVERY_CODE, said)[0])
+        self.ctl("restore", "copy.db", "--db", "new.db", "--recovery",
+                 re.search(RECOVERY_CODE, said)[0])
         (self.data / "hub.db.recovery").unlink()
         self.assertRegex(self.ctl("setup"), RECOVERY_CODE)
 
@@ -74,10 +75,12 @@ class Setup(stage.StageTest):
                                  ((*ANSWERS, "--counter", "0.0.0.0:8444"), "of this machine"),
                                  ((*ANSWERS, "--counter", "127.0.0.1:443"), "from 1024 on"),
                                  ((*ANSWERS, "--backup-to", "/mnt/a:b"), "rclone remote"),
-                                 ((*ANSWERS, "--backup-to", "a:b", "--db", "other.db"), "installed hub")):
+                                 ((*ANSWERS, "--backup-to", "a:b", "--db", "other.db"),
+                                  "installed hub")):
             self.assertIn(complaint, self.ctl("setup", *words, status=2))
         self.assertIn("no answer", self.ctl("setup", typed="周站长\n\x04", status=1))
-        self.assertIn("one line", self.ctl("setup", *ANSWERS, "--backup-to", "a:b\nOPTIONS=", status=1))
+        self.assertIn("one line",
+                      self.ctl("setup", *ANSWERS, "--backup-to", "a:b\nOPTIONS=", status=1))
         self.assertEqual((os.listdir(self.data), self.conf.read_text("utf-8")), ([], PACKAGED))
 
     def test_edited_settings_are_kept(self):
@@ -91,7 +94,8 @@ class Setup(stage.StageTest):
         self.ctl("setup")
         self.assertEqual(self.conf.read_text(), rest % 'OPTIONS="--tls=[::]:9443 --phones on"'
                          + '\nBACKUP_TO="nas:my backups"\n')
-        for text in ('OPTIONS="--phones on\n  --tls [::]:1"\n', "OPTIONS=--phones \\\non\n", 'OPTIONS="'):
+        for text in ('OPTIONS="--phones on\n  --tls [::]:1"\n', "OPTIONS=--phones \\\non\n",
+                     'OPTIONS="'):
             self.conf.write_text(text)
             self.assertIn("one line", self.ctl("setup", "--counter", "127.0.0.1:8444", status=1))
             self.assertEqual(self.conf.read_text(), text)
