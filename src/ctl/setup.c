@@ -347,6 +347,10 @@ static int start_hub(struct hub_setup *setup)
     if (!hub_service_control(&setup->service, "is-enabled", UNIT_HUB)) {
         return fail(text_get(setup->lang, MSG_HUB_SETUP_DISABLED));
     }
+    /* A hub that was just restored still has the former machine's record of backups. */
+    if (!hub_service_control(&setup->service, "is-active", UNIT_HUB)) {
+        setup->needs_backup = true;
+    }
     if (control(setup, setup->needs_restart ? "restart" : "start", UNIT_HUB) != EXIT_SUCCESS) {
         return EXIT_FAILED;
     }

@@ -279,6 +279,8 @@ class FleetTest(unittest.TestCase):
         for day in range(1, 21):
             (folder / ("hub-2020-01-%02d.db" % day)).touch()
         storage, known_hosts = start_storage()
+        self.addCleanup(storage.wait, stage.PATIENCE_S)
+        self.addCleanup(storage.terminate)
         told = self.hub.ctl("setup", "--backup-to", "offsite:yizhan", check=False)
         self.assertEqual((told.returncode, "apt install rclone" in told.stdout), (1, True), told)
         self.assertRegex(self.hub.ctl("doctor", check=False).stdout, "PROBLEM The last run.*\n.*\nPROBLEM The off-site")
@@ -298,13 +300,12 @@ class FleetTest(unittest.TestCase):
         self.hub = self.spare
         describe_storage(self.hub, known_hosts)
         self.hub.run(*RCLONE, "copy", "offsite:yizhan", "/srv")
-        storage.terminate()
-        storage.wait(stage.PATIENCE_S)
         restore(self.hub, "/srv/" + copy, self.recovery_code)
         self.hub.ctl("export", "/etc/yizhan/kiosk-config")
         self.hub.ctl("address", self.hub.url)
         self.assertNotIn("YZB-", self.hub.ctl("setup", "--counter", self.hub.address + ":8444"))
-        self.hub.ctl("doctor")
+        self.assertIn("does not copy its backups", self.hub.ctl("doctor"))
+        self.assertIn("passed a trial restore", self.hub.ctl("setup", "--backup-to", "offsite:yizhan"))
         self.assertNotIn("yizhanctl check lists", self.hub.journal())
         self.check_agreement()
 
