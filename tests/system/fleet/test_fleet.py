@@ -165,7 +165,8 @@ class FleetTest(unittest.TestCase):
     def check_median(self, what, limit_s, times):
         print("%s: median of %d %.2f s, longest %.2f s; at most %g s"
               % (what, len(times), statistics.median(times), max(times), limit_s), flush=True)
-        self.assertLessEqual(statistics.median(times), limit_s, what)
+        with self.subTest(what):  # A missed time fails the test, but the later steps still run.
+            self.assertLessEqual(statistics.median(times), limit_s, what)
 
     # ---- the steps ----
 
