@@ -146,6 +146,14 @@ static enum update_state read_status(const struct update_fetcher *fetcher)
                                                          : UPDATE_OFFERED;
 }
 
+static bool is_installer_unfinished(const struct update_fetcher *fetcher)
+{
+    char path[PATH_MAX];
+    struct stat info;
+    (void)snprintf(path, sizeof path, "%s/job/phase", fetcher->installer);
+    return lstat(path, &info) == 0;
+}
+
 static bool is_download_sound(const struct update_fetcher *fetcher)
 {
     const char *expected = fetcher->progress.update.id;
@@ -213,7 +221,7 @@ static enum update_state take_next_step(struct update_fetcher *fetcher)
         return status;
     }
     if (str_equal(fetcher->progress.update.version, version_text)) {
-        status = UPDATE_INSTALLED;
+        status = is_installer_unfinished(fetcher) ? UPDATE_ON_TRIAL : UPDATE_INSTALLED;
     } else if (status == UPDATE_INSTALLED) {
         status = UPDATE_NOT_NEWER; /* Somebody has installed another version by hand since. */
     }

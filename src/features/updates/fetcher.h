@@ -5,7 +5,9 @@
  *   DATA/update/request  "ID HUB", while a complete download is to be installed
  *   DATA/update/online   made after the first sync of each start
  *   INSTALLER/platform   such as "bookworm-arm64"; without it the kiosk takes no updates
- *   INSTALLER/status     "ID STATE" */
+ *   INSTALLER/status     "ID STATE"
+ *   INSTALLER/reason     a line that explains the state
+ *   INSTALLER/job/phase  exists until the trial or the rollback has ended */
 #ifndef FEATURES_UPDATES_FETCHER_H
 #define FEATURES_UPDATES_FETCHER_H
 

@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "features/remote_help/agent.h"
 #include "features/remote_help/command.h"
+#include "features/updates/offers.h"
 #include "hub/web/browser.h"
 #include "lib/image/screenshot.h"
 #include "support/check.h"
@@ -405,6 +406,27 @@ static void test_other_versions(void)
     end(stage);
 }
 
+static void test_managers_see_updates(void)
+{
+    struct stage *stage = begin();
+    struct store *store = stage->world->hub.store;
+    struct update update = {.id = "0123456789abcdef", .platform = "p", .version = "2", .size = 1};
+    struct vitals vitals = {.version = "1",
+                            .platform = "p",
+                            .update_id = "0123456789abcdef",
+                            .update_state = UPDATE_ROLLED_BACK};
+    CHECK_INT(store_begin(store), OK);
+    update_add(store, &update, "x");
+    update_release(store, &update);
+    CHECK_INT(store_commit(store), OK);
+    look(&stage->head, "/admin");
+    CHECK(says(&stage->head, "must update this kiosk by hand"));
+    CHECK_INT(vitals_keep(store, KIOSK, &vitals), OK);
+    look(&stage->head, "/admin");
+    CHECK(says(&stage->head, "2: It did not work") && says(&stage->head, "could not be updated"));
+    end(stage);
+}
+
 int main(void)
 {
     test_a_kiosk_in_use_is_not_disturbed();
@@ -414,5 +436,6 @@ int main(void)
     test_results_are_checked_and_deleted();
     test_rights();
     test_other_versions();
+    test_managers_see_updates();
     return check_done();
 }

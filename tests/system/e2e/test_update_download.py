@@ -100,7 +100,15 @@ class UpdateDownloadTest(StageTest):
             db.execute("UPDATE update_chunk SET bytes = zeroblob(65536) WHERE n = 1")
         kiosk.start()
         self.wait_listed("3: The download was damaged twice")
-        self.update("withdraw", "3")
+
+        # Running the offered version is not enough while the installer may still undo it.
+        running = self.stage.ctl("--version").split()[1]
+        (self.folder / "job/phase").mkdir(parents=True)
+        self.update("add", self.make(running), "--all")
+        self.wait_listed("On trial")
+        (self.folder / "job/phase").rmdir()
+        self.wait_listed("Installed")
+        self.update("withdraw", running)
         self.assertEqual(self.count_stored(), 1)
         kiosk.wait_quiet()
 
