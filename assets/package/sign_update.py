@@ -80,6 +80,12 @@ def replace_line(file: Path, mark: str, line: str) -> None:
     file.write_text("\n".join([*kept, line, ""]), encoding="utf-8")
 
 
+def add_file(tree: Path, name: str, content: bytes) -> None:
+    (tree / name).parent.mkdir(parents=True, exist_ok=True)
+    (tree / name).write_bytes(content)
+    replace_line(tree / "DEBIAN/md5sums", name, f"{hashlib.md5(content).hexdigest()}  {name}")
+
+
 def unpack_with_key(package: Path, key: Path, tree: Path) -> None:
     if read_field(package, "Package") != PACKAGE:
         raise Failure(f"{package} is not the package {PACKAGE}")
@@ -87,10 +93,8 @@ def unpack_with_key(package: Path, key: Path, tree: Path) -> None:
     suite = re.search(r'here" != "(\w+)"', (tree / "DEBIAN/preinst").read_text(encoding="utf-8"))
     if suite is None or not (tree / "usr/bin/yizhan-kiosk-update").exists():
         raise Failure(f"{package} is of a release that takes no updates from the hub")
-    public = run_gpg(key, "--export", describe_key(key)[0])
-    (tree / KEYRING).parent.mkdir(exist_ok=True)
-    (tree / KEYRING).write_bytes(public)
-    replace_line(tree / "DEBIAN/md5sums", KEYRING, f"{hashlib.md5(public).hexdigest()}  {KEYRING}")
+    add_file(tree, KEYRING, run_gpg(key, "--export", describe_key(key)[0]))
+    add_file(tree, "usr/share/lintian/overrides/" + PACKAGE, b"unknown-field Yizhan-Platform\n")
     replace_line(tree / "DEBIAN/control", "Yizhan-Platform:",
                  f"Yizhan-Platform: {suite[1]}-{read_field(package, 'Architecture')}")
 
