@@ -1,5 +1,4 @@
-yizhan_library(ctl EXCEPT "^main.c$" LINKS service writers printer transport PkgConfig::FREETYPE
-  PkgConfig::GNUTLS)
+yizhan_library(ctl EXCEPT "^main.c$" LINKS service writers printer transport PkgConfig::FREETYPE)
 target_compile_definitions(ctl PRIVATE YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/fonts")
 
 add_executable(yizhanctl main.c)

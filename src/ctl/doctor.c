@@ -15,10 +15,10 @@
 #include "core/store/journal.h"
 #include "core/store/replica.h"
 #include "ctl/hub_service.h"
-#include "ctl/probe.h"
 #include "ctl/sealed.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/channel.h"
+#include "lib/transport/probe.h"
 #include "service/sync/line.h"
 
 enum { DB, KEY, LANG, LEN };

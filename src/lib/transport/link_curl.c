@@ -18,7 +18,7 @@ static const struct library_function functions[] = {
     FUNCTION(easy_getinfo),        FUNCTION(slist_append),    FUNCTION(slist_free_all),
     FUNCTION(multi_init),          FUNCTION(multi_cleanup),   FUNCTION(multi_add_handle),
     FUNCTION(multi_remove_handle), FUNCTION(multi_perform),   FUNCTION(multi_poll),
-    FUNCTION(multi_wakeup),        FUNCTION(multi_info_read),
+    FUNCTION(multi_wakeup),        FUNCTION(multi_info_read), FUNCTION(getdate),
 };
 
 enum status link_curl_open(struct link_curl *out)

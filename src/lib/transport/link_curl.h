@@ -27,6 +27,7 @@ struct link_curl {
                             int *ready);
     CURLMcode (*multi_wakeup)(CURLM *multi);
     CURLMsg *(*multi_info_read)(CURLM *multi, int *left);
+    time_t (*getdate)(const char *text, const time_t *unused);
 };
 
 /* ERR_NOT_FOUND when the library or one of its functions is not there, ERR_IO when it does not

@@ -1,6 +1,7 @@
-/* One GET request to one of the hub's own addresses. It uses no proxy and follows no redirect. */
-#ifndef CTL_PROBE_H
-#define CTL_PROBE_H
+/* One GET request that tests an address and its certificate. It uses no proxy and follows no
+ * redirect. */
+#ifndef LIB_TRANSPORT_PROBE_H
+#define LIB_TRANSPORT_PROBE_H
 
 #include <stdbool.h>
 

@@ -1,11 +1,10 @@
-#include "ctl/probe.h"
+#include "lib/transport/probe.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
-#include <gnutls/x509.h>
-
-#include "base/str.h"
+#define EXPIRY_FIELD "Expire date:"
 
 enum { TIMEOUT_S = 15, POLL_MS = 1000, HTTP_SERVER_ERROR = 500 };
 
@@ -17,17 +16,17 @@ static size_t take_body(char *data, size_t size, size_t count, void *ctx)
     return len;
 }
 
-static instant read_expiry(char *pem)
+/* libcurl writes "2027-01-17 02:00:00 GMT", but reads such a date only without its dashes. */
+static instant read_expiry(const struct link_curl *curl, const char *text)
 {
-    const gnutls_datum_t text = {(unsigned char *)pem, (unsigned)strlen(pem)};
-    gnutls_x509_crt_t certificate = NULL;
-    instant ends = 0;
-    if (gnutls_x509_crt_init(&certificate) == GNUTLS_E_SUCCESS &&
-        gnutls_x509_crt_import(certificate, &text, GNUTLS_X509_FMT_PEM) == GNUTLS_E_SUCCESS) {
-        ends = gnutls_x509_crt_get_expiration_time(certificate);
+    char date[64] = "";
+    for (size_t len = 0; *text != '\0' && len + 1 < sizeof date; text++) {
+        if (*text != '-') {
+            date[len++] = *text;
+        }
     }
-    gnutls_x509_crt_deinit(certificate);
-    return ends;
+    instant ends = curl->getdate(date, NULL);
+    return ends > 0 ? ends : 0;
 }
 
 static instant find_expiry(const struct link_curl *curl, CURL *easy)
@@ -38,8 +37,8 @@ static instant find_expiry(const struct link_curl *curl, CURL *easy)
         return 0;
     }
     for (const struct curl_slist *field = chain->certinfo[0]; field != NULL; field = field->next) {
-        if (str_starts(field->data, "Cert:")) {
-            return read_expiry(field->data + strlen("Cert:"));
+        if (strncasecmp(field->data, EXPIRY_FIELD, strlen(EXPIRY_FIELD)) == 0) {
+            return read_expiry(curl, field->data + strlen(EXPIRY_FIELD));
         }
     }
     return 0;
