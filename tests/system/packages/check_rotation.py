@@ -135,6 +135,7 @@ class RotationCheck(unittest.TestCase):
         self.addCleanup(stage.end, self.kiosk.process)
         try:
             self.kiosk.settled()
+            stage.PATIENCE_S = roots.LIMIT_S // 5  # A lost touch must leave time to print the log.
             for rotation in ON_PANEL:
                 self.start_with("ROTATE=" + rotation, rotation)
                 self.book("ROTATE=" + rotation)
