@@ -149,8 +149,9 @@ class RotationCheck(unittest.TestCase):
             raise
 
     def start_with(self, setting, rotation):
+        """Under emulation, cage and Xwayland need some seconds to take up the touch panel."""
         self.kiosk.shell(f"printf '%s\\n' '{SETTINGS}' '{setting}' >/etc/yizhan/kiosk.conf; "
-                         "systemctl restart yizhan-kiosk")
+                         "systemctl restart yizhan-kiosk && sleep 15")
         self.kiosk.rotation = rotation
 
     def book(self, what):
