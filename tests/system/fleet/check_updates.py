@@ -18,9 +18,11 @@ class MishapsTest(UpdatingTest):
                        self.fail_to_configure, self.cut_power, self.lack_space, self.fill_disk,
                        self.lose_hub, self.never_sync, self.hang, self.swap_download, self.purge)
 
-    def expect_rollback(self, kiosk, update, reason):
+    def expect_rollback(self, kiosk, update, reason, is_tried_twice=False):
         before = self.version_of(kiosk)
         self.offer(*update, kiosk)
+        if is_tried_twice:
+            self.wait_status(kiosk, "interrupted")
         self.wait_listed(kiosk, "went back")
         self.assertIn(reason, kiosk.path(STATE + "/reason").read_text())
         self.assertEqual(self.version_of(kiosk), before)
@@ -126,7 +128,7 @@ class MishapsTest(UpdatingTest):
 
     def never_sync(self):
         self.expect_rollback(self.west, self.build(before_each_start('set -- "${@/:8443/:8449}"')),
-                             "does not get online")
+                             "does not get online", is_tried_twice=True)
 
     def hang(self):
         self.set_trial(self.west, 30)
