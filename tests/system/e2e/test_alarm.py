@@ -6,6 +6,7 @@ With YIZHAN_TIMES=1 it prints how long the messages and the screens took.
 import os
 import re
 import shutil
+import signal
 import sys
 import time
 import urllib.parse
@@ -117,6 +118,19 @@ class AlarmTest(StageTest):
         self.stage.clocks.pass_s(10 * 60)
         self.wait_post("一直没有登录确认")
         self.kiosk.wait(lambda tree: "马上来" not in tree.text(), "the promise to be taken back")
+
+    def test_an_update_waits_for_the_alarm(self):
+        untouched = self.stage.start_kiosk(content=self.hub.content)
+        self.press_sos()
+        post = self.wait_post("紧急求助")
+        untouched.wait(lambda tree: "有险情" in tree.text(), "the alarm")
+        untouched.process.send_signal(signal.SIGHUP)
+        untouched.wait_log("will exit as soon as it is not in use")
+        time.sleep(1)
+        untouched.settled()
+        self.assertIsNone(untouched.process.poll())
+        self.open_link(post, member="liu")
+        self.assertEqual(untouched.process.wait(PATIENCE_S), 0)
 
     def test_an_alarm_without_a_network(self):
         self.hub.stop()
