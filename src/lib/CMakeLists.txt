@@ -1,5 +1,10 @@
 # Each folder is a library of its own, so that a program links only the outside libraries it uses.
-yizhan_library(sqlite FOLDER sqlite LINKS base PkgConfig::SQLITE)
+yizhan_library(db FOLDER db LINKS base)
+yizhan_library(sqlite FOLDER sqlite LINKS db PkgConfig::SQLITE)
+yizhan_library(postgres FOLDER postgres LINKS db)
+# libpq is loaded only for a PostgreSQL URL and never linked, so only its headers are needed here.
+find_path(LIBPQ_INCLUDE_DIR libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
+target_include_directories(postgres SYSTEM PRIVATE ${LIBPQ_INCLUDE_DIR})
 yizhan_library(fonts FOLDER fonts LINKS base)
 
 # The Chinese words that a line break does not part. The dictionary is needed only for the build.

@@ -93,6 +93,7 @@ def readmes(tree):
 # A library, the names by which it shows in C, and the only files that may know it.
 LIBRARIES = [
     ("SQLite", r"\bsqlite3\w*", r"src/lib/sqlite/\w+\.[ch]$"),
+    ("libpq", r"\bPG(?:conn|result)\b|<libpq[^>]*>", r"src/lib/postgres/\w+\.[ch]$"),
     ("SDL", r"\bSDL_\w+|<SDL[^>]*>", r"src/(lib/render/\w+|kiosk/audio/\w+|kiosk/\w+)\.[ch]$"),
     ("SDL2_ttf", r"\bTTF_\w+|<SDL2/SDL_ttf[^>]*>", r"src/lib/render/type\.c$"),
     ("FreeType", r"\bFT_\w+|<ft2build[^>]*>", r"src/ctl/glyphs\.c$"),

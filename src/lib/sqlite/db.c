@@ -2,7 +2,6 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,35 +9,37 @@
 #include <sqlite3.h>
 
 #include "base/arena.h"
+#include "lib/db/engine.h"
 #include "lib/sqlite/checksum.h"
 
 #define LOG_MODULE "db"
 #include "base/log.h"
 
-enum { BUCKETS = 512, BUSY_TIMEOUT_MS = 5000 };
+enum { BUSY_TIMEOUT_MS = 5000 };
 enum { LOG_SIZE = 8 * 1024 * 1024 };
 
-struct query {
-    struct db *db;
-    const char *sql; /* the static text, also the key */
-    sqlite3_stmt *stmt;
-    bool is_active;
-    bool has_given_row;
-    struct query *next; /* of the same bucket */
-};
-
-struct db {
+struct sqlite {
+    struct db db; /* first, so that one leads to the other */
     sqlite3 *handle;
     struct checksum_vfs *checksums; /* NULL: the file has none */
     void (*on_damage)(void *ctx, const char *reason);
     void *damage_ctx;
-    enum status status;
-    bool is_batch;
-    int64_t failures;
     void (*trace)(void *ctx, const char *sql, const char *expanded);
     void *trace_ctx;
-    struct query *buckets[BUCKETS]; /* by the address of the text */
 };
+
+static const struct db_engine engine;
+
+static struct sqlite *sqlite_of(const struct db *db)
+{
+    assert(db->engine == &engine);
+    return (struct sqlite *)db;
+}
+
+struct sqlite3 *db_handle(struct db *db)
+{
+    return sqlite_of(db)->handle;
+}
 
 static enum status status_of_code(int code)
 {
@@ -70,17 +71,17 @@ static enum status status_of_code(int code)
 
 static void fail(struct db *db, const char *sql)
 {
-    int code = sqlite3_extended_errcode(db->handle);
+    const struct sqlite *self = sqlite_of(db);
+    int code = sqlite3_extended_errcode(self->handle);
     enum status status = status_of_code(code);
-    db->status = status != OK ? status : ERR_DB;
+    db_fail(db, status != OK ? status : ERR_DB);
     if (code == SQLITE_INTERRUPT) {
         return; /* It was asked for with db_interrupt_on. */
     }
-    if (status == ERR_PARSE && db->on_damage != NULL) {
-        db->on_damage(db->damage_ctx, sqlite3_errmsg(db->handle));
+    if (status == ERR_PARSE && self->on_damage != NULL) {
+        self->on_damage(self->damage_ctx, sqlite3_errmsg(self->handle));
     }
-    db->failures += db->status != ERR_DB ? 1 : 0;
-    LOG_ERR("%s (%d) in: %.400s%s", sqlite3_errmsg(db->handle), code, sql,
+    LOG_ERR("%s (%d) in: %.400s%s", sqlite3_errmsg(self->handle), code, sql,
             status == ERR_FULL ? "; nothing is recorded until you make room on its disk" : "");
 }
 
@@ -245,264 +246,152 @@ enum status db_open(const struct db_options *options, struct db **out, char *why
         }
         return status != OK ? status : ERR_DB;
     }
-    struct db *db = xalloc(sizeof *db);
-    db->handle = handle;
-    db->checksums = checksums;
-    db->on_damage = options->on_damage;
-    db->damage_ctx = options->damage_ctx;
-    *out = db;
+    struct sqlite *self = xalloc(sizeof *self);
+    self->db.engine = &engine;
+    self->handle = handle;
+    self->checksums = checksums;
+    self->on_damage = options->on_damage;
+    self->damage_ctx = options->damage_ctx;
+    *out = &self->db;
     return OK;
 }
 
-void db_close(struct db *db)
+static void close_file(struct db *db)
 {
-    if (db == NULL) {
-        return;
-    }
-    for (int i = 0; i < BUCKETS; i++) {
-        while (db->buckets[i] != NULL) {
-            struct query *query = db->buckets[i];
-            db->buckets[i] = query->next;
-            sqlite3_finalize(query->stmt);
-            free(query);
-        }
-    }
-    int code = sqlite3_close(db->handle);
+    int code = sqlite3_close(db_handle(db));
     assert(code == SQLITE_OK);
-    checksum_vfs_destroy(db->checksums);
+    checksum_vfs_destroy(sqlite_of(db)->checksums);
     free(db);
 }
 
-enum status db_status(const struct db *db)
+static void *prepare(struct db *db, const char *sql)
 {
-    return db->status;
-}
-
-void db_clear(struct db *db)
-{
-    db->status = OK;
-}
-
-int64_t db_failures(const struct db *db)
-{
-    return db->failures;
-}
-
-void db_set_batch(struct db *db, bool is_batch)
-{
-    db->is_batch = is_batch;
-}
-
-static struct query *find(struct db *db, const char *sql)
-{
-    size_t bucket = (size_t)((uintptr_t)sql >> 3) * 2654435761U % BUCKETS;
-    for (struct query *query = db->buckets[bucket]; query != NULL; query = query->next) {
-        if (query->sql == sql) {
-            return query;
-        }
-    }
     const char *tail = NULL;
     sqlite3_stmt *stmt = NULL;
-    if (sqlite3_prepare_v3(db->handle, sql, -1, SQLITE_PREPARE_PERSISTENT, &stmt, &tail) !=
+    if (sqlite3_prepare_v3(db_handle(db), sql, -1, SQLITE_PREPARE_PERSISTENT, &stmt, &tail) !=
         SQLITE_OK) {
         fail(db, sql);
         return NULL;
     }
     assert(tail == NULL || strspn(tail, " \n;") == strlen(tail));
-    struct query *query = xalloc(sizeof *query);
-    *query = (struct query){.db = db, .sql = sql, .stmt = stmt, .next = db->buckets[bucket]};
-    db->buckets[bucket] = query;
-    return query;
+    return stmt;
 }
 
-static void bind(struct query *query, const char *types, va_list args)
+static void finalize(struct query *query)
 {
-    for (int i = 0; types[i] != '\0'; i++) {
-        int index = i + 1;
-        const char *text;
-        const void *blob;
-        size_t len;
-        switch (types[i]) {
-        case 'i':
-            sqlite3_bind_int64(query->stmt, index, va_arg(args, int64_t));
-            break;
-        case 's':
-            text = va_arg(args, const char *);
-            sqlite3_bind_text(query->stmt, index, text, -1, SQLITE_STATIC);
-            break;
-        case 'b':
-            blob = va_arg(args, const void *);
-            len = va_arg(args, size_t);
-            sqlite3_bind_blob64(query->stmt, index, blob, len, SQLITE_STATIC);
-            break;
-        case 'n':
-            sqlite3_bind_null(query->stmt, index);
-            break;
-        default:
-            assert(false && "unknown parameter type");
+    sqlite3_finalize(query->statement);
+}
+
+static void bind(struct query *query, const struct db_value *values, int n, enum db_rows rows)
+{
+    (void)rows;
+    assert(sqlite3_bind_parameter_count(query->statement) == n);
+    for (int i = 0; i < n; i++) {
+        const struct db_value *value = &values[i];
+        if (value->is_null) {
+            sqlite3_bind_null(query->statement, i + 1);
+        } else if (value->type == 'i') {
+            sqlite3_bind_int64(query->statement, i + 1, value->number);
+        } else if (value->type == 's') {
+            sqlite3_bind_text(query->statement, i + 1, value->bytes, -1, SQLITE_STATIC);
+        } else {
+            sqlite3_bind_blob64(query->statement, i + 1, value->bytes, value->len, SQLITE_STATIC);
         }
     }
-    assert((size_t)sqlite3_bind_parameter_count(query->stmt) == strlen(types));
 }
 
-static struct query *start(struct db *db, const char *sql, const char *types, va_list args)
+static bool step(struct query *query)
 {
-    if (db->status != OK && db->is_batch) {
-        db->failures += db->status != ERR_DB ? 1 : 0;
-        return NULL;
-    }
-    db->status = OK;
-    struct query *query = find(db, sql);
-    if (query == NULL) {
-        return NULL;
-    }
-    assert(!query->is_active);
-    bind(query, types, args);
-    query->is_active = true;
-    query->has_given_row = false;
-    return query;
-}
-
-bool query_next(struct query *query)
-{
-    if (query == NULL || !query->is_active) {
-        return false;
-    }
-    if (query->has_given_row && arena_budget_is_spent()) {
-        query_end(query);
-        return false;
-    }
-    int code = sqlite3_step(query->stmt);
-    if (code == SQLITE_ROW) {
-        query->has_given_row = true;
-        return true;
-    }
-    if (code != SQLITE_DONE) {
+    int code = sqlite3_step(query->statement);
+    if (code != SQLITE_ROW && code != SQLITE_DONE) {
         fail(query->db, query->sql);
     }
-    query_end(query);
-    return false;
+    return code == SQLITE_ROW;
 }
 
-void query_end(struct query *query)
+static void reset(struct query *query)
 {
-    if (query != NULL && query->is_active) {
-        query->is_active = false;
-        sqlite3_reset(query->stmt);
-    }
+    sqlite3_reset(query->statement);
 }
 
-void db_run(struct db *db, const char *sql, const char *types, ...)
+static int64_t column_int(struct query *query, int column)
 {
-    va_list args;
-    va_start(args, types);
-    struct query *query = start(db, sql, types, args);
-    va_end(args);
-    while (query_next(query)) {
-    }
+    return sqlite3_column_int64(query->statement, column);
 }
 
-struct query *db_query(struct db *db, const char *sql, const char *types, ...)
+static const char *column_text(struct query *query, int column)
 {
-    va_list args;
-    va_start(args, types);
-    struct query *query = start(db, sql, types, args);
-    va_end(args);
-    return query;
-}
-
-int64_t db_int(struct db *db, int64_t otherwise, const char *sql, const char *types, ...)
-{
-    va_list args;
-    va_start(args, types);
-    struct query *query = start(db, sql, types, args);
-    va_end(args);
-    int64_t value = otherwise;
-    if (query_next(query)) {
-        value = query_is_null(query, 0) ? otherwise : query_int(query, 0);
-        query_end(query);
-    }
-    return value;
-}
-
-int64_t query_int(struct query *query, int column)
-{
-    return sqlite3_column_int64(query->stmt, column);
-}
-
-const char *query_text(struct query *query, int column)
-{
-    const unsigned char *text = sqlite3_column_text(query->stmt, column);
+    const unsigned char *text = sqlite3_column_text(query->statement, column);
     return text != NULL ? (const char *)text : "";
 }
 
-const void *query_blob(struct query *query, int column, size_t *len)
+static const void *column_blob(struct query *query, int column, size_t *len)
 {
-    const void *blob = sqlite3_column_blob(query->stmt, column);
-    *len = (size_t)sqlite3_column_bytes(query->stmt, column);
+    const void *blob = sqlite3_column_blob(query->statement, column);
+    *len = (size_t)sqlite3_column_bytes(query->statement, column);
     return blob;
 }
 
-bool query_is_null(struct query *query, int column)
+static bool column_is_null(struct query *query, int column)
 {
-    return sqlite3_column_type(query->stmt, column) == SQLITE_NULL;
+    return sqlite3_column_type(query->statement, column) == SQLITE_NULL;
 }
 
-void db_script(struct db *db, const char *sql)
+static void script(struct db *db, const char *sql)
 {
-    if (db->status == OK && sqlite3_exec(db->handle, sql, NULL, NULL, NULL) != SQLITE_OK) {
+    if (sqlite3_exec(db_handle(db), sql, NULL, NULL, NULL) != SQLITE_OK) {
         fail(db, sql);
     }
 }
 
-int64_t db_changes(const struct db *db)
+static int64_t changes(struct db *db)
 {
-    return sqlite3_changes64(db->handle);
+    return sqlite3_changes64(db_handle(db));
 }
 
-int64_t db_data_version(struct db *db)
+static int64_t data_version(struct db *db)
 {
     return db_int(db, 0, "PRAGMA data_version", "");
 }
 
-int64_t db_own_changes(struct db *db)
+static int64_t own_changes(struct db *db)
 {
-    return sqlite3_total_changes64(db->handle);
+    return sqlite3_total_changes64(db_handle(db));
 }
 
-bool db_in_transaction(const struct db *db)
+static bool in_transaction(const struct db *db)
 {
-    return sqlite3_get_autocommit(db->handle) == 0;
+    return sqlite3_get_autocommit(sqlite_of(db)->handle) == 0;
 }
 
-bool db_log_is_long(struct db *db)
+static bool log_is_long(struct db *db)
 {
     sqlite3_file *log = NULL;
     sqlite3_int64 size = 0;
-    return sqlite3_file_control(db->handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log) ==
+    return sqlite3_file_control(db_handle(db), "main", SQLITE_FCNTL_JOURNAL_POINTER, &log) ==
                SQLITE_OK &&
            log != NULL && log->pMethods != NULL &&
            log->pMethods->xFileSize(log, &size) == SQLITE_OK && size > LOG_SIZE;
 }
 
-bool db_empty_log(struct db *db)
+static bool empty_log(struct db *db)
 {
-    sqlite3_busy_timeout(db->handle, 0);
+    sqlite3_busy_timeout(db_handle(db), 0);
     int code =
-        sqlite3_wal_checkpoint_v2(db->handle, "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
-    sqlite3_busy_timeout(db->handle, BUSY_TIMEOUT_MS);
+        sqlite3_wal_checkpoint_v2(db_handle(db), "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
+    sqlite3_busy_timeout(db_handle(db), BUSY_TIMEOUT_MS);
     return code == SQLITE_OK;
 }
 
 bool db_has_checksums(const struct db *db)
 {
-    return db->checksums != NULL;
+    return sqlite_of(db)->checksums != NULL;
 }
 
 enum status db_copy_with_checksums(struct db *db, const char *target)
 {
-    if (pragma_int(db->handle, "PRAGMA page_size") != CHECKSUM_PAGE_SIZE ||
-        reserve_checksum_bytes(db->handle) != SQLITE_OK) {
+    if (pragma_int(db_handle(db), "PRAGMA page_size") != CHECKSUM_PAGE_SIZE ||
+        reserve_checksum_bytes(db_handle(db)) != SQLITE_OK) {
         return ERR_DB;
     }
     db_run(db, "VACUUM INTO ?1", "s", target);
@@ -514,15 +403,10 @@ static int is_interrupted(void *flag)
     return atomic_load((atomic_bool *)flag);
 }
 
-void db_interrupt_on(struct db *db, atomic_bool *flag)
+static void interrupt_on(struct db *db, atomic_bool *flag)
 {
     enum { STEPS_BETWEEN_LOOKS = 10000 };
-    sqlite3_progress_handler(db->handle, STEPS_BETWEEN_LOOKS, is_interrupted, (void *)flag);
-}
-
-struct sqlite3 *db_handle(struct db *db)
-{
-    return db->handle;
+    sqlite3_progress_handler(db_handle(db), STEPS_BETWEEN_LOOKS, is_interrupted, (void *)flag);
 }
 
 static int on_trace(unsigned kind, void *ctx, void *stmt, void *text)
@@ -532,7 +416,7 @@ static int on_trace(unsigned kind, void *ctx, void *stmt, void *text)
     (void)text;
     char *expanded = sqlite3_expanded_sql(stmt);
     if (expanded != NULL) {
-        db->trace(db->trace_ctx, sqlite3_sql(stmt), expanded);
+        sqlite_of(db)->trace(sqlite_of(db)->trace_ctx, sqlite3_sql(stmt), expanded);
     }
     sqlite3_free(expanded);
     return 0;
@@ -541,8 +425,29 @@ static int on_trace(unsigned kind, void *ctx, void *stmt, void *text)
 void db_trace(struct db *db, void (*trace)(void *ctx, const char *sql, const char *expanded),
               void *ctx)
 {
-    db->trace = trace;
-    db->trace_ctx = ctx;
-    sqlite3_trace_v2(db->handle, trace != NULL ? SQLITE_TRACE_STMT : 0,
+    sqlite_of(db)->trace = trace;
+    sqlite_of(db)->trace_ctx = ctx;
+    sqlite3_trace_v2(db_handle(db), trace != NULL ? SQLITE_TRACE_STMT : 0,
                      trace != NULL ? on_trace : NULL, db);
 }
+
+static const struct db_engine engine = {
+    .prepare = prepare,
+    .finalize = finalize,
+    .start = bind,
+    .step = step,
+    .reset = reset,
+    .column_int = column_int,
+    .column_text = column_text,
+    .column_blob = column_blob,
+    .column_is_null = column_is_null,
+    .script = script,
+    .changes = changes,
+    .data_version = data_version,
+    .own_changes = own_changes,
+    .in_transaction = in_transaction,
+    .interrupt_on = interrupt_on,
+    .close = close_file,
+    .log_is_long = log_is_long,
+    .empty_log = empty_log,
+};

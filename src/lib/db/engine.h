@@ -1,0 +1,56 @@
+/* What lib/sqlite and lib/postgres implement. Nothing else includes this. */
+#ifndef LIB_DB_ENGINE_H
+#define LIB_DB_ENGINE_H
+
+#include "lib/db/db.h"
+
+/* How the caller will read a statement's rows. */
+enum db_rows { DB_ROWS_NONE, DB_ROWS_ALL, DB_ROWS_IN_PORTIONS };
+
+struct query {
+    struct db *db;
+    const char *sql; /* the static text, also the key */
+    void *statement; /* the engine's */
+    bool is_active;
+    bool has_given_row;
+    struct query *next; /* of the same bucket */
+};
+
+/* A function that fails logs the reason and calls db_fail. */
+struct db_engine {
+    void *(*prepare)(struct db *db, const char *sql); /* NULL: it failed */
+    void (*finalize)(struct query *query);
+    void (*start)(struct query *query, const struct db_value *values, int n, enum db_rows rows);
+    bool (*step)(struct query *query); /* whether there is another row */
+    void (*reset)(struct query *query);
+    int64_t (*column_int)(struct query *query, int column);
+    const char *(*column_text)(struct query *query, int column);
+    const void *(*column_blob)(struct query *query, int column, size_t *len);
+    bool (*column_is_null)(struct query *query, int column);
+    void (*script)(struct db *db, const char *sql);
+    int64_t (*changes)(struct db *db);
+    int64_t (*data_version)(struct db *db);
+    int64_t (*own_changes)(struct db *db);
+    bool (*in_transaction)(const struct db *db);
+    void (*interrupt_on)(struct db *db, atomic_bool *flag);
+    void (*close)(struct db *db); /* also frees it */
+    /* The rest may be NULL. */
+    void (*await)(struct db *db); /* the results of the statements that were started */
+    bool (*log_is_long)(struct db *db);
+    bool (*empty_log)(struct db *db);
+};
+
+enum { DB_BUCKETS = 512 };
+
+/* The first member of an engine's own struct. */
+struct db {
+    const struct db_engine *engine;
+    enum status status;
+    bool is_batch;
+    int64_t failures;
+    struct query *buckets[DB_BUCKETS]; /* by the address of the text */
+};
+
+void db_fail(struct db *db, enum status status);
+
+#endif

@@ -1,0 +1,212 @@
+#include "lib/postgres/connection.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/library.h"
+#include "base/str.h"
+
+/* The lease needs idle_session_timeout. */
+enum { OLDEST_VERSION = 14, VERSION_UNIT = 10000 };
+enum { LOOK_MS = 200, REASON_SIZE = 300 };
+
+static enum status load_library(struct connection *self)
+{
+#define LIBPQ_ROW(name) LIBRARY_FUNCTION("PQ" #name, struct libpq, name),
+    static const struct library_function functions[] = {LIBPQ_LIST(LIBPQ_ROW)};
+    char reason[REASON_SIZE];
+    void *library = NULL; /* It stays loaded, because its TLS library cannot be unloaded safely. */
+    if (self->pq.clear == NULL &&
+        library_open("libpq.so.5", functions, sizeof functions / sizeof functions[0], &self->pq,
+                     reason, sizeof reason, &library) != OK) {
+        snprintf(self->problem, sizeof self->problem,
+                 "PostgreSQL's client library cannot be loaded (%s); install the package libpq5",
+                 reason);
+        return ERR_AUTH;
+    }
+    return OK;
+}
+
+/* libpq reports one line for each host that it tried. The first row that matches counts. */
+static enum status explain_refusal(struct connection *self)
+{
+    static const struct {
+        const char *words;
+        enum status status;
+        const char *remedy;
+    } causes[] = {
+        {"password", ERR_AUTH, "check the user, and the password in PGPASSFILE or PGPASSWORD"},
+        {"pg_hba.conf", ERR_AUTH, "allow this machine and user in the server's pg_hba.conf"},
+        {"permission denied", ERR_AUTH, "make this user the owner of the database"},
+        {"certificate", ERR_AUTH, "check sslmode and sslrootcert in the URL"},
+        {"does not exist", ERR_AUTH, "correct the URL, or create it on the server"},
+        {"read-only", ERR_IO, "name the primary server in the URL, or promote this standby"},
+        {"", ERR_IO, "check the URL, and that the server is running"},
+    };
+    const char *message = self->pq.errorMessage(self->handle), *line = NULL;
+    size_t i = 0;
+    while ((line = strstr(message, causes[i].words)) == NULL) {
+        i++;
+    }
+    while (line > message && line[-1] != '\n') {
+        line--;
+    }
+    size_t len = strcspn(line, "\n");
+    snprintf(self->problem, sizeof self->problem, "cannot connect to PostgreSQL (%.*s); %s",
+             len < REASON_SIZE ? (int)len : REASON_SIZE, line, causes[i].remedy);
+    return causes[i].status;
+}
+
+static enum status check_server(struct connection *self)
+{
+    int version = self->pq.serverVersion(self->handle) / VERSION_UNIT;
+    const char *encoding = self->pq.parameterStatus(self->handle, "server_encoding");
+    if (version < OLDEST_VERSION) {
+        snprintf(self->problem, sizeof self->problem,
+                 "the server runs PostgreSQL %d; upgrade it to version %d or later", version,
+                 OLDEST_VERSION);
+        return ERR_VERSION;
+    }
+    if (encoding == NULL || !str_equal(encoding, "UTF8")) {
+        snprintf(self->problem, sizeof self->problem,
+                 "the PostgreSQL database does not store UTF-8; create it with createdb "
+                 "--encoding UTF8 --template template0");
+        return ERR_VERSION;
+    }
+    return OK;
+}
+
+/* libpq's own complaint is left out, because it repeats the URL with any password. */
+static enum status check_url(struct connection *self, const char *url)
+{
+    PQconninfoOption *parsed = self->pq.conninfoParse(url, NULL);
+    if (parsed == NULL) {
+        snprintf(self->problem, sizeof self->problem,
+                 "the PostgreSQL URL is not valid; write it as "
+                 "postgresql://USER@HOST:PORT/DATABASE, with only libpq's parameters after a ?");
+        return ERR_AUTH;
+    }
+    self->pq.conninfoFree(parsed);
+    return OK;
+}
+
+static void ignore_notice(void *ctx, const char *message)
+{
+    (void)ctx;
+    (void)message;
+}
+
+enum status connection_open(struct connection *self, const char *url)
+{
+    /* The URL may override the settings before it. With them, a server that has vanished is
+     * noticed within five seconds. */
+    const char *const settings[][2] = {{"fallback_application_name", "yizhan"},
+                                       {"target_session_attrs", "read-write"},
+                                       {"connect_timeout", "3"},
+                                       {"keepalives_idle", "2"},
+                                       {"keepalives_interval", "1"},
+                                       {"tcp_user_timeout", "5000"},
+                                       {"dbname", url},
+                                       {"client_encoding", "UTF8"}};
+    enum { SETTINGS = sizeof settings / sizeof settings[0] };
+    const char *keys[SETTINGS + 1] = {NULL}, *values[SETTINGS + 1] = {NULL};
+    for (size_t i = 0; i < SETTINGS; i++) {
+        keys[i] = settings[i][0];
+        values[i] = settings[i][1];
+    }
+    enum status status = load_library(self);
+    status = status == OK ? check_url(self, url) : status;
+    if (status != OK) {
+        return status;
+    }
+    self->handle = self->pq.connectdbParams(keys, values, 1);
+    status =
+        self->pq.status(self->handle) == CONNECTION_OK ? check_server(self) : explain_refusal(self);
+    if (status == OK) {
+        self->pq.setNoticeProcessor(self->handle, ignore_notice, NULL);
+    } else {
+        connection_close(self);
+    }
+    return status;
+}
+
+void connection_close(struct connection *self)
+{
+    if (self->handle != NULL) {
+        self->pq.finish(self->handle);
+        self->handle = NULL;
+    }
+}
+
+PGresult *connection_next_result(struct connection *self)
+{
+    int waited_ms = 0;
+    while (self->handle != NULL && self->pq.isBusy(self->handle)) {
+        struct pollfd input = {.fd = self->pq.socket(self->handle), .events = POLLIN};
+        waited_ms += poll(&input, 1, LOOK_MS) == 0 && self->patience_ms > 0 ? LOOK_MS : 0;
+        if (!self->pq.consumeInput(self->handle) || waited_ms > self->patience_ms ||
+            (self->interrupt != NULL && atomic_load(self->interrupt))) {
+            connection_close(self);
+        }
+    }
+    if (self->handle != NULL && self->pq.status(self->handle) != CONNECTION_OK) {
+        connection_close(self);
+    }
+    return self->handle != NULL ? self->pq.getResult(self->handle) : NULL;
+}
+
+/* ERR_DB means that the statement itself is at fault, and the hub parks an op that causes it. Any
+ * unknown failure therefore counts as one that may pass. */
+static enum status status_of_state(const char *state)
+{
+    static const struct {
+        const char *prefix;
+        enum status status;
+    } states[] = {{"42501", ERR_AUTH}, {"53100", ERR_FULL},  {"55P03", ERR_BUSY}, {"40", ERR_BUSY},
+                  {"21", ERR_DB},      {"22", ERR_DB},       {"23", ERR_DB},      {"42", ERR_DB},
+                  {"54", ERR_DB},      {"XX001", ERR_PARSE}, {"XX002", ERR_PARSE}};
+    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
+        if (str_starts(state, states[i].prefix)) {
+            return states[i].status;
+        }
+    }
+    return ERR_IO;
+}
+
+enum status connection_check(struct connection *self, const PGresult *result)
+{
+    ExecStatusType outcome = self->pq.resultStatus(result);
+    if (outcome == PGRES_COMMAND_OK || outcome == PGRES_TUPLES_OK) {
+        return OK;
+    }
+    const char *state = self->pq.resultErrorField(result, PG_DIAG_SQLSTATE);
+    if (state == NULL) {
+        snprintf(self->problem, sizeof self->problem, "the connection to PostgreSQL was lost");
+        return ERR_IO;
+    }
+    enum status status = status_of_state(state);
+    snprintf(self->problem, sizeof self->problem, "PostgreSQL reports: %.*s (%.5s)%s", REASON_SIZE,
+             self->pq.resultErrorField(result, PG_DIAG_MESSAGE_PRIMARY), state,
+             status == ERR_AUTH   ? "; connect as the user who owns the database and its tables"
+             : status == ERR_FULL ? "; nothing is recorded until you make room on the server's disk"
+                                  : "");
+    return status;
+}
+
+enum status connection_run(struct connection *self, const char *sql, int64_t *number)
+{
+    enum status status = OK;
+    if (self->handle != NULL && !self->pq.sendQuery(self->handle, sql)) {
+        connection_close(self);
+    }
+    for (PGresult *result = NULL; (result = connection_next_result(self)) != NULL;) {
+        status = status == OK ? connection_check(self, result) : status;
+        if (number != NULL && self->pq.ntuples(result) > 0) {
+            *number = strtoll(self->pq.getvalue(result, 0, 0), NULL, 10);
+        }
+        self->pq.clear(result);
+    }
+    return status == OK && self->handle == NULL ? connection_check(self, NULL) : status;
+}

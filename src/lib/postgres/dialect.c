@@ -1,0 +1,219 @@
+#include "lib/postgres/dialect.h"
+
+#include <string.h>
+
+#include "base/hash.h"
+
+#define FUNCTION "CREATE OR REPLACE FUNCTION "
+#define IN_SQL " LANGUAGE sql IMMUTABLE AS "
+/* The planner may apply a condition to rows that another one excludes, such as a parked op whose
+ * body is not JSON. So the JSON functions give NULL for such a text. */
+#define ON_JSON(type, result)                                                                      \
+    "(text, text) RETURNS " type " LANGUAGE plpgsql IMMUTABLE STRICT AS $$"                        \
+    " DECLARE member json; BEGIN member := $1::json #> CASE WHEN left($2, 2) = '$.'"               \
+    " THEN string_to_array(translate(substr($2, 3), '[]', '.'), '.')"                              \
+    " ELSE ARRAY[$2] END; RETURN " result ";"                                                      \
+    " EXCEPTION WHEN data_exception THEN RETURN NULL; END $$;"
+
+/* clang-format off */
+const char dialect_functions[] =
+    FUNCTION "instr(text, text) RETURNS int" IN_SQL "$$ SELECT strpos($1, $2) $$;"
+    FUNCTION "substr(bytea, bigint, bigint) RETURNS bytea" IN_SQL
+        "$$ SELECT substr($1, least($2, 1 << 30)::int, least($3, (1 << 30) - 1)::int) $$;"
+    FUNCTION "substr(text, int, bigint) RETURNS text" IN_SQL "$$ SELECT substr($1, $2, $3::int) $$;"
+    FUNCTION "hex(bytea) RETURNS text" IN_SQL
+        "$$ SELECT upper(coalesce(encode($1, 'hex'), '')) $$;"
+    FUNCTION "datetime(bigint, text) RETURNS text LANGUAGE sql STABLE AS"
+        " $$ SELECT to_char(to_timestamp($1) AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS') $$;"
+    /* SQLite reads the digits at the start of a text, and takes 0 if there are none. */
+    FUNCTION "to_integer(text) RETURNS bigint" IN_SQL
+        "$$ SELECT CASE WHEN $1 IS NOT NULL THEN least(9223372036854775807,"
+        " greatest(-9223372036854775808,"
+        " coalesce(substring($1 FROM '^ *[-+]?[0-9]+'), '0')::numeric))::bigint END $$;"
+    FUNCTION "to_integer(boolean) RETURNS bigint" IN_SQL "$$ SELECT $1::int::bigint $$;"
+    FUNCTION "to_integer(bigint) RETURNS bigint" IN_SQL "$$ SELECT $1 $$;"
+    /* PostgreSQL's own sum is a decimal number, and a division of it would keep the fraction. */
+    "CREATE OR REPLACE AGGREGATE integer_sum(bigint) (SFUNC = int8pl, STYPE = bigint);"
+    FUNCTION "json_quote(text) RETURNS text LANGUAGE sql STABLE AS"
+        " $$ SELECT coalesce(to_json($1)::text, 'null') $$;"
+    FUNCTION "json_valid(text) RETURNS boolean LANGUAGE plpgsql IMMUTABLE STRICT AS $$ BEGIN"
+        " RETURN $1::json IS NOT NULL; EXCEPTION WHEN data_exception THEN RETURN false; END $$;"
+    FUNCTION "json_elements(text) RETURNS TABLE(value text)" IN_SQL
+        "$$ SELECT json_array_elements_text($1::json) $$;"
+    /* An object as SQLite writes it, without spaces. The operator @# calls it. */
+    FUNCTION "json_compact(json) RETURNS text LANGUAGE sql STABLE AS $$ SELECT"
+        " '{' || string_agg(to_json(key) || ':' || value, ',') || '}' FROM json_each($1) $$;"
+    FUNCTION "json_member" ON_JSON("json", "member")
+    FUNCTION "json_member_value" ON_JSON("text",
+        "CASE member::text WHEN 'true' THEN '1' WHEN 'false' THEN '0' ELSE member #>> '{}' END")
+    "DO $$ BEGIN IF to_regoperator('->>(text, text)') IS NULL THEN"
+    " CREATE OPERATOR -> (LEFTARG = text, RIGHTARG = text, FUNCTION = json_member);"
+    " CREATE OPERATOR ->> (LEFTARG = text, RIGHTARG = text, FUNCTION = json_member_value);"
+    " CREATE OPERATOR @# (RIGHTARG = json, FUNCTION = json_compact);"
+    " END IF; END $$;";
+/* clang-format on */
+
+/* A pattern is a list of tokens, in which * stands for any one. The first match counts. */
+static const struct spelling {
+    const char *pattern, *replacement;
+} spellings[] = {
+    {"AS INTEGER )", ")"}, /* the end of a CAST that became to_integer */
+    {"AS TEXT", "AS TEXT"},
+    {"INTEGER", "BIGINT"},
+    {"BLOB", "BYTEA"},
+    {"TEXT", "TEXT COLLATE \"C\""}, /* ordered by bytes, whatever the server's locale is */
+    {"x ''", "''::bytea"},
+    {"STRICT ,", ""},
+    {"STRICT", ""},
+    {"WITHOUT ROWID", ""},
+    {"temp .", "pg_temp."},
+    {"sum (", "integer_sum("},
+    {"group_concat (", "string_agg("},
+    {"json_object (", "@# json_build_object("},
+    {"json_each (", "json_elements("},
+    /* These only steer SQLite's planner. A CROSS JOIN must therefore have an ON. */
+    {"INDEXED BY *", ""},
+    {"CROSS JOIN", "JOIN"},
+    {"BY +", "BY "},
+    {"AND +", "AND "},
+    {"WHERE +", "WHERE "},
+};
+
+static const struct beginning {
+    const char *pattern;
+    enum sql_kind kind;
+} beginnings[] = {
+    {"SELECT", SQL_READ},       {"WITH", SQL_READ},           {"INSERT INTO", SQL_WRITE},
+    {"UPDATE", SQL_WRITE},      {"DELETE FROM", SQL_WRITE},   {"BEGIN IMMEDIATE", SQL_BEGIN_WRITE},
+    {"BEGIN", SQL_BEGIN_READ},  {"COMMIT", SQL_COMMIT},       {"ROLLBACK TO", SQL_OTHER},
+    {"ROLLBACK", SQL_ROLLBACK}, {"SAVEPOINT", SQL_SAVEPOINT}, {"RELEASE", SQL_SAVEPOINT},
+};
+
+/* Skips spaces and comments. */
+static const char *skip_blank(const char *at)
+{
+    for (;;) {
+        at += strspn(at, " \t\n");
+        const char *end = at[0] == '/' && at[1] == '*' ? strstr(at, "*/") : NULL;
+        if (end != NULL) {
+            at = end + 2;
+        } else if (at[0] == '-' && at[1] == '-') {
+            at += strcspn(at, "\n");
+        } else {
+            return at;
+        }
+    }
+}
+
+static bool is_in_word(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+}
+
+/* A token is a word, a quoted text, or one sign. */
+static size_t token_len(const char *at)
+{
+    const char *quote = at[0] == '\'' || at[0] == '"' ? strchr(at + 1, at[0]) : NULL;
+    size_t len = 0;
+    if (quote != NULL) {
+        return (size_t)(quote - at) + 1;
+    }
+    while (is_in_word(at[len])) {
+        len++;
+    }
+    return len > 0 || at[0] == '\0' ? len : 1;
+}
+
+/* Returns the end of the pattern's tokens in the text, or NULL if others are there. */
+static const char *match(const char *at, const char *pattern)
+{
+    while (pattern[0] != '\0') {
+        at = skip_blank(at);
+        size_t len = token_len(at), wanted = strcspn(pattern, " ");
+        if (pattern[0] != '*' && (len != wanted || memcmp(at, pattern, len) != 0)) {
+            return NULL;
+        }
+        at += len;
+        pattern += wanted + strspn(pattern + wanted, " ");
+    }
+    return at;
+}
+
+static bool is_cast_to_integer(const char *at)
+{
+    at = match(at, "CAST (");
+    for (int depth = 1; at != NULL && at[0] != '\0' && depth > 0; at += token_len(at)) {
+        if (depth == 1 && match(at, "AS INTEGER )") != NULL) {
+            return true;
+        }
+        depth += (at[0] == '(') - (at[0] == ')');
+    }
+    return false;
+}
+
+/* Translates the next token or pattern, and returns the text after it. */
+static const char *put_token(const char *at, struct buf *out)
+{
+    for (size_t i = 0; i < sizeof spellings / sizeof spellings[0]; i++) {
+        const char *end = at[0] == spellings[i].pattern[0] ? match(at, spellings[i].pattern) : NULL;
+        if (end != NULL) {
+            buf_puts(out, spellings[i].replacement);
+            return end;
+        }
+    }
+    if (at[0] == '?') {
+        buf_putc(out, '$');
+    } else if (is_cast_to_integer(at)) {
+        buf_puts(out, "to_integer");
+    } else {
+        buf_append(out, at, token_len(at));
+    }
+    return at + token_len(at);
+}
+
+static void note_table(const char *at, struct translation *out)
+{
+    const char *unqualified = match(at, "temp .");
+    at = skip_blank(unqualified != NULL ? unqualified : at);
+    out->tables[hash_words(HASH_BEGIN, at, token_len(at)) % TABLE_SLOTS] = true;
+}
+
+static void classify(const char *at, const char *end, struct translation *out)
+{
+    const char *rest = NULL;
+    for (size_t i = 0; rest == NULL && i < sizeof beginnings / sizeof beginnings[0]; i++) {
+        rest = match(at, beginnings[i].pattern);
+        out->kind = rest != NULL ? beginnings[i].kind : SQL_OTHER;
+    }
+    if (rest != NULL && out->kind == SQL_WRITE) {
+        note_table(rest, out);
+    }
+    bool is_after_from = false;
+    for (; out->kind == SQL_READ && at < end; at = skip_blank(at + token_len(at))) {
+        if (match(at, "FROM") != NULL || match(at, "JOIN") != NULL ||
+            (is_after_from && at[0] == ',')) {
+            is_after_from = true;
+            note_table(at + token_len(at), out);
+        } else if (match(at, "INSERT") != NULL || match(at, "UPDATE") != NULL ||
+                   match(at, "DELETE") != NULL) {
+            out->kind = SQL_OTHER; /* after a WITH */
+        }
+    }
+}
+
+const char *dialect_translate(const char *sql, struct translation *out)
+{
+    const char *first = skip_blank(sql), *at = first;
+    *out = (struct translation){.kind = SQL_EMPTY};
+    while (at[0] != '\0' && at[0] != ';') {
+        const char *end = put_token(at, &out->sql);
+        at = skip_blank(end);
+        if (at != end) {
+            buf_putc(&out->sql, ' ');
+        }
+    }
+    if (at != first) {
+        classify(first, at, out);
+    }
+    return at[0] == ';' ? at + 1 : at;
+}

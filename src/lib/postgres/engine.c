@@ -1,0 +1,330 @@
+/* Runs the statements of lib/db on PostgreSQL. */
+#include "lib/db/engine.h"
+
+#include <assert.h>
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "base/arena.h"
+#include "lib/postgres/session.h"
+
+enum { PORTION_ROWS = 256 };
+
+struct statement {
+    struct translation translation;
+    struct prepared prepared;
+    struct memo memo;
+    PGresult *result; /* NULL: no rows */
+    bool is_result_memos;
+    int row;
+    int64_t cursor; /* its number; 0: the statement has none */
+    bool is_cursor_held;
+    char digits[DB_VALUES_MAX][CELL_DIGITS_SIZE];
+};
+
+static struct postgres *postgres_of(const struct db *db)
+{
+    return (struct postgres *)db;
+}
+
+static const struct libpq *libpq_of(const struct db *db)
+{
+    return &postgres_of(db)->pipeline.connection.pq;
+}
+
+/* ---- running a statement ---- */
+
+static void drop_result(struct postgres *self, struct statement *statement)
+{
+    if (!statement->is_result_memos) {
+        libpq_of(&self->db)->clear(statement->result);
+    }
+    statement->result = NULL;
+    statement->is_result_memos = false;
+    statement->row = -1;
+}
+
+static bool fetch_portion(struct postgres *self, struct statement *statement)
+{
+    char sql[64];
+    drop_result(self, statement);
+    snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRId64, PORTION_ROWS, statement->cursor);
+    pipeline_send(&self->pipeline, (struct command){.sql = sql, .result = &statement->result},
+                  NULL);
+    return postgres_await(self);
+}
+
+static void open_cursor(struct postgres *self, struct statement *statement,
+                        const struct parameters *parameters)
+{
+    struct buf sql = {0};
+    statement->cursor = ++self->pipeline.names;
+    statement->is_cursor_held = self->transaction == TRANSACTION_NONE;
+    buf_printf(&sql, "DECLARE c%" PRId64 " NO SCROLL CURSOR %s FOR %s", statement->cursor,
+               statement->is_cursor_held ? "WITH HOLD" : "", statement->translation.sql.data);
+    pipeline_send(&self->pipeline, (struct command){.sql = sql.data}, parameters);
+    if (!fetch_portion(self, statement)) {
+        statement->cursor = 0;
+    }
+    buf_fini(&sql);
+}
+
+static void run_read(struct postgres *self, struct statement *statement, struct command command,
+                     const struct parameters *parameters)
+{
+    const struct libpq *pq = libpq_of(&self->db);
+    bool may_remember = self->transaction != TRANSACTION_NONE && command.result != NULL;
+    if (may_remember) {
+        statement->result = memo_find(&statement->memo, pq, &self->clock, &statement->translation,
+                                      &parameters->bytes);
+        statement->is_result_memos = statement->result != NULL;
+    }
+    if (statement->result == NULL) {
+        pipeline_send(&self->pipeline, command, parameters);
+        statement->is_result_memos =
+            postgres_await(self) && may_remember &&
+            memo_keep(&statement->memo, pq, &parameters->bytes, statement->result);
+    }
+}
+
+static void run_write(struct postgres *self, struct statement *statement, struct command command,
+                      const struct parameters *parameters)
+{
+    bool is_alone = self->transaction == TRANSACTION_NONE;
+    if (self->transaction != TRANSACTION_WRITE && !postgres_begin(self, TRANSACTION_WRITE)) {
+        return;
+    }
+    command.counts_changes = statement->translation.kind == SQL_WRITE;
+    pipeline_send(&self->pipeline, command, parameters);
+    /* Only a lost connection fails a savepoint, and then the commit fails too. */
+    if (statement->translation.kind != SQL_SAVEPOINT) {
+        memo_note_write(&self->clock, &statement->translation);
+        self->has_unchecked = true;
+    }
+    if (is_alone) {
+        postgres_commit(self);
+        if (self->transaction != TRANSACTION_NONE) {
+            drop_result(self, statement);
+            postgres_rollback(self);
+        }
+    } else if (command.result != NULL || !self->db.is_batch) {
+        postgres_await(self);
+    }
+}
+
+static void run(struct postgres *self, struct statement *statement, struct prepared *prepared,
+                const struct parameters *parameters, enum db_rows rows)
+{
+    enum sql_kind kind = statement->translation.kind;
+    struct command command = {.sql = statement->translation.sql.data,
+                              .prepared = prepared,
+                              .result = rows != DB_ROWS_NONE ? &statement->result : NULL};
+    postgres_reconnect(self);
+    if (kind == SQL_BEGIN_READ || kind == SQL_BEGIN_WRITE) {
+        if (self->transaction != TRANSACTION_NONE) {
+            db_fail(&self->db, ERR_DB); /* as SQLite does */
+        } else {
+            postgres_begin(self, kind == SQL_BEGIN_READ ? TRANSACTION_READ : TRANSACTION_WRITE);
+        }
+    } else if (kind == SQL_COMMIT) {
+        postgres_commit(self);
+    } else if (kind == SQL_ROLLBACK) {
+        postgres_rollback(self);
+    } else if (kind == SQL_READ && rows == DB_ROWS_IN_PORTIONS) {
+        open_cursor(self, statement, parameters);
+    } else if (kind == SQL_READ) {
+        run_read(self, statement, command, parameters);
+    } else if (kind != SQL_EMPTY) {
+        run_write(self, statement, command, parameters);
+    }
+}
+
+/* ---- the engine's functions ---- */
+
+static void *prepare(struct db *db, const char *sql)
+{
+    (void)db;
+    struct statement *statement = xalloc(sizeof *statement);
+    const char *rest = dialect_translate(sql, &statement->translation);
+    assert(rest[0] == '\0');
+    statement->row = -1;
+    return statement;
+}
+
+static void finalize(struct query *query)
+{
+    struct statement *statement = query->statement;
+    postgres_await(postgres_of(query->db)); /* The pipeline may still point to it. */
+    drop_result(postgres_of(query->db), statement);
+    memo_empty(&statement->memo, libpq_of(query->db));
+    buf_fini(&statement->translation.sql);
+    free(statement);
+}
+
+static void start(struct query *query, const struct db_value *values, int n, enum db_rows rows)
+{
+    struct statement *statement = query->statement;
+    struct parameters parameters;
+    parameters_encode(values, n, &parameters);
+    run(postgres_of(query->db), statement, &statement->prepared, &parameters, rows);
+    buf_fini(&parameters.bytes);
+}
+
+static bool step(struct query *query)
+{
+    struct statement *statement = query->statement;
+    if (statement->cursor != 0 && statement->row + 1 == PORTION_ROWS &&
+        (db_status(query->db) == OK || !query->db->is_batch)) {
+        fetch_portion(postgres_of(query->db), statement);
+    }
+    return ++statement->row < libpq_of(query->db)->ntuples(statement->result);
+}
+
+static void reset(struct query *query)
+{
+    struct postgres *self = postgres_of(query->db);
+    struct statement *statement = query->statement;
+    drop_result(self, statement);
+    /* Any other cursor ends with its transaction. */
+    if (statement->cursor != 0 && statement->is_cursor_held) {
+        char sql[32];
+        snprintf(sql, sizeof sql, "CLOSE c%" PRId64, statement->cursor);
+        pipeline_send(&self->pipeline, (struct command){.sql = sql}, NULL);
+        postgres_await(self);
+    }
+    statement->cursor = 0;
+}
+
+static struct cell cell_of(const struct query *query, int column)
+{
+    const struct statement *statement = query->statement;
+    return (struct cell){libpq_of(query->db), statement->result, statement->row, column};
+}
+
+static bool column_is_null(struct query *query, int column)
+{
+    struct cell cell = cell_of(query, column);
+    return cell.pq->getisnull(cell.result, cell.row, column);
+}
+
+static int64_t column_int(struct query *query, int column)
+{
+    return column_is_null(query, column) ? 0 : cell_int(cell_of(query, column));
+}
+
+static const char *column_text(struct query *query, int column)
+{
+    struct statement *statement = query->statement;
+    assert(column < DB_VALUES_MAX);
+    return column_is_null(query, column)
+               ? ""
+               : cell_text(cell_of(query, column), statement->digits[column]);
+}
+
+static const void *column_blob(struct query *query, int column, size_t *len)
+{
+    struct cell cell = cell_of(query, column);
+    *len = (size_t)cell.pq->getlength(cell.result, cell.row, column);
+    return *len > 0 ? cell.pq->getvalue(cell.result, cell.row, column) : NULL;
+}
+
+static void script(struct db *db, const char *sql)
+{
+    static const struct parameters none;
+    while (sql[0] != '\0' && db->status == OK) {
+        struct statement statement = {0};
+        sql = dialect_translate(sql, &statement.translation);
+        run(postgres_of(db), &statement, NULL, &none, DB_ROWS_NONE);
+        postgres_await(postgres_of(db));
+        buf_fini(&statement.translation.sql);
+    }
+}
+
+static void await(struct db *db)
+{
+    if (postgres_of(db)->has_unchecked) {
+        postgres_await(postgres_of(db));
+    }
+}
+
+static int64_t changes(struct db *db)
+{
+    await(db);
+    return postgres_of(db)->pipeline.changes;
+}
+
+static int64_t own_changes(struct db *db)
+{
+    await(db);
+    return postgres_of(db)->pipeline.total_changes;
+}
+
+static int64_t data_version(struct db *db)
+{
+    return postgres_data_version(postgres_of(db));
+}
+
+static bool in_transaction(const struct db *db)
+{
+    return postgres_of(db)->transaction != TRANSACTION_NONE;
+}
+
+static void interrupt_on(struct db *db, atomic_bool *flag)
+{
+    postgres_of(db)->pipeline.connection.interrupt = flag;
+}
+
+static void disconnect(struct db *db)
+{
+    connection_close(&postgres_of(db)->pipeline.connection);
+    free(postgres_of(db)->url);
+    free(db);
+}
+
+static const struct db_engine engine = {
+    .prepare = prepare,
+    .finalize = finalize,
+    .start = start,
+    .step = step,
+    .reset = reset,
+    .column_int = column_int,
+    .column_text = column_text,
+    .column_blob = column_blob,
+    .column_is_null = column_is_null,
+    .script = script,
+    .changes = changes,
+    .data_version = data_version,
+    .own_changes = own_changes,
+    .in_transaction = in_transaction,
+    .interrupt_on = interrupt_on,
+    .close = disconnect,
+    .await = await,
+};
+
+enum status postgres_open(const struct postgres_options *options, struct db **out, char *why,
+                          size_t why_size)
+{
+    struct postgres *self = xalloc(sizeof *self);
+    self->db.engine = &engine;
+    self->options = *options;
+    self->options.url = self->url = xstrdup(options->url);
+    self->pipeline.connection.interrupt = options->lease_lost;
+    enum status status = postgres_connect(self);
+    if (status != OK) {
+        snprintf(why, why_size, "%s", self->pipeline.connection.problem);
+        disconnect(&self->db);
+        return status;
+    }
+    *out = &self->db;
+    return OK;
+}
+
+bool postgres_is_engine_of(const struct db *db)
+{
+    return db->engine == &engine;
+}
+
+int64_t postgres_round_trips(const struct db *db)
+{
+    return postgres_of(db)->pipeline.round_trips;
+}

@@ -1,0 +1,110 @@
+#include "lib/postgres/lease.h"
+
+#include <stdlib.h>
+
+#include "base/arena.h"
+#include "base/thread.h"
+#include "lib/postgres/connection.h"
+
+#define LOG_MODULE "lease"
+#include "base/log.h"
+
+enum { RENEW_MS = 500, PATIENCE_MS = 4000 };
+
+struct lease {
+    char *url;
+    struct connection connection; /* the thread's, once it runs */
+    struct thread thread;
+    int64_t token; /* 0: not taken */
+    atomic_bool is_lost;
+};
+
+static const char take_sql[] =
+    "SET idle_session_timeout = '5s';"
+    "WITH drawn AS MATERIALIZED (SELECT 1 + floor(random() * 2000000000)::int AS token)"
+    " SELECT CASE WHEN NOT pg_try_advisory_lock(" LOCK_LEADER ") THEN 0"
+    " WHEN pg_try_advisory_lock(" LOCK_TOKEN_CLASS ", token) THEN token ELSE 0 END FROM drawn";
+
+static const char evict_sql[] =
+    "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'"
+    " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+    " AND classid = " LOCK_CLASS " AND objid = " LOCK_FENCED_ID " AND objsubid = 2";
+
+static void *renew(void *ctx)
+{
+    struct lease *lease = ctx;
+    for (;;) {
+        thread_lock(&lease->thread);
+        if (!lease->thread.is_stopping) {
+            (void)thread_sleep_ms(&lease->thread, RENEW_MS);
+        }
+        bool is_stopping = lease->thread.is_stopping;
+        thread_unlock(&lease->thread);
+        /* Closing the connection would free the lock only a moment later. */
+        const char *sql = is_stopping ? "SELECT pg_advisory_unlock_all()" : "SELECT 1";
+        if (connection_run(&lease->connection, sql, NULL) != OK) {
+            LOG_ERR("this process no longer leads: %s", lease->connection.problem);
+            connection_close(&lease->connection);
+            atomic_store(&lease->is_lost, true);
+            return NULL;
+        }
+        if (is_stopping) {
+            return NULL;
+        }
+    }
+}
+
+struct lease *lease_create(const char *url)
+{
+    struct lease *lease = xalloc(sizeof *lease);
+    lease->url = xstrdup(url);
+    lease->connection.patience_ms = PATIENCE_MS;
+    thread_init(&lease->thread);
+    return lease;
+}
+
+enum status lease_take(struct lease *lease, char *why, size_t why_size)
+{
+    struct connection *connection = &lease->connection;
+    enum status status = connection->handle == NULL ? connection_open(connection, lease->url) : OK;
+    status = status == OK ? connection_run(connection, take_sql, &lease->token) : status;
+    if (status == OK && lease->token == 0) {
+        snprintf(why, why_size, "another hub leads on this database");
+        return ERR_BUSY;
+    }
+    status = status == OK ? connection_run(connection, evict_sql, NULL) : status;
+    if (status != OK) {
+        snprintf(why, why_size, "%s", connection->problem);
+    } else if ((status = thread_start(&lease->thread, renew, lease)) != OK) {
+        snprintf(why, why_size, "the thread that keeps the leader's lock cannot be started");
+    }
+    if (status != OK) {
+        connection_close(connection);
+    }
+    return status;
+}
+
+int64_t lease_token(const struct lease *lease)
+{
+    return lease != NULL ? lease->token : 0;
+}
+
+atomic_bool *lease_lost_flag(struct lease *lease)
+{
+    return lease != NULL ? &lease->is_lost : NULL;
+}
+
+bool lease_destroy(struct lease *lease)
+{
+    if (lease == NULL) {
+        return false;
+    }
+    thread_stop(&lease->thread);
+    thread_join(&lease->thread);
+    thread_fini(&lease->thread);
+    connection_close(&lease->connection);
+    bool was_lost = atomic_load(&lease->is_lost);
+    free(lease->url);
+    free(lease);
+    return was_lost;
+}

@@ -1,0 +1,32 @@
+/* Opens a PostgreSQL database (lib/db/db.h). It behaves as SQLite does: one transaction writes at a
+ * time, and the others read a snapshot. A lost connection fails its transaction, and is opened
+ * again for the next one. No statement that writes is ever repeated. */
+#ifndef LIB_POSTGRES_POSTGRES_H
+#define LIB_POSTGRES_POSTGRES_H
+
+#include "lib/db/db.h"
+
+/* Everything is in this schema. Its table database_state has one row, with the caller's `format`.
+ */
+#define POSTGRES_SCHEMA "yizhan"
+
+struct postgres_options {
+    const char *url;
+    bool is_read_only;
+    bool may_create; /* the schema */
+    /* The connection can commit only while this lease is held (lease.h). 0: it needs none. */
+    int64_t lease_token;
+    /* The lease's flag, or NULL. Statements fail once it is set. A writer that loses its connection
+     * sets it, because its process no longer knows what is stored. */
+    atomic_bool *lease_lost;
+};
+
+/* `why` gets one sentence with the remedy. ERR_NOT_FOUND: the schema is not there. */
+enum status postgres_open(const struct postgres_options *options, struct db **out, char *why,
+                          size_t why_size) MUST_CHECK;
+enum status postgres_drop_schema(const char *url, char *why, size_t why_size) MUST_CHECK;
+bool postgres_is_engine_of(const struct db *db);
+/* For tests and benchmarks. */
+int64_t postgres_round_trips(const struct db *db);
+
+#endif
