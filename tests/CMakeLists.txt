@@ -25,7 +25,14 @@ list(FILTER subjects INCLUDE REGEX /)
 foreach(subject ${subjects})
   get_filename_component(folder ${subject} DIRECTORY)
   add_subdirectory(${folder})
+  # `./yizhan test --postgres` runs these with their hubs on PostgreSQL.
+  if(folder MATCHES "^(core/store|features|service|hub)")
+    get_property(names DIRECTORY ${folder} PROPERTY TESTS)
+    list(APPEND on_both_engines ${names})
+  endif()
 endforeach()
+list(JOIN on_both_engines "|" on_both_engines)
+file(WRITE ${PROJECT_BINARY_DIR}/on-both-engines.regex "^(${on_both_engines})$")
 
 # An option they do not know is no folder's name.
 foreach(tool yizhan-gallery run_screens walk yizhan-monkey)

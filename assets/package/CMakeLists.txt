@@ -107,6 +107,7 @@ staff web page, and the administration tool yizhanctl.")
 set(CPACK_DEBIAN_HUB_PACKAGE_DEPENDS "systemd, fonts-noto-cjk, libcurl3-gnutls, ca-certificates")
 set(CPACK_DEBIAN_HUB_PACKAGE_RECOMMENDS
   "systemd-timesyncd | time-daemon, fonts-hanazono, rclone")
+set(CPACK_DEBIAN_HUB_PACKAGE_SUGGESTS "postgresql-client") # It brings libpq and pg_dump.
 
 set(CPACK_DEBIAN_KIOSK_DESCRIPTION
   "Residents book activities, borrow things and ask for help at Yizhan's kiosks.

@@ -23,6 +23,6 @@ endforeach()
 configure_file(content/load/icons.c.in ${generated}/icons.c @ONLY)
 
 yizhan_library(core SOURCES ${generated}/i18n/msg.c ${generated}/icons.c
-  LINKS sqlite image speech base
+  LINKS sqlite postgres image speech base
     PkgConfig::JANSSON PkgConfig::SODIUM PkgConfig::YAML PkgConfig::ZIP PkgConfig::EXPAT)
 add_dependencies(core messages)

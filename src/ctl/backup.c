@@ -5,7 +5,9 @@
 
 #include "core/store/examine.h"
 #include "core/store/gauges.h"
+#include "core/store/location.h"
 #include "ctl/ctl.h"
+#include "ctl/postgres.h"
 #include "ctl/sealed.h"
 #include "service/registry/features.h"
 
@@ -40,7 +42,11 @@ static int write_backup(const struct hub_place *place, struct ctl *ctl, const ch
         damage_advise(place->db, reason, why, sizeof why);
         return ctl_fail(place->program, "no backup was made: %s", why);
     }
-    if (store_backup(ctl->store, target, why, sizeof why) != OK) {
+    if (location_is_postgres(place->db)) {
+        if (ctl_postgres_dump(place->program, place->db, target) != EXIT_SUCCESS) {
+            return EXIT_FAILED;
+        }
+    } else if (store_backup(ctl->store, target, why, sizeof why) != OK) {
         return ctl_fail(place->program, "%s", why);
     }
     printf("%s is %s copy of %s\n", target, is_forced ? "an unchecked" : "a checked", place->db);

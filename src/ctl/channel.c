@@ -12,6 +12,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/hub_data.h"
+#include "core/store/location.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/templates.h"
 
@@ -332,8 +333,9 @@ static int test(struct command *command)
     if (!store_meta_get(command->ctl.store, "hub_key", recorded, sizeof recorded)) {
         return report(ERR_NOT_FOUND, NULL);
     }
-    const char *path =
-        values[KEY] != NULL ? values[KEY] : arena_printf(&command->arena, "%s.key", values[DB]);
+    char beside[PATH_MAX];
+    location_name_file(beside, values[DB], ".key");
+    const char *path = values[KEY] != NULL ? values[KEY] : beside;
     if (hub_data_keys(path, recorded, &command->ctl.env, &keys, why, sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }

@@ -19,33 +19,15 @@
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
 #include "core/store/journal.h"
+#include "core/store/location.h"
 #include "core/store/verify.h"
 #include "ctl/age.h"
 #include "ctl/ctl.h"
+#include "ctl/postgres.h"
+#include "ctl/restoring.h"
 #include "ctl/sealed.h"
 #include "features/notifications/notification.h"
 #include "service/registry/features.h"
-
-struct restoring {
-    struct hub_place place;
-    struct env env;
-    const char *copy;
-    struct sealed sealed;          /* with --recovery */
-    struct buf said;               /* what is told once it is done */
-    char live_hub[META_VALUE_MAX]; /* whose the replaced database is */
-    bool has_kiosks;               /* the replaced database has enrolled some */
-    bool has_others;               /* keys that are not the copy's, and go aside */
-    bool is_keyless;               /* the copy's keys are not here */
-    bool is_stranger;              /* what is replaced is another hub, which has served nobody */
-    char lock_path[PATH_MAX];
-    char fresh[PATH_MAX]; /* the copy of the copy, beside the database */
-    char aside[PATH_MAX]; /* what is replaced */
-    int lock;
-    int64_t first; /* number that the replaced database has not given; 0: none is there */
-    bool is_old;   /* the copy as it is, without what was done since */
-    char journal[PATH_MAX];
-    char beside[PATH_MAX]; /* where the keys are unless they are named */
-};
 
 static bool write_all(int fd, const char *data, size_t len)
 {
@@ -144,6 +126,12 @@ static int take_copy(const struct restoring *r)
                         "%s is empty; expected a copy that yizhanctl backup has "
                         "written. Nothing was changed",
                         r->copy);
+    }
+    if (ctl_postgres_is_dump(r->copy)) {
+        return ctl_fail(
+            r->place.program,
+            "%s is a backup of a hub on PostgreSQL; give an empty PostgreSQL database with --db. Nothing was changed",
+            r->copy);
     }
     unlink(r->fresh);
     remove_logs(r->fresh); /* of a restore that was killed */
@@ -305,7 +293,7 @@ static int catch_up(struct restoring *r, struct store *store)
     age_put_copy(store, now, &r->said);
     if (live != NULL) {
         age_put_against(store, live, "the replaced database", &r->said);
-    } else {
+    } else if (!location_is_postgres(r->place.db)) {
         buf_puts(
             &r->said,
             r->is_stranger
@@ -340,7 +328,7 @@ static int catch_up(struct restoring *r, struct store *store)
 }
 
 /* Opens the copy as the hub would, which also brings an older one up to date, and reads it all. */
-static int check_fresh(struct restoring *r)
+int restoring_check_fresh(struct restoring *r)
 {
     char why[CTL_WHY_SIZE] = "";
     struct store *store = NULL;
@@ -353,7 +341,7 @@ static int check_fresh(struct restoring *r)
                                     .is_locked = true};
     int exit_status = EXIT_SUCCESS;
     enum status status = store_open(&options, &store, why, sizeof why);
-    if (status == OK) {
+    if (status == OK && !location_is_postgres(r->fresh)) {
         status = store_verify(store, why, sizeof why);
     }
     if (status == ERR_FULL || status == ERR_IO) {
@@ -462,7 +450,12 @@ static int swap(const struct restoring *r)
     if (had_one) {
         printf("what it replaced is %s\n", r->aside);
     }
-    exit_status = sealed_commit(&r->place, &r->sealed);
+    return restoring_finish(r);
+}
+
+int restoring_finish(const struct restoring *r)
+{
+    int exit_status = sealed_commit(&r->place, &r->sealed);
     fputs(r->said.data, stdout);
     if (r->is_keyless) {
         printf("the hub cannot start yet: put its key file at %s, or fetch %s.key.sealed and "
@@ -483,7 +476,8 @@ static int restore(struct restoring *r, const char *code)
     place_name_file(r->fresh, r->place.db, ".restoring");
     place_name_file(r->beside, r->place.db, ".key");
     journal_path(r->place.db, r->journal);
-    snprintf(r->aside, sizeof r->aside, "%s" STORE_REPLACED "%.19s", r->place.db, now);
+    place_name_file(r->aside, r->place.db, STORE_REPLACED);
+    snprintf(r->aside + strlen(r->aside), sizeof r->aside - strlen(r->aside), "%.19s", now);
     r->place.key = r->place.key != NULL ? r->place.key : r->beside;
     if (code != NULL && sealed_open(r->place.program, r->copy, code, &r->sealed) != 0) {
         return EXIT_FAILED;
@@ -500,6 +494,9 @@ static int restore(struct restoring *r, const char *code)
             r->lock_path);
     }
     place_give_file(&r->place, r->lock, r->lock_path);
+    if (location_is_postgres(r->place.db)) {
+        return restoring_run_on_postgres(r);
+    }
     int exit_status = take_copy(r);
     if (exit_status == EXIT_SUCCESS) {
         exit_status = sealed_stage(&r->place, &r->sealed);
@@ -508,7 +505,7 @@ static int restore(struct restoring *r, const char *code)
         exit_status = settle_live(r);
     }
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = check_fresh(r);
+        exit_status = restoring_check_fresh(r);
     }
     if (exit_status == EXIT_SUCCESS) {
         exit_status = swap(r);

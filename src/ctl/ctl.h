@@ -64,6 +64,8 @@ enum ctl_presence {
 /* Opens the hub's database; 0, or the exit status after a sentence was printed. */
 int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path,
              enum ctl_presence presence, enum store_access access);
+/* True also if that cannot be told; ctl_open then gives the reason. */
+bool ctl_has_database(const char *db_path);
 void ctl_close(struct ctl *ctl);
 
 /* The row of a command's options, and what it says; without a value (NULL) the locale says it.
@@ -82,7 +84,7 @@ struct addresses;
 int ctl_take_addresses(const struct program *program, const char *const *urls,
                        struct addresses *out);
 
-/* A path, not a URL, or the exit status after a sentence. */
+/* 0 for a path or a PostgreSQL URL, or else the exit status after a sentence. */
 int ctl_check_path(const struct program *program, const char *db_path);
 /* "PROGRAM: sentence" on stderr; returns EXIT_FAILED. */
 int ctl_fail(const struct program *program, const char *format, ...)

@@ -13,6 +13,7 @@
 #include "core/store/examine.h"
 #include "core/store/gauges.h"
 #include "core/store/journal.h"
+#include "core/store/location.h"
 #include "core/store/replica.h"
 #include "ctl/hub_service.h"
 #include "ctl/sealed.h"
@@ -98,7 +99,7 @@ static bool check_database_file(struct doctor *doctor)
         return false;
     }
     enum fault fault = fault_find(doctor->db, NULL);
-    int64_t free_bytes = file_disk_free(doctor->db);
+    int64_t free_bytes = location_is_postgres(doctor->db) ? -1 : file_disk_free(doctor->db);
     const char *free_mib = text_number(&doctor->arena, free_bytes / (1 << 20));
     if (fault != FAULT_NONE) {
         report(doctor, fault == FAULT_DISK_LOW ? WARNING : PROBLEM,
@@ -270,6 +271,12 @@ static void check_kiosk_address(struct doctor *doctor)
     }
     struct probe_result result =
         probe_run(&doctor->curl, &(struct probe){.url = join_url(doctor, base, LINE_PATH)});
+    if (result.outcome != PROBE_ANSWERED && addresses.reserve[0] != '\0' &&
+        location_is_postgres(doctor->db)) {
+        base = addresses.reserve; /* The other hub may lead. */
+        result =
+            probe_run(&doctor->curl, &(struct probe){.url = join_url(doctor, base, LINE_PATH)});
+    }
     enum line_heard heard = line_hub_key(doctor->ctl.store, NULL, hub_key)
                                 ? line_word_read(hub_key, result.body, strlen(result.body), &word)
                                 : LINE_UNPROVED;
@@ -294,8 +301,10 @@ static void check_staff_page(struct doctor *doctor)
         report(doctor, PROBLEM, TEXT(doctor, MSG_DOCTOR_PAGE_OFF, page.problem),
                PLAIN(doctor, MSG_DOCTOR_PAGE_DO));
     } else if (page.url[0] != '\0') {
+        /* On PostgreSQL, the leader's certificate may be on another machine. */
+        bool has_certificate = !location_is_postgres(doctor->db);
         struct probe_result result =
-            probe_run(&doctor->curl, &(struct probe){page.url, true, page.certificate});
+            probe_run(&doctor->curl, &(struct probe){page.url, has_certificate, page.certificate});
         report_probe(doctor, page.url, &result, MSG_DOCTOR_CERTIFICATE_OWN_DO);
     }
 }

@@ -11,6 +11,7 @@
 #include "core/fleet/manage.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
+#include "core/store/location.h"
 #include "ctl/code.h"
 #include "ctl/ctl.h"
 #include "service/sync/identity.h"
@@ -105,7 +106,7 @@ static int enroll(const struct program *program, const char *db_path, const char
         return options_complain(program, "--station “%s”: expected at most %d of a–z, 0–9 and -",
                                 station, STATION_ID_SIZE - 1);
     }
-    snprintf(beside, sizeof beside, "%s.key", db_path);
+    location_name_file(beside, db_path, ".key");
     /* A new one would have no address for the code. */
     int exit_status = ctl_open(&ctl, program, db_path, has_code ? CTL_MUST_EXIST : CTL_MAY_CREATE,
                                STORE_READ_WRITE);

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/str.h"
+#include "core/store/location.h"
 #include "ctl/installation.h"
 
 enum status hub_service_find(const char *db, const char *key, struct arena *arena,
@@ -21,7 +22,9 @@ enum status hub_service_find(const char *db, const char *key, struct arena *aren
         status = hub_conf_read(arena, out->conf_path, &out->conf);
     }
     key = key != NULL ? key : hub_conf_get_option(&out->conf, "--key");
-    out->key = key != NULL ? key : arena_printf(arena, "%s.key", db);
+    char beside[PATH_MAX];
+    location_name_file(beside, db, ".key");
+    out->key = key != NULL ? key : arena_strdup(arena, beside);
     return status;
 }
 

@@ -169,7 +169,7 @@ static int load(struct publishing *publishing, const char *dir, const char *cons
                                 "--remove-station cannot be combined with --from or --until");
     }
     int wrong = dated_take_span(publishing, values[FROM], values[UNTIL], &span);
-    bool is_new = !is_dated && access(values[OPTION_DB], F_OK) != 0;
+    bool is_new = !is_dated && !ctl_has_database(values[OPTION_DB]);
     if (wrong == EXIT_SUCCESS && !is_new) {
         wrong = publishing_open(publishing, values[OPTION_DB], CTL_MUST_EXIST);
     }

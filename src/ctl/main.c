@@ -9,10 +9,12 @@
 #include "base/version.h"
 #include "core/crypto/json_wipe.h"
 #include "core/i18n/text.h"
+#include "core/store/location.h"
 #include "ctl/api.h"
 #include "ctl/channel.h"
 #include "ctl/ctl.h"
 #include "ctl/installation.h"
+#include "ctl/postgres.h"
 #include "ctl/remote.h"
 #include "ctl/sensors.h"
 #include "ctl/update.h"
@@ -39,6 +41,8 @@ static const struct command {
      ctl_restore},
     {MSG_CTL_GROUP_BACKUPS, "recovery", "--db PATH", MSG_CTL_COMMAND_RECOVERY, ctl_recovery},
     {MSG_CTL_GROUP_BACKUPS, "rebuild", "--db PATH", MSG_CTL_COMMAND_REBUILD, ctl_rebuild},
+    {MSG_CTL_GROUP_BACKUPS, "migrate", "--db PATH --to URL|FILE", MSG_CTL_COMMAND_MIGRATE,
+     ctl_migrate},
 
     {MSG_CTL_GROUP_KIOSKS, "enroll", "--db PATH --station ID [--qr]", MSG_CTL_COMMAND_ENROLL,
      ctl_enroll},
@@ -150,6 +154,9 @@ int main(int argc, char **argv)
 {
     json_wipe_install();
     const char *word = argc > 1 ? argv[1] : NULL;
+    for (int i = 1; i < argc; i++) {
+        location_hide_password(argv[i]);
+    }
     log_set_level(LOG_LEVEL_ERROR);
     umask(077); /* databases and copies are nobody else's business */
     if (word != NULL && str_equal(word, "--help")) {

@@ -15,7 +15,9 @@
 #include "core/staff/member.h"
 #include "core/store/damage.h"
 #include "core/store/journal.h"
+#include "core/store/location.h"
 #include "ctl/ctl.h"
+#include "lib/postgres/postgres.h"
 #include "service/registry/features.h"
 
 int ctl_fail(const struct program *program, const char *format, ...)
@@ -38,17 +40,26 @@ const char *ctl_advise_writing(int error)
 
 int ctl_check_path(const struct program *program, const char *db_path)
 {
-    if (strstr(db_path, "://") != NULL) {
-        return options_complain(
-            program,
-            "this build supports only SQLite; expected --db PATH, the path of a SQLite file");
-    }
-    return EXIT_SUCCESS;
+    const char *problem = location_check(db_path);
+    return problem != NULL ? options_complain(program, "--db: %s", problem) : EXIT_SUCCESS;
 }
 
 static bool is_there(const char *path)
 {
     return access(path, F_OK) == 0;
+}
+
+bool ctl_has_database(const char *db_path)
+{
+    char url[LOCATION_URL_SIZE], why[CTL_WHY_SIZE];
+    struct db *db = NULL;
+    if (!location_find_url(db_path, url)) {
+        return is_there(db_path);
+    }
+    enum status status =
+        postgres_open(&(struct postgres_options){.url = url}, &db, why, sizeof why);
+    db_close(db);
+    return status != ERR_NOT_FOUND;
 }
 
 /* Reading alone cannot bring an older database up to date, and whoever asks for its state after an
@@ -76,7 +87,7 @@ int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path
     if (wrong != EXIT_SUCCESS) {
         return wrong;
     }
-    bool is_new = !is_there(db_path);
+    bool is_new = !location_is_url(db_path) && !is_there(db_path);
     if (presence != CTL_MAY_CREATE && is_new) {
         return ctl_fail(program, "there is no database at %s", db_path);
     }
@@ -91,6 +102,7 @@ int ctl_open(struct ctl *ctl, const struct program *program, const char *db_path
                                     .role = STORE_HUB,
                                     .access = access,
                                     .env = &ctl->env,
+                                    .must_exist = presence != CTL_MAY_CREATE,
                                     .leaves_log = true, /* to the hub, or to the last to close */
                                     .older = presence == CTL_AS_IT_IS ? STORE_OLDER_STAYS
                                                                       : STORE_OLDER_UPGRADED};

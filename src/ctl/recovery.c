@@ -92,7 +92,7 @@ int ctl_recovery(int argc, char **argv)
     if (exit_status != EXIT_SUCCESS) {
         return exit_status;
     }
-    if (access(values[DB], F_OK) != 0) {
+    if (!ctl_has_database(values[DB])) {
         return ctl_fail(&program, "there is no database at %s: start the hub once", values[DB]);
     }
     place_name_file(path, values[DB], ".recovery");

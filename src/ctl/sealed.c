@@ -11,6 +11,7 @@
 
 #include "base/file.h"
 #include "base/str.h"
+#include "core/store/location.h"
 
 enum { PART_MAX = 16 * 1024, SEALED_MAX = 8 * PART_MAX, LINE_SIZE = 256 };
 enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) };
@@ -34,8 +35,7 @@ static bool is_there(const char *path)
 
 void place_name_file(char out[PATH_MAX], const char *path, const char *ending)
 {
-    /* The kernel takes no path of PATH_MAX bytes, so nothing that could be opened is cut. */
-    snprintf(out, PATH_MAX, "%.*s%.15s", PATH_MAX - 16, path, ending);
+    location_name_file(out, path, ending);
 }
 
 static void name_part(const struct hub_place *place, int part, char out[PATH_MAX])
@@ -57,9 +57,10 @@ static void name_staged(const struct hub_place *place, int part, char out[PATH_M
 
 void place_give_file(const struct hub_place *place, int fd, const char *path)
 {
-    char folder[PATH_MAX];
+    char db[PATH_MAX], folder[PATH_MAX + 1];
     struct stat owner;
-    const char *db = place->db, *slash = strrchr(db, '/');
+    location_name_file(db, place->db, "");
+    const char *slash = strrchr(db, '/');
     snprintf(folder, sizeof folder, "%.*s.", slash != NULL ? (int)(slash + 1 - db) : 0, db);
     if (geteuid() == 0 && (stat(db, &owner) == 0 || stat(folder, &owner) == 0) &&
         fchown(fd, owner.st_uid, owner.st_gid) != 0) {

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/fleet/trouble.h"
+#include "core/store/location.h"
 #include "hub/http/http_listen.h"
 
 #define LOG_MODULE "hub"
@@ -39,11 +40,12 @@ static enum status try_address(struct http_address address, char *why, size_t wh
 static enum status open_authority(struct counter_port *port, const struct http_address *address,
                                   char *why, size_t why_size)
 {
-    char beside[PATH_MAX], folder[PATH_MAX] = "";
-    bool is_relative = port->db[0] != '/' && getcwd(folder, sizeof folder) != NULL;
-    snprintf(beside, sizeof beside, "%s.key", port->db);
-    snprintf(port->authority, sizeof port->authority, "%s%s%s.counter.crt",
-             is_relative ? folder : "", is_relative ? "/" : "", port->db);
+    char beside[PATH_MAX], authority[PATH_MAX], folder[PATH_MAX] = "";
+    location_name_file(beside, port->db, ".key");
+    location_name_file(authority, port->db, ".counter.crt");
+    bool is_relative = authority[0] != '/' && getcwd(folder, sizeof folder) != NULL;
+    snprintf(port->authority, sizeof port->authority, "%s%s%s", is_relative ? folder : "",
+             is_relative ? "/" : "", authority);
     return tls_counter_open(port->key != NULL ? port->key : beside, port->authority, address,
                             port->env, &port->tls, why, why_size);
 }

@@ -73,6 +73,19 @@ static void send_answer(struct passage *passage, int pause_ms)
     arena_fini(&arena);
 }
 
+static void answer_busy(struct passage *passage)
+{
+    passage->call.answer = (struct http_answer){0};
+    if (passage->route->service->answer_busy != NULL) {
+        passage->route->service->answer_busy(&passage->call);
+    } else {
+        (void)route_answer(&passage->call, 503, "text/plain; charset=utf-8",
+                           "too much at once, try again\n");
+    }
+    passage->call.answer.retry_after_s = RETRY_S;
+    send_answer(passage, passage->route->service->refusal_pause_ms);
+}
+
 /* ---- after the writer ---- */
 
 static void run_finish(struct reader_job *step, struct store *reader)
@@ -80,7 +93,14 @@ static void run_finish(struct reader_job *step, struct store *reader)
     struct passage *passage = PASSAGE_OF(step, step);
     read_clock(&passage->call);
     store_hold(reader);
+    int64_t outages = store_outages(reader);
     passage->route->finish(&passage->call, reader);
+    if (store_outages(reader) != outages && passage->call.outcome == ROUTE_RECORDED) {
+        /* The answer may lack something, so the sender is asked to send the same again. */
+        passage->call.outcome = ROUTE_UNRECORDED;
+        passage->call.answer = (struct http_answer){0};
+        passage->route->finish(&passage->call, reader);
+    }
     store_let_go(reader);
     send_answer(passage, 0);
 }
@@ -102,7 +122,7 @@ static void on_committed(struct shell_job *job, const struct hub_answer *answer)
     struct passage *passage = PASSAGE_OF(job, job);
     atomic_fetch_sub(&passage->service->writing, 1);
     if (answer->http_status != 200) {
-        finish(passage, ROUTE_NOT_STORED);
+        finish(passage, answer->may_be_stored ? ROUTE_UNRECORDED : ROUTE_NOT_STORED);
         return;
     }
     passage->waiter.done = on_recorded;
@@ -138,10 +158,13 @@ static void run_read(struct reader_job *step, struct store *reader)
     wait_in_lane(passage->route->service->read_gap_ms);
     read_clock(&passage->call);
     store_hold(reader);
+    int64_t outages = store_outages(reader);
     enum route_next next = passage->route->read(&passage->call, reader);
     store_let_go(reader);
     assert(next != ROUTE_READS);
-    if (next == ROUTE_CHANGES) {
+    if (store_outages(reader) != outages) {
+        answer_busy(passage);
+    } else if (next == ROUTE_CHANGES) {
         begin_change(passage);
     } else {
         send_answer(passage, 0);
@@ -165,18 +188,6 @@ static struct open_service *find_service(struct dispatch *dispatch,
         }
     }
     return NULL;
-}
-
-static void answer_busy(struct passage *passage)
-{
-    if (passage->route->service->answer_busy != NULL) {
-        passage->route->service->answer_busy(&passage->call);
-    } else {
-        (void)route_answer(&passage->call, 503, "text/plain; charset=utf-8",
-                           "too much at once, try again\n");
-    }
-    passage->call.answer.retry_after_s = RETRY_S;
-    send_answer(passage, passage->route->service->refusal_pause_ms);
 }
 
 void dispatch_handle(struct dispatch *dispatch, const struct route *route,

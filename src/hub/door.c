@@ -12,6 +12,7 @@
 #include "hub/asked.h"
 #include "hub/figures_job.h"
 #include "hub/metrics.h"
+#include "hub/standby.h"
 #include "hub/web/draft_forms.h"
 #include "hub/web/html.h"
 
@@ -37,6 +38,7 @@ struct caller {
     struct caller *next;
     int64_t since_ms;
     bool is_stored;
+    bool must_repeat; /* The database server has failed meanwhile. */
 };
 
 struct callers {
@@ -123,6 +125,17 @@ void door_answer_pulse(void *request, const char *text)
     send_answer(caller->door, caller->request, &answer);
 }
 
+/* After an unconfirmed commit a new form would make a second op, but the same one counts once. */
+static void answer_caller(struct caller *caller, const struct counter_answer *answer)
+{
+    if (caller->must_repeat) {
+        count(caller->door, 503);
+        standby_ask_to_reload(caller->request);
+    } else {
+        send_answer(caller->door, caller->request, answer);
+    }
+}
+
 typedef void end_job(struct counter_job *job, bool is_stored, struct arena *arena,
                      struct counter_answer *answer);
 
@@ -132,7 +145,7 @@ static void end_with(struct caller *caller, end_job *end)
     struct arena arena = {0};
     struct counter_answer answer;
     end(&caller->work, caller->is_stored, &arena, &answer);
-    send_answer(caller->door, caller->request, &answer);
+    answer_caller(caller, &answer);
     arena_wipe(&arena);
     arena_fini(&arena);
 }
@@ -224,14 +237,18 @@ static void run_read(struct reader_job *step, struct store *reader)
 {
     struct caller *caller = caller_of(step);
     struct arena_budget budget;
+    int64_t outages = store_outages(reader);
     store_hold(reader);
     (void)store_catalogue(reader); /* the store keeps it, so it must not be cut short */
     arena_budget_begin(&budget, ARENA_BUDGET_USUAL);
     caller->work.next = caller->work.read(&caller->work, reader);
     arena_budget_end();
     store_let_go(reader);
+    caller->must_repeat = store_outages(reader) != outages;
     if (budget.is_spent) {
         LOG_WARN("gave up a job of the staff web page, because it needs too much memory");
+        give_up(caller);
+    } else if (caller->must_repeat) {
         give_up(caller);
     } else if (caller->work.next == COUNTER_CHANGES) {
         begin_change(caller);
@@ -400,6 +417,7 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
     struct caller *caller = (struct caller *)job;
     submit_change(caller->door, pass_place_on(caller->door));
     caller->is_stored = answer->http_status == 200;
+    caller->must_repeat = answer->may_be_stored;
     if (caller->is_stored && caller->work.next == COUNTER_READS) {
         begin_read(caller);
     } else {
@@ -432,16 +450,22 @@ static void run_ask(struct reader_job *step, struct store *reader)
     struct caller *caller = caller_of(step);
     struct arena arena = {0};
     struct counter_answer answer;
+    int64_t outages = store_outages(reader);
     store_hold(reader);
     enum counter_next next =
         counter_ask(caller->door->counter, reader, &arena, &caller->asked, &caller->work, &answer);
     store_let_go(reader);
+    caller->must_repeat = store_outages(reader) != outages;
+    if (caller->must_repeat && next != COUNTER_ANSWERS && next != COUNTER_WRITES) {
+        counter_drop(&caller->work, &arena, &answer);
+        next = COUNTER_ANSWERS;
+    }
     switch (next) {
     case COUNTER_ANSWERS:
         if (answer.waits != NULL) {
             pulses_hold(caller->door->pulses, answer.waits, caller);
         } else {
-            send_answer(caller->door, caller->request, &answer);
+            answer_caller(caller, &answer);
         }
         break;
     case COUNTER_UNLOCKS:

@@ -1,4 +1,4 @@
-/* yizhan-hub: options, wiring, and the wait for a signal. */
+/* yizhan-hub: wiring, and the wait for a signal. */
 #include <limits.h>
 #include <semaphore.h>
 #include <signal.h>
@@ -16,6 +16,7 @@
 #include "core/crypto/member.h"
 #include "core/crypto/ticket.h"
 #include "core/store/journal.h"
+#include "core/store/location.h"
 #include "core/store/replica.h"
 #include "features/requests/jot_repair.h"
 #include "hub/census_job.h"
@@ -23,7 +24,6 @@
 #include "hub/dispatch.h"
 #include "hub/door.h"
 #include "hub/http/http.h"
-#include "hub/http/http_client.h"
 #include "hub/http/http_listen.h"
 #include "hub/readers.h"
 #include "hub/recorder.h"
@@ -31,7 +31,9 @@
 #include "hub/route_table.h"
 #include "hub/routes.h"
 #include "hub/sender.h"
+#include "hub/settings.h"
 #include "hub/shell.h"
+#include "hub/standby.h"
 #include "hub/tls/tls.h"
 #include "hub/tls/tls_counter.h"
 #include "hub/web/counter.h"
@@ -44,139 +46,6 @@
 #include "base/log.h"
 
 enum { WHY_SIZE = 768 };
-
-enum value {
-    VALUE_DB,
-    VALUE_LISTEN,
-    VALUE_TLS,
-    VALUE_COUNTER,
-    VALUE_CONTENT,
-    VALUE_PUBLIC_URL,
-    VALUE_PUBLIC_LISTEN,
-    VALUE_PROXY,
-    VALUE_PHONES,
-    VALUE_KEY,
-    VALUES_LEN
-};
-
-static const struct program_option options[VALUES_LEN] = {
-    [VALUE_DB] = {"--db", "PATH", "the SQLite database file; created if missing", OPTION_REQUIRED},
-    [VALUE_LISTEN] = {"--listen", "HOST:PORT",
-                      "plain HTTP address, for this machine and its proxy; port 0 picks a free "
-                      "port",
-                      OPTION_REQUIRED},
-    [VALUE_TLS] = {"--tls", "HOST:PORT", "HTTPS address for kiosks on other machines",
-                   OPTION_OPTIONAL},
-    [VALUE_COUNTER] = {"--counter", "HOST:PORT",
-                       "HTTPS address of the staff web page; see yizhanctl counter",
-                       OPTION_OPTIONAL},
-    [VALUE_CONTENT] = {"--content", "DIR",
-                       "the content directory (kiosk-config); loaded if the database is empty",
-                       OPTION_OPTIONAL},
-    [VALUE_PUBLIC_URL] = {"--public-url", "URL", "the base URL for the QR codes on slips",
-                          OPTION_OPTIONAL},
-    [VALUE_PUBLIC_LISTEN] = {"--public-listen", "HOST:PORT",
-                             "plain HTTP address that serves only the public pages, for a proxy",
-                             OPTION_OPTIONAL},
-    [VALUE_PROXY] = {"--proxy", "ADDRESS",
-                     "a proxy on another machine whose X-Forwarded-For header is believed",
-                     OPTION_OPTIONAL},
-    [VALUE_PHONES] = {"--phones", "on|off",
-                      "whether visitors may act from their own phones (default: off)",
-                      OPTION_OPTIONAL},
-    [VALUE_KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
-};
-
-static const struct program program = {
-    .name = "yizhan-hub",
-    .purpose =
-        "Runs the hub: the central database that the kiosks of a community's stations sync with.",
-    .options = options,
-    .options_len = VALUES_LEN,
-};
-
-struct settings {
-    const char *db, *content, *key, *counter;
-    struct http_address address, tls_address, public_address;
-    bool has_tls, has_public, takes_phones;
-    uint64_t proxy;
-    char public_url[PUBLIC_URL_MAX + 1];
-};
-
-static bool is_directory(const char *path)
-{
-    struct stat info;
-    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
-}
-
-static int take_address(const char *option, const char *text, struct http_address *out)
-{
-    if (!http_address_parse(text, out)) {
-        return options_complain(&program,
-                                "%s “%s”: expected HOST:PORT, such as 127.0.0.1:8080 or [::1]:0, "
-                                "with a numeric HOST",
-                                option, text);
-    }
-    return 0;
-}
-
-static int take_public(const char *const *values, struct settings *out)
-{
-    const char *phones = values[VALUE_PHONES], *proxy = values[VALUE_PROXY];
-    out->takes_phones = phones != NULL && str_equal(phones, "on");
-    if (phones != NULL && !out->takes_phones && !str_equal(phones, "off")) {
-        return options_complain(&program, "--phones “%s”: expected on or off", phones);
-    }
-    if (proxy != NULL && !http_client_parse(proxy, &out->proxy)) {
-        return options_complain(&program, "--proxy “%s”: expected an IP address, such as 10.0.0.2",
-                                proxy);
-    }
-    out->has_public = values[VALUE_PUBLIC_LISTEN] != NULL;
-    return out->has_public
-               ? take_address("--public-listen", values[VALUE_PUBLIC_LISTEN], &out->public_address)
-               : 0;
-}
-
-/* 0, or the exit status after a sentence was printed. */
-static int settings_take(const char *const *values, struct settings *out)
-{
-    const char *url = values[VALUE_PUBLIC_URL];
-    *out = (struct settings){
-        .db = values[VALUE_DB], .content = values[VALUE_CONTENT], .key = values[VALUE_KEY]};
-    if (strstr(out->db, "://") != NULL) {
-        return options_complain(
-            &program,
-            "this build supports only SQLite; expected --db PATH, the path of a SQLite file");
-    }
-    if (is_directory(out->db)) {
-        return options_complain(&program,
-                                "%s is a directory; expected --db PATH, the path of a "
-                                "SQLite file",
-                                out->db);
-    }
-    out->has_tls = values[VALUE_TLS] != NULL;
-    int wrong = take_address("--listen", values[VALUE_LISTEN], &out->address);
-    if (wrong == 0 && out->has_tls) {
-        wrong = take_address("--tls", values[VALUE_TLS], &out->tls_address);
-    }
-    out->counter = values[VALUE_COUNTER];
-    wrong = wrong != 0 ? wrong : take_public(values, out);
-    if (wrong != 0) {
-        return wrong;
-    }
-    if (out->content != NULL && !is_directory(out->content)) {
-        return options_complain(
-            &program, "--content “%s”: expected a content directory, such as kiosk-config",
-            out->content);
-    }
-    if (!public_url_normalise(url != NULL ? url : public_url_none, out->public_url)) {
-        return options_complain(&program,
-                                "--public-url “%s”: expected http:// or https:// and a host, at "
-                                "most %d characters of A–Z 0–9 and $%%*+-./:",
-                                url, PUBLIC_URL_MAX);
-    }
-    return 0;
-}
 
 /* What asks it to end is taken by sigwait, in one place; every thread made later inherits this. */
 static void set_signals(sigset_t *out)
@@ -215,7 +84,7 @@ static enum status open_tls(struct hub_data *data, const struct settings *settin
                             const struct env *env, struct running *out, char *why, size_t why_size)
 {
     char beside[PATH_MAX];
-    snprintf(beside, sizeof beside, "%s.key", settings->db);
+    location_name_file(beside, settings->db, ".key");
     enum status status = hub_tls_open(settings->key != NULL ? settings->key : beside, data->store,
                                       env, &out->tls, why, why_size);
     if (status == OK) {
@@ -275,20 +144,29 @@ static bool note_counter(struct running *running)
     return note.is_stored;
 }
 
-/* Meanwhile it tries again to open the staff web page, if that has failed. */
-static void wait_for_signal(struct running *running, bool is_noted, const sigset_t *signals)
+/* Returns false if the lease was lost first. Meanwhile it tries again to open the staff web page,
+ * if that has failed. */
+static bool wait_for_signal(struct running *running, bool is_noted, struct lease *lease,
+                            const sigset_t *signals)
 {
-    const struct timespec pause = {.tv_sec = COUNTER_PORT_RETRY_S};
+    enum { LOOKS_A_SECOND = 5 };
+    const struct timespec pause = {.tv_nsec = 1000000000 / LOOKS_A_SECOND};
     int number = 0;
-    while (running->port.problem[0] != '\0' || !is_noted) {
+    for (int64_t looks = 1; lease != NULL || running->port.problem[0] != '\0' || !is_noted;
+         looks++) {
         if (sigtimedwait(signals, NULL, &pause) > 0) {
-            return;
+            return true;
         }
-        if (counter_port_open(&running->port) || !is_noted) {
+        if (lease != NULL && atomic_load(lease_lost_flag(lease))) {
+            return false;
+        }
+        if (looks % (COUNTER_PORT_RETRY_S * LOOKS_A_SECOND) == 0 &&
+            (counter_port_open(&running->port) || !is_noted)) {
             is_noted = note_counter(running);
         }
     }
     sigwait(signals, &number);
+    return true;
 }
 
 static enum status listen_everywhere(const struct settings *settings, struct running *out,
@@ -373,7 +251,8 @@ static enum status running_start(struct hub_data *data, const struct settings *s
                                     .path = settings->db,
                                     .role = STORE_HUB,
                                     .env = env,
-                                    .is_locked = true};
+                                    .is_locked = true,
+                                    .lease = data->lease};
     if (status == OK && public_switch_set(data->store, settings->takes_phones) != OK) {
         snprintf(why, why_size, "the database cannot be written");
         status = ERR_IO;
@@ -390,7 +269,9 @@ static enum status running_start(struct hub_data *data, const struct settings *s
         return status;
     }
     census_job_attach(&out->census, out->hub, out->readers);
-    shell_init(out->hub, data->store, env, &shell_limits_usual, &out->shell);
+    struct shell_limits limits = shell_limits_usual;
+    limits.has_server = data->lease != NULL;
+    shell_init(out->hub, data->store, env, &limits, &out->shell);
     status = sender_init(out->shell, &data->keys, env, settings->db, &out->sender);
     if (status != OK) {
         snprintf(why, why_size, "no more files can be opened");
@@ -486,30 +367,24 @@ static void print_addresses(const struct running *running)
     fflush(stdout);
 }
 
-static int run(const struct settings *settings, const sigset_t *signals)
+/* Serves until a signal sets *is_asked_to_end, or until the lease is lost. SQLite needs no lease.
+ */
+static enum status serve(const struct settings *settings, const struct env *env,
+                         struct lease *lease, const sigset_t *signals, bool *is_asked_to_end,
+                         char why[WHY_SIZE])
 {
-    char why[WHY_SIZE] = "";
-    struct env env;
     struct hub_data data = {.lock = -1};
     struct running running = {0};
-    enum status status = env_real_init(&env);
-    if (status != OK) {
-        snprintf(why, sizeof why, "the crypto library cannot be initialised");
-        goto out;
-    }
-    if (env.wall(env.ctx) < EARLIEST_CLOCK) {
-        LOG_WARN("this machine's clock shows a date before 2026; correct it, because bookings "
-                 "depend on it");
-    }
-    status = journal_check_not_alone(settings->db, why, sizeof why);
+    enum status status = journal_check_not_alone(settings->db, why, WHY_SIZE);
     if (status == OK) {
-        status = hub_data_open(settings->db, settings->key, &env, &data, why, sizeof why);
+        status =
+            hub_data_open_leased(settings->db, settings->key, lease, env, &data, why, WHY_SIZE);
     }
     if (status == OK && hub_data_wants_content(&data, settings->content)) {
-        status = hub_data_content(&data, settings->content, settings->db, &env, why, sizeof why);
+        status = hub_data_content(&data, settings->content, settings->db, env, why, WHY_SIZE);
     }
     if (status == OK) {
-        status = running_start(&data, settings, &env, &running, why, sizeof why);
+        status = running_start(&data, settings, env, &running, why, WHY_SIZE);
     }
     if (status != OK) {
         goto out;
@@ -523,35 +398,73 @@ static int run(const struct settings *settings, const sigset_t *signals)
     }
     bool is_noted = note_counter(&running);
     routes_set_starting(running.routes, false);
+    if (lease != NULL) {
+        LOG_INFO("this hub leads now");
+    }
     print_addresses(&running);
     service_tell_ready();
-    wait_for_signal(&running, is_noted, signals);
-    LOG_INFO("stopping");
+    *is_asked_to_end = wait_for_signal(&running, is_noted, lease, signals);
+    LOG_INFO("%s", *is_asked_to_end ? "stopping" : "going back to standing by");
 out:
     running_end(&running);
     hub_data_close(&data);
-    if (status != OK) {
-        fprintf(stderr, "%s: %s\n", program.name, why);
+    return status;
+}
+
+/* Each time as the leader is a fresh start, because nothing in memory can be trusted once another
+ * hub has written, or another database server has taken over. */
+static enum status serve_in_turns(const char *url, struct standby *standby, char why[WHY_SIZE])
+{
+    enum status status = OK;
+    while (status == OK && !standby->is_asked_to_end) {
+        struct lease *lease = lease_create(url);
+        status = standby_wait(standby, lease, why, WHY_SIZE);
+        if (status == OK && !standby->is_asked_to_end) {
+            status = serve(standby->settings, standby->env, lease, standby->signals,
+                           &standby->is_asked_to_end, why);
+        }
+        if (lease_destroy(lease) && status != OK) {
+            LOG_WARN("the database went away while this hub was starting: %s", why);
+            status = OK;
+        }
     }
-    return status == OK ? EXIT_SUCCESS : EXIT_FAILED;
+    return status;
+}
+
+static enum status run(const struct settings *settings, const sigset_t *signals, char why[WHY_SIZE])
+{
+    char url[LOCATION_URL_SIZE];
+    struct env env;
+    struct standby standby = {.settings = settings, .env = &env, .signals = signals};
+    enum status status = env_real_init(&env);
+    if (status != OK) {
+        snprintf(why, WHY_SIZE, "the crypto library cannot be initialised");
+        return status;
+    }
+    if (env.wall(env.ctx) < EARLIEST_CLOCK) {
+        LOG_WARN("this machine's clock shows a date before 2026; correct it, because bookings "
+                 "depend on it");
+    }
+    return location_find_url(settings->db, url)
+               ? serve_in_turns(url, &standby, why)
+               : serve(settings, &env, NULL, signals, &standby.is_asked_to_end, why);
 }
 
 int main(int argc, char **argv)
 {
     json_wipe_install();
-    const char *values[VALUES_LEN] = {NULL};
-    const char *arguments[1];
+    char why[WHY_SIZE] = "";
     struct settings settings;
     sigset_t signals;
-    enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
+    enum options_result parsed = settings_parse(argc, argv, &settings);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
-    int wrong = settings_take(values, &settings);
-    if (wrong != 0) {
-        return wrong;
-    }
     set_signals(&signals);
     umask(077); /* sealed or not, the database is nobody else's business */
-    return run(&settings, &signals);
+    if (run(&settings, &signals, why) != OK) {
+        fprintf(stderr, "yizhan-hub: %s\n", why);
+        return EXIT_FAILED;
+    }
+    return EXIT_SUCCESS;
 }

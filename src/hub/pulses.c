@@ -75,8 +75,10 @@ static void look_at(struct pulses *pulses, struct look *look, struct held *held)
 {
     struct pulse *pulse = &held->pulse;
     struct linked_phone phone;
+    int64_t failures = store_failures(pulses->store);
     bool is_unlinked = look->is_changed && pulse->phone[0] != '\0' &&
-                       !linked_phone_find(pulses->store, pulse->phone, &phone);
+                       !linked_phone_find(pulses->store, pulse->phone, &phone) &&
+                       store_failures(pulses->store) == failures;
     if (is_unlinked || pulse_is_out(pulses->counter, pulse)) {
         release(pulses, held, PULSE_OUT);
         return;

@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/thread.h"
 #include "core/store/journal.h"
+#include "core/store/location.h"
 
 #define LOG_MODULE "journal"
 #include "base/log.h"
@@ -18,6 +19,7 @@ struct recorder {
     const struct env *env;
     const char *db_path;
     char path[PATH_MAX];
+    bool is_needless;                /* On PostgreSQL, the standby server holds the second copy. */
     atomic_bool has_failed;          /* the last time */
     struct recorder_waiter *waiters; /* protected by the thread's mutex */
 };
@@ -31,7 +33,9 @@ static void write_once(struct recorder *recorder)
     thread_unlock(&recorder->thread);
     char why[PATH_MAX + 256] = "";
     instant now = recorder->env->wall(recorder->env->ctx);
-    enum status status = journal_write(recorder->path, recorder->db_path, now, why, sizeof why);
+    enum status status = recorder->is_needless ? OK
+                                               : journal_write(recorder->path, recorder->db_path,
+                                                               now, why, sizeof why);
     if (status != OK && !recorder->has_failed) {
         LOG_ERR(
             "%s; without the journal, changes made from now on are lost if the database is lost",
@@ -69,6 +73,7 @@ enum status recorder_start(const char *db_path, const struct env *env, struct re
     struct recorder *recorder = xalloc(sizeof *recorder);
     recorder->env = env;
     recorder->db_path = db_path;
+    recorder->is_needless = location_is_postgres(db_path);
     journal_path(db_path, recorder->path);
     thread_init(&recorder->thread);
     *out = recorder;

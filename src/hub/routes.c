@@ -17,6 +17,7 @@
 #include "hub/public/frame/visit.h"
 #include "hub/rate.h"
 #include "hub/routes_private.h"
+#include "hub/standby.h"
 #include "hub/web/html.h"
 #include "hub/web/pictures/pictures.h"
 #include "service/sync/server.h"
@@ -167,6 +168,9 @@ static void handle_health(struct routes *routes, struct http_request *request)
         answer_text(routes, request, 503, fault_public_advice(fault));
     } else if (!store_meta_get(routes->reader, "role", role, sizeof role)) {
         answer_text(routes, request, 503, "the database does not answer\n");
+    } else if (figures.is_stalled) {
+        answer_text(routes, request, 503,
+                    "the database does not finish a change; check its synchronous standby\n");
     } else if (figures.is_failing) {
         answer_text(routes, request, 503,
                     "the database does not take changes; check its disk, and see the hub's log\n");
@@ -211,7 +215,13 @@ static bool has_counter(struct routes *routes)
 
 static void handle_counter(struct routes *routes, struct http_request *request)
 {
-    if (!has_counter(routes) || (!request->is_tls && !http_peer_is_loopback(http_peer(request)))) {
+    int64_t outages = store_outages(routes->reader);
+    bool is_served = has_counter(routes);
+    if (store_outages(routes->reader) != outages) {
+        standby_ask_to_reload(request);
+        return;
+    }
+    if (!is_served || (!request->is_tls && !http_peer_is_loopback(http_peer(request)))) {
         answer_text(routes, request, 404, "there is nothing here\n");
         return;
     }

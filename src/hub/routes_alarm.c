@@ -5,6 +5,7 @@
 #include "core/crypto/alarm_link.h"
 #include "hub/alarm_page.h"
 #include "hub/routes_private.h"
+#include "hub/standby.h"
 #include "hub/web/form.h"
 
 /* A taking while the writer has it. */
@@ -97,7 +98,12 @@ void routes_handle_alarm(struct routes *routes, struct http_request *request)
         begin_taking(routes, request, &asked);
         return;
     }
+    int64_t outages = store_outages(routes->reader);
     alarm_page_write(&routes->arena, routes->reader, &asked, &page);
+    if (store_outages(routes->reader) != outages) {
+        standby_ask_to_reload(request);
+        return;
+    }
     routes_answer(routes, request,
                   &(struct http_answer){.status = page.status,
                                         .type = "text/html; charset=utf-8",

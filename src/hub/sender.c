@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/thread.h"
+#include "core/store/location.h"
 #include "features/notifications/notification.h"
 #include "lib/transport/transport.h"
 
@@ -274,6 +275,9 @@ static void *run(void *ctx)
 
 static int watch_database(const char *db_path)
 {
+    if (location_is_postgres(db_path)) {
+        return -1; /* There is no file to watch, so the sender looks at intervals. */
+    }
     int watch = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
     if (watch >= 0 && inotify_add_watch(watch, db_path, IN_CLOSE_WRITE) < 0) {
         close(watch);

@@ -32,7 +32,7 @@ enum { SMALL_BODY = 8 * 1024 };
 enum { SPENT_TAKEN = 4 };
 /* When something stays due although it was done, it is tried again after the pause; and as the wall
  * clock may be set, what is far off is looked at again within a minute. */
-enum { DUE_PAUSE_MS = 500, DUE_SLEEP_MAX_S = 60, FAILING_MS = 60000 };
+enum { DUE_PAUSE_MS = 500, DUE_SLEEP_MAX_S = 60, FAILING_MS = 60000, STALLED_MS = 15000 };
 
 static const int64_t NEVER = INT64_MAX;
 
@@ -50,6 +50,7 @@ struct shell {
     pthread_mutex_t sessions;                        /* what hub_prove and hub_step share */
     void (*observe)(void *ctx, struct store *store); /* NULL: nobody observes */
     void *observe_ctx;
+    _Atomic int64_t step_began_ms; /* or NEVER */
 
     struct thread thread;
     struct job_list queue; /* protected by the thread's mutex, as are the next seven */
@@ -236,7 +237,8 @@ static void count_step(struct shell *shell, size_t batch_len, int64_t took_us,
     figures->batches[bucket] += batch_len > 0 ? 1 : 0;
     figures->step_us += (uint64_t)took_us;
     figures->held = shell->held.len;
-    if (outcome != STEP_NOTHING) {
+    /* A load balancer sends no changes to a hub that fails, so with a server any batch counts. */
+    if (outcome != STEP_NOTHING || (shell->limits.has_server && batch_len > 0)) {
         shell->failed_ms = outcome == STEP_FAILED ? mono_ms(shell) : NEVER;
     }
     thread_unlock(&shell->thread);
@@ -269,8 +271,10 @@ static void step_once(struct shell *shell, const struct job_list *fresh, bool is
     bool changed = false;
     instant next_due = 0;
     int64_t before_us = clock_us();
+    shell->step_began_ms = mono_ms(shell);
     hub_step(shell->hub, &shell->arena, batch.requests, batch.len, batch.answers, &changed,
              &next_due);
+    shell->step_began_ms = NEVER;
     int64_t took_us = clock_us() - before_us;
     if (shell->observe != NULL) {
         shell->observe(shell->observe_ctx, shell->store);
@@ -405,6 +409,7 @@ void shell_init(struct hub *hub, struct store *store, const struct env *env,
     shell->env = env;
     shell->limits = *limits;
     shell->spent = xalloc(limits->queue_max * sizeof(struct sync_proof *));
+    shell->step_began_ms = NEVER;
     shell->due_ms = NEVER;
     shell->failed_ms = NEVER;
     list_clear(&shell->queue);
@@ -506,6 +511,8 @@ void shell_read_figures(struct shell *shell, struct shell_figures *out)
     thread_lock(&shell->thread);
     *out = shell->figures;
     out->queued = shell->queue.len;
+    out->is_stalled =
+        shell->limits.has_server && mono_ms(shell) - STALLED_MS > shell->step_began_ms;
     out->is_failing = shell->failed_ms != NEVER && mono_ms(shell) - shell->failed_ms < FAILING_MS;
     thread_unlock(&shell->thread);
 }

@@ -42,6 +42,7 @@ struct shell_limits {
     int64_t wake_gap_ms; /* held answers are asked for again at most this often */
     int64_t watch_ms;    /* how often to look for changes by other programs */
     int64_t gather_ms;   /* after a slow commit: how long at most to wait for those it answered */
+    bool has_server;     /* The database is not a file. */
 };
 extern const struct shell_limits shell_limits_usual;
 
@@ -60,6 +61,7 @@ struct shell_figures {
     uint64_t step_us; /* all steps together, commits in it */
     uint64_t turned_away;
     size_t queued, held;
+    bool is_stalled; /* a step on a database server has lasted for a quarter of a minute */
     bool is_failing; /* a whole batch failed in the last minute, and no change was made since */
 };
 

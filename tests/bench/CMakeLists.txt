@@ -3,7 +3,7 @@ set(storm crowd.c speaker.c storm.c storm_terminals.c tls_line.c)
 set(storm_links hub PkgConfig::GNUTLS PkgConfig::ZLIB Threads::Threads)
 add_executable(yizhan-bench
   badge.c bench.c beside.c entry.c figures.c figures_screen.c growth.c hub.c kiosk_side.c load.c main.c screen.c statements.c traffic.c
-  flood.c office.c pacer.c street.c world.c storm_table.c ${storm}
+  flood.c office.c pacer.c postgres.c street.c world.c storm_table.c ${storm}
   ${PROJECT_SOURCE_DIR}/tests/hub/client.c ${PROJECT_SOURCE_DIR}/tests/hub/process.c
   ${PROJECT_SOURCE_DIR}/tests/lib/ime/trial.c)
 target_include_directories(yizhan-bench PRIVATE
@@ -17,6 +17,7 @@ target_compile_definitions(yizhan-bench PRIVATE
   BENCH_BESIDE="${CMAKE_CURRENT_SOURCE_DIR}/beside.py"
   BENCH_FLOOD="${CMAKE_CURRENT_SOURCE_DIR}/flood.py"
   BENCH_OFFICE="${CMAKE_CURRENT_SOURCE_DIR}/office.py"
+  BENCH_POSTGRES="${CMAKE_CURRENT_SOURCE_DIR}/postgres.py"
   BENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/screen.py"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
 target_link_libraries(yizhan-bench PRIVATE flags life writers kiosk ${storm_links})

@@ -38,6 +38,7 @@ void bench_file_copy(const char *from, const char *to);
 
 /* The measurements by name: each prints its tables in Markdown and returns its figures. */
 json_t *bench_hub(void);
+json_t *bench_postgres(void);
 /* 300 terminals come back at once. */
 json_t *bench_storm(void);
 /* Kiosk sync alone and during a year's PDFs, an import of 60,000 rows and a name search. */

@@ -14,13 +14,14 @@ static const struct measurement {
     json_t *(*run)(void);
     enum when when;
 } measurements[] = {
-    {"hub", bench_hub, ALWAYS},         {"screen", bench_screen, ALWAYS},
-    {"tap", bench_tap, ALWAYS},         {"idle", bench_idle, ALWAYS},
-    {"entry", bench_entry, ALWAYS},     {"entry-all", bench_entry_all, BY_NAME},
-    {"publish", bench_publish, ALWAYS}, {"badge", bench_badge, ALWAYS},
-    {"growth", bench_growth, BY_NAME},  {"figures", bench_figures, BY_NAME},
-    {"storm", bench_storm, ALWAYS},     {"beside", bench_beside, ALWAYS},
-    {"office", bench_office, BY_NAME},  {"flood", bench_flood, ALWAYS},
+    {"hub", bench_hub, ALWAYS},           {"screen", bench_screen, ALWAYS},
+    {"tap", bench_tap, ALWAYS},           {"idle", bench_idle, ALWAYS},
+    {"entry", bench_entry, ALWAYS},       {"entry-all", bench_entry_all, BY_NAME},
+    {"publish", bench_publish, ALWAYS},   {"badge", bench_badge, ALWAYS},
+    {"growth", bench_growth, BY_NAME},    {"figures", bench_figures, BY_NAME},
+    {"storm", bench_storm, ALWAYS},       {"beside", bench_beside, ALWAYS},
+    {"office", bench_office, BY_NAME},    {"flood", bench_flood, ALWAYS},
+    {"postgres", bench_postgres, ALWAYS},
 };
 enum { MEASUREMENTS = sizeof measurements / sizeof measurements[0] };
 
@@ -39,7 +40,7 @@ static const struct program program = {
     .options = options,
     .options_len = 3,
     .arguments =
-        "[hub] [storm] [beside] [flood] [office] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
+        "[hub] [postgres] [storm] [beside] [flood] [office] [screen] [tap] [idle] [entry] [entry-all] [publish] [badge] [growth] [figures]",
     .arguments_max = MEASUREMENTS,
 };
 
@@ -103,7 +104,8 @@ int main(int argc, char **argv)
         if (find(names[i]) == NULL) {
             return options_complain(
                 &program,
-                "“%s”: expected hub, storm, beside, flood, office, screen, tap, idle, entry, entry-all, publish, badge, growth or figures",
+                "“%s”: expected hub, postgres, storm, beside, flood, office, screen, tap, idle,"
+                " entry, entry-all, publish, badge, growth or figures",
                 names[i]);
         }
     }

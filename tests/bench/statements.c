@@ -10,6 +10,7 @@
 #include "base/str.h"
 
 #include "bench.h"
+#include "lib/sqlite/db.h"
 
 enum { TEXTS_MAX = 256, HEAD_MAX = 100 };
 

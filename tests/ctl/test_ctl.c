@@ -82,13 +82,13 @@ static void test_words(void)
     EXPECT(0, "一个时间，比如 08:30", NULL);
     RUN(&ran, CTL, "keys", "--lang", "cn");
     EXPECT(2, NULL, "expected zh or en");
-    static const char url[] = "postgres://hub/yizhan";
+    static const char url[] = "mysql://hub/yizhan";
     RUN(&ran, CTL, "status", "--db", url);
-    EXPECT(2, NULL, "this build supports only SQLite");
+    EXPECT(2, NULL, "only SQLite and PostgreSQL are supported");
     RUN(&ran, CTL, "enroll", "--db", url, "--station", "demo");
-    EXPECT(2, NULL, "this build supports only SQLite");
+    EXPECT(2, NULL, "only SQLite and PostgreSQL are supported");
     RUN(&ran, CTL, "restore", "copy", "--db", url);
-    EXPECT(2, NULL, "this build supports only SQLite");
+    EXPECT(2, NULL, "only SQLite and PostgreSQL are supported");
     RUN(&ran, CTL, "status", "--db", db);
     EXPECT(1, NULL, "there is no database at");
     CHECK(!file_exists(db));

@@ -71,8 +71,8 @@ static void test_words(void)
     EXPECT(2, "unknown option “--socket”; expected one of --db, --listen");
     static const char any[] = "127.0.0.1:0";
     static const char config[] = "kiosk-config";
-    RUN(&ran, HUB, "--db", "postgres://hub/yizhan", "--listen", any, "--content", config);
-    EXPECT(2, "this build supports only SQLite");
+    RUN(&ran, HUB, "--db", "mysql://hub/yizhan", "--listen", any, "--content", config);
+    EXPECT(2, "only SQLite and PostgreSQL are supported");
     RUN(&ran, HUB, "--db", folder, "--listen", any, "--content", config);
     EXPECT(2, "is a directory; expected --db PATH");
     RUN(&ran, HUB, "--db", db, "--listen", "here", "--content", config);

@@ -3,9 +3,11 @@
 
 #include <assert.h>
 #include <dirent.h>
+#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <sqlite3.h>
@@ -13,6 +15,8 @@
 #include "base/file.h"
 #include "core/crypto/env_real.h"
 #include "core/store/schema.h"
+#include "core/store/transfer.h"
+#include "lib/sqlite/db.h"
 
 enum { EMPTY_DATABASE_MAX = 16 << 20 };
 
@@ -101,6 +105,39 @@ static void make_empty_database(const char *path)
     assert(file_read(&arena, path, EMPTY_DATABASE_MAX, &bytes, &len) == OK);
 }
 
+static bool insists_on_sqlite;
+
+void fixture_insist_on_sqlite(bool insists)
+{
+    insists_on_sqlite = insists;
+}
+
+void fixture_choose_engine(const char *path)
+{
+    extern char **environ;
+    const char *words[] = {YIZHAN_NEW_DATABASE, YIZHAN_PROGRAMS, path, NULL};
+    pid_t child = 0;
+    int status = 0;
+    if (!insists_on_sqlite && getenv("YIZHAN_TEST_POSTGRES") != NULL && access(path, F_OK) != 0) {
+        assert(posix_spawn(&child, words[0], NULL, NULL, (char *const *)words, environ) == 0);
+        assert(waitpid(child, &status, 0) == child && status == 0);
+    }
+}
+
+void fixture_transfer(struct db *from, struct db *to)
+{
+    char why[256];
+    db_clear(from);
+    db_script(from, "BEGIN");
+    db_set_batch(to, true);
+    db_script(to, "BEGIN IMMEDIATE");
+    schema_migrate(to);
+    assert(transfer_copy(from, to, why, sizeof why) == OK);
+    db_script(to, "COMMIT");
+    db_set_batch(to, false);
+    db_script(from, "ROLLBACK");
+}
+
 struct store *fixture_open(const char *folder, const char *name, enum store_role role,
                            const struct env *env)
 {
@@ -110,6 +147,9 @@ struct store *fixture_open(const char *folder, const char *name, enum store_role
     snprintf(path, sizeof path, "%s/%s", folder, name);
     /* A test of power cuts has a simulated disk, to which no file can be copied. */
     bool is_on_real_disk = strcmp(sqlite3_vfs_find(NULL)->zName, "unix") == 0;
+    if (is_on_real_disk && role == STORE_HUB) {
+        fixture_choose_engine(path);
+    }
     if (is_on_real_disk && access(path, F_OK) != 0) {
         make_empty_database(path);
     }
@@ -168,10 +208,10 @@ void fixture_publish_changed(struct store *hub, int64_t revision, const char *la
 
 /* What formats 2 to 9 added, and the later columns of their tables. */
 static const char back_to_1[] =
-    "DROP VIEW report_presence; DROP TABLE presence; DROP TABLE card;"
+    "DROP TABLE presence; DROP TABLE card;"
     "DROP VIEW report_hand_out; DROP TABLE hand_out; DROP TABLE amenity_word;"
     "DROP TABLE sighting; DROP TABLE concern; DROP TABLE board;"
-    "DROP INDEX content_station; DROP TABLE booking_slot; DROP TABLE named;"
+    "DROP TABLE booking_slot; DROP TABLE named;"
     "DROP TABLE queue_number; ALTER TABLE booking DROP COLUMN turn_s;"
     "ALTER TABLE booking DROP COLUMN is_sharer; ALTER TABLE booking DROP COLUMN guests;"
     "ALTER TABLE booking DROP COLUMN purpose;"
@@ -186,7 +226,7 @@ static const char back_to_1[] =
     "ALTER TABLE request DROP COLUMN rings; ALTER TABLE request DROP COLUMN rung_at;"
     "DROP INDEX request_closed; DROP INDEX booking_ends; DROP TABLE ticket; CREATE INDEX op_refused ON op(ticket)"
     " WHERE kind IN('book','file') AND code IN('refused','parked');"
-    "DROP VIEW report_call; DROP VIEW report_helped; DROP TABLE call;"
+    "DROP VIEW report_call; DROP TABLE call;"
     "ALTER TABLE op DROP COLUMN helper; ALTER TABLE booking DROP COLUMN helper;"
     "ALTER TABLE booking DROP COLUMN is_offered; ALTER TABLE booking DROP COLUMN answer_by;"
     "PRAGMA user_version=1";
@@ -211,7 +251,8 @@ void fixture_set_back(const char *path)
     if (db_open(&options, &db, why, sizeof why) != OK) {
         abort();
     }
-    db_script(db, "DROP VIEW report_alarm; DROP VIEW report_access");
+    db_script(db, "DROP VIEW report_alarm; DROP VIEW report_access; DROP VIEW report_op;"
+                  "DROP VIEW report_helped; DROP VIEW report_presence");
     for (int format = 10; format <= migrations_len; format++) {
         for (size_t part = 0; migrations[format - 1][part] != NULL; part++) {
             drop_all(db, migrations[format - 1][part], "INDEX");

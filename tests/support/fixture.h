@@ -25,6 +25,15 @@ void fixture_remove(const char *folder);
 void fixture_set_back(const char *path);
 /* ctx is the clock; random is a plain counter-based generator. */
 struct env fixture_env(struct test_clock *clock);
+/* With YIZHAN_TEST_POSTGRES set (postgres_server.py), a path that is not there yet becomes the URL
+ * file of a new database. fixture_open does this for every hub. */
+void fixture_choose_engine(const char *path);
+/* A test of SQLite's own files, of the journal or of SQLite's planner overrides that switch. */
+void fixture_insist_on_sqlite(bool insists);
+#define ON_SQLITE(test) (fixture_insist_on_sqlite(true), (test), fixture_insist_on_sqlite(false))
+/* Copies all rows of a hub into empty tables on the other engine. */
+struct db;
+void fixture_transfer(struct db *from, struct db *to);
 struct store *fixture_open(const char *folder, const char *name, enum store_role role,
                            const struct env *env);
 /* Publishes the content on a hub. capacity_large: of "large". */

@@ -9,7 +9,9 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/feed.h"
+#include "core/store/location.h"
 #include "core/store/query.h"
+#include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 
 #include "support/check.h"
@@ -107,12 +109,45 @@ static struct store *store_named(struct world *world, const char *name)
     return name[0] == 'h' ? world->hub.store : world->kiosks[name[1] - '0'].store;
 }
 
+static struct db *open_file(const char *path)
+{
+    char why[200];
+    struct db *db = NULL;
+    assert(db_open(&(struct db_options){.path = path}, &db, why, sizeof why) == OK);
+    return db;
+}
+
+/* Returns a SQLite database with the rows of a hub on PostgreSQL. */
+static struct db *copy_from_postgres(struct store *hub, const char *path)
+{
+    struct db *file = open_file(path);
+    fixture_transfer(store_db(hub), file);
+    return file;
+}
+
+static void put_back_on_postgres(const char *copy, const char *live)
+{
+    char url[LOCATION_URL_SIZE], why[512];
+    struct db *file = open_file(copy), *server = NULL;
+    remove(live);
+    fixture_choose_engine(live);
+    assert(location_find_url(live, url));
+    assert(postgres_open(&(struct postgres_options){.url = url}, &server, why, sizeof why) == OK);
+    fixture_transfer(file, server);
+    db_close(file);
+    db_close(server);
+}
+
 void world_copy(struct world *world, const char *name)
 {
     char copy[400];
     char why[200] = "";
     snprintf(copy, sizeof copy, "%s/%s.copy", world->folder, name);
     remove(copy);
+    if (postgres_is_engine_of(store_db(store_named(world, name)))) {
+        db_close(copy_from_postgres(world->hub.store, copy));
+        return;
+    }
     enum status status = store_backup(store_named(world, name), copy, why, sizeof why);
     assert(status == OK);
 }
@@ -133,7 +168,11 @@ void world_put_back(struct world *world, const char *name)
         remove(live);
     }
     snprintf(live, sizeof live, "%s/%s.db", world->folder, name);
-    status = file_replace(live, data, len, 0600);
+    if (location_is_postgres(live)) {
+        put_back_on_postgres(copy, live);
+    } else {
+        status = file_replace(live, data, len, 0600);
+    }
     assert(status == OK);
     arena_fini(&arena);
 }
@@ -163,7 +202,7 @@ bool world_holds(struct world *world)
         "   WHERE session = s.id) AS pools,"
         "  coalesce((SELECT sum(seats) FROM booking WHERE (session = s.id"
         "   OR op IN (SELECT op FROM booking_slot WHERE session = s.id))"
-        "   AND state IN('booked','checked_in')), 0) AS taken FROM session s)"
+        "   AND state IN('booked','checked_in')), 0) AS taken FROM session s) AS t"
         " WHERE pools + taken <> capacity",
         "places do not add up");
     holds = expect_none(db,
@@ -256,6 +295,9 @@ static bool agrees_attached(struct db *db)
 bool world_agrees(struct world *world, int kiosk)
 {
     struct db *db = store_db(world->hub.store);
+    struct db *copy =
+        postgres_is_engine_of(db) ? copy_from_postgres(world->hub.store, ":memory:") : NULL;
+    db = copy != NULL ? copy : db;
     char path[400];
     snprintf(path, sizeof path, "%s/%s", world->folder, names[kiosk]);
     db_clear(db);
@@ -263,6 +305,7 @@ bool world_agrees(struct world *world, int kiosk)
     bool agrees = agrees_attached(db);
     db_run(db, "DETACH k", "");
     assert(db_status(db) == OK);
+    db_close(copy);
     return agrees;
 }
 

@@ -54,7 +54,7 @@ static void retire_effect(struct application *a)
     char pool[CONTENT_ID_SIZE + KIOSK_ID_SIZE];
     struct query *query = db_query(db,
                                    "SELECT session FROM pool WHERE owner = ?1"
-                                   " AND granted - returned - drawn > 0",
+                                   " AND granted - returned - drawn > 0 ORDER BY session",
                                    "s", a->body.kiosk);
     while (query_next(query)) {
         feed_mark(a->store, "session", query_text(query, 0));

@@ -528,7 +528,9 @@ static const char migration_8[] =
     "  PRIMARY KEY(op, station)"
     ") STRICT;"
     "CREATE INDEX publication_station ON publication(station, at);"
-    "CREATE INDEX content_station ON content(" CONTENT_STATION_SQL ");"
+    "CREATE INDEX content_station ON content(CASE WHEN instr(body, '\"station\":\"')"
+    " THEN substr(body, instr(body, '\"station\":\"') + 11,"
+    " instr(substr(body, instr(body, '\"station\":\"') + 11), '\"') - 1) END);"
     "CREATE TABLE shown(op TEXT NOT NULL, kiosk TEXT NOT NULL, revision INTEGER NOT NULL,"
     "  at INTEGER NOT NULL, PRIMARY KEY(op, kiosk)) STRICT, WITHOUT ROWID;"
 
@@ -564,6 +566,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_17_phones, format_17_posters, format_17_sensors},
     {format_18_remote, format_18_sensors},
     {format_19_updates},
+    {format_20_portable},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

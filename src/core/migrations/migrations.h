@@ -12,8 +12,9 @@ extern const int migrations_len;
 /* Whose a row of content is: a station's id, '' for all; NULL for stations and pictures, and of
  * recordings whose the first is that names one. An index
  * has it, so it never changes. */
-#define CONTENT_STATION_SQL                                                                         \
-    "CASE WHEN instr(body, '\"station\":\"') THEN substr(body, instr(body, '\"station\":\"') + 11," \
+#define CONTENT_STATION_SQL                                                                        \
+    "CASE WHEN instr(body, '\"station\":\"') > 0"                                                  \
+    " THEN substr(body, instr(body, '\"station\":\"') + 11,"                                       \
     " instr(substr(body, instr(body, '\"station\":\"') + 11), '\"') - 1) END"
 
 extern const char format_9[];
@@ -54,8 +55,10 @@ extern const char format_18_remote[];
 extern const char format_18_sensors[];
 /* The parts of format 19. */
 extern const char format_19_updates[];
+/* The parts of format 20. */
+extern const char format_20_portable[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
-extern const char report_views[], report_access_view[];
+extern const char *const report_views[]; /* ends with NULL */
 
 #endif

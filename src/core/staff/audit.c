@@ -38,7 +38,8 @@ static void add_look(struct application *a)
     db_run(a->store->db,
            "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, coalesce("
            " (SELECT nullif(station, '') FROM member WHERE id = ?3), nullif(nullif(?4, ''), 'all'),"
-           " (SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk WHERE t.number = ?5),"
+           " (SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk WHERE t.number = ?5"
+           " ORDER BY t.op LIMIT 1),"
            " (SELECT station FROM resident WHERE id = ?6),"
            " (SELECT station FROM offer WHERE id = ?7), '')) ON CONFLICT DO NOTHING",
            "iisssss", a->n, a->judged_at, a->body.by[0] != '\0' ? a->body.by : a->body.helper,

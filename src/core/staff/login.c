@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/staff/audit.h"
 #include "core/store/internal.h"
+#include "lib/sqlite/db.h"
 
 #define LOGIN_COLUMNS "SELECT id, member, box, lang, boot, seen_ms, seen_at, lasted_ms FROM login"
 

@@ -33,7 +33,9 @@ void staff_tell(struct store *store, instant at, const char *kind, const char *r
                 const char *detail)
 {
     db_run(store->db,
-           "INSERT INTO staff_item(at, kind, ref, detail) VALUES(?1, ?2, ?3, ?4)"
+           "INSERT INTO staff_item(at, kind, ref, detail, n)"
+           " VALUES(?1, ?2, ?3, ?4,"
+           " (SELECT coalesce(max(n), 0) + 1 FROM staff_item))"
            " ON CONFLICT DO NOTHING",
            "isss", at, kind, ref, detail);
 }
@@ -397,7 +399,8 @@ enum status store_apply(struct store *store, const struct op *op, const struct e
     if (answer_known(store, op, context->arrived_at, &a.verdict)) {
         if (plant_is(store->env, PLANT_NOT_IDEMPOTENT)) {
             db_run(store->db,
-                   "UPDATE pool SET drawn = drawn + ?1 ->> 'seats' WHERE session = ?1 ->> 'session'"
+                   "UPDATE pool SET drawn = drawn + CAST(?1 ->> 'seats' AS INTEGER)"
+                   " WHERE session = ?1 ->> 'session'"
                    " AND owner = 'hub'",
                    "s", op->body);
         }

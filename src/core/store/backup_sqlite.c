@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/sqlite/db.h"
 
 static enum status check_copy(const char *path, const char *vfs, char *why, size_t why_size)
 {

@@ -8,6 +8,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "core/store/location.h"
+
 #define LOG_MODULE "store"
 #include "base/log.h"
 
@@ -18,7 +20,7 @@ enum { LOW_PERCENT = 5 };
 
 static void note_path(const char *db_path, char out[PATH_MAX])
 {
-    (void)snprintf(out, PATH_MAX, "%.*s.damage", PATH_MAX - 16, db_path);
+    location_name_file(out, db_path, ".damage");
 }
 
 void damage_note(const char *db_path, const char *reason)
@@ -82,7 +84,7 @@ static enum fault find_disk_fault(const char *db_path)
 {
     struct statvfs disk;
     /* Some file systems report no size at all. */
-    if (statvfs(db_path, &disk) != 0 || disk.f_blocks == 0) {
+    if (location_is_postgres(db_path) || statvfs(db_path, &disk) != 0 || disk.f_blocks == 0) {
         return FAULT_NONE;
     }
     uint64_t bytes = (uint64_t)disk.f_bavail * disk.f_frsize;

@@ -131,7 +131,7 @@ static bool run_erase(struct store *store, instant now)
 {
     struct query *query = db_query(store->db,
                                    "SELECT o.id, e.erase_at FROM envelope e JOIN op o ON o.n = e.op"
-                                   " WHERE e.erase_at <= ?1 ORDER BY e.erase_at LIMIT 1",
+                                   " WHERE e.erase_at <= ?1 ORDER BY e.erase_at, e.op LIMIT 1",
                                    "i", now);
     if (!query_next(query)) {
         return false;

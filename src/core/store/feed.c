@@ -169,21 +169,15 @@ static bool cursor_is_known(struct store *store, const struct feed_cursor *curso
     return cursor->run[0] != '\0' && cursor->seq <= end;
 }
 
-/* Three scans in order of seq, merged; the index feed_scope serves each. kiosk and station must
- * hold as long as the query runs. */
-static struct query *rows_after(struct store *store, const char *kiosk, const char *station,
-                                int64_t seq)
-{
-    return db_query(store->db,
-                    "SELECT tbl, key, seq, deleted, body FROM feed"
-                    " WHERE scope = '*' AND seq > ?1"
-                    " UNION ALL SELECT tbl, key, seq, deleted, body FROM feed"
-                    " WHERE scope = 'station:' || ?2 AND seq > ?1"
-                    " UNION ALL SELECT tbl, key, seq, deleted, body FROM feed"
-                    " WHERE scope = 'kiosk:' || ?3 AND seq > ?1"
-                    " ORDER BY seq",
-                    "iss", seq, station, kiosk);
-}
+/* Three scans in order of seq, merged; the index feed_scope serves each. */
+#define ROWS_AFTER_SQL                                                                             \
+    "SELECT tbl, key, seq, deleted, body FROM feed WHERE scope = '*' AND seq > ?1"                 \
+    " UNION ALL SELECT tbl, key, seq, deleted, body FROM feed"                                     \
+    " WHERE scope = 'station:' || ?2 AND seq > ?1"                                                 \
+    " UNION ALL SELECT tbl, key, seq, deleted, body FROM feed"                                     \
+    " WHERE scope = 'kiosk:' || ?3 AND seq > ?1 ORDER BY seq"
+
+enum { PAGE_ROWS_MAX = 4096 };
 
 bool feed_has_news(struct store *store, const char *kiosk, const char *station,
                    const struct feed_cursor *cursor)
@@ -193,7 +187,8 @@ bool feed_has_news(struct store *store, const char *kiosk, const char *station,
     }
     char run[RUN_ID_SIZE];
     current_run(store, run);
-    struct query *query = rows_after(store, kiosk, station, cursor->seq);
+    struct query *query =
+        db_query(store->db, ROWS_AFTER_SQL " LIMIT 1", "iss", cursor->seq, station, kiosk);
     bool has_news = query_next(query);
     if (has_news) {
         query_end(query);
@@ -222,9 +217,10 @@ enum status feed_page(struct store *store, const char *kiosk, const char *statio
     int64_t seq = made.is_snapshot ? 0 : cursor->seq;
     int64_t head = feed_head(store);
     current_run(store, made.cursor.run);
-    struct query *query = rows_after(store, kiosk, station, seq);
+    struct query *query = db_query(store->db, ROWS_AFTER_SQL " LIMIT ?4 + 1", "issi", seq, station,
+                                   kiosk, (int64_t)PAGE_ROWS_MAX);
     while (query_next(query)) {
-        if (out->len - start >= max_bytes) {
+        if (out->len - start >= max_bytes || made.rows == PAGE_ROWS_MAX) {
             made.has_more = true;
             query_end(query);
             break;

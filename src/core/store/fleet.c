@@ -46,10 +46,11 @@ struct token_row {
 static bool token_read(struct store *store, const unsigned char secret_hash[HASH_SIZE],
                        const unsigned char key[HASH_SIZE], struct token_row *out)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT station, coalesce(kiosk, ''), expires_at,"
-                                   " coalesce(key = ?2, 0) FROM enrolment WHERE secret_hash = ?1",
-                                   "bb", secret_hash, (size_t)HASH_SIZE, key, (size_t)HASH_SIZE);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT station, coalesce(kiosk, ''), expires_at,"
+                 " coalesce(key = ?2, FALSE) FROM enrolment WHERE secret_hash = ?1",
+                 "bb", secret_hash, (size_t)HASH_SIZE, key, (size_t)HASH_SIZE);
     if (!query_next(query)) {
         return false;
     }

@@ -8,7 +8,7 @@
 #include "core/store/mechanism.h"
 #include "core/store/revision.h"
 #include "core/store/store.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* The chain of a kiosk's ops as far as this store has them: read once, written at commit. */
 struct chain_head {
@@ -168,7 +168,7 @@ enum status backup_write(struct db *db, const char *target, char *why, size_t wh
     "b.state = 'cancelled' AND 'called_off' = (SELECT e.kind FROM ticket_event e"                  \
     " WHERE e.ticket = b.ticket ORDER BY e.turn DESC LIMIT 1)"
 
-/* store.c */
+/* store.c and chain_heads.c */
 bool is_hub(const struct store *store);
 /* Does what store_open leaves out with STORE_OLDER_STAYS. */
 enum status store_make_ready(struct store *store, const struct store_options *options, char *why,

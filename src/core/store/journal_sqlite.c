@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/store/fleet.h"
 #include "core/store/internal.h"
+#include "lib/sqlite/db.h"
 
 void journal_path(const char *db_path, char out[PATH_MAX])
 {

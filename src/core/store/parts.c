@@ -272,7 +272,8 @@ void plan_merge(struct store *store, const char *id, const char *text, const jso
     }
     db_run(store->db,
            "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
-           " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
+           " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body"
+           " WHERE content.body <> excluded.body",
            "sss", waits ? KIND_WAITING : "plan", id, text);
 }
 

@@ -12,14 +12,16 @@ static void set_aside(struct store *store)
     char sql[512];
     db_script(db, "DROP TABLE IF EXISTS temp.kept_session; DROP TABLE IF EXISTS temp.kept_pool;"
                   "CREATE TEMP TABLE kept_session AS SELECT id, is_over FROM session;"
-                  "CREATE TEMP TABLE kept_pool AS SELECT session, owner, recall FROM pool");
+                  "CREATE TEMP TABLE kept_pool AS SELECT session, owner, recall FROM pool;"
+                  "CREATE INDEX kept_session_id ON kept_session(id);"
+                  "CREATE INDEX kept_pool_id ON kept_pool(session, owner)");
     for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
         const struct derived_row *row = store->mechanisms[m]->derived;
         for (; row != NULL && row->table != NULL; row++) {
             snprintf(
                 sql, sizeof sql,
                 "DROP TABLE IF EXISTS temp.old_%s; CREATE TEMP TABLE old_%s AS SELECT %s FROM %s;"
-                "DELETE FROM main.%s",
+                "DELETE FROM %s",
                 row->table, row->table, row->columns, row->table, row->table);
             db_script(db, sql);
         }
@@ -69,10 +71,10 @@ static void replay(struct store *store)
 {
     struct arena arena = {0};
     struct query *query =
-        db_query(store->db,
-                 "SELECT n, id, kiosk, kind, body, data, turn, judged_at, code, arrived_at, waits,"
-                 " envelope_hash, ticket FROM op ORDER BY turn",
-                 "");
+        db_scan(store->db,
+                "SELECT n, id, kiosk, kind, body, data, turn, judged_at, code, arrived_at, waits,"
+                " envelope_hash, ticket FROM op ORDER BY turn",
+                "");
     while (query_next(query)) {
         replay_one(store, query, &arena);
         arena_reset(&arena);
@@ -87,13 +89,14 @@ static bool compare_table(struct db *db, const char *table, const char *columns,
     struct buf sql = {0};
     buf_printf(
         &sql,
-        "DROP TABLE IF EXISTS temp.diff; CREATE TEMP TABLE diff AS SELECT count(*) AS n FROM ("
-        "SELECT * FROM (SELECT %s FROM main.%s EXCEPT SELECT %s FROM temp.old_%s)"
-        " UNION ALL SELECT * FROM (SELECT %s FROM temp.old_%s EXCEPT SELECT %s FROM main.%s))",
+        "SELECT count(*) FROM ("
+        "SELECT * FROM (SELECT %s FROM %s EXCEPT SELECT %s FROM temp.old_%s) AS added"
+        " UNION ALL SELECT * FROM (SELECT %s FROM temp.old_%s EXCEPT SELECT %s FROM %s) AS gone"
+        ") AS both_ways",
         columns, table, columns, table, columns, table, columns, table);
-    db_script(db, sql.data);
+    int64_t n = db_int(db, -1, sql.data, "");
+    db_forget(db, sql.data);
     buf_fini(&sql);
-    int64_t n = db_int(db, -1, "SELECT n FROM temp.diff", "");
     if (n != 0 && difference[0] == '\0') {
         snprintf(difference, size, "%s: %lld rows differ", table, (long long)n);
     }

@@ -13,6 +13,7 @@
 #include "core/store/repair_report.h"
 #include "core/store/rescue.h"
 #include "core/store/verify.h"
+#include "lib/sqlite/db.h"
 #include "lib/sqlite/inspect.h"
 
 #define LOG_MODULE "repair"

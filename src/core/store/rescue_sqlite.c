@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/repair_report.h"
 #include "core/store/replica.h"
+#include "lib/sqlite/db.h"
 
 #define LOG_MODULE "repair"
 #include "base/log.h"

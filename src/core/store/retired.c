@@ -37,7 +37,8 @@ static const struct catalogue *read_retired(struct store *store, const char *id,
     struct content_row *rows = arena_array(arena, CONTENT_KIND_COUNT, sizeof *rows);
     struct catalogue *catalogue = arena_alloc(arena, sizeof *catalogue);
     struct query *query =
-        db_query(store->db, "SELECT kind, id, body FROM retired_content WHERE id = ?1", "s", id);
+        db_query(store->db,
+                 "SELECT kind, id, body FROM retired_content WHERE id = ?1 ORDER BY kind", "s", id);
     while (n < CONTENT_KIND_COUNT && query_next(query)) {
         rows[n++] = (struct content_row){arena_strdup(arena, query_text(query, 0)),
                                          arena_strdup(arena, query_text(query, 1)),

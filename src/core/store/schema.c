@@ -1,6 +1,11 @@
 #include "core/store/schema.h"
 
+#include <assert.h>
 #include <stdio.h>
+
+#include "core/store/store_postgres.h"
+#include "lib/postgres/postgres.h"
+#include "lib/sqlite/db.h"
 
 int schema_version_latest(void)
 {
@@ -9,12 +14,16 @@ int schema_version_latest(void)
 
 int schema_version_of(struct db *db)
 {
-    return (int)db_int(db, 0, "PRAGMA user_version", "");
+    return postgres_is_engine_of(db) ? store_postgres_read_format(db)
+                                     : (int)db_int(db, 0, "PRAGMA user_version", "");
 }
 
-static bool is_ours(struct db *db)
+/* On PostgreSQL the hub has a schema of its own, and other programs' tables do not matter. */
+static bool is_another_programs(struct db *db)
 {
-    return db_int(db, 0, "PRAGMA application_id", "") == SCHEMA_APPLICATION_ID;
+    return !postgres_is_engine_of(db) &&
+           db_int(db, 0, "SELECT count(*) FROM sqlite_schema", "") > 0 &&
+           db_int(db, 0, "PRAGMA application_id", "") != SCHEMA_APPLICATION_ID;
 }
 
 static void migrate_one(struct db *db, int from)
@@ -29,7 +38,23 @@ static void migrate_one(struct db *db, int from)
     for (int part = 0; part < MIGRATION_PARTS_MAX && migrations[from][part] != NULL; part++) {
         db_script(db, migrations[from][part]);
     }
-    db_script(db, version);
+    if (postgres_is_engine_of(db)) {
+        store_postgres_write_format(db, from + 1);
+    } else {
+        db_script(db, version);
+    }
+}
+
+struct db *schema_open_model(int version)
+{
+    char why[256];
+    struct db *model = NULL;
+    enum status status = db_open(&(struct db_options){.path = ":memory:"}, &model, why, sizeof why);
+    for (int from = 0; status == OK && from < version; from++) {
+        migrate_one(model, from);
+    }
+    assert(status == OK && db_status(model) == OK);
+    return model;
 }
 
 void schema_migrate(struct db *db)
@@ -38,11 +63,19 @@ void schema_migrate(struct db *db)
     if (version >= schema_version_latest()) {
         return;
     }
+    if (version == 0 && postgres_is_engine_of(db)) {
+        version = POSTGRES_FIRST_FORMAT;
+        struct db *model = schema_open_model(version);
+        store_postgres_create_like(db, model);
+        store_postgres_write_format(db, version);
+        db_close(model);
+    }
     for (; version < schema_version_latest(); version++) {
         migrate_one(db, version);
     }
-    db_script(db, report_views);
-    db_script(db, report_access_view);
+    for (size_t i = 0; report_views[i] != NULL; i++) {
+        db_script(db, report_views[i]);
+    }
     /* A terminal passed over the rows of tables it did not know, and the hub sends no row twice: it
      * takes everything anew. */
     db_script(db, "DELETE FROM meta WHERE key IN('cursor_run','cursor_seq')");
@@ -51,8 +84,13 @@ void schema_migrate(struct db *db)
 enum status schema_check(struct db *db, char *why, size_t why_size)
 {
     int version = schema_version_of(db);
-    bool is_empty = db_int(db, 0, "SELECT count(*) FROM sqlite_schema", "") == 0;
-    if (db_status(db) == OK && !is_empty && !is_ours(db)) {
+    if (version == POSTGRES_FORMAT_MOVED && postgres_is_engine_of(db)) {
+        snprintf(
+            why, why_size,
+            "yizhanctl migrate has moved the hub out of this database; give its new place with --db");
+        return ERR_VERSION;
+    }
+    if (is_another_programs(db)) {
         snprintf(why, why_size, "the file is another program's database");
         return ERR_VERSION;
     }

@@ -16,5 +16,7 @@ enum status schema_check(struct db *db, char *why, size_t why_size) MUST_CHECK;
 /* Brings an empty or older database to the latest version, within the caller's transaction; errors
  * stick in db. */
 void schema_migrate(struct db *db);
+/* Returns a SQLite database in memory with the empty tables of that version. */
+struct db *schema_open_model(int version);
 
 #endif

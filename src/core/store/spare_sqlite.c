@@ -12,6 +12,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/sqlite/db.h"
 
 #define LOG_MODULE "spare"
 #include "base/log.h"

@@ -8,8 +8,12 @@
 #include "base/str.h"
 #include "core/store/damage.h"
 #include "core/store/internal.h"
+#include "core/store/location.h"
 #include "core/store/schema.h"
 #include "core/store/spare.h"
+#include "lib/postgres/lease.h"
+#include "lib/postgres/postgres.h"
+#include "lib/sqlite/db.h"
 
 #define LOG_MODULE "store"
 #include "base/log.h"
@@ -75,16 +79,33 @@ static void note_damage(void *ctx, const char *reason)
     damage_note(store_path(ctx), reason);
 }
 
+static enum status open_db(struct store *store, const struct store_options *options, char *why,
+                           size_t why_size)
+{
+    char url[LOCATION_URL_SIZE];
+    bool is_read_only = options->access == STORE_READ_ONLY;
+    if (options->role == STORE_HUB && location_find_url(options->path, url)) {
+        struct postgres_options server = {.url = url,
+                                          .is_read_only = is_read_only,
+                                          .may_create = !is_read_only && !options->must_exist,
+                                          .lease_token = lease_token(options->lease),
+                                          .lease_lost = lease_lost_flag(options->lease)};
+        return postgres_open(&server, &store->db, why, why_size);
+    }
+    struct db_options file = {.path = options->path,
+                              .vfs = options->vfs,
+                              .is_read_only = is_read_only,
+                              .leaves_log = options->leaves_log,
+                              .has_checksums = options->has_checksums,
+                              .on_damage = options->notes_damage ? note_damage : NULL,
+                              .damage_ctx = store,
+                              .synchronous = synchronous_of(options->env)};
+    return db_open(&file, &store->db, why, why_size);
+}
+
 enum status store_open(const struct store_options *options, struct store **out, char *why,
                        size_t why_size)
 {
-    struct db_options db_options = {.path = options->path,
-                                    .vfs = options->vfs,
-                                    .is_read_only = options->access == STORE_READ_ONLY,
-                                    .leaves_log = options->leaves_log,
-                                    .has_checksums = options->has_checksums,
-                                    .on_damage = options->notes_damage ? note_damage : NULL,
-                                    .synchronous = synchronous_of(options->env)};
     assert(options->mechanisms != NULL);
     struct store *store = xalloc(sizeof *store);
     store->role = options->role;
@@ -92,8 +113,7 @@ enum status store_open(const struct store_options *options, struct store **out, 
     store->mechanisms = options->mechanisms;
     store->path = xstrdup(options->path);
     store->vfs = options->vfs;
-    db_options.damage_ctx = store;
-    enum status status = db_open(&db_options, &store->db, why, why_size);
+    enum status status = open_db(store, options, why, why_size);
     if (status != OK) {
         goto out;
     }
@@ -173,8 +193,11 @@ void edition_add(struct store *store)
 
 static void forget_if_old(struct store *store)
 {
-    if (store->catalogue != NULL && (store->catalogue->revision != revision_in_force(store) ||
-                                     store->catalogue->edition != store_edition(store))) {
+    int64_t outages = store_outages(store);
+    if (store->catalogue != NULL &&
+        (store->catalogue->revision != revision_in_force(store) ||
+         store->catalogue->edition != store_edition(store)) &&
+        store_outages(store) == outages) {
         catalogue_forget(store);
     }
 }
@@ -361,63 +384,14 @@ int64_t store_failures(const struct store *store)
     return db_failures(store->db);
 }
 
+int64_t store_outages(const struct store *store)
+{
+    return postgres_is_engine_of(store->db) ? db_failures(store->db) : 0;
+}
+
 struct db *store_db(struct store *store)
 {
     return store->db;
-}
-
-/* ---- chains ---- */
-
-struct chain_head *head_find(struct store *store, const char *kiosk)
-{
-    for (size_t i = 0; i < store->heads_len; i++) {
-        if (str_equal(store->heads[i].kiosk, kiosk)) {
-            return &store->heads[i];
-        }
-    }
-    struct query *query = db_query(store->db,
-                                   "SELECT station, state = 'active', incarnation, last_seq, chain,"
-                                   " last_contact FROM kiosk WHERE id = ?1",
-                                   "s", kiosk);
-    if (!query_next(query)) {
-        return NULL;
-    }
-    struct chain_head head = {.is_active = query_int(query, 1) != 0,
-                              .incarnation = query_int(query, 2),
-                              .last_seq = query_int(query, 3),
-                              .last_contact = query_int(query, 5)};
-    size_t len = 0;
-    const void *chain = query_blob(query, 4, &len);
-    if (len == sizeof head.chain) {
-        memcpy(head.chain, chain, len);
-    }
-    str_copy(head.kiosk, sizeof head.kiosk, kiosk);
-    str_copy(head.station, sizeof head.station, query_text(query, 0));
-    query_end(query);
-    store->heads = xrealloc(store->heads, (store->heads_len + 1) * sizeof head);
-    store->heads[store->heads_len] = head;
-    return &store->heads[store->heads_len++];
-}
-
-void heads_forget(struct store *store)
-{
-    store->heads_len = 0;
-}
-
-/* Writes the heads that moved and forgets all: another process may move them meanwhile. */
-void heads_flush(struct store *store)
-{
-    for (size_t i = 0; i < store->heads_len; i++) {
-        const struct chain_head *head = &store->heads[i];
-        if (head->is_dirty) {
-            db_run(store->db,
-                   "UPDATE kiosk SET incarnation = ?2, last_seq = ?3, chain = ?4,"
-                   " last_contact = ?5 WHERE id = ?1",
-                   "siibi", head->kiosk, head->incarnation, head->last_seq, head->chain,
-                   sizeof head->chain, head->last_contact);
-        }
-    }
-    heads_forget(store);
 }
 
 /* ---- content ---- */

@@ -1,5 +1,5 @@
 /* The database of a hub or a kiosk, and the one way to change it: store_apply. A store is one
- * SQLite connection with its statements; one thread uses it at a time; open one per thread. Facts
+ * database connection with its statements; one thread uses it at a time; open one per thread. Facts
  * are gathered by SQL, judged by domain/, and effects, op and verdict commit together with
  * synchronous=FULL. Knows nothing of sockets, keys or screens: what needs a key is checked by the
  * caller and handed in as a fact. */
@@ -16,6 +16,7 @@
 #include "core/domain/op.h"
 #include "core/domain/verdict.h"
 
+struct lease;
 struct mechanism;
 struct store;
 
@@ -42,7 +43,7 @@ enum store_older {
 };
 
 struct store_options {
-    const char *path;
+    const char *path; /* a hub's may name PostgreSQL (core/store/location.h) */
     enum store_role role;
     enum store_access access;
     const struct env *env;                     /* outlives the store */
@@ -53,8 +54,12 @@ struct store_options {
     bool notes_damage;  /* damage that this connection meets is noted (core/store/damage.h) */
     bool leaves_log;    /* another store writes beside this one, and keeps the log short
                            (lib/sqlite/db.h) */
-    bool is_locked; /* the caller holds PATH.lock, which a running hub has: else an upgrade takes it
-                     */
+    /* The caller holds PATH.lock or the lease, as a running hub does. Otherwise an upgrade takes
+     * it. */
+    bool is_locked;
+    /* Only for PostgreSQL (lib/postgres/postgres.h). */
+    bool must_exist;
+    struct lease *lease; /* of the leading hub; outlives the store */
 };
 
 /* Creates or upgrades unless read-only. On failure `why` has one English sentence for the operator,
@@ -116,6 +121,9 @@ void store_let_go(struct store *store);
 /* A read answers “nothing” when the disk fails. How many statements failed for the disk's
  * sake: compare before and after a read, before concluding that something is gone. */
 int64_t store_failures(const struct store *store);
+/* The same for a database server alone. Its failures pass, so the sender is asked to try again,
+ * whereas a damaged file goes on serving what it can. */
+int64_t store_outages(const struct store *store);
 
 /* Derives every table again from ops and verdicts into the same file (hub only), in one
  * transaction; `same` says whether nothing differed from the live tables before. */

@@ -100,8 +100,8 @@ bool query_ticket_json(struct store *store, const char *number, struct buf *out,
 {
     size_t start = out->len;
     bool is_there = false;
-    struct query *query =
-        db_query(store->db, "SELECT kind, kiosk FROM ticket WHERE number = ?1", "s", number);
+    struct query *query = db_query(
+        store->db, "SELECT kind, kiosk FROM ticket WHERE number = ?1 ORDER BY op", "s", number);
     while (!is_there && query_next(query)) {
         const struct mechanism *mechanism = mechanism_of_ticket(store, query_text(query, 0));
         buf_printf(out, "{\"kind\":\"%s\"", query_text(query, 0));

@@ -10,7 +10,10 @@
 
 #include "base/lock.h"
 #include "core/store/internal.h"
+#include "core/store/location.h"
 #include "core/store/schema.h"
+#include "lib/postgres/lease.h"
+#include "lib/sqlite/db.h"
 
 #define LOG_MODULE "store"
 #include "base/log.h"
@@ -180,14 +183,34 @@ static enum status lock_out_hub(const struct store *store, int *lock, char *why,
     return status;
 }
 
+/* With a URL it takes the lease first. No copy is made; that is a job for the server's backups. */
+static enum status migrate_postgres(struct store *store, const char *url, char *why,
+                                    size_t why_size)
+{
+    struct lease *lease = url != NULL ? lease_create(url) : NULL;
+    enum status status = lease != NULL ? lease_take(lease, why, why_size) : OK;
+    if (status == ERR_BUSY) {
+        snprintf(why, why_size, "a hub of an older release leads on %s; upgrade that hub first",
+                 store->path);
+    }
+    status = status == OK ? migrate(store, false, why, why_size) : status;
+    lease_destroy(lease);
+    return status;
+}
+
 enum status store_upgrade(struct store *store, const struct store_options *options, char *why,
                           size_t why_size)
 {
     int version = schema_version_of(store->db);
     int lock = -1;
+    char url[LOCATION_URL_SIZE];
     enum status status = OK;
     if (version == schema_version_latest()) {
         return OK;
+    }
+    if (location_find_url(store->path, url)) {
+        return migrate_postgres(store, version > 0 && !options->is_locked ? url : NULL, why,
+                                why_size);
     }
     if (version > 0 && store->role == STORE_HUB && !options->is_locked) {
         status = lock_out_hub(store, &lock, why, why_size);

@@ -125,8 +125,9 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
         /* Who moves up late is looked at again when it is over, who has a turn after that. */
         due_set(store, "miss", due->key,
                 db_int(store->db, ends_at,
-                       "SELECT min(coalesce(min(starts_at + turn_s + ?3), ?4), ?4) FROM booking"
-                       " WHERE session = ?1 AND state = 'booked' AND turn_s > 0"
+                       "SELECT coalesce(min(starts_at + turn_s + ?3), ?4) FROM booking"
+                       " WHERE starts_at + turn_s + ?3 < ?4 AND session = ?1 AND state = 'booked'"
+                       " AND turn_s > 0"
                        " AND starts_at + turn_s + ?3 > ?2",
                        "siii", due->key, now, late_s, ends_at));
         return;

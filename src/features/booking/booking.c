@@ -40,7 +40,7 @@ static int32_t recent_of_kiosk(struct application *a, const struct booking_facts
         " AND (?7 = '' OR b.session = ?7)"
         " AND b.helper = '' AND (e.op IS NULL OR"
         "  (e.contact IS NULL AND e.box IS NOT NULL AND (?4 <> 0 OR o.acked = 0)))"
-        " LIMIT ?5)",
+        " LIMIT ?5) AS recent",
         "siiiiss", a->op->kiosk, a->judged_at - RECENT_S, a->judged_at, (int64_t)is_hub(a->store),
         (int64_t)facts->limits.per_kiosk_10_min, a->body.lead,
         is_by_phone(a) ? a->body.session : "");
@@ -404,9 +404,11 @@ static void reset_booking(struct store *store, int64_t op)
 {
     db_run(store->db,
            "UPDATE booking AS b SET state = 'provisional', session = o.body ->> 'session',"
-           " seats = o.body ->> 'seats', starts_at = w.at, ends_at = b.ends_at - b.starts_at + w.at"
+           " seats = CAST(o.body ->> 'seats' AS INTEGER), starts_at = w.at,"
+           " ends_at = b.ends_at - b.starts_at + w.at"
            " FROM op o, (SELECT c.op AS n, CASE WHEN c.session = p.body ->> 'session'"
-           "  THEN c.starts_at ELSE coalesce(p.body ->> 'starts_at', c.starts_at) END AS at"
+           "  THEN c.starts_at ELSE coalesce(CAST(p.body ->> 'starts_at' AS INTEGER),"
+           " c.starts_at) END AS at"
            "  FROM booking c JOIN op p ON p.n = c.op WHERE c.op = ?1) w"
            " WHERE b.op = ?1 AND o.n = b.op AND w.n = b.op",
            "i", op);

@@ -271,7 +271,7 @@ static size_t list_items(struct store *store, const char *kind, instant now, str
         " LEFT JOIN envelope e ON e.op = b.op WHERE i.kind = ?2 AND b.ends_at > ?1"
         " AND NOT EXISTS (SELECT 1 FROM staff_item f WHERE f.kind = i.kind"
         "  AND f.ref = i.ref AND f.n < i.n)"
-        " AND CASE WHEN ?3 THEN " IS_OPEN " AND b.is_offered = 0 OR " BOOKING_IS_CALLED_OFF
+        " AND CASE WHEN ?3 <> 0 THEN " IS_OPEN " AND b.is_offered = 0 OR " BOOKING_IS_CALLED_OFF
         "  ELSE b.state = 'booked' AND NOT EXISTS (SELECT 1 FROM ticket_event y"
         "   WHERE y.ticket = b.ticket AND y.kind = 'accept') END ORDER BY b.starts_at, b.op",
         "isi", now, kind, (int64_t)is_change);

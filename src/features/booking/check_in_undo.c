@@ -22,7 +22,7 @@ static bool is_walk_in(struct store *store, const char *ticket)
 {
     return db_int(store->db, 0,
                   "SELECT 1 FROM booking b JOIN op o ON o.n = b.op WHERE b.ticket = ?1"
-                  " AND o.body ->> 'there' <> 0",
+                  " AND CAST(o.body ->> 'there' AS INTEGER) <> 0",
                   "s", ticket) != 0;
 }
 

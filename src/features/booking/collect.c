@@ -105,9 +105,10 @@ size_t collect_named(struct store *store, const char *ticket, struct arena *aren
 
 void collect_put_named(struct store *store, const char *ticket, struct buf *out)
 {
-    struct query *query =
-        db_query(store->db, "SELECT sum(is_child = 0), sum(is_child) FROM named WHERE lead = " LEAD,
-                 "s", ticket);
+    struct query *query = db_query(
+        store->db,
+        "SELECT sum(CAST(is_child = 0 AS INTEGER)), sum(is_child) FROM named WHERE lead = " LEAD,
+        "s", ticket);
     if (query_next(query)) {
         put_int(out, "adults", query_int(query, 0));
         put_int(out, "children", query_int(query, 1));

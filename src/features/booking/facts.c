@@ -43,9 +43,11 @@ void facts_gather_contact(struct application *a, const unsigned char *contact, c
     }
     struct query *query = db_query(
         a->store->db,
-        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS NOT"
+        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS DISTINCT"
+        " FROM"
         "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
-        " coalesce(sum(b.session = ?2 AND (b.is_sharer = 0 OR ?6)), 0) FROM envelope e"
+        " count(CASE WHEN b.session = ?2 AND (b.is_sharer = 0 OR ?6 <> 0) THEN 1 END)"
+        " FROM envelope e"
         " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
         " WHERE e.contact = ?1 AND b.ends_at > ?3"
         " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",

@@ -114,20 +114,21 @@ size_t guest_others(struct store *store, const char *station, instant now, struc
                                     BOOKING_COLUMNS " WHERE b.ends_at > ?1 AND b.starts_at >= ?1"
                                                     " AND b.state"
                                                     " IN('booked','provisional','waiting')"
-                                                    " ORDER BY b.ends_at",
+                                                    " ORDER BY b.ends_at, b.op",
                                     "i", tomorrow),
                            station, arena, out, max - REQUESTS_MAX);
     n += read_guests(store,
                      db_query(store->db,
-                              REQUEST_COLUMNS " WHERE r.closed_at IS NULL"
-                                              " AND (?1 = '' OR k.station = ?1) ORDER BY r.due_at",
+                              REQUEST_COLUMNS
+                              " WHERE r.closed_at IS NULL"
+                              " AND (?1 = '' OR k.station = ?1) ORDER BY r.due_at, r.op",
                               "s", station),
                      station, arena, out + n, max - n);
     return n + read_guests(store,
                            db_query(store->db,
                                     REQUEST_COLUMNS " WHERE r.closed_at > ?1 AND r.state = 'done'"
                                                     " AND (?2 = '' OR k.station = ?2)"
-                                                    " ORDER BY r.closed_at DESC",
+                                                    " ORDER BY r.closed_at DESC, r.op DESC",
                                     "is", now - REQUEST_KEPT_S, station),
                            station, arena, out + n, max - n);
 }

@@ -58,7 +58,7 @@ void pool_draw(struct application *a, const char *session, const char *owner, in
     int64_t left = db_int(store->db, 0,
                           "INSERT INTO pool(session, owner, drawn) VALUES(?1, ?2, ?3)"
                           " ON CONFLICT(session, owner) DO UPDATE"
-                          " SET drawn = drawn + excluded.drawn"
+                          " SET drawn = pool.drawn + excluded.drawn"
                           " RETURNING granted - returned - drawn",
                           "ssi", session, owner, (int64_t)seats);
     if (!is_hub(store)) {
@@ -131,7 +131,7 @@ static void grant_effect(struct application *a)
            a->body.session, (int64_t)a->body.seats);
     db_run(a->store->db,
            "INSERT INTO pool(session, owner, granted) VALUES(?1, ?2, ?3)"
-           " ON CONFLICT(session, owner) DO UPDATE SET granted = granted + excluded.granted",
+           " ON CONFLICT(session, owner) DO UPDATE SET granted = pool.granted + excluded.granted",
            "ssi", a->body.session, a->body.kiosk, (int64_t)a->body.seats);
     mark_pool(a, a->body.session, a->body.kiosk);
 }
@@ -151,7 +151,7 @@ static void give_back_effect(struct application *a)
     int64_t balance = db_int(store->db, 0,
                              "INSERT INTO pool(session, owner, returned) VALUES(?1, ?2, ?3)"
                              " ON CONFLICT(session, owner) DO UPDATE"
-                             " SET returned = returned + excluded.returned, recall = 0"
+                             " SET returned = pool.returned + excluded.returned, recall = 0"
                              " RETURNING granted - returned - drawn",
                              "ssi", a->body.session, a->op->kiosk, (int64_t)a->body.seats);
     if (!is_hub(store)) {

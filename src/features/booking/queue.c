@@ -221,8 +221,9 @@ static void merge_number(struct store *store, const char *key, const char *text,
         db_run(store->db,
                "INSERT INTO queue_number(id, station, kiosk, queue, number, at, place, called_at)"
                " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT(id) DO UPDATE"
-               " SET place = excluded.place, called_at = CASE WHEN called_at"
-               " > excluded.called_at THEN called_at ELSE excluded.called_at END",
+               " SET place = excluded.place,"
+               " called_at = CASE WHEN queue_number.called_at > excluded.called_at"
+               " THEN queue_number.called_at ELSE excluded.called_at END",
                "bsssiiii", id.bytes, sizeof id.bytes, row_text(body, "station"),
                row_text(body, "kiosk"), row_text(body, "queue"), row_int(body, "number"),
                row_int(body, "at"), row_int(body, "place"), row_int(body, "called_at"));

@@ -88,11 +88,12 @@ static void tell(struct application *a, const struct booking_row *was, bool is_m
     /* Nobody need ring them up about the date that they have left, nor about a place off the
      * waiting list that they had heard of. */
     if (!a->store->is_rebuilding) {
-        db_run(a->store->db,
-               "DELETE FROM staff_item WHERE ref = ?1 AND (?2 AND kind IN('changed', 'promoted')"
-               " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
-               "  AND kind = 'promoted' AND at > ?3))",
-               "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
+        db_run(
+            a->store->db,
+            "DELETE FROM staff_item WHERE ref = ?1 AND (?2 <> 0 AND kind IN('changed', 'promoted')"
+            " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
+            "  AND kind = 'promoted' AND at > ?3))",
+            "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
     }
 }
 

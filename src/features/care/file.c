@@ -186,8 +186,9 @@ static void open_file(struct application *a, const struct person *person)
            "ssi", person->id, person->station, a->judged_at);
     set_steward(a, person->id, is_steward ? by.id : "");
     struct query *query =
-        db_query(a->store->db, "SELECT id FROM care_entry WHERE person = ?1 AND day >= ?2", "si",
-                 person->id, (int64_t)day_of_instant(a->judged_at) - CARE_REACH_DAYS);
+        db_query(a->store->db,
+                 "SELECT id FROM care_entry WHERE person = ?1 AND day >= ?2 ORDER BY day, at, turn",
+                 "si", person->id, (int64_t)day_of_instant(a->judged_at) - CARE_REACH_DAYS);
     while (query_next(query)) {
         feed_mark(a->store, "care_entry", query_text(query, 0));
     }
@@ -298,7 +299,9 @@ static void pass_files(struct application *a, const char *from, const char *to)
     while (from[0] != '\0' && !str_equal(from, to)) {
         char person[PERSON_ID_SIZE];
         struct query *query = db_query(
-            a->store->db, "SELECT person FROM care_file WHERE steward = ?1 LIMIT 1", "s", from);
+            a->store->db,
+            "SELECT person FROM care_file WHERE steward = ?1 ORDER BY closed_at, person LIMIT 1",
+            "s", from);
         if (!query_next(query)) {
             return;
         }

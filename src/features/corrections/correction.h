@@ -35,7 +35,7 @@ enum entry_column {
 /* Each query ends in a condition, so that the caller can add its own. */
 #define CHECK_IN_SQL                                                                                    \
     "SELECT b.ticket, b.op, e.at, '', b.programme, 0, b.seats FROM booking b CROSS JOIN ticket_event e" \
-    " WHERE e.ticket = b.ticket AND e.kind = 'check_in' AND b.state = 'checked_in'"
+    " ON e.ticket = b.ticket WHERE e.kind = 'check_in' AND b.state = 'checked_in'"
 #define HAND_OUT_SQL                                                                               \
     "SELECT lower(hex(o.id)), h.op, h.at, h.station, h.item, h.number, h.n FROM hand_out h, op o"  \
     " WHERE o.n = h.op"

@@ -19,7 +19,7 @@ enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
 #define UNDONE(kind)                                                                               \
     " UNION ALL " CORRECTION_SQL " WHERE kind = '" kind "' AND made_at >= ?2 AND made_at < ?3"     \
     " AND station IN('', ?1) ORDER BY 3 DESC, 2 DESC"
-#define STANDING(sql) "SELECT *, '', 0 FROM (" sql ")"
+#define STANDING(sql) "SELECT *, '', 0 FROM (" sql ") AS entries"
 /* A kiosk's own check-ins that the hub has not answered; the booking may be another kiosk's. */
 #define UNSENT_CHECK_INS                                                                            \
     " UNION ALL SELECT o.ticket, o.n, o.judged_at, '', coalesce(b.programme, ''), 0,"               \

@@ -436,10 +436,11 @@ bool alarm_put_ahead(struct store *store, struct buf *out)
 {
     struct alarm alarm;
     size_t n = 0;
-    struct query *query = db_query(store->db,
-                                   "SELECT " COLUMNS " FROM alarm WHERE closed_at = 0"
-                                   " AND taken_at = 0 AND raised_at <> 0 ORDER BY raised_at DESC",
-                                   "");
+    struct query *query =
+        db_query(store->db,
+                 "SELECT " COLUMNS " FROM alarm WHERE closed_at = 0"
+                 " AND taken_at = 0 AND raised_at <> 0 ORDER BY raised_at DESC, id",
+                 "");
     while (n < AHEAD_MAX && query_next(query)) {
         read_alarm(query, &alarm);
         if (!alarm_is_told(store, &alarm)) {

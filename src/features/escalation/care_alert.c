@@ -72,18 +72,22 @@ bool care_alert_scan(struct store *store, const char *station, instant now)
     /* Somebody who is still not heard of on a later day is a new alert. */
     db_run(store->db, "DELETE FROM care_alert WHERE station = ?1 AND at < ?2", "si", station,
            instant_of_day(day_of_instant(now), 0));
-    return check_each(store,
-                      db_query(store->db,
-                               "SELECT person FROM care_file WHERE station = ?1 AND closed_at = 0",
-                               "s", station),
-                      now);
+    return check_each(
+        store,
+        db_query(
+            store->db,
+            "SELECT person FROM care_file WHERE station = ?1 AND closed_at = 0 ORDER BY person",
+            "s", station),
+        now);
 }
 
 void care_alert_verify(struct store *store, const char *station, instant now)
 {
-    check_each(
-        store,
-        db_query(store->db, "SELECT person FROM care_alert WHERE station = ?1", "s", station), now);
+    check_each(store,
+               db_query(store->db,
+                        "SELECT person FROM care_alert WHERE station = ?1 ORDER BY person", "s",
+                        station),
+               now);
 }
 
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
@@ -93,7 +97,7 @@ size_t care_alert_list_stewards(struct store *store, const char *station, struct
     struct query *query = db_query(
         store->db,
         "SELECT DISTINCT f.steward FROM care_alert a JOIN care_file f ON f.person = a.person"
-        " WHERE a.station = ?1 AND a.is_attended = 0 AND f.steward <> ''",
+        " WHERE a.station = ?1 AND a.is_attended = 0 AND f.steward <> '' ORDER BY f.steward",
         "s", station);
     *out = arena_array(arena, STEWARDS_MAX, sizeof **out);
     while (n < STEWARDS_MAX && query_next(query)) {

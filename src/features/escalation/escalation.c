@@ -60,7 +60,8 @@ static void hear_photo(struct application *a, instant now)
 static void hear_lapse(struct application *a, instant now)
 {
     struct query *claim = db_query(
-        a->store->db, "SELECT ticket FROM ticket_event WHERE turn = ?1 AND kind = 'refuse'", "i",
+        a->store->db,
+        "SELECT ticket FROM ticket_event WHERE turn = ?1 AND kind = 'refuse' ORDER BY ticket", "i",
         a->turn);
     while (query_next(claim)) {
         news_add_request(a->store, NEWS_CLAIM_LAPSED, query_text(claim, 0), a->turn, a->judged_at,

@@ -374,7 +374,11 @@ static void wake_each(struct store *store, struct query *query)
 void ladder_wake_all(struct store *store, instant now)
 {
     instant since = now - LADDER_LASTS_S;
-    wake_each(store, db_query(store->db, "SELECT topic, ref FROM ladder WHERE next_at > 0", ""));
+    wake_each(
+        store,
+        db_query(store->db,
+                 "SELECT topic, ref FROM ladder WHERE next_at > 0 ORDER BY next_at, topic, ref",
+                 ""));
     wake_each(store,
               db_query(store->db, "SELECT ?1, id FROM alarm WHERE closed_at = 0 AND raised_at > ?2",
                        "si", REACH_ALARM, since));

@@ -277,8 +277,8 @@ static void gather(struct bundle *bundle)
     json_t *listed = json_object();
     struct query *query = db_query(
         store->db,
-        "SELECT kind, ref FROM staff_news WHERE station = ?1 AND at > ?2 ORDER BY kind, at", "si",
-        bundle->context.station, notification_restored_at(store));
+        "SELECT kind, ref FROM staff_news WHERE station = ?1 AND at > ?2 ORDER BY kind, at, ref",
+        "si", bundle->context.station, notification_restored_at(store));
     while (query_next(query)) {
         enum news_kind kind = (enum news_kind)query_int(query, 0);
         const char *ref = arena_strdup(bundle->context.arena, query_text(query, 1));

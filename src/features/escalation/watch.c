@@ -47,12 +47,12 @@ void watch_start(struct store *store, instant now)
 /* It is news when a request's mark, as the staff's lists show it, turns yellow or red. */
 static void watch_requests(const struct window *window)
 {
-    struct query *query =
-        db_query(window->store->db,
-                 "SELECT r.ticket, r.due_at, coalesce((SELECT max(e.at) FROM ticket_event e"
-                 " WHERE e.ticket = r.ticket AND e.kind = 'reopen'), r.filed_at) FROM request r"
-                 " WHERE r.closed_at IS NULL AND r.due_at >= ?1 AND r.due_at <= ?2",
-                 "ii", window->from, window->now + DAY_S);
+    struct query *query = db_query(
+        window->store->db,
+        "SELECT r.ticket, r.due_at, coalesce((SELECT max(e.at) FROM ticket_event e"
+        " WHERE e.ticket = r.ticket AND e.kind = 'reopen'), r.filed_at) FROM request r"
+        " WHERE r.closed_at IS NULL AND r.due_at >= ?1 AND r.due_at <= ?2 ORDER BY r.due_at, r.op",
+        "ii", window->from, window->now + DAY_S);
     while (query_next(query)) {
         instant due_at = query_int(query, 1), began_at = query_int(query, 2);
         enum request_mark before = request_mark(REQUEST_FILED, began_at, due_at, window->from);

@@ -24,7 +24,7 @@ static void gather_open(struct application *a, struct call_facts *facts)
     struct query *query =
         db_query(a->store->db,
                  "SELECT called_at FROM call WHERE kiosk = ?1 AND closed_at IS NULL"
-                 " ORDER BY called_at DESC LIMIT 1",
+                 " ORDER BY called_at DESC, id DESC LIMIT 1",
                  "s", a->op->kiosk);
     if (query_next(query)) {
         facts->has_open = true;
@@ -169,7 +169,7 @@ static void call_merge(struct store *store, const char *kiosk, const struct call
 
 #define CALL_COLUMNS                                                                               \
     "SELECT c.id, c.kiosk, c.screen, c.called_at, coalesce(c.answered_at, 0), c.answered_by,"      \
-    " coalesce(c.closed_at, 0), coalesce(o.code = 'accepted', 1) FROM call c"                      \
+    " coalesce(c.closed_at, 0), coalesce(o.code = 'accepted', TRUE) FROM call c"                   \
     " LEFT JOIN op o ON o.id = c.id "
 
 static void read_call(struct query *query, struct call_row *out)
@@ -215,11 +215,11 @@ size_t call_count_open(struct store *store)
 size_t call_open(struct store *store, const char *station, struct call_row *out, size_t max)
 {
     size_t n = 0;
-    struct query *query =
-        db_query(store->db,
-                 CALL_COLUMNS "JOIN kiosk k ON k.id = c.kiosk WHERE c.closed_at IS NULL"
-                              " AND (?1 = '' OR k.station = ?1) ORDER BY c.called_at DESC",
-                 "s", station);
+    struct query *query = db_query(
+        store->db,
+        CALL_COLUMNS "JOIN kiosk k ON k.id = c.kiosk WHERE c.closed_at IS NULL"
+                     " AND (?1 = '' OR k.station = ?1) ORDER BY c.called_at DESC, c.id DESC",
+        "s", station);
     while (n < max && query_next(query)) {
         read_call(query, &out[n++]);
     }

@@ -56,12 +56,12 @@ static struct supply_facts gather(struct application *a, const struct supply *su
     struct holder holder;
     card_find_holder(a->store, a->envelope->contact, &holder);
     for (size_t i = 0; i < holder.n; i++) {
-        struct query *query =
-            db_query(a->store->db,
-                     "SELECT h.at, h.number FROM envelope e JOIN hand_out h ON h.op = e.op"
-                     " WHERE e.contact = ?1 AND h.grp = ?2 AND h.at >= ?3 AND h.at < ?4",
-                     "bsii", holder.keys[i], (size_t)HASH_SIZE, article->group,
-                     instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
+        struct query *query = db_query(
+            a->store->db,
+            "SELECT h.at, h.number FROM envelope e JOIN hand_out h ON h.op = e.op"
+            " WHERE e.contact = ?1 AND h.grp = ?2 AND h.at >= ?3 AND h.at < ?4 ORDER BY e.op",
+            "bsii", holder.keys[i], (size_t)HASH_SIZE, article->group,
+            instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
             facts.taken++;
             if (day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {

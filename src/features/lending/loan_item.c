@@ -49,7 +49,8 @@ static struct loan_item read_from_hub(struct store *store, const char *group, co
     bool is_listed = false;
     char spaced[THING_SIZE + 2];
     snprintf(spaced, sizeof spaced, " %s ", code);
-    struct query *query = db_query(store->db, "SELECT says FROM stock WHERE grp = ?1", "s", group);
+    struct query *query =
+        db_query(store->db, "SELECT says FROM stock WHERE grp = ?1 ORDER BY station", "s", group);
     while (query_next(query)) {
         json_t *says = json_loads(query_text(query, 0), 0, NULL);
         const json_t *items = json_object_get(says, "items");
@@ -99,12 +100,12 @@ struct loan_item loan_item_read(struct store *store, const char *group, const ch
 /* Loans of the group at all stations, as far as this kiosk knows. */
 static int64_t count_on_loan(struct store *store, const char *group)
 {
-    int64_t n =
-        db_int(store->db, 0,
-               "SELECT -sum(t.delta) FROM op o CROSS JOIN thing_act t"
-               " WHERE o.acked = 0 AND t.op = o.n AND t.grp = ?1 AND t.act IN('lent','back')",
-               "s", group);
-    struct query *query = db_query(store->db, "SELECT says FROM stock WHERE grp = ?1", "s", group);
+    int64_t n = db_int(store->db, 0,
+                       "SELECT -sum(t.delta) FROM op o CROSS JOIN thing_act t ON t.op = o.n"
+                       " WHERE o.acked = 0 AND t.grp = ?1 AND t.act IN('lent','back')",
+                       "s", group);
+    struct query *query =
+        db_query(store->db, "SELECT says FROM stock WHERE grp = ?1 ORDER BY station", "s", group);
     while (query_next(query)) {
         json_t *says = json_loads(query_text(query, 0), 0, NULL);
         n += row_int(says, "out");

@@ -11,7 +11,7 @@
 #include "core/store/body.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* The lines of supply ?1 since ?2. A hand-out that was undone keeps its line, with no items, so
  * that the lines after it stay beside their signatures. */
@@ -27,7 +27,7 @@ static instant season_start(const struct ledger_asker *asker, const struct suppl
     if (!supply_is_in_season(&supply->terms, day)) {
         day = day_of_instant(
             db_int(store_db(asker->store), asker->now,
-                   "SELECT at FROM hand_out WHERE item = ?1 ORDER BY at DESC LIMIT 1", "s",
+                   "SELECT at FROM hand_out WHERE item = ?1 ORDER BY at DESC, op DESC LIMIT 1", "s",
                    supply->article.id));
     }
     return instant_of_day(supply_period(&supply->terms, PERIOD_SEASON, day).first, 0);

@@ -13,7 +13,7 @@
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "features/lending/thing.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum { REACH_S = SHELF_DAYS * DAY_S };
 
@@ -98,7 +98,7 @@ static void add_loans(const struct look *look, const struct lendable *lendable)
         "SELECT CASE WHEN due_at < ?3 THEN 'late' WHEN due_at < ?4 THEN 'soon' ELSE 'out' END,"
         " thing, count(*), min(due_at), min(ticket), min(is_forgiven) FROM loan WHERE station = ?1"
         " AND grp = ?2 AND returned_at IS NULL AND is_lost = 0 AND (thing <> '' OR due_at > ?5)"
-        " GROUP BY 1, 2",
+        " GROUP BY 1, 2 ORDER BY 1, 2",
         "ssiii", look->article->station, look->article->group, now, now + REACH_S,
         look->counted_at);
     while (query_next(query)) {
@@ -188,7 +188,8 @@ static void add_dropped(const struct ledger_asker *asker, const struct catalogue
     struct query *query =
         db_query(store_db(asker->store),
                  "SELECT station, grp, max(item) FROM loan WHERE returned_at IS NULL"
-                 " AND thing <> '' AND (?1 = '' OR station = ?1) GROUP BY station, grp",
+                 " AND thing <> '' AND (?1 = '' OR station = ?1) GROUP BY station, grp"
+                 " ORDER BY station, grp",
                  "s", asker->member->station);
     while (query_next(query)) {
         const char *station = query_text(query, 0), *group = query_text(query, 1);

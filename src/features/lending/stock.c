@@ -55,8 +55,8 @@ static void change(struct application *a, const char *station, const char *group
     }
     db_run(a->store->db,
            "INSERT INTO stock(station, grp, n) VALUES(?1, ?2, ?3)"
-           " ON CONFLICT(station, grp) DO UPDATE SET n = n + ?3"
-           " WHERE (?4, ?5) > (counted_at, counted_op)",
+           " ON CONFLICT(station, grp) DO UPDATE SET n = stock.n + ?3"
+           " WHERE (?4, ?5) > (stock.counted_at, stock.counted_op)",
            "ssiii", station, group, (int64_t)delta, at, op);
     if (delta < 0 && !a->store->is_rebuilding) {
         tell_missing(a, station, group);
@@ -72,7 +72,8 @@ void stock_change_again(struct application *a, int64_t op, int32_t delta)
 {
     char station[KIOSK_ID_SIZE], group[GROUP_SIZE];
     struct query *query = db_query(
-        a->store->db, "SELECT station, grp, delta, at FROM thing_act WHERE op = ?1", "i", op);
+        a->store->db,
+        "SELECT station, grp, delta, at FROM thing_act WHERE op = ?1 ORDER BY station", "i", op);
     if (!query_next(query)) {
         return;
     }
@@ -91,14 +92,15 @@ void stock_count(struct application *a, const struct thing_said *said)
     if (!is_hub(a->store)) {
         return;
     }
-    db_run(a->store->db,
-           "INSERT INTO stock(station, grp, n, counted_at, counted_op) VALUES(?1, ?2,"
-           " ?3 + (SELECT coalesce(sum(delta), 0) FROM thing_act WHERE station = ?1 AND grp = ?2"
-           "  AND (at, op) > (?4, ?5) AND act <> 'counted'), ?4, ?5)"
-           " ON CONFLICT(station, grp) DO UPDATE SET n = excluded.n,"
-           " counted_at = excluded.counted_at, counted_op = excluded.counted_op"
-           " WHERE (excluded.counted_at, excluded.counted_op) > (counted_at, counted_op)",
-           "ssiii", said->station, said->group, (int64_t)said->n, a->judged_at, a->n);
+    db_run(
+        a->store->db,
+        "INSERT INTO stock(station, grp, n, counted_at, counted_op) VALUES(?1, ?2,"
+        " ?3 + (SELECT coalesce(sum(delta), 0) FROM thing_act WHERE station = ?1 AND grp = ?2"
+        "  AND (at, op) > (?4, ?5) AND act <> 'counted'), ?4, ?5)"
+        " ON CONFLICT(station, grp) DO UPDATE SET n = excluded.n,"
+        " counted_at = excluded.counted_at, counted_op = excluded.counted_op"
+        " WHERE (excluded.counted_at, excluded.counted_op) > (stock.counted_at, stock.counted_op)",
+        "ssiii", said->station, said->group, (int64_t)said->n, a->judged_at, a->n);
     stock_mark(a->store, said->station, said->group);
 }
 

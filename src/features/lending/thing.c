@@ -107,7 +107,7 @@ static void remind(struct application *a)
         db_query(a->store->db,
                  "SELECT l.station, l.grp, l.due_at, coalesce(l.returned_at, 0), l.is_lost"
                  " FROM envelope e JOIN loan l ON l.op = e.op WHERE e.contact = ?1"
-                 " AND l.is_forgiven = 0 AND l.due_at < ?2 ORDER BY l.due_at DESC",
+                 " AND l.is_forgiven = 0 AND l.due_at < ?2 ORDER BY l.due_at DESC, l.op",
                  "bi", envelope->contact, sizeof envelope->contact, a->judged_at);
     while (query_next(query)) {
         const struct lendable *lendable =
@@ -201,7 +201,8 @@ static void loan_settle(struct application *a, int64_t op)
            "UPDATE loan SET returned_at = (SELECT t.at FROM thing_act t WHERE t.thing = loan.thing"
            "  AND t.thing <> '' AND (t.at, t.op) > (loan.lent_at, loan.op) AND t.act <> 'lost'"
            "  ORDER BY t.at, t.op LIMIT 1),"
-           " is_lost = coalesce((SELECT t.act = 'lost' FROM thing_act t WHERE t.thing = loan.thing"
+           " is_lost = coalesce((SELECT CAST(t.act = 'lost' AS INTEGER) FROM thing_act t"
+           " WHERE t.thing = loan.thing"
            "  AND t.thing <> '' AND (t.at, t.op) > (loan.lent_at, loan.op)"
            "  ORDER BY t.at, t.op LIMIT 1), 0) WHERE op = ?1",
            "i", op);
@@ -279,7 +280,7 @@ static void lend_counted(struct application *a, const struct thing_said *said)
     instant at = 0;
     struct query *query = db_query(a->store->db,
                                    "SELECT t.op, t.at, t.delta + CASE WHEN t.act = 'back'"
-                                   " AND o.data ->> 'limit' > 0 THEN 1 ELSE 0 END"
+                                   " AND CAST(o.data ->> 'limit' AS INTEGER) > 0 THEN 1 ELSE 0 END"
                                    " FROM thing_act t JOIN op o ON o.n = t.op WHERE t.grp = ?1"
                                    " AND t.spare > 0 AND t.at >= ?2 ORDER BY t.at, t.op LIMIT 1",
                                    "si", said->group, a->judged_at);

@@ -436,7 +436,7 @@ static void fail_expired(struct store *store, instant now)
         char code[MESSAGING_CODE_SIZE];
         struct query *query = db_query(store->db,
                                        "SELECT id, code FROM notification WHERE state = 'queued'"
-                                       " AND expires_at <= ?1 ORDER BY expires_at LIMIT 1",
+                                       " AND expires_at <= ?1 ORDER BY expires_at, id LIMIT 1",
                                        "i", now);
         if (!query_next(query)) {
             return;

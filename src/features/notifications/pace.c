@@ -168,7 +168,8 @@ void pace_note_try(struct store *store, const char *channel, int64_t row, const 
                    enum notification_priority priority, instant now)
 {
     db_run(store->db,
-           "INSERT INTO channel_try(channel, at, notification, target, is_charged)"
-           " VALUES(?1, ?2, ?3, ?4, ?5)",
+           "INSERT INTO channel_try(channel, at, notification, target, is_charged, id)"
+           " VALUES(?1, ?2, ?3, ?4, ?5,"
+           " (SELECT coalesce(max(id), 0) + 1 FROM channel_try))",
            "siisi", channel, now, row, target, (int64_t)(priority == NOTIFICATION_RESIDENT));
 }

@@ -131,9 +131,10 @@ void rows_insert(struct store *store, const struct notification *n, const char *
         store->db,
         "INSERT INTO notification(key, channel, station, topic, ref, type, priority, way, member,"
         " public_phone, envelope_op, phone_field, recipient, text, data, link_alarm, template,"
-        " variables, happened_at, created_at, not_before, expires_at, next_at, state_at)"
+        " variables, happened_at, created_at, not_before, expires_at, next_at, state_at, id)"
         " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"
-        " ?19, ?20, ?21, ?22, ?21, ?20)",
+        " ?19, ?20, ?21, ?22, ?21, ?20,"
+        " (SELECT coalesce(max(id), 0) + 1 FROM notification))",
         "ssssssisssisssssssiiii", n->key, channel, or_empty(n->station), or_empty(n->topic),
         or_empty(n->ref), or_empty(n->type), (int64_t)n->priority, way_names[n->way],
         or_empty(n->member), or_empty(n->public_phone), n->envelope_op,
@@ -342,9 +343,9 @@ size_t notification_list(struct store *store, const char *topic, const char *ref
 size_t notification_list_station(struct store *store, const char *station, int64_t before,
                                  size_t max, struct arena *arena, struct notification_entry **out)
 {
-    return read_entries(db_query(store->db,
-                                 ENTRY_COLUMNS " WHERE station = ?1 AND id < ?2 ORDER BY id DESC",
-                                 "si", station, before),
+    return read_entries(db_scan(store->db,
+                                ENTRY_COLUMNS " WHERE station = ?1 AND id < ?2 ORDER BY id DESC",
+                                "si", station, before),
                         max, arena, out);
 }
 

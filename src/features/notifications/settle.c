@@ -281,7 +281,9 @@ void notification_settle(struct store *store, int64_t row, const struct messagin
 
 static int64_t first_sending(struct store *store)
 {
-    return db_int(store->db, 0, "SELECT id FROM notification WHERE state = 'sending' LIMIT 1", "");
+    return db_int(
+        store->db, 0,
+        "SELECT id FROM notification WHERE state = 'sending' ORDER BY channel, id LIMIT 1", "");
 }
 
 void notification_recover(struct store *store, instant now)

@@ -248,7 +248,8 @@ static void printed_effect(struct application *a)
     db_run(db,
            "INSERT INTO desk_order(ref, station, at, printed_at, kiosk) VALUES(?1, ?2, ?3, ?3, ?4)"
            " ON CONFLICT(ref) DO UPDATE SET printed_at = excluded.printed_at,"
-           " kiosk = excluded.kiosk WHERE station = excluded.station AND printed_at IS NULL",
+           " kiosk = excluded.kiosk WHERE desk_order.station = excluded.station"
+           " AND desk_order.printed_at IS NULL",
            "ssis", ref, kiosk.station, a->judged_at, a->op->kiosk);
     feed_mark(a->store, "desk_order", ref);
 }
@@ -289,10 +290,12 @@ static void merge_row(struct store *store, const char *ref, const char *text,
     db_run(store->db,
            "INSERT INTO desk_order(ref, station, at, printed_at, kiosk, says, heard_at)"
            " VALUES(?1, ?2, ?3, nullif(?4, 0), ?5, ?6, ?7) ON CONFLICT(ref) DO UPDATE SET"
-           " kiosk = CASE WHEN excluded.printed_at IS NULL THEN kiosk ELSE excluded.kiosk END,"
-           " printed_at = CASE WHEN excluded.at > at THEN excluded.printed_at"
-           "  ELSE coalesce(excluded.printed_at, printed_at) END,"
-           " heard_at = CASE WHEN excluded.at > at THEN excluded.heard_at ELSE heard_at END,"
+           " kiosk = CASE WHEN excluded.printed_at IS NULL THEN desk_order.kiosk"
+           " ELSE excluded.kiosk END,"
+           " printed_at = CASE WHEN excluded.at > desk_order.at THEN excluded.printed_at"
+           "  ELSE coalesce(excluded.printed_at, desk_order.printed_at) END,"
+           " heard_at = CASE WHEN excluded.at > desk_order.at THEN excluded.heard_at"
+           " ELSE desk_order.heard_at END,"
            " at = excluded.at, says = excluded.says",
            "ssiissi", ref, row_text(body, "station"), row_int(body, "at"),
            row_int(body, "printed_at"), row_text(body, "kiosk"), says != NULL ? says : "{}",

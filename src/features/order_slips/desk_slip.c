@@ -72,7 +72,7 @@ static void read_ticket(struct store *store, const struct op *op, char ticket[TI
 /* Staff let in who stands there: they know. */
 static bool is_let_in(struct store *store, const struct op *op)
 {
-    return db_int(store->db, 0, "SELECT coalesce(?1 ->> 'there', 0)", "s", op->body) != 0;
+    return db_int(store->db, 0, "SELECT CAST(?1 ->> 'there' AS INTEGER)", "s", op->body) != 0;
 }
 
 static void expect(struct store *store, const struct op *op, enum op_kind kind,
@@ -97,7 +97,8 @@ static void expect(struct store *store, const struct op *op, enum op_kind kind,
     db_run(store->db, "DELETE FROM desk_slip WHERE printed_at < ?1", "i",
            verdict->judged_at - KEPT_S);
     db_run(store->db,
-           "INSERT INTO desk_slip(ticket, event) VALUES(?1, ?2)"
+           "INSERT INTO desk_slip(ticket, event, n) VALUES(?1, ?2,"
+           " (SELECT coalesce(max(n), 0) + 1 FROM desk_slip))"
            " ON CONFLICT(ticket, event) DO UPDATE SET printed_at = NULL, is_sent = 0",
            "ss", slip.ticket, op_kind_word(kind));
 }

@@ -177,7 +177,8 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
     struct publication_rows rows = read_rows(db_query(
         store->db,
         "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
-        " (SELECT op FROM publication WHERE station = ?1 ORDER BY at DESC LIMIT ?2))"
+        " (SELECT op FROM publication WHERE station = ?1"
+        "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2))"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
         "si", station, latest));
     return list_rows(rows, arena, out);

@@ -57,10 +57,10 @@ static json_t *read_revision(struct store *store, int64_t revision)
 {
     static const char begins[] = "{\"revision\":";
     json_t *body = NULL;
-    struct query *query = db_query(store->db,
-                                   "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
-                                   " ORDER BY incarnation DESC, seq DESC",
-                                   "");
+    struct query *query = db_scan(store->db,
+                                  "SELECT body FROM op WHERE kiosk = 'hub' AND kind = 'publish'"
+                                  " ORDER BY incarnation DESC, seq DESC",
+                                  "");
     while (body == NULL && query_next(query)) {
         const char *text = query_text(query, 0);
         if (str_starts(text, begins) && strtoll(text + strlen(begins), NULL, 10) <= revision) {
@@ -195,11 +195,11 @@ static bool write_row(struct db *db, const char *kind, const char *id, const cha
     if (json == NULL) {
         db_run(db, "DELETE FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
     } else {
-        db_run(
-            db,
-            "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
-            " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body WHERE body <> excluded.body",
-            "sss", kind, id, json);
+        db_run(db,
+               "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)"
+               " ON CONFLICT(kind, id) DO UPDATE SET body = excluded.body"
+               " WHERE content.body <> excluded.body",
+               "sss", kind, id, json);
     }
     return db_status(db) == OK && db_changes(db) > 0;
 }
@@ -226,10 +226,11 @@ static bool drop_absent(struct application *a)
 {
     struct db *db = a->store->db;
     bool moves = false;
-    struct query *query = db_query(db,
-                                   "SELECT kind, id, body FROM content"
-                                   " WHERE (kind, id) NOT IN (SELECT kind, id FROM incoming)",
-                                   "");
+    struct query *query =
+        db_query(db,
+                 "SELECT kind, id, body FROM content"
+                 " WHERE (kind, id) NOT IN (SELECT kind, id FROM incoming) ORDER BY kind, id",
+                 "");
     while (query_next(query)) {
         json_t *object = json_loads(query_text(query, 2), 0, NULL);
         moves = tell(a, query_text(query, 0), query_text(query, 1), object, NULL, true) || moves;
@@ -245,8 +246,9 @@ static void follow_capacities(struct application *a)
 {
     struct db *db = a->store->db;
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
-    struct query *query = db_query(
-        db, "SELECT id, programme, capacity FROM session WHERE starts_at > ?1", "i", a->judged_at);
+    struct query *query =
+        db_query(db, "SELECT id, programme, capacity FROM session WHERE starts_at > ?1 ORDER BY id",
+                 "i", a->judged_at);
     db_run(db, "DELETE FROM resized", "");
     while (query_next(query)) {
         const struct series *series = catalogue_find_bookable(catalogue, query_text(query, 1));
@@ -270,7 +272,7 @@ static void follow_capacities(struct application *a)
     query =
         db_query(db,
                  "SELECT session FROM pool WHERE owner = 'hub' AND granted - returned - drawn < 0"
-                 " AND session IN (SELECT id FROM resized)",
+                 " AND session IN (SELECT id FROM resized) ORDER BY session",
                  "");
     while (query_next(query)) {
         staff_add(a, "excess", query_text(query, 0), "capacity");

@@ -45,8 +45,8 @@ static void note(struct store *store, const char *id, const char *kiosk, int64_t
 static void effect(struct application *a)
 {
     json_t *ids = json_array();
-    struct query *query =
-        db_query(a->store->db, "SELECT p.op " UNANSWERED, "si", a->op->kiosk, a->body.number);
+    struct query *query = db_query(a->store->db, "SELECT p.op " UNANSWERED " ORDER BY p.at, p.op",
+                                   "si", a->op->kiosk, a->body.number);
     while (query_next(query)) {
         json_array_append_new(ids, json_string(query_text(query, 0)));
     }

@@ -158,11 +158,12 @@ static void write_draft(struct store *store, const json_t *draft)
     }
     if (json_array_size(edits) > 0) {
         char *text = json_dumps(edits, JSON_COMPACT), *plan = plan_of(draft);
-        db_run(
-            store->db,
-            "INSERT INTO draft(id, station, member, at, edits, plan) VALUES(?1, ?2, ?1, ?3, ?4, ?5)",
-            "ssiss", member, station,
-            store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0), text, plan);
+        db_run(store->db,
+               "INSERT INTO draft(id, station, member, at, edits, plan, n)"
+               " VALUES(?1, ?2, ?1, ?3, ?4, ?5,"
+               " (SELECT coalesce(max(n), 0) + 1 FROM draft))",
+               "ssiss", member, station,
+               store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0), text, plan);
         free(plan);
         free(text);
     }
@@ -218,8 +219,10 @@ void unpublished_return(struct store *store, int64_t op)
     }
     char *plan = plan_of(body);
     db_run(store->db,
-           "INSERT INTO draft(id, station, member, at, edits, plan) SELECT op, station, ?2, at,"
-           " edits, ?3 FROM publication WHERE own = ?1 AND back = 0 ON CONFLICT DO NOTHING",
+           "INSERT INTO draft(id, station, member, at, edits, plan, n) SELECT op, station, ?2, at,"
+           " edits, ?3,"
+           " (SELECT coalesce(max(n), 0) + 1 FROM draft)"
+           " FROM publication WHERE own = ?1 AND back = 0 ON CONFLICT DO NOTHING",
            "iss", op, json_word(body, "by"), plan);
     free(plan);
     json_decref(body);
@@ -234,9 +237,9 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
     own_name(store, own);
     struct query *query = db_query(
         store->db,
-        "SELECT member, '' AS kiosk, id, edits, at, plan, rowid FROM draft WHERE station = ?1"
+        "SELECT member, '' AS kiosk, id, edits, at, plan, n FROM draft WHERE station = ?1"
         " UNION ALL SELECT member, kiosk, '', '[]', at, '{}', 0 FROM unpublished WHERE station = ?1 AND kiosk <> ?2"
-        "  AND kiosk NOT IN (SELECT id FROM kiosk WHERE state <> 'active') ORDER BY 5, 7",
+        "  AND kiosk NOT IN (SELECT id FROM kiosk WHERE state <> 'active') ORDER BY 5, 7, 2, 1",
         "ss", station, own);
     while (query_next(query)) {
         if (n == room) {

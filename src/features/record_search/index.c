@@ -39,7 +39,7 @@ static void follow_content(struct store *store, const struct catalogue *catalogu
     if (store_meta_int(store, META_CONTENT, 0) == stamp) {
         return;
     }
-    struct query *query = db_query(store->db, "SELECT key, digest FROM search_subject", "");
+    struct query *query = db_scan(store->db, "SELECT key, digest FROM search_subject", "");
     while (query_next(query)) {
         const char *key = query_text(query, 0);
         if (block_digest_subject(store, key) != query_int(query, 1)) {

@@ -1,6 +1,6 @@
 #include "features/requests/attachments.h"
 
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 void request_attachments_schedule(struct store *store, const char *ticket)
 {

@@ -178,7 +178,7 @@ static int put_to_ring(struct store *store, const struct member *member,
         db_query(store->db,
                  MATTER_COLUMNS " WHERE r.state = 'done' AND r.rings < 3 AND r.kind = ?1"
                                 " AND r.closed_at > ?2 AND r.closed_at <= ?3"
-                                " AND (?4 = '' OR k.station = ?4) ORDER BY r.closed_at",
+                                " AND (?4 = '' OR k.station = ?4) ORDER BY r.closed_at, r.op",
                  "siis", kind->id, until - TO_RING_LATE_S, until, member->station);
     while (query_next(query)) {
         if (is_to_ring(store, member, query, kind->follow_up_days, now) && n++ < TO_RING_MAX) {

@@ -1,7 +1,7 @@
 #include "features/requests/outside_ticket.h"
 
 #include "core/store/store.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* A request names a kiosk of its station, and a booking names the station itself. */
 const struct station *outside_ticket_find_station(struct store *store,

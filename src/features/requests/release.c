@@ -117,7 +117,9 @@ static void run_release(struct store *store, const struct due_row *due, instant 
 static void mark_boards(struct store *store)
 {
     struct query *query = db_query(
-        store->db, "SELECT op, ticket FROM request WHERE closed_at IS NULL AND owner = ''", "");
+        store->db,
+        "SELECT op, ticket FROM request WHERE closed_at IS NULL AND owner = '' ORDER BY due_at, op",
+        "");
     while (query_next(query)) {
         (void)concern_mark_board(store, query_int(query, 0));
         sighting_mark_boards(store, query_text(query, 1));

@@ -18,13 +18,15 @@ static void begin_effect(struct application *a)
     char attempt[IMPORT_ID_SIZE];
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, attempt);
     const char *id = row_text(body, "resume")[0] != '\0' ? row_text(body, "resume") : attempt;
-    db_run(a->store->db,
-           "INSERT INTO import_run(id, station, file, batch, attempt, by, at, state, total,"
-           " last_op, last_at) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, 'open', ?8, ?9, ?7)"
-           " ON CONFLICT(id) DO UPDATE SET attempt = ?5, state = 'open', total = done + ?8,"
-           " batch = CASE WHEN batch > ?4 THEN batch ELSE ?4 END, last_op = ?9, last_at = ?7",
-           "ssssssiii", id, a->body.station, row_text(body, "file"), row_text(body, "batch"),
-           attempt, a->body.by, a->judged_at, row_int(body, "total"), a->n);
+    db_run(
+        a->store->db,
+        "INSERT INTO import_run(id, station, file, batch, attempt, by, at, state, total,"
+        " last_op, last_at) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, 'open', ?8, ?9, ?7)"
+        " ON CONFLICT(id) DO UPDATE SET attempt = ?5, state = 'open', total = import_run.done + ?8,"
+        " batch = CASE WHEN import_run.batch > ?4 THEN import_run.batch ELSE ?4 END,"
+        " last_op = ?9, last_at = ?7",
+        "ssssssiii", id, a->body.station, row_text(body, "file"), row_text(body, "batch"), attempt,
+        a->body.by, a->judged_at, row_int(body, "total"), a->n);
 }
 
 static void end_effect(struct application *a)

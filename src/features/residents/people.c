@@ -129,11 +129,11 @@ static int64_t own_op(const struct application *a)
 /* The number of a resident whom an undone import brought is not given again. */
 static int64_t next_number(struct application *a)
 {
-    return 1 +
-           db_int(a->store->db, 0,
-                  "SELECT max(coalesce((SELECT max(number) FROM resident WHERE station = ?1), 0),"
-                  " coalesce((SELECT max(last_number) FROM import_run WHERE station = ?1), 0))",
-                  "s", a->body.station);
+    return 1 + db_int(a->store->db, 0,
+                      "SELECT coalesce(max(n), 0) FROM (SELECT max(number) AS n FROM resident"
+                      " WHERE station = ?1 UNION ALL"
+                      " SELECT max(last_number) FROM import_run WHERE station = ?1) AS given",
+                      "s", a->body.station);
 }
 
 /* What an import replaces is kept for as long as the import can be undone. */
@@ -210,7 +210,8 @@ void people_remove(struct application *a, const struct person *person)
 void people_restore(struct application *a, const struct person *person, int64_t op, const char *was)
 {
     db_run(a->store->db,
-           "UPDATE resident SET estate = ?3 ->> 'estate', building = ?3 ->> 'building',"
+           "UPDATE resident SET estate = ?3 ->> 'estate',"
+           " building = CAST(?3 ->> 'building' AS INTEGER),"
            " household = ?3 ->> 'household', version = version + 1, op = ?2 WHERE id = ?1",
            "sis", person->id, op, was);
     erase_at(a, op,

@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "features/residents/pages.h"
 #include "features/residents/quick_copy.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum { FOUND_MOST = 40, PAGE_ROWS = 100, PAGES_AROUND = 5 };
 

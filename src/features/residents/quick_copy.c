@@ -87,8 +87,9 @@ bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct are
     if (reader->keys == NULL) {
         return false;
     }
-    struct query *query = db_query(
-        reader->store->db, "SELECT box FROM resident_copy WHERE op = ?1 AND box NOT NULL", "i", op);
+    struct query *query =
+        db_query(reader->store->db,
+                 "SELECT box FROM resident_copy WHERE op = ?1 AND box IS NOT NULL", "i", op);
     if (!query_next(query)) {
         return quick_reader_open_box(reader, op, NULL, 0, arena, out);
     }
@@ -167,8 +168,8 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
     struct query *query =
         db_query(store->db,
                  "SELECT r.op, EXISTS (SELECT 1 FROM resident_copy c WHERE c.op = r.op), r.id"
-                 " FROM resident r WHERE r.op > ?1 AND r.op > 0 ORDER BY r.op",
-                 "i", copied);
+                 " FROM resident r WHERE r.op > ?1 AND r.op > 0 ORDER BY r.op LIMIT ?2",
+                 "ii", copied, (int64_t)LOOKED_AT_MOST);
     for (; looked_at < LOOKED_AT_MOST && opened < OPENED_MOST && query_next(query); looked_at++) {
         copied = query_int(query, 0);
         if (query_int(query, 1) == 0) {

@@ -57,7 +57,7 @@ static void end_card(struct store *store, const char *id, instant at)
 {
     db_run(store->db,
            "INSERT INTO card(id, made_at, ended_at) VALUES(?1, ?2, ?2) ON CONFLICT(id) DO UPDATE"
-           " SET ended_at = coalesce(ended_at, excluded.ended_at)",
+           " SET ended_at = coalesce(card.ended_at, excluded.ended_at)",
            "si", id, at);
     if (is_hub(store) && !store->is_rebuilding) {
         db_run(store->db,
@@ -162,14 +162,15 @@ void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE
         memcpy(id, contact, ID_LEN);
     } else if (!read_id(db_query(db,
                                  "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
-                                 " WHERE e.contact = ?1 AND c.ended_at IS NULL",
+                                 " WHERE e.contact = ?1 AND c.ended_at IS NULL ORDER BY e.op",
                                  "b", contact, (size_t)HASH_SIZE),
                         id)) {
         return;
     }
     bool has_more = true;
     for (int i = 0; i < HOLDER_KEYS_MAX && has_more; i++) {
-        has_more = read_id(db_query(db, "SELECT id FROM card WHERE former = ?1", "s", id), id);
+        has_more =
+            read_id(db_query(db, "SELECT id FROM card WHERE former = ?1 ORDER BY id", "s", id), id);
     }
     struct query *query = db_query(db,
                                    "SELECT e.contact FROM card c JOIN envelope e ON e.op = c.op"
@@ -216,7 +217,7 @@ static void merge_row(struct store *store, const char *id, const char *text,
         db_run(store->db,
                "INSERT INTO card(id, made_at, ended_at) VALUES(?1, ?2, nullif(?3, 0))"
                " ON CONFLICT(id) DO UPDATE SET made_at = excluded.made_at,"
-               " ended_at = coalesce(excluded.ended_at, ended_at)",
+               " ended_at = coalesce(excluded.ended_at, card.ended_at)",
                "sii", id, row_int(body, "made_at"), row_int(body, "ended_at"));
     }
 }

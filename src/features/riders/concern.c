@@ -81,7 +81,8 @@ static json_t *make_board(struct store *store, const char *station)
 {
     json_t *board = json_object();
     struct query *query =
-        db_query(store->db, "SELECT DISTINCT kind FROM concern WHERE station = ?1", "s", station);
+        db_query(store->db, "SELECT DISTINCT kind FROM concern WHERE station = ?1 ORDER BY kind",
+                 "s", station);
     while (query_next(query)) {
         const struct request_kind *kind =
             catalogue_find_request(store_catalogue_locked(store), query_text(query, 0));

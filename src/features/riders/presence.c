@@ -31,7 +31,7 @@ static void gather(struct application *a, struct presence_facts *facts)
                                    "SELECT p.at FROM envelope e JOIN presence p ON p.op = e.op"
                                    " JOIN kiosk k ON k.id = p.kiosk WHERE e.contact = ?1"
                                    " AND k.station = (SELECT station FROM kiosk WHERE id = ?2)"
-                                   " ORDER BY abs(p.at - ?3) LIMIT 1",
+                                   " ORDER BY abs(p.at - ?3), p.op LIMIT 1",
                                    "bsi", a->envelope->contact, sizeof a->envelope->contact,
                                    a->op->kiosk, a->judged_at);
     if (query_next(query)) {

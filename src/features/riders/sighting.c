@@ -8,8 +8,8 @@
 
 void sighting_mark_boards(struct store *store, const char *ticket)
 {
-    struct query *query =
-        db_query(store->db, "SELECT station, spot FROM sighting WHERE ticket = ?1", "s", ticket);
+    struct query *query = db_query(
+        store->db, "SELECT station, spot FROM sighting WHERE ticket = ?1 ORDER BY op", "s", ticket);
     if (query_next(query)) {
         bool is_amenity = str_starts(query_text(query, 1), AMENITY_SPOT);
         board_mark(store, is_amenity ? &amenity_board : &sighting_board, query_text(query, 0));
@@ -90,7 +90,8 @@ static json_t *make_board(struct store *store, const char *station)
         store->db,
         "SELECT r.ticket, r.kind, r.state, s.spot, s.what, s.at,"
         " (SELECT count(*) FROM sighting j WHERE j.ticket = r.ticket)"
-        " FROM request r CROSS JOIN sighting s WHERE s.op = r.op AND r.closed_at IS NULL"
+        " FROM request r CROSS JOIN sighting s ON s.op = r.op"
+        " WHERE r.closed_at IS NULL"
         " AND s.station = ?1 AND s.spot NOT LIKE ?2 || '%' ORDER BY s.at DESC, s.op LIMIT ?3",
         "ssi", station, AMENITY_SPOT, (int64_t)SIGHTINGS_MAX);
     while (query_next(query)) {

@@ -210,7 +210,7 @@ static int put_offers(const struct roster_view *view, bool is_shown)
             db_query(call->store->db,
                      "SELECT r.ticket, r.owner, r.filed_at, r.kind FROM request r"
                      " JOIN kiosk k ON k.id = r.kiosk WHERE r.closed_at IS NULL AND r.kind = ?1"
-                     " AND k.station = ?2 ORDER BY r.due_at",
+                     " AND k.station = ?2 ORDER BY r.due_at, r.op",
                      "ss", view->roster->requests[i], call->station);
         while (query_next(query)) {
             bool waits = !roster_people_came_by(view->people, query_text(query, 0));

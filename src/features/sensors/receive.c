@@ -181,8 +181,9 @@ static void retry_tasks(struct report *report)
         db,
         "DELETE FROM sensor_unfiled WHERE device = ?1 AND (at < ?2 OR substr(event, 1, 1) = '_')",
         "si", report->device.id, report->now - UNFILED_KEPT_S);
-    struct query *query = db_query(db, "SELECT event, what FROM sensor_unfiled WHERE device = ?1",
-                                   "s", report->device.id);
+    struct query *query =
+        db_query(db, "SELECT event, what FROM sensor_unfiled WHERE device = ?1 ORDER BY event", "s",
+                 report->device.id);
     for (; n < SENSOR_EVENTS_MAX && query_next(query); n++) {
         events[n] = arena_strdup(&report->arena, query_text(query, 0));
         whats[n] = arena_strdup(&report->arena, query_text(query, 1));

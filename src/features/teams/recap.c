@@ -124,7 +124,7 @@ size_t recap_lately(struct store *store, const struct catalogue *catalogue, enum
         gather(&lately, db_query(store->db,
                                  RECAP_COLUMNS " JOIN recap_team t ON t.event = r.event"
                                                " WHERE t.team = ?1 AND r.is_imported = 0"
-                                               " ORDER BY t.day DESC",
+                                               " ORDER BY t.day DESC, t.event DESC",
                                  "s", id));
     }
     for (size_t i = 0; of == RECAP_OF_PAGE && i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {

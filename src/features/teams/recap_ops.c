@@ -290,8 +290,9 @@ void recap_drop_batch(struct application *a, const char *batch)
 {
     struct db *db = a->store->db;
     struct buf events = {0};
-    struct query *query = db_query(db, "SELECT event FROM recap WHERE station = ?1 AND batch = ?2",
-                                   "ss", a->body.station, batch);
+    struct query *query = db_query(
+        db, "SELECT event FROM recap WHERE station = ?1 AND batch = ?2 ORDER BY day, event", "ss",
+        a->body.station, batch);
     while (query_next(query)) {
         buf_append(&events, query_text(query, 0), strlen(query_text(query, 0)) + 1);
     }

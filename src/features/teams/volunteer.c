@@ -205,7 +205,9 @@ static void end_effect(struct application *a)
 static bool find_volunteer_of(struct store *store, const char *event, char id[ID_SIZE])
 {
     struct query *query = db_query(
-        store->db, "SELECT volunteer FROM volunteer_hours WHERE event = ?1 LIMIT 1", "s", event);
+        store->db,
+        "SELECT volunteer FROM volunteer_hours WHERE event = ?1 ORDER BY volunteer LIMIT 1", "s",
+        event);
     bool is_found = query_next(query) && str_copy(id, ID_SIZE, query_text(query, 0));
     query_end(query);
     return is_found;

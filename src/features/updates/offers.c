@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 #define SELECT_OFFERS "SELECT id, platform, version, size, is_for_all FROM update_offer"
 

@@ -147,7 +147,7 @@ static void finish(struct route_call *route, struct store *reader)
         api_finish(call, reader);
     } else if (route->outcome == ROUTE_UNRECORDED) {
         api_fail(call, API_NOT_RECORDED,
-                 "The hub cannot write its journal, so this call may or may not last. "
+                 "The hub cannot confirm that this call is stored for good. "
                  "Send the same call again later.");
     } else {
         api_fail_busy(call);

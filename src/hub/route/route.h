@@ -36,7 +36,7 @@ enum route_next {
 
 enum route_outcome {
     ROUTE_NOT_STORED, /* Nothing was changed: the hub is busy or stopping, or a disk fails. */
-    ROUTE_UNRECORDED, /* The database has the change, but the journal could not be written. */
+    ROUTE_UNRECORDED, /* The change may be stored, but the journal or the server has failed. */
     ROUTE_RECORDED,
 };
 

@@ -55,6 +55,7 @@ void sensor_gate_learn(struct sensor_gate *gate, struct store *reader)
     struct arena arena = {0};
     struct buf hashes = {0};
     struct sensor_source *sources = NULL;
+    int64_t failures = store_failures(reader);
     size_t n = sensor_source_list(reader, &arena, &sources);
     for (size_t i = 0; i < n; i++) {
         if (sources[i].revoked_at == 0) {
@@ -64,6 +65,10 @@ void sensor_gate_learn(struct sensor_gate *gate, struct store *reader)
     buf_putc(&hashes, ' ');
     arena_wipe(&arena);
     arena_fini(&arena);
+    if (store_failures(reader) != failures) {
+        buf_fini(&hashes);
+        return;
+    }
     pthread_mutex_lock(&gate->lock);
     buf_fini(&gate->hashes);
     gate->hashes = hashes;

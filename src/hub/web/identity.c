@@ -163,12 +163,15 @@ void identity_find(struct turn *turn)
         turn->answer->cookie =
             counter_set_cookie(turn->arena, GUEST_COOKIE, turn->cookie, request->is_secure);
     }
+    int64_t failures = store_failures(turn->store);
     turn->found = session_find(sessions, turn->cookie, &turn->session);
     turn->why = turn->found == SESSION_IN     ? check_login(turn)
                 : turn->found == SESSION_OVER ? WHY_OVER
                                               : WHY_NOTHING;
     if (turn->found == SESSION_IN && turn->why != WHY_NOTHING) {
-        session_end(sessions, turn->session);
+        if (store_failures(turn->store) == failures) { /* A failed read revokes nothing. */
+            session_end(sessions, turn->session);
+        }
         turn->session = NULL;
         turn->found = SESSION_OVER;
     }

@@ -4,7 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/retired.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/api/cursor.h"
 #include "service/api/request.h"
 #include "service/staff_api/request_summary.h"
@@ -35,14 +35,15 @@ enum { AT_TURN, AT_TICKET, AT_STATION, AT_KIND, AT_OWNER };
 static struct query *find_changes(struct store *store, const struct api_cursor *after,
                                   int64_t before_op)
 {
-    return db_query(
+    return db_scan(
         store_db(store),
         "SELECT v.turn, v.ticket, k.station, r.kind, r.owner FROM ticket_event v"
-        " CROSS JOIN request r CROSS JOIN kiosk k WHERE r.ticket = v.ticket AND k.id = r.kiosk"
-        " AND v.turn >= ?1 AND v.turn < ?3 * 1024 AND (v.turn > ?1 OR v.ticket > ?2) AND NOT EXISTS"
+        " CROSS JOIN request r ON r.ticket = v.ticket CROSS JOIN kiosk k ON k.id = r.kiosk"
+        " WHERE v.turn >= ?1 AND v.turn < ?3 * 1024 AND (v.turn > ?1 OR v.ticket > ?2)"
+        " AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event w WHERE w.ticket = v.ticket AND w.turn > v.turn)"
         " UNION ALL SELECT r.op * 1024, r.ticket, k.station, r.kind, r.owner FROM request r"
-        " CROSS JOIN kiosk k WHERE k.id = r.kiosk AND r.op >= (?1 + 1023) / 1024 AND r.op < ?3"
+        " CROSS JOIN kiosk k ON k.id = r.kiosk WHERE r.op >= (?1 + 1023) / 1024 AND r.op < ?3"
         " AND (r.op * 1024 > ?1 OR r.ticket > ?2)"
         " AND NOT EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket = r.ticket)"
         " ORDER BY 1, 2",

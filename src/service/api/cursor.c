@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* It leaves room for adding to a turn. */
 #define TURN_MAX (INT64_MAX / 2)

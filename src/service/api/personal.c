@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "core/store/body.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/api/request.h"
 #include "service/api/values.h"
 #include "service/staff_api/request_summary.h"

@@ -7,7 +7,7 @@
 #include "core/store/body.h"
 #include "core/store/retired.h"
 #include "features/requests/matter.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/api/values.h"
 #include "service/staff_api/request_timeline.h"
 

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/api/request.h"
 
 _Static_assert((int)API_MAC_SIZE == (int)OP_ID_SIZE, "a keyed hash is an op's id");

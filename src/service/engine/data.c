@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "base/arena.h"
 #include "base/lock.h"
@@ -12,7 +13,11 @@
 #include "core/domain/calendar.h"
 #include "core/staff/member.h"
 #include "core/store/damage.h"
+#include "core/store/fleet.h"
+#include "core/store/location.h"
 #include "core/store/revision.h"
+#include "core/store/store_postgres.h"
+#include "features/notifications/notification.h"
 #include "service/sync/identity.h"
 
 #define LOG_MODULE "hub"
@@ -56,30 +61,94 @@ static enum status open_keys(struct store *store, const char *key_path, const st
     return status;
 }
 
+/* Commits that a failover has lost are treated as after a restore: their kiosk numbers are not
+ * given out again, and their messages are not sent again. */
+static enum status begin_leading(struct store *store, const struct env *env, char *why,
+                                 size_t why_size)
+{
+    enum status status = store_begin(store);
+    if (status == OK) {
+        store_postgres_grant_reports(store_db(store));
+        if (store_postgres_note_server(store_db(store))) {
+            LOG_WARN("the database has failed over to an asynchronous standby; kiosks resend their "
+                     "last changes, but those made by phone or on the web may be lost");
+            status = fleet_begin_at(store, fleet_next_free(store));
+            status = status == OK ? notification_note_restore(store, env->wall(env->ctx)) : status;
+        }
+        if (status == OK) {
+            status = store_commit(store);
+        } else {
+            store_rollback(store);
+        }
+    }
+    if (status != OK) {
+        snprintf(why, why_size, "the database cannot be written: %s", status_text(status));
+    }
+    return status;
+}
+
+enum status hub_data_check_standby(const char *db_path, const char *key_path, const struct env *env,
+                                   char *why, size_t why_size)
+{
+    char beside[PATH_MAX], recorded[META_VALUE_MAX];
+    struct hub_data data = {.lock = -1};
+    struct store_options options = {.mechanisms = mechanisms,
+                                    .path = db_path,
+                                    .role = STORE_HUB,
+                                    .access = STORE_READ_ONLY,
+                                    .env = env,
+                                    .older = STORE_OLDER_STAYS};
+    location_name_file(beside, db_path, ".key");
+    enum status status = store_open(&options, &data.store, why, why_size);
+    if (status == ERR_NOT_FOUND) {
+        return OK; /* The leader is creating the tables just now. */
+    }
+    if (status == OK && store_meta_get(data.store, "hub_key", recorded, sizeof recorded)) {
+        status = identity_open(data.store, key_path != NULL ? key_path : beside, env, &data.keys,
+                               why, why_size);
+    }
+    hub_data_close(&data);
+    return status;
+}
+
 enum status hub_data_open(const char *db_path, const char *key_path, const struct env *env,
                           struct hub_data *out, char *why, size_t why_size)
 {
+    return hub_data_open_leased(db_path, key_path, NULL, env, out, why, why_size);
+}
+
+enum status hub_data_open_leased(const char *db_path, const char *key_path, struct lease *lease,
+                                 const struct env *env, struct hub_data *out, char *why,
+                                 size_t why_size)
+{
     char beside[PATH_MAX], reason[DAMAGE_REASON_SIZE];
-    struct hub_data data = {.lock = -1};
+    struct hub_data data = {.lock = -1, .lease = lease};
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = db_path,
                                     .role = STORE_HUB,
                                     .access = STORE_READ_WRITE,
                                     .env = env,
                                     .notes_damage = true,
-                                    .is_locked = true};
-    snprintf(beside, sizeof beside, "%s.key", db_path);
-    enum status status = take_lock(db_path, &data.lock, why, why_size);
+                                    .is_locked = true,
+                                    .lease = lease};
+    location_name_file(beside, db_path, ".key");
+    key_path = key_path != NULL ? key_path : beside;
+    /* A hub that has keys has had data. An empty database is then a wrong one, or awaits a restore.
+     */
+    options.must_exist = access(key_path, F_OK) == 0;
+    enum status status = lease != NULL ? OK : take_lock(db_path, &data.lock, why, why_size);
     if (status == OK) {
         status = store_open(&options, &data.store, why, why_size);
     }
     if (status == OK) {
-        status = open_keys(data.store, key_path != NULL ? key_path : beside, env, &data.keys, why,
-                           why_size);
+        status = open_keys(data.store, key_path, env, &data.keys, why, why_size);
     }
     if (status == OK) {
         options.access = STORE_READ_ONLY;
         status = store_open(&options, &data.reader, why, why_size);
+    }
+    if (status == OK && lease != NULL) {
+        status = begin_leading(data.store, env, why, why_size);
     }
     if (status == ERR_PARSE && damage_read(db_path, reason)) {
         damage_advise(db_path, reason, why, why_size);

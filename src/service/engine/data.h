@@ -12,7 +12,8 @@
 #include "core/store/store.h"
 
 struct hub_data {
-    int lock; /* PATH.lock; -1: not taken */
+    int lock;            /* PATH.lock; -1: not taken */
+    struct lease *lease; /* NULL on SQLite */
     struct store *store;
     struct store *reader; /* for pages, read only */
     struct hub_keys keys;
@@ -21,6 +22,13 @@ struct hub_data {
 /* key_path NULL: PATH.key. env outlives the data. */
 enum status hub_data_open(const char *db_path, const char *key_path, const struct env *env,
                           struct hub_data *out, char *why, size_t why_size) MUST_CHECK;
+/* The same on PostgreSQL, where the lease takes the lock's place. It outlives the data. */
+enum status hub_data_open_leased(const char *db_path, const char *key_path, struct lease *lease,
+                                 const struct env *env, struct hub_data *out, char *why,
+                                 size_t why_size) MUST_CHECK;
+/* Checks the format and the key file, so that a standby does not fail only when it is needed. */
+enum status hub_data_check_standby(const char *db_path, const char *key_path, const struct env *env,
+                                   char *why, size_t why_size) MUST_CHECK;
 /* Wipes the keys; the last to close the database leaves no log behind. */
 void hub_data_close(struct hub_data *data);
 

@@ -5,7 +5,7 @@
 
 #include "base/thread.h"
 #include "core/store/examine.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/registry/features.h"
 
 #define LOG_MODULE "examiner"

@@ -8,6 +8,7 @@
 #include "core/crypto/ticket.h"
 #include "core/store/erasure.h"
 #include "core/store/feed.h"
+#include "core/store/location.h"
 #include "features/record_search/index.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
@@ -106,13 +107,16 @@ void hub_close(struct hub *hub)
     }
 }
 
-static void refuse_all(struct hub_answer *answers, size_t n, enum status status)
+static void refuse_all(struct hub_answer *answers, size_t n, enum status status, bool may_be_stored)
 {
     static const char body[] = "{\"error\":\"unavailable\"}";
     LOG_ERR("a batch of %zu requests failed: %s", n, status_text(status));
     for (size_t i = 0; i < n; i++) {
-        answers[i] = (struct hub_answer){
-            .http_status = 503, .retry_after_s = 1, .body = body, .body_len = sizeof body - 1};
+        answers[i] = (struct hub_answer){.http_status = 503,
+                                         .may_be_stored = may_be_stored,
+                                         .retry_after_s = 1,
+                                         .body = body,
+                                         .body_len = sizeof body - 1};
     }
 }
 
@@ -218,7 +222,8 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
         }
     }
     if (status != OK && !plant_is(hub->env, PLANT_ACK_BEFORE_COMMIT)) {
-        refuse_all(answers, n, status);
+        refuse_all(answers, n, status,
+                   status == ERR_IO && location_is_postgres(store_path(hub->store)));
         due = hub->env->wall(hub->env->ctx) + 1;
     } else {
         erasure_empty_log(hub->store, &due);

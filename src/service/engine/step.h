@@ -40,8 +40,9 @@ struct hub_answer {
                   or when hold_ms is over; the other members are unset */
     int64_t hold_ms;
     int http_status;
-    int retry_after_s; /* 0: none */
-    const char *body;  /* JSON, in the step's arena */
+    bool may_be_stored; /* with 503: the database server did not confirm the commit */
+    int retry_after_s;  /* 0: none */
+    const char *body;   /* JSON, in the step's arena */
     size_t body_len;
     const char *mac; /* header Yizhan-Mac of the answer, or NULL; in the arena */
 };

@@ -8,7 +8,7 @@
 #include "core/crypto/api_mac.h"
 #include "core/crypto/ticket.h"
 #include "features/riders/card.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum { PART_LEN = POSTER_ID_SIZE - 1 };
 

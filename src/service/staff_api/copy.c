@@ -10,7 +10,7 @@
 #include "core/crypto/personal.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/staff_api/desk.h"
 
 /* Whether there is any request of this kind that the member could read. */

@@ -13,7 +13,7 @@
 #include "features/booking/guest.h"
 #include "features/order_slips/desk_order.h"
 #include "features/requests/matter.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* What the sheet has room for. */
 enum { GUESTS_MAX = 200, DUE_MAX = 60 };

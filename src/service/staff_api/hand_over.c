@@ -5,7 +5,7 @@
 #include "core/staff/right.h"
 #include "core/store/body.h"
 #include "features/requests/matter.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 void hand_over_put(const struct desk *desk, const char *to, struct buf *out)
 {

@@ -91,7 +91,10 @@ int64_t news_last(struct store *store)
 
 bool news_since(struct store *store, const char *station, int64_t after)
 {
-    bool is_news = news_last(store) - after > NEWS_LOOKED_AT_MAX;
+    bool is_news = false;
+    if (news_last(store) - after > NEWS_LOOKED_AT_MAX) {
+        return true;
+    }
     (void)store_catalogue(store); /* Loading it must not interrupt the query. */
     struct query *op =
         db_query(store->db,

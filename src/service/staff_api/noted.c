@@ -11,7 +11,7 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* As many as a desk has open, and as much as stands on a line. */
 enum { NOTED_MAX = 300, WORDS_POINTS = 24 };
@@ -74,7 +74,7 @@ void noted_put(const struct desk *desk, struct buf *out)
         struct query *query =
             db_query(store_db(desk->store),
                      "SELECT r.ticket, o.body FROM request r JOIN op o ON o.n = r.op"
-                     " WHERE r.kind = ?1 AND r.closed_at IS NULL ORDER BY r.due_at",
+                     " WHERE r.kind = ?1 AND r.closed_at IS NULL ORDER BY r.due_at, r.op",
                      "s", catalogue->requests[i].id);
         for (int n = 0; n < NOTED_MAX && query_next(query);) {
             if (may_read(desk, query_text(query, 0), query_text(query, 1))) {

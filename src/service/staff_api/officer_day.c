@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/store/retired.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum {
     AT_TICKET,

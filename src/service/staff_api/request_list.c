@@ -7,7 +7,7 @@
 #include "core/staff/member.h"
 #include "core/store/retired.h"
 #include "features/requests/matter.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 _Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
 

@@ -15,7 +15,7 @@
 #include "features/escalation/content.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* In characters. An option as short as "灯" means little without its kind. */
 enum { FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24 };

@@ -7,7 +7,7 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/requests/notes.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum { AT_TIME, AT_EVENT, AT_WORDS, AT_OP, AT_OP_KIND, AT_BODY, AT_HAS_NOTE, AT_IS_KEPT, AT_KIOSK };
 
@@ -145,9 +145,9 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
         " '', n.turn FROM request_note n JOIN op o ON o.n = n.op LEFT JOIN envelope e ON e.op = n.op"
         " WHERE n.ticket = ?1 AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event v WHERE v.ticket = n.ticket AND v.turn = n.turn)"
-        " UNION ALL SELECT p.at, '', '', o.n, o.kind, o.body, 0, 0, '', o.turn"
+        " UNION ALL SELECT p.at, '', '', o.n, o.kind, o.body, FALSE, FALSE, '', o.turn"
         " FROM request_photo p JOIN op o ON o.n = p.op WHERE p.ticket = ?1 AND p.step = 0"
-        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, 0, 0, r.kiosk, 0"
+        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
         "s", ticket);
     while (n < room && query_next(row)) {

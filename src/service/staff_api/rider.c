@@ -8,7 +8,7 @@
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/riders/card.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 /* Of what content has lost nobody knows whether it was confidential. */
 static bool may_tell(struct store *store, const char *programme)

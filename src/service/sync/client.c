@@ -10,7 +10,7 @@
 #include "features/emergency/alarm.h"
 #include "features/remote_help/agent.h"
 #include "features/updates/fetcher.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 #include "service/staff_api/copy.h"
 #include "service/sync/exchange.h"
 #include "service/sync/standing.h"

@@ -204,7 +204,7 @@ void server_ask_picture(struct handling *h, struct buf *out)
     struct buf bytes = {0};
     int64_t size = 0, from = wire_int(h->body, "from", 0), max = wire_int(h->body, "max", 0);
     max = max < 1 || max > PICTURE_PART_MAX ? PICTURE_PART : max;
-    if (from >= 0) {
+    if (from >= 0 && from <= INT32_MAX) {
         (void)picture_get(h->server->store, wire_text(h->body, "hash"), from, max, &bytes, &size);
     }
     buf_printf(out, "{\"size\":%lld,\"bytes\":", (long long)size);

@@ -248,6 +248,7 @@ static void test_erasure(const struct erasure *erasure)
 
 int main(void)
 {
+    fixture_insist_on_sqlite(true);
     for (size_t i = 0; i < sizeof erasures / sizeof erasures[0]; i++) {
         test_erasure(&erasures[i]);
     }

@@ -38,7 +38,7 @@ static void put_settings(struct world *world, const char *value)
 static int64_t settings(struct world *world, int kiosk, const char *value)
 {
     return db_int(store_db(world->kiosks[kiosk].store), 0,
-                  "SELECT count(*) FROM setting WHERE key GLOB 'x*' AND value GLOB ?1 || '*'", "s",
+                  "SELECT count(*) FROM setting WHERE key LIKE 'x%' AND value LIKE ?1 || '%'", "s",
                   value);
 }
 
@@ -186,12 +186,13 @@ static void test_scopes(void)
     CHECK_INT(feed_page(world.hub.store, "other-1", "other", &cursor, 1 << 24, &rows, &page), OK);
     CHECK(strstr(rows.data, large) == NULL);
     CHECK(strstr(rows.data, "\"t\":\"kiosk\"") != NULL);
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM feed WHERE instr(body,"
-                                         " lower(hex((SELECT contact FROM envelope)))) > 0"
-                                         " OR instr(body, lower(hex((SELECT box FROM envelope))))"),
+    CHECK_INT(world_int(world.hub.store,
+                        "SELECT count(*) FROM feed WHERE instr(body,"
+                        " lower(hex((SELECT contact FROM envelope)))) > 0"
+                        " OR instr(body, lower(hex((SELECT box FROM envelope)))) > 0"),
               0);
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE instr(body, '41414141')"),
-              0);
+    CHECK_INT(
+        world_int(world.hub.store, "SELECT count(*) FROM op WHERE instr(body, '41414141') > 0"), 0);
     buf_fini(&rows);
     world_stop(&world);
 }

@@ -441,6 +441,7 @@ static void test_replaced_copies(void)
 
 int main(void)
 {
+    fixture_insist_on_sqlite(true);
     test_replaced_copies();
     test_log_shrinks();
     test_log_has_one_keeper();

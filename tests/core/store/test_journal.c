@@ -420,6 +420,7 @@ static void test_noted_at_the_hub(void)
 
 int main(void)
 {
+    fixture_insist_on_sqlite(true);
     test_noted_at_the_hub();
     test_nothing_is_lost();
     test_who_is_in_no_journal();

@@ -449,6 +449,7 @@ static void test_rollback(struct scene *scene, bool has_spare)
 
 int main(int argc, char **argv)
 {
+    fixture_insist_on_sqlite(true);
     static struct scene scene;
     scene_make(&scene);
     test_each_page(&scene, argc > 1 && str_equal(argv[1], "--all") ? 1 : SAMPLE_STEP);

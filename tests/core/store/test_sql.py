@@ -5,6 +5,7 @@ understands stands in files named *_sqlite.c.
 
 usage: test_sql.py MAKE_STORE SOURCE_FOLDER…
 """
+import functools
 import re
 import sqlite3
 import subprocess
@@ -38,7 +39,7 @@ MAY_SCAN = [
     ("ops.c", "returned = returned +", "retiring a kiosk is rare"),
     ("journal_sqlite.c", "body FROM op ORDER BY n", "a restore reads all of the journal"),
     ("journal_sqlite.c", "ORDER BY n DESC LIMIT 1", "it ends at the first row, or a restore compares all"),
-    ("examine_sqlite.c", "", "a search for damage reads everything"),
+    ("examine.c", "", "a search for damage reads everything"),
     ("rescue_sqlite.c", "", "a repair reads everything"),
     ("gauges.c", "", "figures for a person who asks"),
 ]
@@ -51,7 +52,7 @@ PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|
 OWN_WORDS = re.compile(r"\biif\s*\(|\b(INSERT|UPDATE) OR\b|\bREPLACE INTO\b"
                        r"|\b(max|min)\s*\((?:[^(),]|\([^()]*\))*,", re.I)
 
-CALL = re.compile(r"\b(db_run|db_query|db_int)\s*\(")
+CALL = re.compile(r"\b(db_run|db_query|db_scan|db_int)\s*\(")
 LITERAL = re.compile(r'"((?:[^"\\]|\\.)*)"')
 # A piece of SQL with a name.
 NAMED = re.compile(r'^#define (\w+)((?:[ \t]|\\\n|"(?:[^"\\]|\\.)*")+)$', re.M)
@@ -61,14 +62,18 @@ def without_comments(text):
     return re.sub(r"/\*.*?\*/", "", text, flags=re.S)
 
 
+@functools.cache
+def named_in_headers(folders):
+    return dict(found for folder in folders for header in Path(folder).glob("*.h")
+                for found in NAMED.findall(without_comments(header.read_text(encoding="utf-8"))))
+
+
 def sql_texts(path, folders):
     """The first run of string literals in each call; what is not a literal there is reported."""
     text = without_comments(path.read_text(encoding="utf-8"))
-    named = dict(NAMED.findall(text))
-    for header in (file for folder in folders for file in Path(folder).glob("*.h")):
-        named.update(NAMED.findall(without_comments(header.read_text(encoding="utf-8"))))
-    for name, pieces in named.items():
-        text = re.sub(rf"\b{name}\b", lambda _: pieces.replace("\\\n", ""), text)
+    for name, pieces in {**dict(NAMED.findall(text)), **named_in_headers(tuple(folders))}.items():
+        if name in text:
+            text = re.sub(rf"\b{name}\b", lambda _: pieces.replace("\\\n", ""), text)
     for call in CALL.finditer(text):
         rest = text[call.end():]
         start = LITERAL.search(rest)
@@ -120,10 +125,11 @@ def check(make_store, folders):
         database = sqlite3.connect(path)
         database.execute("CREATE TEMP TABLE incoming(kind TEXT, id TEXT, PRIMARY KEY(kind, id))")
         database.execute("CREATE TEMP TABLE resized(id TEXT PRIMARY KEY, delta INTEGER)")
-        database.execute("CREATE TEMP TABLE diff(n INTEGER)")
         database.execute("SAVEPOINT one_op")
         shared = database
         for source in sorted(file for folder in folders for file in Path(folder).glob("*.c")):
+            if source.stem.endswith("_postgres"):
+                continue
             schema = own_schema(source)
             database = sqlite3.connect(":memory:") if schema else shared
             if schema:

@@ -18,12 +18,13 @@ static void publish_at(struct world *world, int64_t revision, const char *statio
                "\"name\":\"F\",\"phone\":\"1\",\"desk\":{\"opens\":\"08:30\","
                "\"closes\":\"17:30\"}}]",
                (long long)revision);
-    struct query *query =
-        db_query(store_db(world->hub.store),
-                 "SELECT '[\"' || kind || '\",\"' || id || '\",' || CASE id WHEN 'small' THEN"
-                 " json_set(body, '$.station', ?1) ELSE body END || ']' FROM content"
-                 " WHERE id <> 'far'",
-                 "s", station);
+    struct query *query = db_query(
+        store_db(world->hub.store),
+        "SELECT '[\"' || kind || '\",\"' || id || '\",' || CASE id WHEN 'small' THEN"
+        " replace(body, json_quote(body ->> 'station'), json_quote(?1)) ELSE body END || ']'"
+        " FROM content"
+        " WHERE id <> 'far'",
+        "s", station);
     while (query_next(query)) {
         buf_printf(&body, ",%s", query_text(query, 0));
     }

@@ -331,6 +331,7 @@ static enum op_kind test_undo(const struct undo *undo)
 
 int main(void)
 {
+    fixture_insist_on_sqlite(true);
     bool has_case[OP_KIND_COUNT] = {false};
     for (size_t i = 0; i < sizeof undos / sizeof undos[0]; i++) {
         has_case[test_undo(&undos[i])] = true;

@@ -273,8 +273,9 @@ static void test_limits_count_slips(void)
         CHECK_INT(book(&world, session, 1, 1, more, ticket).code, VERDICT_ACCEPTED);
     }
     query_dates_json(world.hub.store, ticket, &dates);
-    CHECK_INT(db_int(store_db(world.hub.store), 0, "SELECT json_array_length(?1)", "s", dates.data),
-              6);
+    CHECK_INT(
+        db_int(store_db(world.hub.store), 0, "SELECT count(*) FROM json_each(?1)", "s", dates.data),
+        6);
     CHECK(strstr(dates.data, lead) != NULL);
     buf_fini(&dates);
     CHECK_INT(book(&world, hair, 1, 1, "", ticket).code, VERDICT_ACCEPTED);

@@ -375,7 +375,7 @@ int main(void)
     test_last_word_changes_nothing(OP_REBOOK, to_next_day);
     test_last_word_changes_nothing(OP_CANCEL, "");
     test_changed_back_before_restore();
-    test_older_change_of_earlier_release();
+    ON_SQLITE(test_older_change_of_earlier_release());
     test_cancelled_before_absence();
     test_moved_before_absence();
     test_up_after_start(NULL);

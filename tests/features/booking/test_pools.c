@@ -290,8 +290,9 @@ static void test_contact_rules(void)
     CHECK_INT(link_book(&world.kiosks[1], days[3], 1, "hub", 1, ticket).code, VERDICT_PROVISIONAL);
     world_settle(&world);
     CHECK_STR(world_state(world.kiosks[1].store, ticket), "refused");
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE reason ="
-                                         " 'too_many_bookings' AND data ->> 'limit' = 3"),
+    CHECK_INT(world_int(world.hub.store,
+                        "SELECT count(*) FROM op WHERE reason ="
+                        " 'too_many_bookings' AND CAST(data ->> 'limit' AS INTEGER) = 3"),
               1);
     link_book(&world.kiosks[1], days[0], 1, "hub", 1, ticket);
     world_settle(&world);

@@ -254,7 +254,8 @@ static void test_asking_leaves_the_content(void)
     struct store *store = world.kiosks[0].store;
     (void)make(&world.kiosks[0], NULL, OP_SOS, "{}");
     int64_t revision = store_catalogue(store)->revision;
-    db_run(store->db, "UPDATE setting SET value = value + 1 WHERE key = 'revision'", "");
+    db_run(store->db,
+           "UPDATE setting SET value = CAST(value AS INTEGER) + 1 WHERE key = 'revision'", "");
     CHECK_INT(ringing(store, "demo"), 1);
     CHECK_INT(store_catalogue_locked(store)->revision, revision);
     CHECK_INT(store_catalogue(store)->revision, revision + 1);

@@ -343,7 +343,7 @@ static void test_late(void)
     /* The phone number stays as long as the thing is out, and some days longer. */
     CHECK_INT(world_int(world.hub.store,
                         "SELECT count(*) FROM envelope e JOIN loan l ON l.op = e.op"
-                        " WHERE e.erase_at IS NOT l.returned_at + 30 * 86400"),
+                        " WHERE e.erase_at IS DISTINCT FROM l.returned_at + 30 * 86400"),
               0);
     world_stop(&world);
 }
@@ -385,7 +385,7 @@ int main(void)
 {
     test_back_before_lent();
     test_scanned_at_another_station();
-    test_returning_what_was_never_lent();
+    ON_SQLITE(test_returning_what_was_never_lent());
     test_elsewhere();
     test_count();
     test_any_order();

@@ -129,6 +129,8 @@ class ChannelTest(PageTest):
         self.assertIn("no channel chat", self.refusal("channel", "test", "chat"))
         self.check_nothing_is_stored_in_plain(SECRET, "13900000001")
         self.hub.stop()
+        if not self.hub.has_journal:
+            return
         self.hub.ctl("restore", copy)
         self.assertEqual(self.hub.rows("SELECT id FROM channel"), [{"id": "texts"}])
         self.assertEqual(len(self.hub.rows("SELECT 1 FROM meta WHERE key = 'restored_at'")), 1)

@@ -265,8 +265,9 @@ static void test_words(void)
     check_words(&stage);
     fill_block(&stage);
     CHECK(index_has(&stage, "漏水") && !index_has(&stage, "秘密") && !index_has(&stage, stage.law));
-    CHECK_INT(world_int(stage.world.hub.store, "SELECT count(*) FROM search_block"
-                                               " WHERE instr(box, CAST('13800000021' AS BLOB))"),
+    CHECK_INT(world_int(stage.world.hub.store,
+                        "SELECT count(*) FROM search_block"
+                        " WHERE instr(hex(box), hex(CAST('13800000021' AS BLOB))) > 0"),
               0);
     check_words(&stage);
     CHECK(world_holds(&stage.world));
@@ -274,7 +275,7 @@ static void test_words(void)
     check_words(&stage);
     let_hub_index(&stage);
     CHECK(index_has(&stage, "漏水"));
-    db_script(store_db(stage.world.hub.store), "UPDATE search_block SET box = zeroblob(90)");
+    db_script(store_db(stage.world.hub.store), "UPDATE search_block SET box = substr(box, 2, 90)");
     check_words(&stage);
     end(&stage);
 }

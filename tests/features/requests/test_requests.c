@@ -311,13 +311,14 @@ static void test_views(void)
     char request[TICKET_SIZE];
     world_start(&world, 1);
     check_columns(&world, "report_booking",
-                  "ticket kiosk programme session starts_at seats state created_at");
+                  "ticket kiosk programme session starts_at seats state created_at station");
     check_columns(
         &world, "report_request",
-        "ticket kiosk programme kind grid urgency state filed_at due_at closed_at rating");
-    check_columns(&world, "report_loan", "ticket kiosk item state lent_at due_at returned_at");
-    check_columns(&world, "report_presence", "kind subject grid kiosk at");
-    check_columns(&world, "report_op", "id kiosk seq kind at verdict");
+        "ticket kiosk programme kind grid urgency state filed_at due_at closed_at rating station");
+    check_columns(&world, "report_loan",
+                  "ticket kiosk item state lent_at due_at returned_at station");
+    check_columns(&world, "report_presence", "kind subject grid kiosk at station id");
+    check_columns(&world, "report_op", "id kiosk seq kind at verdict station");
 
     link_book(&world.kiosks[0], small, 2, "hub", 1, ticket);
     link_book(&world.kiosks[0], "small.2027-11-25", 1, "hub", 2, refused);
@@ -373,7 +374,7 @@ int main(void)
     test_reopened_at_another_station();
     test_refuse_and_withdraw();
     test_kind_that_is_gone();
-    test_views();
+    ON_SQLITE(test_views());
     test_reply_for_older_kiosks();
     return check_done();
 }

@@ -236,7 +236,7 @@ static void test_a_step_does_not_read_the_register(void)
 
 int main(void)
 {
-    test_a_step_does_not_read_the_register();
+    ON_SQLITE(test_a_step_does_not_read_the_register());
     test_undo_keeps_the_work_of_staff();
     test_interrupted_import();
     test_the_dead_do_not_come_back();

@@ -246,7 +246,7 @@ int main(void)
     test_a_take_back_restores_the_picture_that_was_replaced();
     test_a_draft_keeps_its_picture();
     test_a_picture_that_the_hub_lacks_is_not_published();
-    test_a_restore_finds_the_picture_in_the_backup_or_the_journal();
+    ON_SQLITE(test_a_restore_finds_the_picture_in_the_backup_or_the_journal());
     test_the_picture_moves_to_another_hub_in_the_files();
     return check_done();
 }

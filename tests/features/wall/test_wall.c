@@ -203,7 +203,9 @@ static void test_notes_follow_the_wish(void)
     struct stage stage;
     start_with_wish(&stage);
     struct db *db = store_db(stage.world.hub.store);
-    db_run(db, "INSERT INTO envelope(op, key_id, box, erase_days) VALUES(1, 'k', x'00', 3)", "");
+    db_run(db,
+           "INSERT INTO envelope(op, key_id, box, erase_days) VALUES(1, 'k', CAST('0' AS BLOB), 3)",
+           "");
     db_run(db, "INSERT INTO request_note(ticket, op, turn, at) VALUES(?1, 1, 0, 0)", "s",
            stage.source);
     CHECK_INT(reason_of(&stage, claim(&stage, 0)), REASON_NONE);

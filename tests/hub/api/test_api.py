@@ -19,6 +19,7 @@ sys.path += [str(ROOT / "tests/system/e2e"), str(ROOT / "tests/hub/web")]
 import ending  # noqa: E402
 from paths import BIN  # noqa: E402
 from stage import PATIENCE_S, StageTest, end, free_port, spawn, wait_until  # noqa: E402
+from database import on_sqlite  # noqa: E402
 
 EXAMPLE = str(ROOT / "assets/examples/city_platform.py")
 ALL_RIGHTS = "read,personal,file,move,sessions,figures"
@@ -203,6 +204,7 @@ class ApiTest(StageTest):
         for path in pathlib.Path(self.stage.folder).glob("hub1.db*"):
             self.assertNotIn(self.key[-64:].encode(), path.read_bytes())
 
+    @on_sqlite
     def test_an_answered_write_survives_the_loss_of_the_database(self):
         self.begin()
         self.visit(0)

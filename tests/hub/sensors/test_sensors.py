@@ -1,13 +1,11 @@
 """A real hub accepts a push only with its source's secret and signature."""
 
 import base64
-import contextlib
 import hashlib
 import hmac
 import http.client
 import json
 import pathlib
-import sqlite3
 import sys
 import unittest.mock
 import urllib.parse
@@ -97,8 +95,7 @@ class SensorsTest(StageTest):
             now = self.stage.clocks.now().timestamp()
             with unittest.mock.patch("panel_smoke.time", **{"time.return_value": now}):
                 panel.act("press", {})
-        with contextlib.closing(sqlite3.connect(f"file:{self.hub.db}?mode=ro", uri=True)) as db:
-            self.assertEqual(db.execute("SELECT what_en FROM alarm").fetchall(), [("Smoke alarm",)])
+        self.assertEqual(self.hub.rows("SELECT what_en FROM alarm"), [{"what_en": "Smoke alarm"}])
 
     def test_secrets_and_signatures(self):
         self.hub = self.stage.start_hub(content=str(ROOT / "kiosk-config"))

@@ -117,7 +117,7 @@ static void test_a_badge_is_made_and_shown_once(void)
     post(head, "/admin/add", "turn=1&name=+He+&role=officer");
     CHECK_INT(count_ops(&stage), ops + 1);
     CHECK_STR(find(&stage, strrchr(page, '/') + 1).name, "He");
-    CHECK_INT(db_int(stage.hub->db, -1, "SELECT count(*) FROM op WHERE instr(body, ?1)", "s",
+    CHECK_INT(db_int(stage.hub->db, -1, "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s",
                      secrets.code),
               0);
     look(head, "/admin");

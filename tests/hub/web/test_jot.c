@@ -339,7 +339,7 @@ static void test_text_only(void)
 int main(void)
 {
     test_text_only();
-    test_noted();
+    ON_SQLITE(test_noted());
     test_not_noted();
     test_danger_is_led_elsewhere();
     test_form_is_withdrawn();

@@ -75,7 +75,8 @@ static void test_endless_list(struct store *store)
     arena_budget_begin(&budget, 1 << 20);
     struct query *query = db_query(
         store_db(store),
-        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 5000) SELECT i FROM n",
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) SELECT i"
+        " FROM n",
         "");
     while (query_next(query)) {
         arena_alloc(&arena, 1024);

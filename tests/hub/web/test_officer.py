@@ -328,6 +328,8 @@ class OfficerTest(PageTest):
         """The backup is older than the photo, which therefore comes from the journal."""
         photos = self.read_photos(ticket)
         self.assertEqual(len(photos), 1)
+        if not self.hub.has_journal:
+            return
         self.hub.stop()
         for path in pathlib.Path(self.hub.db).parent.glob("*.db*"):
             self.assertNotIn(photos[0][1000:1032], path.read_bytes())

@@ -1,12 +1,10 @@
 """The counter's page, from the list to the visitor, and what it guards against."""
 
-import contextlib
 import datetime
 import json
 import os
 import pathlib
 import re
-import sqlite3
 import subprocess
 import time
 import wave
@@ -68,8 +66,7 @@ class CounterTest(PageTest):
 
         # Some days later.
         self.hub.stop()
-        with contextlib.closing(sqlite3.connect(self.hub.db)) as db, db:
-            db.execute("UPDATE request SET closed_at = closed_at - 4 * 86400 WHERE closed_at > 0")
+        self.hub.execute("UPDATE request SET closed_at = closed_at - 4 * 86400 WHERE closed_at > 0")
         self.hub.start()
         self.end_login(browser)
         browser.open(self.page + "/counter?view=ring")

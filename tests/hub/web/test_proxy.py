@@ -12,6 +12,7 @@ import subprocess
 import unittest
 
 from pages import PATIENCE_S, ROOT, Clerk, Form, PageTest, wait_until
+from database import on_sqlite
 from stage import end, free_port, spawn
 
 MAIN = """daemon off; master_process off; pid {0}/nginx.pid; events {{}}
@@ -105,6 +106,7 @@ class Proxy(PageTest):
         self.assertEqual([clerk.ask("/counter/here")[1] for clerk in clerks],
                          ["out"] + ["in li"] * 7)
 
+    @on_sqlite
     def test_restore(self):
         self.begin_behind_nginx()
         pc = self.signed_in()

@@ -1,9 +1,7 @@
 """What a real hub stores without being asked: repaired contact keys, and who saw a preview."""
 
-import contextlib
 import pathlib
 import shutil
-import sqlite3
 
 from pages import ROOT, PageTest, wait_until
 from plain_client import Client, register, widen_content
@@ -33,10 +31,9 @@ class Records(PageTest):
         self.assertEqual(len({row["contact"] for row in right}), 2)
         self.hub.stop()
         # This is what the upgrade from release 9652cf89 leaves behind.
-        with contextlib.closing(sqlite3.connect(self.hub.db)) as db, db:
-            db.execute("UPDATE envelope SET contact = randomblob(32) WHERE contact IS NOT NULL")
-            db.execute("INSERT OR REPLACE INTO meta(key, value)"
-                       " SELECT 'jot_repair_below', max(n) + 1 FROM op")
+        self.hub.execute("UPDATE envelope SET contact = ? WHERE contact IS NOT NULL", bytes(32))
+        self.hub.execute("DELETE FROM meta WHERE key = 'jot_repair_below'")
+        self.hub.execute("INSERT INTO meta SELECT 'jot_repair_below', max(n) + 1 FROM op")
         self.hub.start()
         log = pathlib.Path(self.hub.log)
         wait_until(lambda: "repaired the contact keys of 2" in log.read_text("utf-8"), "the repair")

@@ -414,6 +414,7 @@ int main(void)
     };
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        fixture_insist_on_sqlite(tests[i] == test_the_work_does_not_grow_with_the_years);
         begin(&stage);
         tests[i](&stage);
         end(&stage);

@@ -7,6 +7,7 @@
 #include "service/api/changes.h"
 #include "support/hire.h"
 
+#include "lib/postgres/postgres.h"
 #include "scene.h"
 
 /* The client's copy of the requests. */
@@ -176,9 +177,13 @@ int main(void)
     struct mirror mirror = {NULL, json_object()};
     scene_begin(&scene);
     test_changes_between_pages(&scene, &mirror);
-    test_a_restore_with_the_journal(&scene, &mirror);
+    if (!postgres_is_engine_of(store_db(scene.world.hub.store))) {
+        test_a_restore_with_the_journal(&scene, &mirror);
+    }
     test_a_restore_that_loses_changes(&scene, &mirror);
-    test_polling_does_not_grow_with_the_requests(&scene, &mirror);
+    if (!postgres_is_engine_of(store_db(scene.world.hub.store))) {
+        test_polling_does_not_grow_with_the_requests(&scene, &mirror);
+    }
     test_a_long_stretch_without_changes(&scene, &mirror);
     json_decref(mirror.requests);
     scene_end(&scene);

@@ -510,14 +510,14 @@ int main(void)
     test_given_away_offline();
     test_clock_ahead();
     test_moves();
-    test_hub_restored();
+    ON_SQLITE(test_hub_restored());
     test_delay_and_hand_over();
     test_ended_with_open_matters();
     test_a_long_list();
     test_forged();
     test_questions();
     test_day();
-    test_busy_day();
+    ON_SQLITE(test_busy_day());
     test_at_the_hub();
     return check_done();
 }

@@ -270,7 +270,7 @@ static void test_names_are_on_record(void)
 
 int main(void)
 {
-    test_finding_among_many();
+    ON_SQLITE(test_finding_among_many());
     test_finding();
     test_names_are_on_record();
     test_lost_slips();

@@ -170,7 +170,8 @@ static void test_copies(void)
     world_settle(&world);
     CHECK_STR(read_copy(&world, &renewed, ticket), "");
     CHECK_STR(read_copy(&world, &wang, ticket), "13800005678");
-    CHECK_INT(world_int(world.kiosks[0].store, "SELECT count(*) FROM desk_copy WHERE is_old"), 0);
+    CHECK_INT(world_int(world.kiosks[0].store, "SELECT count(*) FROM desk_copy WHERE is_old = 1"),
+              0);
     world_stop(&world);
 }
 

@@ -510,8 +510,8 @@ int main(void)
     test_a_note_that_does_not_come();
     test_envelope_does_not_fit();
     test_own_pool();
-    test_restored_hub();
-    test_undecided_op_after_restore();
-    test_failed_read_parks_nothing();
+    ON_SQLITE(test_restored_hub());
+    ON_SQLITE(test_undecided_op_after_restore());
+    ON_SQLITE(test_failed_read_parks_nothing());
     return check_done();
 }

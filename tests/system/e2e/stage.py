@@ -22,7 +22,6 @@ import random
 import shutil
 import signal
 import socket
-import sqlite3
 import ssl
 import subprocess
 import tempfile
@@ -31,6 +30,7 @@ import unittest
 import urllib.error
 import urllib.request
 
+import database
 import escpos
 from clocks import MORNING, Clocks
 from idle import switches, wait_quiet
@@ -160,7 +160,12 @@ class Hub:
     def url(self):
         return "https://" + self.tls if self.tls else "http://127.0.0.1:%d" % self.port
 
+    @property
+    def has_journal(self):
+        return database.url_in(self.db) is None
+
     def start(self, health=200):
+        database.choose_engine(self.db)
         arguments = [*self.inside, os.path.join(BIN, "yizhan-hub"), "--db", self.db,
                      "--listen", "127.0.0.1:%d" % self.port, "--content", self.content]
         if self.public_url is not None:
@@ -211,10 +216,11 @@ class Hub:
 
     def rows(self, sql, *values):
         """Rows as dictionaries, from a reader of our own."""
-        with contextlib.closing(sqlite3.connect("file:%s?mode=ro" % self.db, uri=True,
-                                                timeout=PATIENCE_S)) as db:
-            db.row_factory = sqlite3.Row
-            return [dict(row) for row in db.execute(sql, values)]
+        return database.rows(self.db, sql, values)
+
+    def execute(self, sql, *values):
+        """Changes rows behind the hub's back."""
+        database.execute(self.db, sql, values)
 
     def wait_report(self, name, **where):
         """The same once there is a row: what a kiosk has shown may still be on its way here."""

@@ -80,8 +80,8 @@ class ProgramsTest(StageTest):
         self.assertFalse(os.path.exists(os.path.join(self.stage.folder, "nothing.db")))
 
     def test_database_urls(self):
-        url = "postgres://hub@db.example/yizhan"
-        words = "this build supports only SQLite"
+        url = "mysql://hub@db.example/yizhan"
+        words = "only SQLite and PostgreSQL are supported"
         self.check_refused(self.call("yizhan-hub", *self.hub_arguments(db=url)), words, status=2)
         self.check_refused(self.call("yizhanctl", "enroll", "--db", url, "--station", "demo"),
                            words, status=2)

@@ -475,7 +475,7 @@ static void check_taken(struct world *world, struct db *db)
 
 void checker_look(struct world *world)
 {
-    if (!world->hub.is_up) {
+    if (!world->hub.is_up || world->options.hub_path != NULL) {
         return;
     }
     struct db *db = store_db(world->hub.ctl);

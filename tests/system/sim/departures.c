@@ -49,8 +49,9 @@ void departures_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 8000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     char id[CONTENT_ID_SIZE], ticket[TICKET_SIZE], body[CONTENT_ID_SIZE + 16];
-    if (!read_text(db_query(db, "SELECT id FROM member WHERE id LIKE 'temp-%' AND is_active", ""),
-                   id, sizeof id)) {
+    if (!read_text(
+            db_query(db, "SELECT id FROM member WHERE id LIKE 'temp-%' AND is_active = 1", ""), id,
+            sizeof id)) {
         hire(world);
     } else if (rng_chance(&rng, 150)) {
         snprintf(body, sizeof body, "{\"member\":\"%s\"}", id);

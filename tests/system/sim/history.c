@@ -177,7 +177,9 @@ void world_run(const struct world_options *options, struct world_result *out)
     rng_init(&world->rng, options->seed);
     begin(world);
     run(world);
-    checker_conclude(world);
+    if (options->hub_path == NULL) {
+        checker_conclude(world);
+    }
     *out = (struct world_result){.operations = world->operations,
                                  .faults = world->faults + world->net.fault_count,
                                  .violations = world->violations,

@@ -18,15 +18,17 @@ static const char database[] = "hub.db";
 static const char label[] = "H";
 static const char public_url[] = "HTTPS://YIZHAN.INVALID";
 
-static enum status open_store(struct hub_node *hub, struct store **out)
+static enum status open_store(struct world *world, struct store **out)
 {
+    struct hub_node *hub = &world->hub;
+    const char *real = world->options.hub_path;
     char why[256] = "";
     struct store_options options = {.mechanisms = mechanisms,
-                                    .path = database,
+                                    .path = real != NULL ? real : database,
                                     .role = STORE_HUB,
                                     .access = STORE_READ_WRITE,
                                     .env = &hub->env.env,
-                                    .vfs = vfs_name(hub->vfs)};
+                                    .vfs = real != NULL ? NULL : vfs_name(hub->vfs)};
     return store_open(&options, out, why, sizeof why);
 }
 
@@ -97,7 +99,7 @@ void hub_init(struct world *world, struct enrol_token *tokens, int tokens_len)
     node_env_plant(&hub->env, world->options.plant);
     hub->vfs = vfs_new("hub", &hub->env.env, rng_fork(&rng, 2));
     hub_keys_make(&hub->env.env, &hub->keys);
-    enum status status = open_store(hub, &hub->store);
+    enum status status = open_store(world, &hub->store);
     assert(status == OK);
     publish(hub, 1);
     hire(world, &rng);
@@ -174,9 +176,9 @@ void hub_boot(struct world *world)
     }
     vfs_power_on(hub->vfs);
     node_env_boot(&hub->env);
-    enum status status = open_store(hub, &hub->store);
+    enum status status = open_store(world, &hub->store);
     if (status == OK) {
-        status = open_store(hub, &hub->ctl);
+        status = open_store(world, &hub->ctl);
     }
     if (status == OK && hub->must_note_restore) {
         status = notification_note_restore(hub->store, hub->env.env.wall(hub->env.env.ctx));
@@ -394,7 +396,7 @@ void hub_backup(struct world *world)
 {
     struct hub_node *hub = &world->hub;
     char name[32], why[256] = "";
-    if (!hub->is_up) {
+    if (!hub->is_up || world->options.hub_path != NULL) {
         return;
     }
     backup_name(hub->backups + 1, name);

@@ -121,6 +121,9 @@ struct world_options {
     int64_t length_ms;
     enum plant plant;
     FILE *trace; /* NULL: none */
+    /* NULL: the hub has a simulated disk. A real database has no disk faults and no backups, and
+     * the caller checks its tables. */
+    const char *hub_path;
 };
 
 struct world {

@@ -13,12 +13,13 @@ static void record_content(struct application *a)
         " SELECT kind, id, ?1, ?2, facts FROM (SELECT kind, id, json_object("
         "  'station', body ->> 'station', 'category', body ->> 'category', 'grid', body ->> 'grid',"
         "  'zh', body ->> '$.name.zh', 'en', body ->> '$.name.en',"
-        "  'confidential', body ->> 'confidential', 'of', body -> 'of', 'series', body -> 'series')"
+        "  'confidential', CAST(body ->> 'confidential' AS INTEGER),"
+        "  'of', body -> 'of', 'series', body -> 'series')"
         "  AS facts FROM content WHERE kind IN('request', 'jot', 'series', 'room', 'occasion',"
         "   'lendable', 'supply', 'wall', 'figure')"
-        "  UNION ALL SELECT DISTINCT kind, id, NULL FROM content_version"
+        "  UNION ALL SELECT DISTINCT kind, id, CAST(NULL AS TEXT) FROM content_version"
         "  WHERE (kind, id) NOT IN (SELECT kind, id FROM content)) AS loaded"
-        " WHERE facts IS NOT (SELECT v.facts FROM content_version v"
+        " WHERE facts IS DISTINCT FROM (SELECT v.facts FROM content_version v"
         "  WHERE v.kind = loaded.kind AND v.id = loaded.id ORDER BY v.op DESC LIMIT 1)",
         "ii", a->n, a->judged_at);
 }

@@ -203,7 +203,8 @@ static void read_due(struct reading *reading)
 #define RATED_BEFORE_REOPENING                                                                     \
     "SELECT " DAY("done_at") ", 1, grid, kind, ticket, '', '', 0,"                                 \
     " CASE WHEN rating >= 4 THEN 12 ELSE 4 END"                                                    \
-    " FROM (SELECT r.grid, r.kind, r.ticket, o.body ->> 'rating' AS rating, d.at AS done_at"       \
+    " FROM (SELECT r.grid, r.kind, r.ticket, CAST(o.body ->> 'rating' AS INTEGER) AS rating," \
+"  d.at AS done_at"       \
     "  FROM reopened_completion d"                                                                 \
     "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn AND e.kind = 'rate'"   \
     "  CROSS JOIN request r ON r.ticket = d.ticket CROSS JOIN op o ON o.n = e.turn / 1024"         \
@@ -211,8 +212,7 @@ static void read_due(struct reading *reading)
     "  AND EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                         \
     "   AND x.turn > e.turn AND x.kind = 'reopen')"                                                \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                     \
-    "   AND x.turn > d.turn AND x.turn < e.turn AND x.kind = 'done'))"                             \
-    " WHERE rating > 0"
+    "   AND x.turn > d.turn AND x.turn < e.turn AND x.kind = 'done')) AS rated WHERE rating > 0"
 /* clang-format on */
 static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
                   COUNTED_SATISFIED == 8 && COUNTED_DELAYED == 16,

@@ -18,7 +18,7 @@ static const char *find_map(const struct reference_target *target)
 static const struct reference_row references[] = {
     {KIND(FIGURE),
      "SELECT station, figure, count(*), '' FROM (SELECT station, figure FROM supplement"
-     " UNION ALL SELECT station, figure FROM census WHERE grid = '') GROUP BY 1, 2",
+     " UNION ALL SELECT station, figure FROM census WHERE grid = '') AS used GROUP BY 1, 2",
      find_figure, MSG_DANGLING_FIGURES},
     {KIND(MAP),
      "SELECT c.body ->> 'station', p.map, count(*), '' FROM map_pin p"

@@ -82,8 +82,9 @@ void supplement_restore_replaced(struct application *a, const char *batch)
         db_query(a->store->db,
                  "SELECT id FROM supplement WHERE station = ?1 AND batch = ?2"
                  " UNION ALL SELECT lower(hex(o.id)) FROM import_run i"
-                 " CROSS JOIN import_row r CROSS JOIN op o WHERE i.station = ?1 AND i.batch = ?2"
-                 " AND r.import = i.id AND o.n = r.op AND o.kind = 'supplement_drop'",
+                 " CROSS JOIN import_row r"
+                 " ON r.import = i.id CROSS JOIN op o ON o.n = r.op"
+                 " WHERE i.station = ?1 AND i.batch = ?2 AND o.kind = 'supplement_drop'",
                  "ss", a->body.station, batch);
     while (query_next(query)) {
         buf_append(&ids, query_text(query, 0), strlen(query_text(query, 0)) + 1);

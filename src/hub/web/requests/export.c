@@ -7,7 +7,7 @@
 #include "hub/web/requests/choice.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
-#include "lib/sqlite/db.h"
+#include "lib/db/db.h"
 
 enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503 };
 

@@ -210,8 +210,8 @@ static void test_delay_to_a_day_off(void)
 
 int main(void)
 {
-    test_on_time_rate();
-    test_past_months_keep_their_content();
-    test_delay_to_a_day_off();
+    ON_SQLITE(test_on_time_rate());
+    ON_SQLITE(test_past_months_keep_their_content());
+    ON_SQLITE(test_delay_to_a_day_off());
     return check_done();
 }

@@ -432,7 +432,7 @@ int main(void)
     test_new_station();
     test_failed_read();
     test_counted_elsewhere();
-    test_restore();
+    ON_SQLITE(test_restore());
     test_portrait();
     test_confidential();
     test_bad_bodies();

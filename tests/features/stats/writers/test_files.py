@@ -19,6 +19,7 @@ import urllib.parse
 
 import openpyxl
 from pages import Clerk, Form
+from database import on_sqlite
 
 import ending  # pages knows where these are
 from clocks import MORNING
@@ -92,7 +93,8 @@ class FilesTest(unittest.TestCase):
         cls.folder = pathlib.Path(cls.stage.folder)
         content = shutil.copytree(pathlib.Path(ROOT, "kiosk-config"), cls.folder / "content")
         (content / "demo" / "tried.yaml").write_text(CONTENT, encoding="utf-8")
-        cls.hub = cls.stage.start_hub(content=str(content), counter=True)
+        with on_sqlite:
+            cls.hub = cls.stage.start_hub(content=str(content), counter=True)
         (cls.folder / "visitor").mkdir()
         cls.tickets = run(os.path.join(BIN, "counter-visitor"), cls.folder / "visitor", str(cls.hub.port),
                           cls.hub.enrol(), "8", RESIDENT).split()[::2]

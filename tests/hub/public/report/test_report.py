@@ -65,8 +65,9 @@ class ReportTest(PageTest):
         self.poster, self.path = self.make_poster("/road/river-road", "at.swap")
 
     def make_poster(self, area, button):
+        before = self.hub.rows("SELECT id FROM poster")
         Tab(self.staff, POSTERS + "/new" + area).submit('value="%s"' % button)
-        poster = self.hub.rows("SELECT id FROM poster ORDER BY rowid")[-1]["id"]
+        poster = max(self.hub.rows("SELECT id FROM poster"), key=lambda r: r not in before)["id"]
         link = scan(self.staff.ask(POSTERS + "/sheet/" + poster)[1])
         self.assertTrue(link.startswith(self.url.upper() + "/R/"), link)
         return poster, link[len(self.url):]

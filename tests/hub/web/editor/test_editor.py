@@ -224,7 +224,8 @@ class EditorTest(PageTest):
         self.publish_request_form()
         self.publish_page_with_picture()
         self.retire(series)
-        self.restore(backup)
+        if self.hub.has_journal:
+            self.restore(backup)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 #include "core/store/submit.h"
 #include "features/stats/key_figures/cache.h"
 #include "hub/web/counter_private.h"
+#include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
@@ -266,6 +267,14 @@ static int64_t count_countings(struct scene *scene)
         " AND sql NOT LIKE '%sqlite_stmt%'");
 }
 
+/* Only SQLite tells how often a statement has run. */
+static void check_countings(struct scene *scene, int64_t expected)
+{
+    if (!postgres_is_engine_of(store_db(scene->home.world.hub.store))) {
+        CHECK_INT(count_countings(scene), expected);
+    }
+}
+
 static void test_only_changed_months_are_counted(struct scene *scene)
 {
     struct world *world = &scene->home.world;
@@ -273,10 +282,10 @@ static void test_only_changed_months_are_counted(struct scene *scene)
     int64_t before = count_countings(scene);
     look(&scene->street, "/figures");
     look(&scene->street, "/figures?period=2026");
-    CHECK_INT(count_countings(scene), before);
+    check_countings(scene, before);
     settle_new(scene, 2, "", 0);
     look(&scene->street, "/figures?period=2026-12");
-    CHECK_INT(count_countings(scene), before + 1);
+    check_countings(scene, before + 1);
 }
 
 static void add_entry(struct scene *scene, const char *first, const char *last, const char *more)

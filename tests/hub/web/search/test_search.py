@@ -78,7 +78,7 @@ class SearchTest(PageTest):
         self.assertIn(self.ticket, browser.value("location.pathname"))
         self.assertEqual(browser.clicks - before, 2)
         self.assertTrue(self.hub.rows("SELECT n FROM op WHERE kind = 'read' AND body ->> 'path' ="
-                                      " 'search' AND instr(body ->> 'shown', ?)", self.ticket))
+                                      " 'search' AND instr(body ->> 'shown', ?) > 0", self.ticket))
 
     def words_filter_the_list(self, browser):
         rows = "document.querySelectorAll('.table tbody tr').length"

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/location.h"
 #include "core/store/replica.h"
 #include "core/store/schema.h"
 #include "lib/sqlite/inspect.h"
@@ -50,7 +51,7 @@ static bool is_json_whole(struct store *store, char *reason)
 static bool are_chains_whole(struct store *store, char *reason)
 {
     bool is_whole = true;
-    struct query *query = db_query(
+    struct query *query = db_scan(
         store->db,
         "SELECT o.n, o.id, o.kiosk, o.incarnation, o.seq, o.kind, o.wall, o.offset_s, o.revision,"
         " o.body, o.envelope_hash, o.chain, p.chain FROM op o JOIN op p ON p.kiosk = o.kiosk"
@@ -91,12 +92,12 @@ static bool are_envelopes_whole(struct store *store, char *reason)
 {
     bool is_whole = true;
     struct query *query =
-        db_query(store->db,
-                 "SELECT o.n, o.envelope_hash, e.key_id, e.box, e.contact, e.erase_days"
-                 " FROM envelope e JOIN op o ON o.n = e.op WHERE o.code <> 'parked'"
-                 " AND length(e.box) > 0 AND CASE o.kiosk WHEN 'hub' THEN e.contact IS NULL"
-                 " ELSE e.contact IS NOT NULL AND length(e.box) < ?1 END",
-                 "i", (int64_t)OUTBOX_BOX_MAX);
+        db_scan(store->db,
+                "SELECT o.n, o.envelope_hash, e.key_id, e.box, e.contact, e.erase_days"
+                " FROM envelope e JOIN op o ON o.n = e.op WHERE o.code <> 'parked'"
+                " AND length(e.box) > 0 AND CASE o.kiosk WHEN 'hub' THEN e.contact IS NULL"
+                " ELSE e.contact IS NOT NULL AND length(e.box) < ?1 END",
+                "i", (int64_t)OUTBOX_BOX_MAX);
     while (is_whole && query_next(query)) {
         unsigned char stored[HASH_SIZE] = {0}, expected[HASH_SIZE];
         struct envelope envelope = {.has_contact = !query_is_null(query, 4),
@@ -125,14 +126,22 @@ enum status examine_store(struct store *store, char reason[DAMAGE_REASON_SIZE])
     /* A database of format 0 has no tables yet. */
     size_t n = schema_version_of(store->db) > 0 ? sizeof checks / sizeof checks[0] : 1;
     enum status status = OK;
-    for (size_t i = 0; i < n && status == OK; i++) {
+    /* A server looks after its own files and the encoding of its texts. */
+    bool is_file = !location_is_postgres(store->path);
+    if (!is_file) {
+        store_hold(store);
+    }
+    for (size_t i = is_file ? 0 : 1; i < n && status == OK; i++) {
         status = checks[i](store, reason) ? db_status(store->db) : ERR_PARSE;
     }
-    if (status == OK) {
+    if (status == OK && is_file) {
         status = inspect_texts(store->db, reason, DAMAGE_REASON_SIZE);
     }
     if (db_status(store->db) != OK) {
         (void)snprintf(reason, DAMAGE_REASON_SIZE, "a table cannot be read");
+    }
+    if (!is_file) {
+        store_let_go(store);
     }
     db_clear(store->db);
     return status;
@@ -152,5 +161,6 @@ enum status examine_and_note(struct store *store, char reason[DAMAGE_REASON_SIZE
 bool examine_is_quick(const char *db_path)
 {
     struct stat info;
-    return stat(db_path, &info) != 0 || info.st_size <= QUICK_BYTES;
+    return !location_is_postgres(db_path) &&
+           (stat(db_path, &info) != 0 || info.st_size <= QUICK_BYTES);
 }

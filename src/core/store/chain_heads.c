@@ -1,0 +1,57 @@
+/* The end of each kiosk's chain of ops, read once in a batch and written at its commit. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+struct chain_head *head_find(struct store *store, const char *kiosk)
+{
+    for (size_t i = 0; i < store->heads_len; i++) {
+        if (str_equal(store->heads[i].kiosk, kiosk)) {
+            return &store->heads[i];
+        }
+    }
+    struct query *query = db_query(store->db,
+                                   "SELECT station, state = 'active', incarnation, last_seq, chain,"
+                                   " last_contact FROM kiosk WHERE id = ?1",
+                                   "s", kiosk);
+    if (!query_next(query)) {
+        return NULL;
+    }
+    struct chain_head head = {.is_active = query_int(query, 1) != 0,
+                              .incarnation = query_int(query, 2),
+                              .last_seq = query_int(query, 3),
+                              .last_contact = query_int(query, 5)};
+    size_t len = 0;
+    const void *chain = query_blob(query, 4, &len);
+    if (len == sizeof head.chain) {
+        memcpy(head.chain, chain, len);
+    }
+    str_copy(head.kiosk, sizeof head.kiosk, kiosk);
+    str_copy(head.station, sizeof head.station, query_text(query, 0));
+    query_end(query);
+    store->heads = xrealloc(store->heads, (store->heads_len + 1) * sizeof head);
+    store->heads[store->heads_len] = head;
+    return &store->heads[store->heads_len++];
+}
+
+void heads_forget(struct store *store)
+{
+    store->heads_len = 0;
+}
+
+/* Writes the heads that moved and forgets all: another process may move them meanwhile. */
+void heads_flush(struct store *store)
+{
+    for (size_t i = 0; i < store->heads_len; i++) {
+        const struct chain_head *head = &store->heads[i];
+        if (head->is_dirty) {
+            db_run(store->db,
+                   "UPDATE kiosk SET incarnation = ?2, last_seq = ?3, chain = ?4,"
+                   " last_contact = ?5 WHERE id = ?1",
+                   "siibi", head->kiosk, head->incarnation, head->last_seq, head->chain,
+                   sizeof head->chain, head->last_contact);
+        }
+    }
+    heads_forget(store);
+}

@@ -1,0 +1,37 @@
+/* What a restore does alike on both engines. Each function returns 0, or the exit status after it
+ * has printed a sentence. */
+#ifndef CTL_RESTORING_H
+#define CTL_RESTORING_H
+
+#include "base/buf.h"
+#include "ctl/sealed.h"
+
+struct restoring {
+    struct hub_place place;
+    struct env env;
+    const char *copy;
+    struct sealed sealed;          /* with --recovery */
+    struct buf said;               /* what is told once it is done */
+    char live_hub[META_VALUE_MAX]; /* whose the replaced database is */
+    bool has_kiosks;               /* the replaced database has enrolled some */
+    bool has_others;               /* keys that are not the copy's, and go aside */
+    bool is_keyless;               /* the copy's keys are not here */
+    bool is_stranger;              /* what is replaced is another hub, which has served nobody */
+    char lock_path[PATH_MAX];
+    char fresh[PATH_MAX]; /* the copy of the copy, beside the database */
+    char aside[PATH_MAX]; /* what is replaced */
+    int lock;
+    int64_t first; /* number that the replaced database has not given; 0: none is there */
+    bool is_old;   /* the copy as it is, without what was done since */
+    char journal[PATH_MAX];
+    char beside[PATH_MAX]; /* where the keys are unless they are named */
+};
+
+/* Opens r->fresh as the hub would, checks its keys, and prepares it for the kiosks' return. */
+int restoring_check_fresh(struct restoring *r);
+/* Puts the keys in place, and says what is left to do. */
+int restoring_finish(const struct restoring *r);
+
+int restoring_run_on_postgres(struct restoring *r);
+
+#endif

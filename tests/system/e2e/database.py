@@ -1,0 +1,65 @@
+"""Reads and changes a hub's database on either engine, without the hub's own code."""
+import contextlib
+import json
+import os
+import re
+import sqlite3
+import subprocess
+import sys
+from pathlib import Path
+from unittest import mock
+
+from paths import BIN, ROOT
+
+SUPPORT = Path(ROOT, "tests", "support")
+sys.path.append(str(SUPPORT))
+
+from postgres_server import PATIENCE_S, SWITCH, psql  # noqa: E402
+
+# A decorator for a test about SQLite's file or the journal.
+on_sqlite = mock.patch.dict(os.environ, {SWITCH: ""})
+
+
+def choose_engine(path):
+    """With the switch on, a path that is not there yet becomes the URL file of a new database."""
+    if os.environ.get(SWITCH) and not os.path.exists(path):
+        subprocess.run([SUPPORT / "new_database.sh", BIN, path], check=True)
+
+
+def url_in(path):
+    """Returns the URL of the primary server, or None for a SQLite file."""
+    if os.path.exists(path) and 0 < os.path.getsize(path) < 4096:
+        return Path(path).read_text("utf-8-sig").strip() + "?target_session_attrs=read-write"
+    return None
+
+
+def with_values(sql, values):
+    def literal(value):
+        if isinstance(value, bytes):
+            return "'\\x%s'" % value.hex()
+        return "NULL" if value is None else "'%s'" % str(value).replace("'", "''")
+    literals = map(literal, values)
+    return re.sub(r"\?", lambda _: next(literals), sql)
+
+
+def with_bytes(row):
+    return {name: bytes.fromhex(value[2:]) if str(value).startswith("\\x") else value
+            for name, value in row.items()}
+
+
+def rows(path, sql, values=()):
+    if url := url_in(path):
+        found = psql(url, "SELECT json_agg(found) FROM (%s) AS found" % with_values(sql, values))
+        return json.loads(found or "[]", object_hook=with_bytes)
+    with contextlib.closing(sqlite3.connect("file:%s?mode=ro" % path, uri=True,
+                                            timeout=PATIENCE_S)) as db:
+        db.row_factory = sqlite3.Row
+        return [dict(row) for row in db.execute(sql, values)]
+
+
+def execute(path, sql, values=()):
+    if url := url_in(path):
+        psql(url, with_values(sql, values) + "; UPDATE database_state SET commits = commits + 1")
+        return
+    with contextlib.closing(sqlite3.connect(path, timeout=PATIENCE_S)) as db, db:
+        db.execute(sql, values)

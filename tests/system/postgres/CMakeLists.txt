@@ -1,0 +1,31 @@
+# Each of these long tests starts a PostgreSQL server of its own.
+set(tests ${PROJECT_SOURCE_DIR}/tests)
+set(python ${Python3_EXECUTABLE} -B)
+set(with_server ${python} ${tests}/support/postgres_server.py)
+
+function(add_postgres_test name seconds)
+  add_test(NAME postgres_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(postgres_${name} PROPERTIES ENVIRONMENT
+    "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${tests}/support:${tests}/system/e2e:${tests}/hub/web")
+  yizhan_long_tests(postgres_${name})
+  yizhan_test_seconds(${seconds} postgres_${name})
+endfunction()
+
+foreach(name prepare_statements test_engines)
+  add_executable(${name} ${name}.c)
+  target_link_libraries(${name} PRIVATE flags store_fixture)
+endforeach()
+add_executable(test_equal_histories test_equal_histories.c)
+target_link_libraries(test_equal_histories PRIVATE flags sim_planted sim_world store_fixture)
+
+add_postgres_test(engines 5 ${with_server} $<TARGET_FILE:test_engines>)
+add_postgres_test(statements 30 ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_statements.py)
+add_postgres_test(histories 40 ${with_server} $<TARGET_FILE:test_equal_histories> 20 12)
+add_postgres_test(operating 60 ${with_server} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_operating.py)
+add_postgres_test(failover 120 ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_failover.py)
+
+# A part of `./yizhan test --postgres --all`.
+foreach(name test_feed test_calls test_api_writes test_counter_search)
+  add_postgres_test(${name} 20 ${with_server} $<TARGET_FILE:${name}>)
+endforeach()
+add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/test_intake.py)

@@ -1,0 +1,57 @@
+"""PostgreSQL accepts every statement of the sources, with the types that its caller passes."""
+import os
+import re
+import subprocess
+import unittest
+from pathlib import Path
+
+import statements
+from postgres_server import SWITCH, create_database
+
+ROOT = Path(__file__).resolve().parents[3]
+BIN = Path(os.environ["YIZHAN_BIN"])
+
+# These work on SQLite files of their own, or put their SQL together at run time.
+OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|/sayings\.c$|^core/store/rebuild\.c$"
+                         r"|^core/store/transfer\.c$")
+# The types of statements that are written away from their call. In other files they take the time.
+TYPES_BY_FILE = {"measure.c": "sii", "pages.c": "sii", "correction.c": "b"}
+
+
+def types_of(statement):
+    if statement.types is not None:
+        return statement.types
+    count = max(map(int, re.findall(r"\?(\d+)", statement.sql)), default=0)
+    return TYPES_BY_FILE.get(Path(statement.file).name, "i")[:count]
+
+
+def complaints(found):
+    lines = ["%s:%d\t%s\t%s\n" % (one.file, one.line, types_of(one), sql)
+             for one in found for sql in re.findall(r"(?:[^;']|'[^']*')+", one.sql)]
+    return subprocess.run([BIN / "prepare_statements", create_database(os.environ[SWITCH])],
+                          input="".join(lines), stderr=subprocess.PIPE, encoding="utf-8",
+                          check=True).stderr
+
+
+def shared(found):
+    return [one for one in found
+            if not OTHER_FILES.search(one.file) and "sqlite_schema" not in one.sql]
+
+
+class StatementsTest(unittest.TestCase):
+    def test_every_statement_is_accepted(self):
+        found = shared(statements.find(ROOT, BIN.parent))
+        self.assertGreater(len(found), 1400)
+        said = complaints(found)
+        self.assertFalse(said, "\n" + said)
+
+    def test_mistakes_are_found(self):
+        source = ('db_run(db, "SELECT rowid" " FROM op", "");\n'
+                  'db_run(db, "SELECT 1 FROM op WHERE n = ?1", "i", 1);\n'
+                  'db_run(db, "SELECT 1 FROM op WHERE n = ?1", "s", "1");\n')
+        said = complaints(statements.statements_in("sample.c", source))
+        self.assertEqual(re.findall("refused: (.*)", said), ["sample.c:0", "sample.c:2"])
+
+
+if __name__ == "__main__":
+    unittest.main()
