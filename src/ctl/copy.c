@@ -322,6 +322,9 @@ static int catch_up(struct restoring *r, struct store *store)
         exit_status = replay(r, store);
     }
     if (exit_status == EXIT_SUCCESS) {
+        exit_status = restoring_withdraw_updates(r, store);
+    }
+    if (exit_status == EXIT_SUCCESS) {
         age_put_rest(store, live, goes_on, now, &r->said);
     }
     return exit_status;

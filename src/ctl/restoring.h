@@ -32,6 +32,7 @@ int restoring_check_fresh(struct restoring *r);
 /* Puts the keys in place, and says what is left to do. */
 int restoring_finish(const struct restoring *r);
 
+int restoring_withdraw_updates(struct restoring *r, struct store *store);
 int restoring_run_on_postgres(struct restoring *r);
 
 #endif

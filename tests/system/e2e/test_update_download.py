@@ -63,6 +63,16 @@ class UpdateDownloadTest(StageTest):
         self.refuse("no such update", "release")
         self.refuse("no version", "withdraw", "2")
 
+    def test_a_restore_does_not_bring_back_a_withdrawn_update(self):
+        backup = str(self.folder / "backup.db")
+        self.update("add", self.make("1"), "--all")
+        self.hub.ctl("backup", backup)
+        self.update("withdraw", "1")
+        self.hub.stop()
+        said = self.hub.ctl("restore", backup)
+        self.assertIn("offers no update", self.update())
+        self.assertIn("the update 1 for bookworm-arm64 is no longer offered", said)
+
     def test_download(self):
         (self.folder / "platform").write_text("bookworm-arm64")
         kiosk = self.stage.start_kiosk(options=["--updates", str(self.folder)])
