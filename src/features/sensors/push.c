@@ -111,9 +111,9 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
         out->at = at > out->at ? at : out->at;
     }
     /* A device may set them by its own clock. A wrong one must not make an alarm look old. */
-    instant pushed_at = field_time(root, "time", MS_PER_S, arena);
-    if (out->at == 0 || out->at < pushed_at - SENSOR_LATE_S) {
-        out->at = pushed_at;
+    out->pushed_at = field_time(root, "time", MS_PER_S, arena);
+    if (out->at == 0 || out->at < out->pushed_at - SENSOR_LATE_S) {
+        out->at = out->pushed_at;
     }
     add_values(out, params, 1, arena);
     json_decref(msg);

@@ -31,6 +31,7 @@ struct report {
     struct sensor_device device;
     const char *identity;
     instant at, now;
+    instant doubt_s; /* If the device's clock is slow, the report is up to this much later. */
     struct arena arena;
 };
 
@@ -71,15 +72,19 @@ static void note(struct report *report, const char *event)
 /* ---- alarms ---- */
 
 /* An alarm covers what the device reports until staff close it. Once somebody has taken it, it
- * covers only an hour, so that an alarm that nobody closed cannot hide next week's fire. */
+ * covers only an hour, so that an alarm that nobody closed cannot hide next week's fire.
+ *
+ * A device's clock cannot be slower than the alarm's own report was late. Each of that delay and
+ * doubt_s therefore gives the latest time at which this report can have been made. */
 static bool is_covered(const struct report *report, const char *event)
 {
     return db_int(report->store->db, 0,
                   "SELECT 1 FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
                   " WHERE s.device = ?1 AND s.event = ?2 AND s.at <= ?3 + ?4"
-                  " AND (a.closed_at > ?3 OR (a.closed_at = 0 AND a.raised_at + ?5 > ?3)) LIMIT 1",
-                  "ssiii", report->device.id, event, report->at, (int64_t)SENSOR_LATE_S,
-                  (int64_t)SAME_ALARM_S) != 0;
+                  " AND CASE WHEN a.closed_at = 0 THEN a.raised_at + ?5 ELSE a.closed_at END > ?3 +"
+                  " CASE WHEN a.raised_at - s.at < ?6 THEN a.raised_at - s.at ELSE ?6 END LIMIT 1",
+                  "ssiiii", report->device.id, event, report->at, (int64_t)SENSOR_LATE_S,
+                  (int64_t)SAME_ALARM_S, report->doubt_s) != 0;
 }
 
 static json_t *make_alarm(struct report *report, const struct sensor_event *event,
@@ -140,7 +145,7 @@ static bool try_task(struct report *report, const char *event, const char *text,
                "SELECT 1 FROM sensor_task t JOIN request r ON r.ticket = t.ticket"
                " WHERE t.device = ?1 AND t.event = ?2"
                " AND (r.closed_at IS NULL OR r.closed_at > ?3)",
-               "ssi", device->id, event, report->at - rest_s) != 0) {
+               "ssi", device->id, event, report->at + report->doubt_s - rest_s) != 0) {
         return true;
     }
     const struct request_kind *kind = catalogue_find_jot(report->catalogue, device->station);
@@ -340,13 +345,32 @@ static void note_heard(struct report *report, bool is_alive)
     store_times(report);
 }
 
+/* Whether a report that is dated before the device was attached was really made then. A recent
+ * alarm at its former place limits how slow its clock can be, as in is_covered. */
+static bool is_of_former_place(const struct report *report)
+{
+    const struct sensor_device *device = &report->device;
+    char stray[SENSOR_ID_SIZE];
+    sensor_stray_make_id(report->store, device->source, device->code, stray);
+    return report->at + report->doubt_s < device->attached_at - MINUTE_S ||
+           db_int(report->store->db, 0,
+                  "SELECT 1 FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
+                  " WHERE (s.device = ?1 OR s.device IN"
+                  " (SELECT id FROM sensor_device WHERE source = ?2 AND code = ?3))"
+                  " AND s.at > ?4 AND a.raised_at - s.at < ?5 LIMIT 1",
+                  "sssii", stray, device->source, device->code, report->at - SENSOR_LATE_S,
+                  device->attached_at - report->at) != 0;
+}
+
 static void receive_attached(struct report *report, const struct sensor_push *push)
 {
     const struct sensor_device *device = &report->device;
     const struct sensor_type *type = catalogue_find_sensor_type(report->catalogue, device->type);
     bool is_alive = false;
-    /* A late report from before the device was attached belongs to its former place. */
-    if (report->at < device->attached_at - MINUTE_S && device->attached_at <= report->now) {
+    /* A report that may be from the former place raises its alarm, but is no sign of life. */
+    bool is_dated_before =
+        report->at < device->attached_at - MINUTE_S && device->attached_at <= report->now;
+    if (is_dated_before && is_of_former_place(report)) {
         return;
     }
     const struct sensor_event *guess =
@@ -359,7 +383,7 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
             is_alive = act_on(report, &type->events[i]) || is_alive;
         }
     }
-    note_heard(report, is_alive);
+    note_heard(report, is_alive && !is_dated_before);
 }
 
 bool sensor_receive(struct store *store, const char *source, const struct sensor_push *push,
@@ -375,6 +399,7 @@ bool sensor_receive(struct store *store, const char *source, const struct sensor
     if (push->is_offline) {
         return is_attached;
     }
+    report.doubt_s = later_of((push->pushed_at < now ? push->pushed_at : now) - report.at, 0);
     store->env->hash(store->env->ctx, push->identity, strlen(push->identity), hash);
     hex_encode(hash, OP_ID_SIZE, hex);
     report.identity = arena_printf(&report.arena, "%s/%lld", hex, (long long)push->at);

@@ -132,14 +132,11 @@ static void pass(struct stage *stage, instant seconds)
     world_settle(&stage->world);
 }
 
-static bool push(struct stage *stage, const char *values, instant ago)
+static bool deliver(struct stage *stage, enum sensor_format format, const char *body)
 {
     struct sensor_push parsed;
     instant now = stage->world.clock.wall;
-    const char *body =
-        arena_printf(&stage->arena, "{\"deviceId\":\"%s\",\"timestamp\":%lld000,\"payload\":{%s}}",
-                     stage->code, (long long)(now - ago), values);
-    CHECK(sensor_push_parse(SENSOR_AEP, body, strlen(body), &stage->arena, &parsed) == NULL);
+    CHECK(sensor_push_parse(format, body, strlen(body), &stage->arena, &parsed) == NULL);
     bool is_attached = false;
     if (sensor_weigh(stage->hub, "aep", &parsed, now, &is_attached) != SENSOR_NO_NEWS) {
         CHECK_INT(store_begin(stage->hub), OK);
@@ -148,6 +145,14 @@ static bool push(struct stage *stage, const char *values, instant ago)
     }
     world_settle(&stage->world);
     return is_attached;
+}
+
+static bool push(struct stage *stage, const char *values, instant ago)
+{
+    return deliver(stage, SENSOR_AEP,
+                   arena_printf(&stage->arena,
+                                "{\"deviceId\":\"%s\",\"timestamp\":%lld000,\"payload\":{%s}}",
+                                stage->code, (long long)(stage->world.clock.wall - ago), values));
 }
 
 static bool shows(struct stage *stage, const struct clerk *clerk, const char *path,
@@ -203,6 +208,50 @@ static void test_alarms(void)
     pass(&stage, 2 * (instant)HOUR);
     CHECK(push(&stage, "\"smoke\":1", 0)); /* The forgotten alarm does not hide this one. */
     CHECK_INT(count_alarms(&stage), 3);
+    stop(&stage);
+}
+
+/* OneNET pushes a report of smoke now, which the device has dated `ago`. Returns all alarms. */
+static int64_t push_onenet(struct stage *stage, instant ago)
+{
+    long long now = stage->world.clock.wall;
+    (void)deliver(
+        stage, SENSOR_ONENET,
+        arena_printf(&stage->arena,
+                     "{\"time\":%lld000,\"msg\":\"{\\\"deviceName\\\":\\\"%s\\\","
+                     "\\\"data\\\":{\\\"time\\\":%lld000,\\\"params\\\":{\\\"smoke\\\":1}}}\"}",
+                     now, stage->code, now - ago));
+    return count_alarms(stage);
+}
+
+static void test_a_device_clock(instant slow_s)
+{
+    struct stage stage;
+    start(&stage);
+    CHECK_INT(push_onenet(&stage, slow_s), 1); /* It has just been attached. */
+    pass(&stage, 300);
+    CHECK_INT(push_onenet(&stage, slow_s), 1);
+    pass(&stage, 300);
+    CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_CLOSE,
+                  read_text(&stage,
+                            "SELECT ',\"result\":\"settled\",\"op\":\"' || id || '\"' FROM alarm")),
+              REASON_NONE);
+    pass(&stage, 60);
+    for (instant ago = 960; ago > 60; ago -= 150) { /* These are repeats and late deliveries. */
+        CHECK_INT(push_onenet(&stage, slow_s + ago), 1);
+    }
+    CHECK_INT(push_onenet(&stage, slow_s), 2);
+    pass(&stage, HOUR + 60);
+    CHECK_INT(push_onenet(&stage, slow_s), 3);
+
+    stage.code = "d2";
+    CHECK_INT(push_onenet(&stage, slow_s), 4);
+    pass(&stage, 300);
+    CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH,
+                  ",\"station\":\"demo\",\"source\":\"aep\",\"code\":\"d2\",\"type\":\"t\""),
+              REASON_NONE);
+    CHECK_INT(push_onenet(&stage, slow_s + 300), 4);
+    CHECK_INT(push_onenet(&stage, slow_s), 5);
     stop(&stage);
 }
 
@@ -568,6 +617,8 @@ static void test_strays_belong_to_one_station(void)
 int main(void)
 {
     test_alarms();
+    test_a_device_clock(0);
+    test_a_device_clock(2 * (instant)HOUR);
     test_tasks();
     test_signs_of_life();
     test_pages_and_sources();
