@@ -174,7 +174,10 @@ static bool read_here(struct app *app, struct lookup_ticket *ticket)
     }
     if (app->setup.store) { /* what was done here with another terminal's ticket waits as well */
         ticket->is_changeable = store_hub_takes(app->setup.store, op_kind_word(OP_REBOOK));
+        /* What the hub said of a ticket from elsewhere holds until it answers again. */
+        bool was_unreached = !is_here && ticket->is_unreached;
         read_waiting(app, ticket);
+        ticket->is_unreached |= was_unreached && !ticket->is_pending;
         tell_taken_back(ticket);
         tell_called_off(app, ticket);
     }
@@ -574,6 +577,8 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         lookup_take_dates(app, json_object_get(answer, "dates"));
         ticket_answered(lookup, app->setup.now, answer);
         promise_check_ticket(app, &lookup->ticket);
+        lookup->ticket.is_unreached |=
+            json_is_true(json_object_get(answer, "unreached")) && !lookup->ticket.is_taken_back;
     } else {
         lookup->ticket.is_latest = false; /* nobody has answered */
     }

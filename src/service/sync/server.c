@@ -14,6 +14,7 @@
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
 #include "features/updates/offers.h"
+#include "service/public/ticket.h"
 #include "service/staff_api/day.h"
 #include "service/staff_api/rider.h"
 #include "service/sync/server_private.h"
@@ -194,6 +195,16 @@ out:
 
 /* ---- ask ---- */
 
+/* A kiosk cannot judge this for a request that came from a phone or from another station. */
+static void put_unreached(struct handling *h, const char *number, struct buf *out)
+{
+    struct public_ticket ticket;
+    public_ticket_find(h->server->store, h->arena, number, "", server_now(h), &ticket);
+    if (ticket.phone_to_call != NULL) {
+        buf_puts(out, ",\"unreached\":true");
+    }
+}
+
 static void ask_ticket(struct handling *h, struct buf *out)
 {
     char number[TICKET_SIZE];
@@ -218,6 +229,9 @@ static void ask_ticket(struct handling *h, struct buf *out)
     } else {
         buf_puts(out, ",\"title\":");
         query_title_json(h->server->store, view.programme, view.is_request, out);
+        if (view.is_request) {
+            put_unreached(h, number, out);
+        }
         if (proof == PROOF_GENUINE && view.is_request) {
             struct store *store = h->server->store;
             buf_puts(out, ",\"shown\":");

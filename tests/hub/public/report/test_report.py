@@ -324,6 +324,19 @@ class KioskTest(ReportTest):
         other, = codes
         return other
 
+    def test_a_phones_ticket_at_night(self):
+        clocks = self.stage.clocks
+        clocks.pass_s(clocks.seconds_until(clocks.now().replace(hour=23)))
+        path = self.post({**HOLE, "f.a.passable": "no"}).location.split("?")[0]
+        kiosk = self.stage.start_kiosk(content=str(self.content))
+        warning = "还没联系上值班员"
+        kiosk.scan_until(self.url + path[path.index("/T/"):], lambda tree: tree.screen == "ticket")
+        kiosk.wait(lambda tree: warning in tree.text())
+        if os.environ.get("YIZHAN_SHOTS"):
+            kiosk.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"], "night-ticket.png"))
+        self.hub.ctl("request", *self.filed(), "take", "--by", "liu")
+        kiosk.wait(lambda tree: "已接单" in tree.text() and warning not in tree.text())
+
     def test_riders_card(self):
         kiosk = self.stage.start_kiosk(content=str(self.content))
         link = self.print_card(kiosk)
