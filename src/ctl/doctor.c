@@ -1,25 +1,32 @@
 /* doctor: prints a line for each check, and a remedy for each that is not good. */
+#include <dirent.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/timex.h>
 
 #include "base/file.h"
 #include "base/str.h"
+#include "core/crypto/env_real.h"
 #include "core/crypto/ticket.h"
 #include "core/fleet/address.h"
 #include "core/fleet/offsite.h"
 #include "core/i18n/text.h"
+#include "core/staff/member.h"
 #include "core/store/examine.h"
 #include "core/store/gauges.h"
 #include "core/store/journal.h"
 #include "core/store/location.h"
 #include "core/store/replica.h"
 #include "ctl/hub_service.h"
+#include "ctl/installation.h"
 #include "ctl/sealed.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/channel.h"
 #include "lib/transport/probe.h"
+#include "service/registry/features.h"
 #include "service/sync/line.h"
 
 enum { DB, KEY, LANG, LEN };
@@ -84,12 +91,31 @@ static void report_unreadable(struct doctor *doctor)
 
 /* ---- the machine ---- */
 
+/* Returns ERR_PARSE if it is damage that keeps the database from opening, and else ERR_IO. */
+static enum status find_why_closed(const struct doctor *doctor, char reason[DAMAGE_REASON_SIZE])
+{
+    struct env env;
+    struct store *store = NULL;
+    struct store_options reading = {.mechanisms = mechanisms,
+                                    .path = doctor->db,
+                                    .role = STORE_HUB,
+                                    .access = STORE_READ_ONLY,
+                                    .env = &env,
+                                    .must_exist = true,
+                                    .leaves_log = true,
+                                    .older = STORE_OLDER_STAYS};
+    bool is_damaged = !location_is_postgres(doctor->db) && env_real_init(&env) == OK &&
+                      store_open(&reading, &store, reason, DAMAGE_REASON_SIZE) == ERR_PARSE;
+    store_close(store);
+    return is_damaged ? ERR_PARSE : ERR_IO;
+}
+
 /* All checks that treat the database as a file are here. The store is NULL if it could not be
  * opened. Returns whether the other checks can trust the database. */
 static bool check_database_file(struct doctor *doctor)
 {
     char reason[DAMAGE_REASON_SIZE] = "";
-    enum status status = doctor->ctl.store == NULL ? ERR_IO
+    enum status status = doctor->ctl.store == NULL ? find_why_closed(doctor, reason)
                          : examine_is_quick(doctor->db)
                              ? examine_and_note(doctor->ctl.store, reason)
                              : OK;
@@ -139,8 +165,11 @@ static void check_keys(struct doctor *doctor)
     const char *path = doctor->service.key;
     if (!store_meta_get(doctor->ctl.store, "hub_key", recorded, sizeof recorded) ||
         recorded[0] == '\0') {
+        /* With systemd, setup also starts the hub. */
+        bool needs_setup =
+            doctor->service.has_systemd || member_list(doctor->ctl.store, "", NULL, 0) == 0;
         report(doctor, PROBLEM, PLAIN(doctor, MSG_DOCTOR_KEYS_NONE),
-               PLAIN(doctor, MSG_DOCTOR_SETUP_DO));
+               PLAIN(doctor, needs_setup ? MSG_DOCTOR_SETUP_DO : MSG_HUB_SETUP_START_BY_HAND));
     } else if (hub_data_keys(path, recorded, &doctor->ctl.env, &keys, why, sizeof why) != OK) {
         report(doctor, PROBLEM, TEXT(doctor, MSG_DOCTOR_KEYS_BAD, why),
                PLAIN(doctor, MSG_DOCTOR_KEYS_DO));
@@ -178,8 +207,33 @@ static void check_recovery_code(struct doctor *doctor)
     }
 }
 
+/* A file's time in the future comes from a clock that has since been corrected. */
+static bool is_recovery_code_newer(const struct doctor *doctor, instant backed_up_at)
+{
+    char path[PATH_MAX];
+    struct stat file;
+    place_name_recovery(&(struct hub_place){&program, doctor->db, doctor->service.key}, path);
+    return stat(path, &file) == 0 && file.st_mtime > backed_up_at && file.st_mtime <= doctor->now;
+}
+
+static bool has_backup_file(const char *path)
+{
+    DIR *folder = opendir(path);
+    bool is_found = false;
+    if (folder == NULL) {
+        return false;
+    }
+    for (const struct dirent *entry; !is_found && (entry = readdir(folder)) != NULL;) {
+        is_found = fnmatch("hub-*.db", entry->d_name, 0) == 0;
+    }
+    closedir(folder);
+    return is_found;
+}
+
 static void check_backup(struct doctor *doctor)
 {
+    struct installation installation;
+    bool is_installed = doctor->service.conf_path != NULL && installation_find(&installation);
     struct gauges gauges;
     if (gauges_read(doctor->ctl.store, doctor->now, &gauges) != OK) {
         report_unreadable(doctor);
@@ -194,6 +248,14 @@ static void check_backup(struct doctor *doctor)
     } else if (doctor->service.has_systemd &&
                hub_service_control(&doctor->service, "is-failed", UNIT_BACKUP)) {
         report(doctor, PROBLEM, PLAIN(doctor, MSG_DOCTOR_BACKUP_FAILED), remedy);
+    } else if (is_installed && !has_backup_file(installation.backups)) {
+        report(doctor, PROBLEM,
+               arena_printf(&doctor->arena, "No backup can be found in %s.", installation.backups),
+               "Check that its disk is mounted, and run: systemctl start yizhan-backup");
+    } else if (is_recovery_code_newer(doctor, gauges.backed_up_at)) {
+        report(doctor, PROBLEM,
+               "No backup has been made since this hub got its present recovery code.",
+               is_installed ? "Run: systemctl start yizhan-backup" : "Run: yizhanctl backup FILE");
     } else {
         pass(doctor, TEXT(doctor, MSG_DOCTOR_BACKUP_GOOD, time));
     }

@@ -149,6 +149,10 @@ bool ctl_copy_words(char *to, size_t size, const char *words, bool keep_newline)
     char *clean = xstrdup(words != NULL ? words : "");
     utf8_strip_controls(clean, keep_newline);
     bool fits = str_copy(to, size, clean);
+    utf8_tidy_typed(clean);
+    if (clean[0] == '\0') { /* Spaces alone are no words. */
+        to[0] = '\0';
+    }
     free(clean);
     return fits;
 }

@@ -76,8 +76,9 @@ static bool id_is_good(const char *id)
 static int take_words(const char *const *values, struct member *out)
 {
     if (values[NAME] != NULL &&
-        (!utf8_is_valid(values[NAME], strlen(values[NAME])) || values[NAME][0] == '\0' ||
-         !ctl_copy_words(out->name, sizeof out->name, values[NAME], false))) {
+        (!utf8_is_valid(values[NAME], strlen(values[NAME])) ||
+         !ctl_copy_words(out->name, sizeof out->name, values[NAME], false) ||
+         out->name[0] == '\0')) {
         return options_complain(&program, "--name: expected a name of at most %d bytes",
                                 MEMBER_NAME_SIZE - 1);
     }

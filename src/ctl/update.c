@@ -40,6 +40,7 @@ struct job {
     enum lang lang;
     const char *values[OPTIONS_LEN];
     const char *argument; /* the file or the version, or NULL */
+    const char *warnings; /* are printed once the change is stored */
 };
 
 #define SAY(job, ...) text_fmt(&(job)->arena, (job)->lang, __VA_ARGS__)
@@ -106,10 +107,27 @@ static int choose_first(struct job *job, const struct update *update)
 }
 
 /* A version ends with the time of its commit, which sorts as text. */
-static bool is_newer_than_hub(const struct update *update)
+static bool is_newer(const char *version, const char *other)
 {
-    const char *its_time = strchr(update->version, '+'), *own_time = strchr(version_text, '+');
-    return its_time != NULL && own_time != NULL && strcmp(its_time, own_time) > 0;
+    const char *its_time = strchr(version, '+'), *other_time = strchr(other, '+');
+    return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
+}
+
+/* Notes the newer offers that `update` is about to replace. */
+static void note_newer_offers(struct job *job, const struct update *update)
+{
+    struct update *offers = NULL;
+    for (size_t i = 0, n = update_list(job->ctl.store, &job->arena, &offers); i < n; i++) {
+        if (str_equal(offers[i].platform, update->platform) &&
+            is_newer(offers[i].version, update->version) &&
+            (job->values[FIRST] == NULL || !offers[i].is_for_all)) {
+            job->warnings = arena_printf(
+                &job->arena,
+                "%s%s: warning: %s has replaced the newer offer %s for %s; kiosks that have the "
+                "newer version keep it; to offer it again, add its file again\n",
+                job->warnings, program.name, update->version, offers[i].version, update->platform);
+        }
+    }
 }
 
 static int add(struct job *job)
@@ -126,9 +144,10 @@ static int add(struct job *job)
         return status == ERR_PARSE ? FAIL(job, MSG_UPDATE_NOT_AN_UPDATE, job->argument)
                                    : FAIL(job, MSG_UPDATE_FILE_DAMAGED, job->argument);
     }
-    if (is_newer_than_hub(&update)) {
+    if (is_newer(update.version, version_text)) {
         fprintf(stderr, "%s: %s\n", program.name, SAY(job, MSG_UPDATE_HUB_OLDER, version_text));
     }
+    note_newer_offers(job, &update);
     update_add(job->ctl.store, &update, bytes);
     if (store_failures(job->ctl.store) != 0) {
         return EXIT_SUCCESS; /* The commit fails, and gives the reason. */
@@ -176,6 +195,7 @@ static int release(struct job *job)
         if (job->values[FORCE] == NULL && (tally.chosen == 0 || tally.installed < tally.chosen)) {
             return FAIL(job, MSG_UPDATE_NOT_PROVEN, update->version, update->platform);
         }
+        note_newer_offers(job, update);
         update_release(job->ctl.store, update);
         is_found = true;
     }
@@ -207,9 +227,11 @@ static int change_and_list(struct job *job, int (*change)(struct job *job))
         return exit_status;
     }
     status = status == OK ? store_commit(job->ctl.store) : status;
-    return status == OK
-               ? list(job)
-               : ctl_fail(&program, "the database cannot be written: %s", status_text(status));
+    if (status != OK) {
+        return ctl_fail(&program, "the database cannot be written: %s", status_text(status));
+    }
+    (void)fputs(job->warnings, stderr);
+    return list(job);
 }
 
 /* Returns what is wrong with the command line, or NULL. */
@@ -236,7 +258,7 @@ static const char *check_arguments(const struct job *job, int (*action)(struct j
 
 int ctl_update(int argc, char **argv)
 {
-    struct job job = {0};
+    struct job job = {.warnings = ""};
     const char *arguments[3] = {0};
     enum options_result parsed = options_parse(&program, argc, argv, job.values, arguments);
     if (parsed != OPTIONS_OK) {

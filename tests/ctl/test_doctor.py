@@ -86,6 +86,11 @@ class Doctor(stage.StageTest):
         database = Path(hub.db)
         database.write_bytes(database.read_bytes().replace(b'"zh":"', b'"zh":\xff'))
         self.expect("damaged.*yizhanctl restore")
+        database.write_bytes(b"x" * 8192)
+        Path(hub.db + ".damage").unlink()
+        for ending in ("-wal", "-shm"):
+            Path(hub.db + ending).unlink(missing_ok=True)
+        self.expect("damaged.*Stop the hub")
         hub.db += ".mistyped"
         self.expect("cannot be read.*yizhanctl setup")
 

@@ -5,6 +5,7 @@ import pty
 import re
 import shutil
 import subprocess
+import time
 import unittest
 from pathlib import Path
 
@@ -67,10 +68,30 @@ class Setup(stage.StageTest):
         (self.data / "hub.db.recovery").unlink()
         self.assertRegex(self.ctl("setup"), RECOVERY_CODE)
 
+    def test_doctor_names_what_is_left_to_do(self):
+        def diagnose():
+            return self.ctl("doctor", status=1)  # The hub never runs.
+
+        self.ctl("setup", *ANSWERS[:3], f"https://127.0.0.1:{stage.free_port()}")
+        self.assertRegex(diagnose(), "never been started.*\n.*Start the hub")
+        self.ctl("load", stage.CONTENT)
+        self.ctl("enroll", "--station", "demo")
+        backup = self.root / "var/backups/yizhan/hub-2027-01-12.db"
+        backup.parent.mkdir(parents=True)
+        self.ctl("backup", backup)
+        time.sleep(1.1)  # A backup's time is kept in whole seconds.
+        self.ctl("recovery", "--anew")
+        self.assertRegex(diagnose(), "PROBLEM No backup .* present recovery code")
+        backup.unlink()
+        self.assertIn("PROBLEM No backup can be found", diagnose())
+        self.ctl("backup", backup.with_stem("hub-2027-01-13"))
+        self.assertIn("The last backup was made", diagnose())
+
     def test_a_wrong_answer_changes_nothing(self):
         for words, complaint in ((ANSWERS[:2], "--address is missing"),
                                  (ANSWERS[2:], "--name is missing"),
                                  (("--name", "长" * 99, *ANSWERS[2:]), "--name: expected"),
+                                 (("--name", " \u3000", *ANSWERS[2:]), "--name: expected"),
                                  ((*ANSWERS[:3], "here"), "“here”"),
                                  ((*ANSWERS, "--counter", "0.0.0.0:8444"), "of this machine"),
                                  ((*ANSWERS, "--counter", "127.0.0.1:443"), "from 1024 on"),

@@ -63,6 +63,13 @@ class UpdateDownloadTest(StageTest):
         self.refuse("no such update", "release")
         self.refuse("no version", "withdraw", "2")
 
+    def test_replacing_a_newer_offer_warns(self):
+        old, new = "0.1.0+20200101.090000", "0.1.0+20200102.080000"
+        said = [self.hub.ctl("update", "add", str(self.make(version)), "--all", check=False).stderr
+                for version in (old, new, old)]
+        self.assertNotIn("newer offer", said[0] + said[1])
+        self.assertIn(f"{old} has replaced the newer offer {new}", said[2])
+
     def test_a_restore_does_not_bring_back_a_withdrawn_update(self):
         backup = str(self.folder / "backup.db")
         self.update("add", self.make("1"), "--all")
