@@ -27,9 +27,19 @@ struct recent_log {
     size_t file_len;
 };
 
+static const char digits[] = "0123456789";
+
+/* Whether the digits at `at` are the date in a version such as 0.1.0+20261228.155658. */
+static bool is_version_date(const char *text, const char *at)
+{
+    enum { DATE_LEN = 8, TIME_LEN = 6 };
+    return at - text >= 2 && at[-1] == '+' && strchr(digits, at[-2]) != NULL &&
+           strncmp(at, "20", 2) == 0 && strspn(at, digits) == DATE_LEN && at[DATE_LEN] == '.' &&
+           strspn(at + DATE_LEN + 1, digits) == TIME_LEN;
+}
+
 static void mask_numbers(char *text)
 {
-    static const char digits[] = "0123456789";
     static const char in_ticket[] = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-";
     char word[NUMBER_SHOWN_SIZE], ticket[TICKET_SIZE];
     for (char *at = text; *(at += strcspn(at, in_ticket)) != '\0';) {
@@ -42,7 +52,7 @@ static void mask_numbers(char *text)
     }
     for (char *at = text; *(at += strcspn(at, digits)) != '\0';) {
         size_t len = strspn(at, digits);
-        if (len >= PHONE_DIGITS_MIN) {
+        if (len >= PHONE_DIGITS_MIN && !is_version_date(text, at)) {
             memset(at, '*', len);
         }
         at += len;

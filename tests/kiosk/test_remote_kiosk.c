@@ -117,6 +117,7 @@ static void test_recent_log(void)
         LOG_WARN("%*s", 900 + i, "\xFF");
     }
     LOG_WARN("slip %s: %s, 13800138000, port 9100", ticket, shown);
+    LOG_WARN("0.1.0+20261228.155658, +8613800138000, 20261228, 1+65529988.123456");
     recent_log_end(log);
 
     log = recent_log_start();
@@ -127,6 +128,8 @@ static void test_recent_log(void)
     CHECK(text.len <= REMOTE_LOG_MAX && text.len > REMOTE_LOG_MAX - 1024);
     CHECK(utf8_is_valid(text.data, text.len) && str_starts(text.data, "20"));
     CHECK(strstr(text.data, "the oldest line") == NULL);
+    CHECK(strstr(text.data, "0.1.0+20261228.155658, +*************, ********, 1+********.") !=
+          NULL);
     const char *masked = strstr(text.data, "slip **********: ************, ***********, port 9100");
     CHECK(masked != NULL && strstr(masked, "the next run\n") != NULL);
     buf_fini(&text);
