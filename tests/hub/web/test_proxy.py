@@ -80,6 +80,7 @@ class Proxy(PageTest):
         self.begin_behind_nginx()
         stranger = self.browser()
         self.assertEqual(stranger.ask("/metrics")[0], 404)
+        self.assertEqual(stranger.ask("/healthz")[0], 200)
         self.assertEqual(stranger.ask("/v1/sync")[0], 405)
         self.assertEqual(stranger.ask("/api/v1/stations")[0], 401)
         self.assertIn('id="badge"', stranger.ask("/")[1])

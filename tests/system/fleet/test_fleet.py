@@ -201,7 +201,7 @@ class FleetTest(unittest.TestCase):
 
     def open_station(self):
         hub, east, guide = self.hub, self.east, self.guide
-        certificate = re.search(r":(/\S+)", guide.take("scp"))[1]
+        certificate = guide.take("cat /").split()[1]
         self.assertIn(certificate, self.said)
         manager = StaffPC(re.search(r"^ +(https://\S+)", self.said, re.MULTILINE)[1], hub.path(certificate))
         guide.take("the manager's badge")
