@@ -138,8 +138,10 @@ def libraries(tree):
     problems = []
     for source in tree.c("src"):
         text = source.bare
+        # Searching each name once, written as a call, is much faster than searching the text.
+        names = "(".join(set(re.findall(r"<[\w/.-]+>|\w+", text))) + "("
         for name, pattern, home in LIBRARIES:
-            if not re.match(home, source.path):
+            if not re.match(home, source.path) and re.search(pattern, names):
                 problems += [source.says(line, f"{name} does not belong here: {m[0].strip()}")
                              for line, m in source.find(pattern, text)]
     return problems
