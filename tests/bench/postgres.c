@@ -13,7 +13,7 @@
 #include "traffic.h"
 #include "world.h"
 
-enum { AT_ONCE = 50, OPS_EACH = 40, OWN_ROUNDS = 3, LINE_SIZE = 256 };
+enum { AT_ONCE = 50, OPS_EACH = 30, OWN_ROUNDS = 3, LINE_SIZE = 256 };
 enum side { SIDE_SQLITE, SIDE_NEAR, SIDE_FAR, SIDE_PGBENCH, SIDES };
 
 static const char *const words[SIDES] = {"sqlite", "near", "far", "pgbench"};

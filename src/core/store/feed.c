@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/read_ahead.h"
 
 void feed_mark(struct store *store, const char *table, const char *key)
 {
@@ -68,8 +69,22 @@ static void put_dirty(struct store *store, const struct dirty_row *dirty)
     }
 }
 
+/* Nearly every booking marks a session, and a session that is not found is not written. */
+static void read_sessions_ahead(struct store *store)
+{
+    if (db_read_ahead_begin(store->db)) {
+        for (size_t i = 0; i < store->dirty_len; i++) {
+            if (str_equal(store->dirty[i].table, "session")) {
+                put_dirty(store, &store->dirty[i]);
+            }
+        }
+        db_read_ahead_end(store->db);
+    }
+}
+
 void feed_flush(struct store *store)
 {
+    read_sessions_ahead(store);
     for (size_t i = 0; i < store->dirty_len; i++) {
         put_dirty(store, &store->dirty[i]);
     }
@@ -179,6 +194,22 @@ static bool cursor_is_known(struct store *store, const struct feed_cursor *curso
 
 enum { PAGE_ROWS_MAX = 4096 };
 
+/* The first row, or one more than a page may have. kiosk and station must hold as long as the query
+ * runs. */
+static struct query *rows_after(struct store *store, const char *kiosk, const char *station,
+                                int64_t seq, bool is_page)
+{
+    return is_page ? db_query(store->db, ROWS_AFTER_SQL " LIMIT ?4 + 1", "issi", seq, station,
+                              kiosk, (int64_t)PAGE_ROWS_MAX)
+                   : db_query(store->db, ROWS_AFTER_SQL " LIMIT 1", "iss", seq, station, kiosk);
+}
+
+void feed_read_ahead(struct store *store, const char *kiosk, const char *station, int64_t seq,
+                     bool is_page)
+{
+    query_end(rows_after(store, kiosk, station, seq, is_page));
+}
+
 bool feed_has_news(struct store *store, const char *kiosk, const char *station,
                    const struct feed_cursor *cursor)
 {
@@ -187,8 +218,7 @@ bool feed_has_news(struct store *store, const char *kiosk, const char *station,
     }
     char run[RUN_ID_SIZE];
     current_run(store, run);
-    struct query *query =
-        db_query(store->db, ROWS_AFTER_SQL " LIMIT 1", "iss", cursor->seq, station, kiosk);
+    struct query *query = rows_after(store, kiosk, station, cursor->seq, false);
     bool has_news = query_next(query);
     if (has_news) {
         query_end(query);
@@ -217,8 +247,7 @@ enum status feed_page(struct store *store, const char *kiosk, const char *statio
     int64_t seq = made.is_snapshot ? 0 : cursor->seq;
     int64_t head = feed_head(store);
     current_run(store, made.cursor.run);
-    struct query *query = db_query(store->db, ROWS_AFTER_SQL " LIMIT ?4 + 1", "issi", seq, station,
-                                   kiosk, (int64_t)PAGE_ROWS_MAX);
+    struct query *query = rows_after(store, kiosk, station, seq, true);
     while (query_next(query)) {
         if (out->len - start >= max_bytes || made.rows == PAGE_ROWS_MAX) {
             made.has_more = true;

@@ -38,5 +38,8 @@ bool feed_has_news(struct store *store, const char *kiosk, const char *station,
 enum status feed_page(struct store *store, const char *kiosk, const char *station,
                       const struct feed_cursor *cursor, size_t max_bytes, struct buf *out,
                       struct feed_page *page) MUST_CHECK;
+/* While reading ahead (lib/db/read_ahead.h): the rows of feed_page, or else of feed_has_news. */
+void feed_read_ahead(struct store *store, const char *kiosk, const char *station, int64_t seq,
+                     bool is_page);
 
 #endif

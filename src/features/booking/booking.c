@@ -8,6 +8,7 @@
 #include "core/store/repair_report.h"
 #include "features/booking/by_phone.h"
 #include "features/booking/places.h"
+#include "lib/db/read_ahead.h"
 
 enum { RECENT_S = 10 * MINUTE_S, NEXT_DAYS = 35, LATE_S = HOUR_S };
 
@@ -115,6 +116,10 @@ static void book_judge(struct application *a)
         booking_facts_of_session(&session.series->bookable, session.starts_at, session.ends_at,
                                  &facts);
         facts.is_withdrawn = session.is_withdrawn;
+        if (db_read_ahead_begin(a->store->db)) {
+            facts_gather_contact(a, contact_of(a), a->body.session, &facts);
+            db_read_ahead_end(a->store->db);
+        }
         a->has_session = facts_gather_pool(a, a->body.session, &session, pool, &facts);
         facts_gather_contact(a, contact_of(a), a->body.session,
                              &facts); /* before what it decides about */
@@ -210,6 +215,10 @@ static bool has_extent(struct application *a)
 static void draw(struct application *a, const char *pool)
 {
     struct booking_row row;
+    if (db_read_ahead_begin(a->store->db)) {
+        (void)booking_read(a, a->body.ticket, &row);
+        db_read_ahead_end(a->store->db);
+    }
     pool_draw(a, a->body.session, pool, a->body.seats, a->body.ticket);
     if (is_hub(a->store) && has_extent(a) && booking_read(a, a->body.ticket, &row)) {
         extent_take(a, a->body.ticket, &row);

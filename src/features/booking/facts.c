@@ -41,18 +41,18 @@ void facts_gather_contact(struct application *a, const unsigned char *contact, c
     if (contact == NULL) {
         return;
     }
-    struct query *query = db_query(
-        a->store->db,
-        "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5 AND t.lead IS DISTINCT"
-        " FROM"
-        "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
-        " count(CASE WHEN b.session = ?2 AND (b.is_sharer = 0 OR ?6 <> 0) THEN 1 END)"
-        " FROM envelope e"
-        " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
-        " WHERE e.contact = ?1 AND b.ends_at > ?3"
-        " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
-        "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket, a->body.lead,
-        (int64_t)facts->is_sharer);
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5"
+                 " AND t.lead IS DISTINCT FROM"
+                 "  (SELECT lead FROM ticket WHERE number = ?4 LIMIT 1) THEN t.lead END),"
+                 " count(CASE WHEN b.session = ?2 AND (b.is_sharer = 0 OR ?6 <> 0) THEN 1 END)"
+                 " FROM envelope e"
+                 " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
+                 " WHERE e.contact = ?1 AND b.ends_at > ?3"
+                 " AND b.state IN('booked','waiting','provisional') AND b.ticket <> ?4",
+                 "bsissi", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
+                 a->body.lead, (int64_t)facts->is_sharer);
     facts->has_contact = true;
     if (query_next(query)) {
         facts->contact_open = (int32_t)query_int(query, 0);

@@ -121,10 +121,13 @@ size_t desk_orders_due(struct store *store, struct desk_order *out, size_t max, 
 
 /* ---- the same at the hub ---- */
 
-/* Where it is settled, if that station has a printer at its counter. */
-static bool find_station(struct application *a, char station[KIOSK_ID_SIZE])
+static const struct station *station_of_ticket(struct application *a)
 {
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    char own[KIOSK_ID_SIZE];
+    if (a->kind == OP_BOOK && station_of_op(a, own)) {
+        return catalogue_find_station(catalogue, own);
+    }
     struct query *query = db_query(a->store->db,
                                    "SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
                                    " WHERE t.number = ?1 LIMIT 1",
@@ -133,6 +136,13 @@ static bool find_station(struct application *a, char station[KIOSK_ID_SIZE])
         query_next(query) ? catalogue_find_station(catalogue, query_text(query, 0))
                           : outside_ticket_find_station(a->store, catalogue, a->body.ticket);
     query_end(query);
+    return found;
+}
+
+/* Where it is settled, if that station has a printer at its counter. */
+static bool find_station(struct application *a, char station[KIOSK_ID_SIZE])
+{
+    const struct station *found = station_of_ticket(a);
     return found != NULL && found->desk_printer_uri[0] != '\0' &&
            str_copy(station, KIOSK_ID_SIZE, found->id);
 }

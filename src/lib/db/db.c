@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "lib/db/engine.h"
+#include "lib/db/read_ahead.h"
 
 static void drop_query(struct query **link)
 {
@@ -256,4 +257,16 @@ bool db_empty_log(struct db *db)
 void db_interrupt_on(struct db *db, atomic_bool *flag)
 {
     db->engine->interrupt_on(db, flag);
+}
+
+bool db_read_ahead_begin(struct db *db)
+{
+    assert(!db->is_reading_ahead);
+    db->is_reading_ahead = db->engine->await != NULL && db_in_transaction(db);
+    return db->is_reading_ahead;
+}
+
+void db_read_ahead_end(struct db *db)
+{
+    db->is_reading_ahead = false;
 }

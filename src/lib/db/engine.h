@@ -47,6 +47,7 @@ struct db {
     const struct db_engine *engine;
     enum status status;
     bool is_batch;
+    bool is_reading_ahead; /* only in an engine that has `await` */
     int64_t failures;
     struct query *buckets[DB_BUCKETS]; /* by the address of the text */
 };

@@ -9,12 +9,15 @@
 #include "lib/postgres/session.h"
 
 enum { PORTION_ROWS = 256 };
+/* The limits of what is remembered in case it is read again. */
+enum { KEPT_RESULTS_MAX = 64, KEPT_BYTES_MAX = 16 * 1024 };
 
 struct statement {
     struct translation translation;
     struct prepared prepared;
     struct memo memo;
-    PGresult *result; /* NULL: no rows */
+    int64_t memo_filled_by; /* the round trip that brings the last result that was read ahead */
+    PGresult *result;       /* NULL: no rows */
     bool is_result_memos;
     int row;
     int64_t cursor; /* its number; 0: the statement has none */
@@ -69,21 +72,55 @@ static void open_cursor(struct postgres *self, struct statement *statement,
     buf_fini(&sql);
 }
 
+/* Returns the memo's place for the result, or NULL. Only while reading ahead may a result still be
+ * on its way there. */
+static PGresult **recall(struct postgres *self, struct statement *statement, const struct buf *key)
+{
+    bool is_stale = memo_is_stale(&statement->memo, &self->clock, &statement->translation);
+    if (statement->memo_filled_by > self->pipeline.round_trips &&
+        (is_stale || !self->db.is_reading_ahead)) {
+        is_stale = !postgres_await(self) || is_stale;
+    }
+    if (is_stale) {
+        memo_empty(&statement->memo, libpq_of(&self->db));
+    }
+    return memo_find(&statement->memo, key);
+}
+
+static void read_ahead(struct postgres *self, struct statement *statement, struct command command,
+                       const struct parameters *parameters)
+{
+    assert(statement->translation.kind == SQL_READ);
+    if (recall(self, statement, &parameters->bytes) != NULL || self->db.status != OK) {
+        return;
+    }
+    command.result = memo_add(&statement->memo, &self->clock, &parameters->bytes);
+    if (command.result != NULL) {
+        pipeline_send(&self->pipeline, command, parameters);
+        statement->memo_filled_by = self->pipeline.round_trips + 1;
+        self->has_unchecked = true;
+    }
+}
+
 static void run_read(struct postgres *self, struct statement *statement, struct command command,
                      const struct parameters *parameters)
 {
-    const struct libpq *pq = libpq_of(&self->db);
     bool may_remember = self->transaction != TRANSACTION_NONE && command.result != NULL;
-    if (may_remember) {
-        statement->result = memo_find(&statement->memo, pq, &self->clock, &statement->translation,
-                                      &parameters->bytes);
-        statement->is_result_memos = statement->result != NULL;
+    PGresult **known = may_remember ? recall(self, statement, &parameters->bytes) : NULL;
+    if (self->db.status != OK) {
+        return; /* An earlier statement has failed, and its status must stay. */
     }
-    if (statement->result == NULL) {
-        pipeline_send(&self->pipeline, command, parameters);
-        statement->is_result_memos =
-            postgres_await(self) && may_remember &&
-            memo_keep(&statement->memo, pq, &parameters->bytes, statement->result);
+    if (known != NULL && *known != NULL) {
+        statement->result = *known;
+        statement->is_result_memos = true;
+        return;
+    }
+    pipeline_send(&self->pipeline, command, parameters);
+    if (postgres_await(self) && may_remember && statement->memo.len < KEPT_RESULTS_MAX &&
+        parameters->bytes.len + libpq_of(&self->db)->resultMemorySize(statement->result) <=
+            KEPT_BYTES_MAX) {
+        *memo_add(&statement->memo, &self->clock, &parameters->bytes) = statement->result;
+        statement->is_result_memos = true;
     }
 }
 
@@ -120,7 +157,9 @@ static void run(struct postgres *self, struct statement *statement, struct prepa
                               .prepared = prepared,
                               .result = rows != DB_ROWS_NONE ? &statement->result : NULL};
     postgres_reconnect(self);
-    if (kind == SQL_BEGIN_READ || kind == SQL_BEGIN_WRITE) {
+    if (self->db.is_reading_ahead) {
+        read_ahead(self, statement, command, parameters);
+    } else if (kind == SQL_BEGIN_READ || kind == SQL_BEGIN_WRITE) {
         if (self->transaction != TRANSACTION_NONE) {
             db_fail(&self->db, ERR_DB); /* as SQLite does */
         } else {

@@ -1,8 +1,19 @@
 #include "lib/postgres/memo.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-enum { ENTRY_BYTES_MAX = 16 * 1024 };
+#include "base/arena.h"
+#include "base/hash.h"
+
+enum { ENTRIES_MAX = 2304 }; /* one for each request of the largest batch */
+
+struct memo_entry {
+    struct memo_entry *next;
+    PGresult *result;
+    size_t len;
+    char parameters[];
+};
 
 void memo_note_write(struct memo_clock *clock, const struct translation *sql)
 {
@@ -18,46 +29,65 @@ void memo_note_write(struct memo_clock *clock, const struct translation *sql)
     }
 }
 
-PGresult *memo_find(struct memo *memo, const struct libpq *pq, const struct memo_clock *clock,
-                    const struct translation *sql, const struct buf *parameters)
+bool memo_is_stale(const struct memo *memo, const struct memo_clock *clock,
+                   const struct translation *sql)
 {
     bool is_stale = clock->all_written_at > memo->begun_at;
     for (int i = 0; i < TABLE_SLOTS && !is_stale; i++) {
         is_stale = sql->tables[i] && clock->written_at[i] > memo->begun_at;
     }
-    if (is_stale) {
-        memo_empty(memo, pq);
-        memo->begun_at = clock->now;
-    }
-    for (int i = 0; i < memo->len; i++) {
-        const struct buf *known = &memo->entries[i].parameters;
-        if (known->len == parameters->len &&
-            (known->len == 0 || memcmp(known->data, parameters->data, known->len) == 0)) {
-            return memo->entries[i].result;
+    return is_stale;
+}
+
+static const char *bytes_of(const struct buf *parameters)
+{
+    return parameters->len > 0 ? parameters->data : "";
+}
+
+static struct memo_entry **bucket_of(struct memo *memo, const struct buf *parameters)
+{
+    return &memo->buckets[hash_words(HASH_BEGIN, bytes_of(parameters), parameters->len) %
+                          MEMO_BUCKETS];
+}
+
+PGresult **memo_find(struct memo *memo, const struct buf *parameters)
+{
+    for (struct memo_entry *entry = *bucket_of(memo, parameters); entry != NULL;
+         entry = entry->next) {
+        if (entry->len == parameters->len &&
+            memcmp(entry->parameters, bytes_of(parameters), entry->len) == 0) {
+            return &entry->result;
         }
     }
     return NULL;
 }
 
-bool memo_keep(struct memo *memo, const struct libpq *pq, const struct buf *parameters,
-               PGresult *result)
+PGresult **memo_add(struct memo *memo, const struct memo_clock *clock, const struct buf *parameters)
 {
-    if (memo->len == MEMO_MAX || parameters->len + pq->resultMemorySize(result) > ENTRY_BYTES_MAX) {
-        return false;
+    if (memo->len == ENTRIES_MAX) {
+        return NULL;
     }
-    struct memo_entry *entry = &memo->entries[memo->len++];
-    *entry = (struct memo_entry){.result = result};
-    if (parameters->len > 0) {
-        buf_append(&entry->parameters, parameters->data, parameters->len);
+    if (memo->len++ == 0) {
+        memo->begun_at = clock->now;
     }
-    return true;
+    struct memo_entry **bucket = bucket_of(memo, parameters);
+    struct memo_entry *entry = xalloc(sizeof *entry + parameters->len);
+    entry->next = *bucket;
+    entry->len = parameters->len;
+    memcpy(entry->parameters, bytes_of(parameters), entry->len);
+    *bucket = entry;
+    return &entry->result;
 }
 
 void memo_empty(struct memo *memo, const struct libpq *pq)
 {
-    for (int i = 0; i < memo->len; i++) {
-        buf_fini(&memo->entries[i].parameters);
-        pq->clear(memo->entries[i].result);
+    for (int i = 0; i < MEMO_BUCKETS; i++) {
+        while (memo->buckets[i] != NULL) {
+            struct memo_entry *entry = memo->buckets[i];
+            memo->buckets[i] = entry->next;
+            pq->clear(entry->result);
+            free(entry);
+        }
     }
     memo->len = 0;
 }

@@ -13,26 +13,24 @@ struct memo_clock {
     int64_t now, all_written_at, written_at[TABLE_SLOTS];
 };
 
-enum { MEMO_MAX = 64 };
+enum { MEMO_BUCKETS = 64 };
 
 /* One for each statement. */
 struct memo {
     int64_t begun_at;
     int len;
-    struct memo_entry {
-        struct buf parameters;
-        PGresult *result;
-    } entries[MEMO_MAX];
+    struct memo_entry *buckets[MEMO_BUCKETS];
 };
 
 /* With `sql` NULL, anything may have changed. */
 void memo_note_write(struct memo_clock *clock, const struct translation *sql);
-/* Drops the results that are out of date. Returns NULL if none is left for these parameters. */
-PGresult *memo_find(struct memo *memo, const struct libpq *pq, const struct memo_clock *clock,
-                    const struct translation *sql, const struct buf *parameters);
-/* Call it after memo_find. If it returns true, the memo owns the result. */
-bool memo_keep(struct memo *memo, const struct libpq *pq, const struct buf *parameters,
-               PGresult *result);
+bool memo_is_stale(const struct memo *memo, const struct memo_clock *clock,
+                   const struct translation *sql);
+/* Returns the place of the result for these parameters, or NULL. */
+PGresult **memo_find(struct memo *memo, const struct buf *parameters);
+/* Returns a new, empty place, or NULL if the memo is full. The memo owns what is put there. */
+PGresult **memo_add(struct memo *memo, const struct memo_clock *clock,
+                    const struct buf *parameters);
 void memo_empty(struct memo *memo, const struct libpq *pq);
 
 #endif

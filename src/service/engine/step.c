@@ -200,6 +200,10 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
     if (status == OK) {
         status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         for (size_t i = 0; i < n; i++) {
+            struct sync_call call = call_of(&requests[i]);
+            sync_server_read_ahead(hub->server, &call, head);
+        }
+        for (size_t i = 0; i < n; i++) {
             handle_one(hub, arena, &requests[i], &answers[i]);
         }
         if (status == OK) {

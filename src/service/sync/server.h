@@ -70,5 +70,7 @@ void sync_proof_free(struct sync_proof *proof);
  * answer of a batch whose commit fails. */
 void sync_server_handle(struct sync_server *server, struct arena *arena,
                         const struct sync_call *call, struct sync_reply *reply);
+/* Call it for each request of a batch before handling the first. `head` is roughly the feed's. */
+void sync_server_read_ahead(struct sync_server *server, const struct sync_call *call, int64_t head);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "base/buf.h"
 #include "core/store/location.h"
+#include "lib/db/read_ahead.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
@@ -150,6 +151,40 @@ static void test_round_trips(struct db *db)
     CHECK_INT(postgres_round_trips(db) - before, 3);
 }
 
+static int64_t count_words(struct db *db, int64_t last)
+{
+    return db_int(db, -1, "SELECT count(word) FROM sample WHERE n <= ?1", "i", last);
+}
+
+static void read_counts_ahead(struct db *db)
+{
+    CHECK(db_read_ahead_begin(db));
+    for (int n = 1; n <= 50; n++) {
+        CHECK_INT(count_words(db, n), -1);
+    }
+    db_read_ahead_end(db);
+}
+
+static void test_reading_ahead(struct db *db)
+{
+    begin(db);
+    int64_t before = postgres_round_trips(db);
+    read_counts_ahead(db);
+    for (int n = 1; n <= 50; n++) {
+        CHECK_INT(count_words(db, n), n);
+    }
+    CHECK_INT(postgres_round_trips(db) - before, 1);
+    for (int64_t n = 1; n <= 3; n++) {
+        read_counts_ahead(db);
+        db_run(db, "UPDATE sample SET word = NULL WHERE n = ?1", "i", n);
+    }
+    CHECK_INT(count_words(db, 50), 47);
+    add(db, 1, "refused");
+    read_counts_ahead(db);
+    CHECK_INT(count_words(db, 50), -1);
+    CHECK_INT(end(db), ERR_DB);
+}
+
 /* The rest of a transaction must not run by itself on a new connection. */
 static void test_lost_connection(struct db *db, struct db *other)
 {
@@ -211,6 +246,7 @@ int main(void)
         test_two_connections(db, other);
         if (is_server) {
             test_round_trips(db);
+            test_reading_ahead(db);
             test_lost_connection(db, other);
             test_lease(path, other);
         }
