@@ -102,7 +102,7 @@ static void move_password(char *from, const char *password, const char *end)
     }
     buf_wipe(&plain);
     size_t kept = strlen(end);
-    memmove(from, end, kept);
+    memmove(from, end, kept + 1);
     memset(from + kept, 0, (size_t)(end - from));
 }
 
