@@ -3,6 +3,7 @@
 #include <SDL_syswm.h>
 #include <X11/Xatom.h>
 #include <X11/Xlib.h>
+#include <X11/extensions/XI2.h>
 #include <X11/extensions/Xrandr.h>
 
 /* A window manager leaves its own window's name on the root window (EWMH). */
@@ -51,6 +52,16 @@ static void take_key(struct x11_ear *ear, Uint32 server_ms)
     ear->server_ms = server_ms;
 }
 
+/* SDL 2.26 drops the first touch on a panel that appeared after the start. Asking about an unknown
+ * panel makes it read the list of devices again, but also forget any finger that is down. */
+static void find_new_panel(const XEvent *x11)
+{
+    if (x11->type == GenericEvent && x11->xgeneric.evtype == XI_HierarchyChanged &&
+        SDL_GetNumTouchDevices() == 0) {
+        (void)SDL_GetNumTouchFingers(0);
+    }
+}
+
 /* SDL tells of each event of the server before what it makes of it. */
 int SDLCALL x11_hear(void *ctx, SDL_Event *event)
 {
@@ -58,6 +69,7 @@ int SDLCALL x11_hear(void *ctx, SDL_Event *event)
     if (event->type == SDL_SYSWMEVENT) {
         const XEvent *x11 = &event->syswm.msg->msg.x11.event;
         int monitor = x11->type - ear->monitor_event;
+        find_new_panel(x11);
         ear->is_key = x11->type == KeyPress || x11->type == KeyRelease;
         if (ear->is_key) {
             take_key(ear, (Uint32)x11->xkey.time);
