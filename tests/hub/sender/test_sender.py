@@ -104,7 +104,8 @@ class SenderTest(StageTest):
             self.hub.ctl("channel", "remove", kind)
             self.pass_time(61)  # One phone gets only one call a minute.
         self.assertEqual(self.metric('message_tries_total{kind="tencent",outcome="sent"}'), 2)
-        wait_quiet(self.hub.process.pid, 1.5, PATIENCE_S)
+        if self.hub.has_journal:  # On PostgreSQL an idle leader still renews its lease.
+            wait_quiet(self.hub.process.pid, 1.5, PATIENCE_S)
 
     def test_each_kind_of_bad_answer(self):
         scripts = {"busy": ("dingtalk", Refuse(-1)), "throttled": ("wecom", Refuse(45009)),
