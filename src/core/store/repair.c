@@ -303,6 +303,7 @@ enum status repair_open_store(const struct store_options *options,
         status = store_open(&checked, &store, why, why_size);
     }
     if (status == OK && is_rolled_back) {
+        rescue_drafts(store, undone.text);
         repair_report_drop_if_harmless(store);
         remove_database(undone.text);
     }

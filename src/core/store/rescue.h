@@ -9,5 +9,8 @@
 enum status rescue_store(struct store *fresh, const char *old_path,
                          const struct spare_contents *spare,
                          const unsigned char key[HASH_SIZE]) MUST_CHECK;
+/* Replaces the studio's unpublished edits with those of the database at `path`, which may have a
+ * later format. If they cannot be read, the store keeps its own. */
+void rescue_drafts(struct store *store, const char *path);
 
 #endif

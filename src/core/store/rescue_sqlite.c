@@ -493,3 +493,41 @@ enum status rescue_store(struct store *fresh, const char *old_path,
     arena_fini(&rescue.arena);
     return status;
 }
+
+/* The old database is not attached, because its damage would then count as the store's. */
+static enum status copy_drafts(struct store *store, struct db *old)
+{
+    enum status status = store_begin(store);
+    if (status != OK) {
+        return status;
+    }
+    db_run(store->db, "DELETE FROM draft", "");
+    struct query *query =
+        db_query(old, "SELECT id, station, member, at, edits, plan, n FROM draft", "");
+    while (query_next(query)) {
+        db_run(store->db, "INSERT INTO draft VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)", "sssissi",
+               query_text(query, 0), query_text(query, 1), query_text(query, 2),
+               query_int(query, 3), query_text(query, 4), query_text(query, 5),
+               query_int(query, 6));
+    }
+    if (db_status(old) != OK) {
+        store_rollback(store);
+        return db_status(old);
+    }
+    return store_commit(store);
+}
+
+void rescue_drafts(struct store *store, const char *path)
+{
+    char why[256];
+    struct db *old = NULL;
+    struct db_options options = {.path = path, .is_read_only = true, .synchronous = 2};
+    enum status status = db_open(&options, &old, why, sizeof why);
+    if (status == OK) {
+        status = copy_drafts(store, old);
+    }
+    if (status != OK) {
+        LOG_WARN("cannot take the unpublished edits from %s: %s", path, status_text(status));
+    }
+    db_close(old);
+}

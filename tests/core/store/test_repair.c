@@ -426,7 +426,9 @@ static void test_rollback(struct scene *scene, bool has_spare)
            other);
     spare_note_erasure(world->kiosks[0].store);
     spare_follow(world->kiosks[0].store);
-    db_script(store_db(world->kiosks[0].store), "PRAGMA user_version = 9999");
+    db_script(store_db(world->kiosks[0].store),
+              "ALTER TABLE draft ADD COLUMN novel TEXT; PRAGMA user_version = 9999;"
+              "INSERT INTO draft VALUES('head', 'demo', 'head', 1, '[]', '{}', 1, 'x')");
     stop_kiosk(scene);
     CHECK_INT(rename(db.text, path_in(world->folder, "k0.db.undone").text), 0);
     copy_file(path_in(scene->saved, "k0.db").text, db.text);
@@ -437,6 +439,7 @@ static void test_rollback(struct scene *scene, bool has_spare)
     }
     start_kiosk(scene);
     CHECK_INT(size_of(scene, "k0.db.undone"), -1);
+    CHECK_INT(world_int(world->kiosks[0].store, "SELECT count(*) FROM draft"), has_spare ? 0 : 1);
     link_hub_start(&world->hub, world->folder, &world->clock);
     world_settle(world);
     CHECK_INT(world_int(world->hub.store, "SELECT count(*) FROM booking"), SENT + UNSENT + 1);

@@ -48,6 +48,8 @@ class TrialTest(unittest.TestCase):
         self.history.write_text(self.history.read_text() + "2 attempt\n")
         job = self.write(STATE + "job/facts", "id 2 1 http://127.0.0.1\n").parent
         (job / "phase").symlink_to("trial")
+        package = self.write(STATE + "job/previous.deb", "package")
+        (job / "previous.sha256").write_bytes(subprocess.check_output(["sha256sum", package]))
         with tarfile.open(job / "data.tar", "w") as copy:
             for name in ("kiosk.db", "kiosk.key"):
                 copy.add(self.write(DATA + name, "before"), name)
@@ -62,7 +64,8 @@ class TrialTest(unittest.TestCase):
                               env={"PATH": "/usr/bin:/bin"}, timeout=120, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertEqual((self.root / STATE / "status").read_text(), f"id {outcome}\n")
-        self.assertEqual("2 failed" in self.history.read_text(), outcome == "rolled_back")
+        self.assertEqual("2 failed" in self.history.read_text(),
+                         outcome in ("rolled_back", "failed"))
         self.assertFalse((self.root / STATE / "hold").exists())
 
     def test_crashes_count_if_there_may_be_a_screen(self):
@@ -90,6 +93,11 @@ class TrialTest(unittest.TestCase):
         self.expect("rolled_back", "((++starts))")
         self.assertEqual({file.name: file.read_text() for file in self.root.glob(DATA + "kiosk.*")},
                          {"kiosk.db.undone": "after", "kiosk.key": "before"})
+
+    def test_a_damaged_previous_package_is_not_installed(self):
+        self.write(STATE + "job/previous.deb", "damaged")
+        self.expect("failed", "((++starts))")
+        self.assertEqual((self.root / DATA / "kiosk.db").read_text(), "after")
 
 
 if __name__ == "__main__":
