@@ -41,6 +41,7 @@ MAY_SCAN = [
     ("journal_sqlite.c", "ORDER BY n DESC LIMIT 1", "it ends at the first row, or a restore compares all"),
     ("examine.c", "", "a search for damage reads everything"),
     ("rescue_sqlite.c", "", "a repair reads everything"),
+    ("spare_sqlite.c", "ON e.op = o.n ORDER BY o.n", "undoing an update reads all of the kiosk's ops"),
     ("gauges.c", "", "figures for a person who asks"),
 ]
 

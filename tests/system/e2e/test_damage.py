@@ -63,8 +63,8 @@ class DamageTest(StageTest):
 
     def check_damaged_hub(self, hub, backup):
         hub.start(health=503)
-        wait_until(lambda: "is starting" not in hub.get("/healthz")[1], "the hub to start")
-        self.assertIn("damaged; restore", hub.get("/healthz")[1])
+        # The hub examines its database in the background, after it has started.
+        wait_until(lambda: "damaged; restore" in hub.get("/healthz")[1], "the damage to be found")
         self.assertIn("中心的数据库损坏了", hub.get("/counter")[1])
         for command in (["status"], ["backup", backup + "2"]):
             result = hub.ctl(*command, check=False)

@@ -248,7 +248,7 @@ class PublishTest(FormTest):
         self.add_hill()
         self.load()
         self.hire()
-        self.write("INSERT INTO draft VALUES('li', 'demo', 'li', 1, '[]', '{}')")
+        self.write("INSERT INTO draft VALUES('li', 'demo', 'li', 1, '[]', '{}', 1)")
         self.add_notice(folder="")
         name = re.search(r"publication (\w+) is planned",
                          self.load("--from", "2026-12-22", "--by", "li"))[1]
