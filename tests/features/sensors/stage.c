@@ -48,7 +48,7 @@ enum reason act(struct stage *stage, const struct clerk *by, enum op_kind kind, 
     return work_verdict(&stage->world, &id).reason;
 }
 
-const char *read_text(struct stage *stage, const char *sql)
+const char *select_text(struct stage *stage, const char *sql)
 {
     struct query *query = db_query(store_db(stage->hub), sql, "");
     CHECK(query_next(query));
@@ -71,7 +71,7 @@ void start(struct stage *stage)
                            json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
                            json_pack("{ssss}", "name", "Secret", "room", "9Z9"), NULL, &verdict),
               OK);
-    CHECK(str_copy(stage->person, PERSON_ID_SIZE, read_text(stage, "SELECT id FROM resident")));
+    CHECK(str_copy(stage->person, PERSON_ID_SIZE, select_text(stage, "SELECT id FROM resident")));
     CHECK_INT(sensor_source_add(stage->hub, &source, stage->secret), OK);
     world_settle(&stage->world);
     CHECK_INT(act(stage, &stage->manager, OP_SENSOR_ATTACH, DEVICE), REASON_NOT_ALLOWED_NOW);

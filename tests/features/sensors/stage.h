@@ -24,7 +24,7 @@ struct op_id act_offline(struct stage *stage, const struct clerk *by, enum op_ki
                          const char *more);
 /* Makes the op at the kiosk, and returns the hub's reason against it. */
 enum reason act(struct stage *stage, const struct clerk *by, enum op_kind kind, const char *more);
-const char *read_text(struct stage *stage, const char *sql);
+const char *select_text(struct stage *stage, const char *sql);
 void start(struct stage *stage);
 void stop(struct stage *stage);
 /* The hub does nothing until the time is over. */

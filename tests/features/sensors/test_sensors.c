@@ -24,9 +24,9 @@ static void test_alarms(void)
     CHECK(push(&stage, "\"smoke\":1", 60) && push(&stage, "\"smoke\":1", 60));
     CHECK(push(&stage, "\"smoke\":\"1\"", 0));
     CHECK_INT(count_alarms(&stage), 1);
-    const char *words = read_text(&stage, "SELECT what_en || where_en || where_zh FROM alarm");
+    const char *words = select_text(&stage, "SELECT what_en || where_en || where_zh FROM alarm");
     CHECK(strstr(words, "Elm") != NULL && !strstr(words, "Secret") && !strstr(words, "9Z9"));
-    const char *id = read_text(&stage, "SELECT id FROM alarm");
+    const char *id = select_text(&stage, "SELECT id FROM alarm");
     const char *page = arena_printf(&stage.arena, "alarm/one/%s", id);
     CHECK(shows(&stage, &stage.manager, page, "Secret"));
     CHECK(shows(&stage, &stage.greeter, page, "9Z9"));
@@ -68,10 +68,11 @@ static void test_a_device_clock(instant slow_s)
     pass(&stage, 300);
     CHECK_INT(push_onenet(&stage, slow_s), 1);
     pass(&stage, 300);
-    CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_CLOSE,
-                  read_text(&stage,
-                            "SELECT ',\"result\":\"settled\",\"op\":\"' || id || '\"' FROM alarm")),
-              REASON_NONE);
+    CHECK_INT(
+        act(&stage, &stage.greeter, OP_ALARM_CLOSE,
+            select_text(&stage,
+                        "SELECT ',\"result\":\"settled\",\"op\":\"' || id || '\"' FROM alarm")),
+        REASON_NONE);
     pass(&stage, 60);
     for (instant ago = 960; ago > 60; ago -= 150) { /* These are repeats and late deliveries. */
         CHECK_INT(push_onenet(&stage, slow_s + ago), 1);
@@ -155,7 +156,7 @@ static void test_pages_and_sources(void)
     struct stage stage;
     struct sensor_source source;
     start(&stage);
-    const char *id = read_text(&stage, "SELECT id FROM sensor_device");
+    const char *id = select_text(&stage, "SELECT id FROM sensor_device");
     CHECK(shows(&stage, &stage.manager, "sensors", id));
     CHECK(!shows(&stage, &stage.greeter, "sensors", id));
     CHECK(shows(&stage, &stage.manager, "sensors/new/t/aep/where", "place.e.e"));
@@ -223,12 +224,12 @@ static void test_little_is_kept(void)
     CHECK(push(&stage, "\"smoke\":1", 0));
     CHECK_INT(count_alarms(&stage), 2);
     const char *page =
-        read_text(&stage, "SELECT 'alarm/one/' || id FROM alarm ORDER BY raised_at DESC");
+        select_text(&stage, "SELECT 'alarm/one/' || id FROM alarm ORDER BY raised_at DESC");
     CHECK(shows(&stage, &stage.greeter, page, "Elm") &&
           !shows(&stage, &stage.greeter, page, "9Z9"));
     CHECK(!shows(&stage, &stage.manager, page, "Secret"));
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_DETACH,
-                  read_text(&stage, "SELECT ',\"op\":\"' || id || '\"' FROM sensor_device")),
+                  select_text(&stage, "SELECT ',\"op\":\"' || id || '\"' FROM sensor_device")),
               REASON_NONE);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM sensor_seen"), 0);
     stop(&stage);
@@ -385,9 +386,9 @@ static void test_strays(void)
     stage.code = "burning";
     CHECK(!push(&stage, "\"smoke\":1", 60) && !push(&stage, "\"smoke\":1", 0));
     CHECK_INT(count_alarms(&stage), 1);
-    const char *words = read_text(&stage, "SELECT station || what_en || where_en FROM alarm");
+    const char *words = select_text(&stage, "SELECT station || what_en || where_en FROM alarm");
     CHECK(str_starts(words, "demoSmokePlace unknown") && strstr(words, "burning") == NULL);
-    const char *id = read_text(&stage, "SELECT id FROM alarm");
+    const char *id = select_text(&stage, "SELECT id FROM alarm");
     const char *page = arena_printf(&stage.arena, "alarm/one/%s", id);
     pass(&stage, 60);
     for (int i = 0; i < SENSOR_STRAYS_MAX + 5; i++) {
@@ -422,7 +423,7 @@ static void test_strays(void)
 /* Checks that all pages about the stray "loose" agree on whether the clerk may see it. */
 static bool sees_stray(struct stage *stage, const struct clerk *clerk)
 {
-    const char *id = read_text(stage, "SELECT id FROM sensor_stray");
+    const char *id = select_text(stage, "SELECT id FROM sensor_stray");
     bool is_listed = shows(stage, clerk, "sensors/strays", "loose");
     CHECK(shows(stage, clerk, "sensors", "sensors/strays") == is_listed);
     CHECK(shows(stage, clerk, arena_printf(&stage->arena, "sensors/strays/%s", id), "loose") ==
@@ -446,7 +447,7 @@ static void test_strays_belong_to_one_station(void)
     CHECK_INT(sensor_source_add(stage.hub, &source, stage.secret), OK);
     CHECK(!push(&stage, "\"smoke\":1", 0));
     CHECK(!sees_stray(&stage, &stage.manager) && sees_stray(&stage, &eastern));
-    CHECK(str_equal(read_text(&stage, "SELECT station FROM alarm"), "east"));
+    CHECK(str_equal(select_text(&stage, "SELECT station FROM alarm"), "east"));
     stop(&stage);
 }
 
