@@ -485,9 +485,8 @@ static void test_looks_from_before_the_upgrade(void)
         CHECK(query_next(query));
         CHECK_STR(query_text(query, 0), "demo:street :street demo:li");
         query_end(query);
-        db_script(stage.hub->db, "DROP VIEW IF EXISTS report_op; DROP VIEW IF EXISTS report_access;"
-                                 "DROP TABLE audit; DROP TABLE account_use;"
-                                 "ALTER TABLE enrolment DROP COLUMN made_by");
+        db_script(stage.hub->db, "ALTER TABLE enrolment DROP COLUMN made_by;"
+                                 "DROP TABLE audit; DROP TABLE account_use");
         db_script(stage.hub->db, format_15_admin);
     }
     look(&stage.head, "/admin/log");
