@@ -34,13 +34,17 @@ static int pick(struct scene *scene, const char *sql)
         return 0;
     }
     struct db *db = store_db(scene->kiosk != NULL ? scene->kiosk->app : scene->world->hub.ctl);
-    struct query *query = db_query(db, sql, "");
+    /* Both engines must give the same order. Other runs keep the histories of their known seeds. */
+    char ordered[256];
+    snprintf(ordered, sizeof ordered, "%s ORDER BY 1, 2", sql);
+    struct query *query = db_query(db, scene->world->options.hub_path != NULL ? ordered : sql, "");
     while (query_next(query)) {
         if (rng_range(scene->rng, 0, n++) == 0) {
             str_copy(scene->found[0], CONTENT_ID_SIZE, query_text(query, 0));
             str_copy(scene->found[1], CONTENT_ID_SIZE, query_text(query, 1));
         }
     }
+    db_forget(db, ordered);
     db_clear(db);
     return n;
 }
