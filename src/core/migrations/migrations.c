@@ -567,6 +567,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_18_remote, format_18_sensors},
     {format_19_updates},
     {format_20_portable},
+    {format_21_sensors},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

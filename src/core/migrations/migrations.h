@@ -57,6 +57,8 @@ extern const char format_18_sensors[];
 extern const char format_19_updates[];
 /* The parts of format 20. */
 extern const char format_20_portable[];
+/* The parts of format 21. */
+extern const char format_21_sensors[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "features/care/file.h"
 
 #define COLUMNS                                                                                    \
     "SELECT id, source, code, type, station, person, estate, building, attached_at, detached_at,"  \
@@ -55,6 +56,29 @@ bool sensor_device_find_attached(struct store *store, const char *source, const 
                              COLUMNS " WHERE source = ?1 AND code = ?2 AND detached_at = 0", "ss",
                              source, code),
                     out);
+}
+
+bool sensor_device_find_by_task(struct store *store, const char *ticket, struct sensor_device *out)
+{
+    return read_one(store,
+                    db_query(store->db,
+                             COLUMNS
+                             " WHERE detached_at = 0"
+                             " AND id IN (SELECT t.device FROM sensor_task t WHERE t.ticket = ?1)",
+                             "s", ticket),
+                    out);
+}
+
+bool sensor_device_is_managed_by(struct store *store, const struct catalogue *catalogue,
+                                 const struct sensor_device *device, const struct member *member)
+{
+    struct care_file file;
+    struct right_matter matter = {
+        .is_of_station = true,
+        .is_of_own_grid = member_has_grid(member, sensor_device_grid(catalogue, device))};
+    return care_file_find(store, device->person, &file)
+               ? care_may(member, &file)
+               : member_may(member->role, RIGHT_CARE, &matter);
 }
 
 size_t sensor_device_list(struct store *store, const char *station, struct arena *arena,

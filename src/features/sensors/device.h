@@ -2,6 +2,7 @@
 #ifndef FEATURES_SENSORS_DEVICE_H
 #define FEATURES_SENSORS_DEVICE_H
 
+#include "core/domain/member.h"
 #include "features/residents/people.h"
 #include "features/sensors/source.h"
 
@@ -21,6 +22,11 @@ struct sensor_device {
 bool sensor_device_find(struct store *store, const char *id, struct sensor_device *out);
 bool sensor_device_find_attached(struct store *store, const char *source, const char *code,
                                  struct sensor_device *out);
+/* Finds the attached device that caused this request. */
+bool sensor_device_find_by_task(struct store *store, const char *ticket, struct sensor_device *out);
+/* Whether the member's role and grids allow the device's page. The caller checks the station. */
+bool sensor_device_is_managed_by(struct store *store, const struct catalogue *catalogue,
+                                 const struct sensor_device *device, const struct member *member);
 /* Lists the station's attached devices, in the arena. */
 size_t sensor_device_list(struct store *store, const char *station, struct arena *arena,
                           struct sensor_device **out);

@@ -158,10 +158,11 @@ static void link_to_device(struct application *a)
     if (a->kind == OP_WHISTLE) {
         hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
         db_run(a->store->db,
-               "INSERT INTO sensor_alarm(alarm, device, event, at, source, code)"
-               " VALUES(?1, ?2, ?3, ?4, ?5, ?6)",
-               "sssiss", id, device, event, row_int(a->body.json, "at"),
-               row_text(a->body.json, "source"), row_text(a->body.json, "code"));
+               "INSERT INTO sensor_alarm(alarm, device, event, at, source, code, is_own_time)"
+               " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+               "sssissi", id, device, event, row_int(a->body.json, "at"),
+               row_text(a->body.json, "source"), row_text(a->body.json, "code"),
+               row_int(a->body.json, "own_time"));
         return;
     }
     db_run(a->store->db, "DELETE FROM sensor_task WHERE device = ?1 AND event = ?2", "ss", device,
@@ -252,7 +253,7 @@ static const struct replica_row rows[] = {
 static const struct derived_row derived[] = {
     {"sensor_device", "id, source, code, type, station, person, estate, building, attached_at,"
                       " detached_at"},
-    {"sensor_alarm", "alarm, device, event, at, source, code"},
+    {"sensor_alarm", "alarm, device, event, at, source, code, is_own_time"},
     {"sensor_task", "device, event, ticket"},
     {"care_silence", "person, at"},
     {0},

@@ -33,11 +33,8 @@ static bool may_see_pages(const struct ledger_call *call)
 
 static bool may_manage(struct ledger_call *call, const struct sensor_device *device)
 {
-    struct care_file file;
     return str_equal(device->station, call->station) &&
-           (care_file_find(call->store, device->person, &file)
-                ? care_may(call->member, &file)
-                : people_may(call, sensor_device_grid(call->catalogue, device)));
+           sensor_device_is_managed_by(call->store, call->catalogue, device, call->member);
 }
 
 static void put_device(struct ledger_call *call, const struct sensor_device *device)

@@ -95,7 +95,7 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
 {
     const char *field = NULL;
     json_t *value = NULL;
-    out->msg = out->identity = field_text(root, "msg", arena);
+    out->msg = field_text(root, "msg", arena);
     out->nonce = field_text(root, "nonce", arena);
     out->signature = field_text(root, "signature", arena);
     json_t *msg = load_json(out->msg, strlen(out->msg));
@@ -112,9 +112,14 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     }
     /* A device may set them by its own clock. A wrong one must not make an alarm look old. */
     out->pushed_at = field_time(root, "time", MS_PER_S, arena);
-    if (out->at == 0 || out->at < out->pushed_at - SENSOR_LATE_S) {
+    out->is_undated = out->at == 0 || out->at < out->pushed_at - SENSOR_LATE_S;
+    if (out->is_undated) {
         out->at = out->pushed_at;
     }
+    /* A device whose clock has stopped may send the same msg for each new alarm. */
+    const char *id = field_text(root, "id", arena);
+    out->identity = id[0] != '\0' ? arena_printf(arena, "%s/%s", id, out->msg)
+                                  : arena_printf(arena, "%lld/%s", (long long)out->at, out->msg);
     add_values(out, params, 1, arena);
     json_decref(msg);
     return is_object ? NULL : "msg must be a string that holds a JSON object. Turn encryption off.";

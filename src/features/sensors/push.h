@@ -21,6 +21,7 @@ struct sensor_push {
     const char *identity; /* is the same when the platform sends the push again */
     instant at;
     instant pushed_at; /* by the platform's clock, if `at` may be by the device's own; else 0 */
+    bool is_undated;   /* The report has no usable time, so `at` is that of the push. */
     bool is_offline;   /* The platform says that it has lost the device. */
     const struct sensor_value *values;
     const char *msg, *nonce, *signature; /* OneNET's; "" in the other formats */

@@ -14,15 +14,18 @@
 #include "features/emergency/alarm.h"
 #include "features/requests/jot.h"
 #include "features/sensors/gap.h"
+#include "features/sensors/repeat.h"
 #include "features/sensors/stray.h"
 
 enum {
     NOTED_EVERY_S = 10 * MINUTE_S, /* A talkative device causes no more writes than this. */
-    SAME_ALARM_S = HOUR_S,
     SILENT_AGAIN_S = 7 * DAY_S,
     UNFILED_KEPT_S = 7 * DAY_S,
     NUMBER_BITS = 30,
 };
+
+/* Begins the event of a task for alarm reports that seem late. */
+#define LATE_EVENT "late:"
 
 /* One report of a device, or one look at it. */
 struct report {
@@ -31,28 +34,37 @@ struct report {
     struct sensor_device device;
     const char *identity;
     instant at, now;
-    instant doubt_s; /* If the device's clock is slow, the report is up to this much later. */
+    instant pushed_at; /* If the device's clock is slow, the report was made as late as this. */
+    bool is_undated;
     struct arena arena;
 };
+
+static const char *make_key(struct report *report, const char *event)
+{
+    return arena_printf(&report->arena, "%s/%s/%s", report->device.id, event, report->identity);
+}
+
+static bool is_submitted(struct report *report, enum op_kind kind, const char *event)
+{
+    struct op_id id;
+    struct verdict verdict;
+    bool is_final = false;
+    op_id_of_due(report->store->env, op_kind_word(kind), make_key(report, event), 0, &id);
+    return query_op_verdict(report->store, &id, &verdict, &is_final);
+}
 
 /* The op's id depends on the report, so the same report never makes it twice. Ends `body`. */
 static void submit(struct report *report, enum op_kind kind, const char *event, json_t *body)
 {
     struct store *store = report->store;
-    struct op_id id;
-    struct verdict verdict;
-    bool is_final = false;
-    const char *key =
-        arena_printf(&report->arena, "%s/%s/%s", report->device.id, event, report->identity);
     json_object_set_new(body, "sensor", json_string(report->device.id));
     json_object_set_new(body, "event", json_string(event));
     json_object_set_new(body, "station", json_string(report->device.station));
     json_object_set_new(body, "via", json_string("sensor"));
     json_object_set_new(body, "at", json_integer(report->at));
     char *text = json_dumps(body, JSON_COMPACT);
-    op_id_of_due(store->env, op_kind_word(kind), key, 0, &id);
-    if (!query_op_verdict(store, &id, &verdict, &is_final)) {
-        due_submit(store, kind, key, 0, text, report->now);
+    if (!is_submitted(report, kind, event)) {
+        due_submit(store, kind, make_key(report, event), 0, text, report->now);
     }
     free(text);
     json_decref(body);
@@ -67,47 +79,6 @@ static instant later_of(instant a, instant b)
 static void note(struct report *report, const char *event)
 {
     submit(report, OP_SENSOR_EVENT, event, json_pack("{ss}", "person", report->device.person));
-}
-
-/* ---- alarms ---- */
-
-/* An alarm covers what the device reports until staff close it. Once somebody has taken it, it
- * covers only an hour, so that an alarm that nobody closed cannot hide next week's fire.
- *
- * A device's clock cannot be slower than the alarm's own report was late. Each of that delay and
- * doubt_s therefore gives the latest time at which this report can have been made. */
-static bool is_covered(const struct report *report, const char *event)
-{
-    return db_int(report->store->db, 0,
-                  "SELECT 1 FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
-                  " WHERE s.device = ?1 AND s.event = ?2 AND s.at <= ?3 + ?4"
-                  " AND CASE WHEN a.closed_at = 0 THEN a.raised_at + ?5 ELSE a.closed_at END > ?3 +"
-                  " CASE WHEN a.raised_at - s.at < ?6 THEN a.raised_at - s.at ELSE ?6 END LIMIT 1",
-                  "ssiiii", report->device.id, event, report->at, (int64_t)SENSOR_LATE_S,
-                  (int64_t)SAME_ALARM_S, report->doubt_s) != 0;
-}
-
-static json_t *make_alarm(struct report *report, const struct sensor_event *event,
-                          const char *where_zh, const char *where_en)
-{
-    const struct sensor_device *device = &report->device;
-    return json_pack("{ss ss si ss ss ss ss}", "by",
-                     arena_printf(&report->arena, "%s (IoT)", device->source), "kind", device->type,
-                     "minutes", ALARM_SOS_MINUTES, "what_zh", text_in(event->name, LANG_ZH),
-                     "what_en", text_in(event->name, LANG_EN), "where_zh", where_zh, "where_en",
-                     where_en);
-}
-
-static void raise_alarm(struct report *report, const struct sensor_event *event)
-{
-    const struct sensor_device *device = &report->device;
-    struct arena *arena = &report->arena;
-    if (is_covered(report, event->id)) {
-        return;
-    }
-    submit(report, OP_WHISTLE, event->id,
-           make_alarm(report, event, sensor_device_place(report->catalogue, device, LANG_ZH, arena),
-                      sensor_device_place(report->catalogue, device, LANG_EN, arena)));
 }
 
 /* ---- tasks ---- */
@@ -135,9 +106,9 @@ static void make_ticket(struct store *store, char ticket[TICKET_SIZE])
     } while (ticket_is_known(store, ticket));
 }
 
-/* Nothing is filed while the last such task is open, or for `rest_s` after it was closed. False:
+/* Nothing is filed while the last such task is open, or if it was closed after `since`. False:
  * the task is due, but the station cannot get it. */
-static bool try_task(struct report *report, const char *event, const char *text, instant rest_s)
+static bool try_task(struct report *report, const char *event, const char *text, instant since)
 {
     char kiosk[KIOSK_ID_SIZE], ticket[TICKET_SIZE];
     const struct sensor_device *device = &report->device;
@@ -145,7 +116,7 @@ static bool try_task(struct report *report, const char *event, const char *text,
                "SELECT 1 FROM sensor_task t JOIN request r ON r.ticket = t.ticket"
                " WHERE t.device = ?1 AND t.event = ?2"
                " AND (r.closed_at IS NULL OR r.closed_at > ?3)",
-               "ssi", device->id, event, report->at + report->doubt_s - rest_s) != 0) {
+               "ssi", device->id, event, since) != 0) {
         return true;
     }
     const struct request_kind *kind = catalogue_find_jot(report->catalogue, device->station);
@@ -153,22 +124,25 @@ static bool try_task(struct report *report, const char *event, const char *text,
     if (line == NULL || !jot_find_kiosk(report->store, device->station, kiosk)) {
         return false;
     }
+    const struct urgency *urgency = strncmp(event, LATE_EVENT, strlen(LATE_EVENT)) == 0
+                                        ? &kind->urgencies[0]
+                                        : request_pick_urgency(kind, NULL, 0);
     make_ticket(report->store, ticket);
     submit(report, OP_FILE, event,
            json_pack("{ss ss ss ss ss s{ss} s{s[ss]}}", "ticket", ticket, "request", kind->id,
-                     "grid", sensor_device_grid(report->catalogue, device), "urgency",
-                     request_pick_urgency(kind, NULL, 0)->id, "kiosk", kiosk, "fields", line->id,
-                     text, "shown", line->id, text_in(line->label, LANG_ZH), text));
+                     "grid", sensor_device_grid(report->catalogue, device), "urgency", urgency->id,
+                     "kiosk", kiosk, "fields", line->id, text, "shown", line->id,
+                     text_in(line->label, LANG_ZH), text));
     return true;
 }
 
 /* A task that cannot be filed waits in a list that staff see. */
-static void file_task(struct report *report, const char *event, const char *what, instant rest_s)
+static void file_task(struct report *report, const char *event, const char *what, instant since)
 {
     const struct sensor_device *device = &report->device;
     db_run(report->store->db, "DELETE FROM sensor_unfiled WHERE device = ?1 AND event = ?2", "ss",
            device->id, event);
-    if (!try_task(report, event, describe_task(report, what), rest_s)) {
+    if (!try_task(report, event, describe_task(report, what), since)) {
         db_run(report->store->db,
                "INSERT INTO sensor_unfiled(device, event, station, what, at)"
                " VALUES(?1, ?2, ?3, ?4, ?5)",
@@ -195,10 +169,54 @@ static void retry_tasks(struct report *report)
     }
     query_end(query);
     for (size_t i = 0; i < n; i++) {
-        if (try_task(report, events[i], describe_task(report, whats[i]), 0)) {
+        if (try_task(report, events[i], describe_task(report, whats[i]), report->now)) {
             db_run(db, "DELETE FROM sensor_unfiled WHERE device = ?1 AND event = ?2", "ss",
                    report->device.id, events[i]);
         }
+    }
+}
+
+/* ---- alarms ---- */
+
+static json_t *make_alarm(struct report *report, const struct sensor_event *event,
+                          const char *where_zh, const char *where_en)
+{
+    const struct sensor_device *device = &report->device;
+    return json_pack("{ss ss si ss ss ss ss si}", "by",
+                     arena_printf(&report->arena, "%s (IoT)", device->source), "kind", device->type,
+                     "minutes", ALARM_SOS_MINUTES, "what_zh", text_in(event->name, LANG_ZH),
+                     "what_en", text_in(event->name, LANG_EN), "where_zh", where_zh, "where_en",
+                     where_en, "own_time", !report->is_undated);
+}
+
+static enum sensor_repeat find_repeat(struct report *report, const char *event)
+{
+    struct sensor_times times = {report->at, report->pushed_at, report->now};
+    const char *push =
+        arena_printf(&report->arena, "%s/%s/%s", report->device.source, event, report->identity);
+    return sensor_repeat_note_push(report->store, push, report->now)
+               ? sensor_repeat_find(report->store, &report->device, event, times)
+               : SENSOR_SAME_PUSH;
+}
+
+/* No clock is trusted enough to drop a report. One that seems late becomes a task instead. */
+static void raise_alarm(struct report *report, const struct sensor_event *event)
+{
+    const struct sensor_device *device = &report->device;
+    struct arena *arena = &report->arena;
+    enum sensor_repeat repeat = find_repeat(report, event->id);
+    if (repeat == SENSOR_NEW_ALARM) {
+        submit(report, OP_WHISTLE, event->id,
+               make_alarm(report, event,
+                          sensor_device_place(report->catalogue, device, LANG_ZH, arena),
+                          sensor_device_place(report->catalogue, device, LANG_EN, arena)));
+    } else if (repeat == SENSOR_OF_PAST_ALARM && !is_submitted(report, OP_WHISTLE, event->id)) {
+        /* Each hour has a task of its own, so a forgotten one hides nothing. */
+        file_task(
+            report,
+            arena_printf(arena, LATE_EVENT "%s:%lld", event->id, (long long)(report->now / HOUR_S)),
+            text_fmt(arena, LANG_ZH, MSG_SENSOR_LATE_REPORT, text_in(event->name, LANG_ZH)),
+            report->now);
     }
 }
 
@@ -233,7 +251,7 @@ static bool has_enough_stray_alarms(const struct report *report)
                   " WHERE s.source = ?1 AND a.closed_at = 0 AND a.taken_at = 0"
                   " AND a.raised_at > ?2",
                   "si", report->device.source,
-                  report->now - SAME_ALARM_S) >= SENSOR_STRAY_ALARMS_MAX;
+                  report->now - SENSOR_SAME_ALARM_S) >= SENSOR_STRAY_ALARMS_MAX;
 }
 
 /* Nobody knows where a stray is, so its alarm rings at the station in charge of its source. */
@@ -251,7 +269,11 @@ static void receive_stray(struct report *report, const char *source, const struc
     (void)str_copy(device->type, sizeof device->type, guess.type->id);
     (void)str_copy(device->station, sizeof device->station,
                    sensor_source_find_station(report->store, report->catalogue, source));
-    if (is_covered(report, guess.alarm->id) || has_enough_stray_alarms(report)) {
+    (void)str_copy(device->code, sizeof device->code, push->device);
+    /* A task would name no place to check, so a report that only seems late rings too. */
+    enum sensor_repeat repeat = find_repeat(report, guess.alarm->id);
+    if (repeat == SENSOR_SAME_PUSH || repeat == SENSOR_OF_OPEN_ALARM ||
+        has_enough_stray_alarms(report)) {
         return;
     }
     json_t *body = make_alarm(report, guess.alarm,
@@ -271,7 +293,7 @@ static bool act_on(struct report *report, const struct sensor_event *event)
         raise_alarm(report, event);
     } else if (event->meaning != SENSOR_LIFE) {
         file_task(report, event->id, text_in(event->name, LANG_ZH),
-                  event->meaning == SENSOR_BATTERY ? DAY_S : 0);
+                  report->pushed_at - (event->meaning == SENSOR_BATTERY ? DAY_S : 0));
     }
     return event->meaning == SENSOR_LIFE;
 }
@@ -345,23 +367,6 @@ static void note_heard(struct report *report, bool is_alive)
     store_times(report);
 }
 
-/* Whether a report that is dated before the device was attached was really made then. A recent
- * alarm at its former place limits how slow its clock can be, as in is_covered. */
-static bool is_of_former_place(const struct report *report)
-{
-    const struct sensor_device *device = &report->device;
-    char stray[SENSOR_ID_SIZE];
-    sensor_stray_make_id(report->store, device->source, device->code, stray);
-    return report->at + report->doubt_s < device->attached_at - MINUTE_S ||
-           db_int(report->store->db, 0,
-                  "SELECT 1 FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
-                  " WHERE (s.device = ?1 OR s.device IN"
-                  " (SELECT id FROM sensor_device WHERE source = ?2 AND code = ?3))"
-                  " AND s.at > ?4 AND a.raised_at - s.at < ?5 LIMIT 1",
-                  "sssii", stray, device->source, device->code, report->at - SENSOR_LATE_S,
-                  device->attached_at - report->at) != 0;
-}
-
 static void receive_attached(struct report *report, const struct sensor_push *push)
 {
     const struct sensor_device *device = &report->device;
@@ -370,16 +375,15 @@ static void receive_attached(struct report *report, const struct sensor_push *pu
     /* A report that may be from the former place raises its alarm, but is no sign of life. */
     bool is_dated_before =
         report->at < device->attached_at - MINUTE_S && device->attached_at <= report->now;
-    if (is_dated_before && is_of_former_place(report)) {
-        return;
-    }
+    bool is_pushed_before = is_dated_before && report->pushed_at < device->attached_at - MINUTE_S;
     const struct sensor_event *guess =
         type == NULL ? guess_alarm(report->catalogue, push).alarm : NULL;
     if (guess != NULL) {
         raise_alarm(report, guess);
     }
     for (size_t i = 0; type != NULL && i < type->events_len; i++) {
-        if (sensor_push_matches(push, &type->events[i])) {
+        if (sensor_push_matches(push, &type->events[i]) &&
+            (!is_pushed_before || type->events[i].meaning == SENSOR_ALARM)) {
             is_alive = act_on(report, &type->events[i]) || is_alive;
         }
     }
@@ -399,10 +403,11 @@ bool sensor_receive(struct store *store, const char *source, const struct sensor
     if (push->is_offline) {
         return is_attached;
     }
-    report.doubt_s = later_of((push->pushed_at < now ? push->pushed_at : now) - report.at, 0);
+    report.pushed_at = later_of(push->pushed_at < now ? push->pushed_at : now, report.at);
+    report.is_undated = push->is_undated;
     store->env->hash(store->env->ctx, push->identity, strlen(push->identity), hash);
     hex_encode(hash, OP_ID_SIZE, hex);
-    report.identity = arena_printf(&report.arena, "%s/%lld", hex, (long long)push->at);
+    report.identity = hex;
     if (is_attached) {
         receive_attached(&report, push);
     } else {
@@ -526,15 +531,14 @@ void sensor_watch(struct store *store, const struct due_row *due, instant now)
     instant heard_at = later_of(device->heard_at, device->attached_at);
     if (has_lost_resident(&report)) {
         file_task(&report, "_resident", text_get(LANG_ZH, MSG_SENSOR_RESIDENT_GONE),
-                  SILENT_AGAIN_S);
+                  now - SILENT_AGAIN_S);
     } else if (type == NULL) {
-        file_task(&report, "_type", text_get(LANG_ZH, MSG_SENSOR_TYPE_LOST), DAY_S);
+        file_task(&report, "_type", text_get(LANG_ZH, MSG_SENSOR_TYPE_LOST), now - DAY_S);
     } else if (type->silent_hours > 0 &&
                now >= sensor_gap_skip(store, heard_at) + type->silent_hours * (instant)HOUR_S) {
         /* A silence that began after the last task was closed is a new one. */
-        instant silent_s = now - heard_at;
         file_task(&report, "_silent", text_get(LANG_ZH, MSG_SENSOR_SILENT),
-                  silent_s < SILENT_AGAIN_S ? silent_s : SILENT_AGAIN_S);
+                  later_of(heard_at, now - SILENT_AGAIN_S));
     }
     instant due_at = watch_life(&report, type != NULL ? type->life_hours : 0);
     instant next_at = now + SENSOR_WATCH_EVERY_S;

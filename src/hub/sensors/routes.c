@@ -98,6 +98,10 @@ static enum route_next read_push(struct route_call *call, struct store *reader)
     if (problem != NULL) {
         return refuse(call, 400, problem);
     }
+    if (source->format == SENSOR_JSON) { /* Only a retry has the same id. */
+        delivery->push.identity =
+            arena_printf(&call->arena, "%s/%s", delivery->headers.id, push->identity);
+    }
     bool is_signed =
         source->format == SENSOR_ONENET
             ? signature_check_onenet(source->token, push->nonce, push->msg, push->signature)

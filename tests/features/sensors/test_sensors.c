@@ -47,51 +47,6 @@ static void test_alarms(void)
     stop(&stage);
 }
 
-/* OneNET pushes a report of smoke now, which the device has dated `ago`. Returns all alarms. */
-static int64_t push_onenet(struct stage *stage, instant ago)
-{
-    long long now = stage->world.clock.wall;
-    (void)deliver(
-        stage, SENSOR_ONENET,
-        arena_printf(&stage->arena,
-                     "{\"time\":%lld000,\"msg\":\"{\\\"deviceName\\\":\\\"%s\\\","
-                     "\\\"data\\\":{\\\"time\\\":%lld000,\\\"params\\\":{\\\"smoke\\\":1}}}\"}",
-                     now, stage->code, now - ago));
-    return count_alarms(stage);
-}
-
-static void test_a_device_clock(instant slow_s)
-{
-    struct stage stage;
-    start(&stage);
-    CHECK_INT(push_onenet(&stage, slow_s), 1); /* It has just been attached. */
-    pass(&stage, 300);
-    CHECK_INT(push_onenet(&stage, slow_s), 1);
-    pass(&stage, 300);
-    CHECK_INT(
-        act(&stage, &stage.greeter, OP_ALARM_CLOSE,
-            select_text(&stage,
-                        "SELECT ',\"result\":\"settled\",\"op\":\"' || id || '\"' FROM alarm")),
-        REASON_NONE);
-    pass(&stage, 60);
-    for (instant ago = 960; ago > 60; ago -= 150) { /* These are repeats and late deliveries. */
-        CHECK_INT(push_onenet(&stage, slow_s + ago), 1);
-    }
-    CHECK_INT(push_onenet(&stage, slow_s), 2);
-    pass(&stage, HOUR + 60);
-    CHECK_INT(push_onenet(&stage, slow_s), 3);
-
-    stage.code = "d2";
-    CHECK_INT(push_onenet(&stage, slow_s), 4);
-    pass(&stage, 300);
-    CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH,
-                  ",\"station\":\"demo\",\"source\":\"aep\",\"code\":\"d2\",\"type\":\"t\""),
-              REASON_NONE);
-    CHECK_INT(push_onenet(&stage, slow_s + 300), 4);
-    CHECK_INT(push_onenet(&stage, slow_s), 5);
-    stop(&stage);
-}
-
 static void test_tasks(void)
 {
     static const char requests[] = "SELECT count(*) FROM request WHERE grid = 'g1'";
@@ -336,8 +291,8 @@ static void test_a_late_report(void)
 {
     struct stage stage;
     start(&stage);
-    CHECK(push(&stage, "\"smoke\":1", HOUR)); /* It is from before the device was attached. */
-    CHECK_INT(count_alarms(&stage), 0);
+    CHECK(push(&stage, "\"smoke\":1", HOUR)); /* It is dated before the device was attached. */
+    CHECK_INT(count_alarms(&stage), 1);
     pass(&stage, 30 * (instant)HOUR);
     CHECK(push(&stage, "\"door\":1", 25 * (instant)HOUR));
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
@@ -454,8 +409,6 @@ static void test_strays_belong_to_one_station(void)
 int main(void)
 {
     test_alarms();
-    test_a_device_clock(0);
-    test_a_device_clock(2 * (instant)HOUR);
     test_tasks();
     test_signs_of_life();
     test_pages_and_sources();

@@ -105,6 +105,8 @@ class ReachTest(Station):
         self.pass_hours(1)
         wait_until(lambda: self.count("request") == 1, "the task")
         self.assertNotIn("没能生成待办", text(self.manager.get("/counter")))
+        task = self.manager.get("/counter/matter/" + self.hub.report("request")[0]["ticket"])
+        self.assertIn("501", text(self.follow(task, "/sensors/one/")))
 
     def smoke_calls_the_manager(self):
         self.push("smoke-1", smoke_state=1)

@@ -143,6 +143,16 @@ class OperatingTest(StageTest):
         psql(self.url, "UPDATE database_state SET format = format + 1")
         self.assert_both_refuse(self.url, "use a newer program")
 
+    def test_format_20_is_upgraded(self):
+        self.stage.ctl("load", CONTENT, "--db", self.url)
+        psql(self.url, "ALTER TABLE sensor_alarm DROP COLUMN is_own_time;"
+             "DROP INDEX sensor_task_ticket; DROP TABLE sensor_push;"
+             "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"
+             "UPDATE database_state SET format = 20")
+        self.stage.ctl("enroll", "--station", "demo", "--db", self.url)
+        self.assertIn("kept", psql(self.url, "SELECT alarm FROM sensor_alarm"
+                                   " WHERE is_own_time = 0"))
+
     def test_an_off_site_backup_is_restored_on_trial(self):
         folder = self.stage.folder
         self.stage.ctl("setup", "--name", "王", "--address", "127.0.0.1", "--db", self.url)

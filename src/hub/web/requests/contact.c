@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/sensors/device.h"
 #include "hub/web/requests/parts.h"
 
 static void put_phone(const struct request_view *view, const char *phone)
@@ -133,8 +134,26 @@ static void put_search(const struct request_view *view)
     }
 }
 
+/* A sensor's request names no door, but the device's page does. */
+static void put_device(const struct request_view *view, const struct sensor_device *device)
+{
+    struct html *html = view->html;
+    const struct member *member = &view->turn->member;
+    if (str_equal(member->station, device->station) &&
+        sensor_device_is_managed_by(html->store, store_catalogue(html->store), device, member)) {
+        html_wrap(html,
+                  "<a class=\"btn wraps\" href=\"" COUNTER_ROOT COUNTER_LEDGER "/sensors/one/",
+                  device->id, "\">");
+        html_wrap(html, "", text_get(html->lang, MSG_SENSOR_SEE_DEVICE), "</a>");
+    } else {
+        html_wrap(html, "<p class=\"muted\">", text_get(html->lang, MSG_SENSOR_ASK_FOR_DOOR),
+                  "</p>");
+    }
+}
+
 void request_put_contact(const struct request_view *view)
 {
+    struct sensor_device device;
     struct html *html = view->html;
     bool may_open = row_int(view->details, "may_open") != 0;
     bool has_person = row_int(view->details, "has_person") != 0;
@@ -147,6 +166,8 @@ void request_put_contact(const struct request_view *view)
         put_person(view, view->person);
     } else if (has_person && may_open) {
         (view->rights.is_own ? put_opening : put_reasons)(view);
+    } else if (sensor_device_find_by_task(html->store, view->summary.ticket, &device)) {
+        put_device(view, &device);
     } else {
         enum msg why = !has_person                          ? MSG_COUNTER_NO_PERSON
                        : request_view_allows(view, OP_TAKE) ? MSG_COUNTER_TAKE_FIRST

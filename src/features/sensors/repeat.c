@@ -1,0 +1,82 @@
+#include "features/sensors/repeat.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/sensors/stray.h"
+
+/* By a device's own clock, a late report may be this much older than the one that overtook it. */
+enum { OVERTAKEN_S = 15 * MINUTE_S };
+
+enum { PUSH_KEPT_S = 3 * DAY_S };
+
+bool sensor_repeat_note_push(struct store *store, const char *id, instant now)
+{
+    db_run(store->db, "DELETE FROM sensor_push WHERE at < ?1", "i", now - PUSH_KEPT_S);
+    bool is_new = db_int(store->db, 0, "SELECT 1 FROM sensor_push WHERE id = ?1", "s", id) == 0;
+    if (is_new) {
+        db_run(store->db, "INSERT INTO sensor_push(id, at) VALUES(?1, ?2)", "si", id, now);
+    }
+    return is_new;
+}
+
+struct earlier_alarm {
+    instant reported_at, raised_at, closed_at;
+    bool is_own_time;
+    bool is_of_former_place; /* It was raised before the device was attached where it is now. */
+};
+
+/* Only the hub's clock decides this. That clock may have been set back since the alarm. */
+static bool is_open(const struct earlier_alarm *alarm, instant now)
+{
+    return !alarm->is_of_former_place && alarm->closed_at == 0 &&
+           now < alarm->raised_at + SENSOR_SAME_ALARM_S &&
+           now > alarm->raised_at - SENSOR_SAME_ALARM_S;
+}
+
+static instant find_end(const struct earlier_alarm *alarm, const struct sensor_device *device)
+{
+    instant end = alarm->closed_at != 0 ? alarm->closed_at : alarm->raised_at + SENSOR_SAME_ALARM_S;
+    return alarm->is_of_former_place && device->attached_at < end ? device->attached_at : end;
+}
+
+/* The clock that dated both reports can be as slow as the first report seemed late. */
+static bool is_made_before(const struct earlier_alarm *alarm, struct sensor_times times,
+                           instant end)
+{
+    instant slow_s = alarm->raised_at - alarm->reported_at;
+    bool by_platform = times.pushed_at + slow_s < end;
+    bool by_device = alarm->is_own_time && times.at + slow_s < end &&
+                     (times.at >= alarm->reported_at - OVERTAKEN_S || times.pushed_at < end);
+    return end <= times.now && times.now < end + SENSOR_LATE_S &&
+           times.at >= alarm->reported_at - SENSOR_LATE_S && (by_platform || by_device);
+}
+
+enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_device *device,
+                                      const char *event, struct sensor_times times)
+{
+    enum sensor_repeat found = SENSOR_NEW_ALARM;
+    char stray[SENSOR_ID_SIZE];
+    sensor_stray_make_id(store, device->source, device->code, stray);
+    struct query *query = db_query(
+        store->db,
+        "SELECT s.device, s.at, a.raised_at, a.closed_at, s.is_own_time"
+        " FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm WHERE s.event = ?1 AND s.device IN"
+        " (SELECT id FROM sensor_device WHERE source = ?2 AND code = ?3 UNION SELECT ?4)"
+        " AND (a.closed_at = 0 OR a.closed_at > ?5)",
+        "ssssi", event, device->source, device->code, stray, times.at);
+    while (found != SENSOR_OF_OPEN_ALARM && query_next(query)) {
+        struct earlier_alarm earlier = {
+            .reported_at = query_int(query, 1),
+            .raised_at = query_int(query, 2),
+            .closed_at = query_int(query, 3),
+            .is_own_time = query_int(query, 4) != 0,
+            .is_of_former_place = !str_equal(query_text(query, 0), device->id),
+        };
+        bool is_still_open = is_open(&earlier, times.now);
+        if (is_still_open || is_made_before(&earlier, times, find_end(&earlier, device))) {
+            found = is_still_open ? SENSOR_OF_OPEN_ALARM : SENSOR_OF_PAST_ALARM;
+        }
+    }
+    query_end(query);
+    return found;
+}

@@ -1,0 +1,29 @@
+/* Decides whether a device's report belongs to an alarm that the device has already raised. */
+#ifndef FEATURES_SENSORS_REPEAT_H
+#define FEATURES_SENSORS_REPEAT_H
+
+#include "features/sensors/device.h"
+
+/* An open alarm takes in reports for this long, so a forgotten one cannot hide next week's fire. */
+enum { SENSOR_SAME_ALARM_S = HOUR_S };
+
+struct sensor_times {
+    instant at;        /* as the report says */
+    instant pushed_at; /* as the platform says; not before `at` */
+    instant now;       /* as the hub says; not before `pushed_at` */
+};
+
+enum sensor_repeat {
+    SENSOR_NEW_ALARM,
+    SENSOR_SAME_PUSH,
+    SENSOR_OF_OPEN_ALARM,
+    /* This is only likely: a new report looks the same if a clock has just been changed. */
+    SENSOR_OF_PAST_ALARM,
+};
+
+/* Remembers a push for three days. Returns false if it has arrived before. */
+bool sensor_repeat_note_push(struct store *store, const char *id, instant now);
+enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_device *device,
+                                      const char *event, struct sensor_times times);
+
+#endif
