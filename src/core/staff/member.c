@@ -146,7 +146,7 @@ size_t member_list(struct store *store, const char *station, struct member *out,
     return n;
 }
 
-/* If a load has removed the object, nobody knows whether it was confidential. */
+/* If no version of the object is kept, nobody knows whether it was confidential. */
 static bool is_confidential(struct store *store, const char *programme, bool is_booking)
 {
     struct arena arena = {0};
@@ -176,9 +176,13 @@ bool member_op_is_confidential(struct store *store, const struct op_id *op)
 bool member_expects(struct store *store, const char *ticket, const char *programme,
                     const char *station)
 {
-    const struct series *series = catalogue_find_bookable(store_catalogue_locked(store), programme);
-    if (station[0] == '\0' || series != NULL) {
-        return station[0] == '\0' || catalogue_is_for(series->station, station);
+    struct arena arena = {0};
+    const struct series *series = retired_find_bookable(store, programme, &arena);
+    bool is_known = series != NULL;
+    bool expects = station[0] == '\0' || (is_known && catalogue_is_for(series->station, station));
+    arena_fini(&arena);
+    if (expects || is_known) {
+        return expects;
     }
     return db_int(store->db, 0,
                   "SELECT 1 FROM booking b JOIN kiosk k ON k.id = b.kiosk WHERE b.ticket = ?1"

@@ -5,11 +5,16 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/store/internal.h"
 
+bool retired_is_kept(const char *kind_word)
+{
+    int kind = content_kind_parse(kind_word);
+    return kind == CONTENT_REQUEST || kind == CONTENT_JOT || kind == CONTENT_SERIES ||
+           kind == CONTENT_ROOM || kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY;
+}
+
 void retired_keep(struct store *store, const struct content_row *row)
 {
-    int kind = content_kind_parse(row->kind);
-    if (kind == CONTENT_REQUEST || kind == CONTENT_JOT || kind == CONTENT_SERIES ||
-        kind == CONTENT_ROOM || kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY) {
+    if (retired_is_kept(row->kind)) {
         db_run(store->db,
                "INSERT INTO retired_content(id, kind, body) VALUES(?1, ?2, ?3)"
                " ON CONFLICT(id, kind) DO UPDATE SET body = excluded.body",
@@ -50,6 +55,28 @@ static const struct catalogue *read_retired(struct store *store, const char *id,
         *catalogue = (struct catalogue){.features = store->mechanisms};
     }
     return catalogue;
+}
+
+void retired_add_confidential(struct store *store, struct catalogue *catalogue, struct arena *arena)
+{
+    size_t room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM retired_content", ""), n = 0;
+    if (room == 0) {
+        return;
+    }
+    struct request_kind *kinds = arena_array(arena, room, sizeof *kinds);
+    struct query *query =
+        db_query(store->db, "SELECT id FROM retired_content WHERE kind IN('request','jot')", "");
+    while (n < room && query_next(query)) {
+        const char *id = query_text(query, 0);
+        const struct request_kind *kind =
+            catalogue_find_request(read_retired(store, id, arena), id);
+        if (kind != NULL && kind->is_confidential) {
+            kinds[n++] = *kind;
+        }
+    }
+    query_end(query);
+    catalogue->retired_confidential = kinds;
+    catalogue->retired_confidential_len = n;
 }
 
 const struct request_kind *retired_find_request(struct store *store, const char *id,

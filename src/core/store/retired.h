@@ -1,4 +1,4 @@
-/* The forms, activities, rooms and stock items that publications have removed. The hub keeps the
+/* The forms, activities, rooms and stock items that were removed from content. The hub keeps the
  * last version of each, so that its records keep their names and stay open to the same staff. A
  * kiosk keeps none. All results are in the arena or in the store's catalogue. */
 #ifndef CORE_STORE_RETIRED_H
@@ -7,10 +7,15 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
 
-/* Hub: keeps this row, which a publication is removing. Rows of other kinds are ignored. */
+bool retired_is_kept(const char *kind_word);
+/* Hub: keeps this row, which is being removed. Rows of other kinds are ignored. */
 void retired_keep(struct store *store, const struct content_row *row);
 /* Hub: forgets the objects that are in force again. */
 void retired_forget_restored(struct store *store);
+/* Tells the catalogue of the retired confidential forms. Their requests remain, so the ordinary
+ * forms with their neutral titles must stay discreet. */
+void retired_add_confidential(struct store *store, struct catalogue *catalogue,
+                              struct arena *arena);
 
 /* These return the object in force, or else the retired one, or else NULL. They serve the reading
  * of records; nothing new can be filed or booked with a retired object. */

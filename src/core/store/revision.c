@@ -333,6 +333,7 @@ static enum status submit(struct store *store, const struct buf *objects,
     if (source->is_setup) {
         put_int(&body, "setup", 1);
     }
+    put_int(&body, "retires", 1);
     put_amended(store, &body);
     if (pictures->len > 0) {
         buf_puts(&body, ",\"pictures\":{");

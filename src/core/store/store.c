@@ -17,6 +17,7 @@
 
 #define LOG_MODULE "store"
 #include "base/log.h"
+#include "core/store/retired.h"
 
 bool is_hub(const struct store *store)
 {
@@ -506,6 +507,9 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     (void)status;
     arena_fini(&rows_arena);
     add_called_off(store, catalogue);
+    if (is_hub(store)) {
+        retired_add_confidential(store, catalogue, &store->catalogue_arena);
+    }
     catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;
     return catalogue;

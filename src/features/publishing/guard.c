@@ -103,7 +103,7 @@ static bool shares_title(const json_t *copy, const json_t *form)
 }
 
 /* A form that hides a confidential one is kept as confidential, so that they still look alike. */
-static void keep_retired(struct store *store, const struct thing *thing, const json_t *before)
+void guard_keep_retired(struct store *store, const struct thing *thing, const json_t *before)
 {
     struct arena arena = {0};
     json_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
@@ -121,7 +121,7 @@ void guard_remember(struct store *store, const struct thing *thing, const json_t
                     const json_t *after)
 {
     if (copy_object(after, thing->kind, thing->id) == NULL) {
-        keep_retired(store, thing, before);
+        guard_keep_retired(store, thing, before);
     }
     if (family_of(thing) == NULL) {
         return;

@@ -15,6 +15,8 @@ enum reason guard_judge(struct store *store, const json_t *edits, const json_t *
 /* Returns those of the edits that are allowed on this copy, and adds the number of the others to
  * *left_out. The caller owns the array. */
 json_t *guard_filter(struct store *store, const json_t *edits, const json_t *before, int *left_out);
+/* Hub: keeps the thing's object, which is being removed from this copy. */
+void guard_keep_retired(struct store *store, const struct thing *thing, const json_t *before);
 /* Hub: records how private the thing's object is in both copies, and keeps an object that is
  * removed (core/store/retired.h). */
 void guard_remember(struct store *store, const struct thing *thing, const json_t *before,

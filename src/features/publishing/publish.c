@@ -12,6 +12,7 @@
 #include "core/store/parts.h"
 #include "core/store/retired.h"
 #include "features/booking/places.h"
+#include "features/publishing/guard.h"
 #include "features/publishing/publication.h"
 
 enum { KEY_SIZE_MAX = 2 * CONTENT_ID_SIZE, SCOPE_SIZE = CONTENT_ID_SIZE + 16 };
@@ -296,6 +297,31 @@ void publish_end(struct application *a, int64_t revision)
     due_set_content(a->store);
 }
 
+/* Keeps the last version of each object that is in force and is not among the loaded ones. */
+static void retire_absent(struct store *store, const json_t *objects)
+{
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    size_t n = store_content(store, "", &arena, &rows);
+    json_t *loaded = json_object(), *before = NULL;
+    for (size_t i = 0; i < json_array_size(objects); i++) {
+        const json_t *row = json_array_get(objects, i);
+        json_object_set_new(loaded, arena_printf(&arena, "%s/%s", text_at(row, 0), text_at(row, 1)),
+                            json_true());
+    }
+    for (size_t i = 0; i < n; i++) {
+        const char *key = arena_printf(&arena, "%s/%s", rows[i].kind, rows[i].id);
+        if (retired_is_kept(rows[i].kind) && json_object_get(loaded, key) == NULL) {
+            before = before != NULL ? before : copy_of_rows(rows, n);
+            guard_keep_retired(store, &(struct thing){.kind = rows[i].kind, .id = rows[i].id},
+                               before);
+        }
+    }
+    json_decref(before);
+    json_decref(loaded);
+    arena_fini(&arena);
+}
+
 static void publish_effect(struct application *a)
 {
     struct db *db = a->store->db;
@@ -303,6 +329,10 @@ static void publish_effect(struct application *a)
     db_script(db, "CREATE TEMP TABLE IF NOT EXISTS incoming(kind TEXT, id TEXT,"
                   " PRIMARY KEY(kind, id)) WITHOUT ROWID;"
                   "DELETE FROM incoming");
+    /* Loads without this key kept nothing, and a rebuild must give the same tables. */
+    if (row_int(a->body.json, "retires") != 0) {
+        retire_absent(a->store, objects);
+    }
     pictures_publish(a->store, json_object_get(a->body.json, "pictures"));
     bool moves = false;
     for (size_t i = 0; i < json_array_size(objects); i++) {

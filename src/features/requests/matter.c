@@ -392,8 +392,10 @@ bool matter_put(struct store *store, const struct member *member, const char *ti
     const struct request_kind *of = retired_find_request(store, kind, &arena);
     put_int(out, "is_noted", of != NULL && of->visitors == 0); /* by staff */
     put_int(out, "is_public", of != NULL && of->answer_hours > 0);
-    struct text promise =
-        catalogue_promise(store_catalogue_locked(store), kind, query_text(query, URGENCY));
+    const struct urgency *urgency = of != NULL && !retired_is_discreet(store, true, kind)
+                                        ? request_find_urgency(of, query_text(query, URGENCY))
+                                        : NULL;
+    struct text promise = urgency != NULL ? urgency->promise : (struct text){"", ""};
     put_text(out, "promise", text_in(promise, LANG_ZH));
     put_text(out, "promise_en", text_in(promise, LANG_EN));
     put_int(out, "is_to_ring",

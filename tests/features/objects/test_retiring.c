@@ -3,7 +3,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/staff/member.h"
 #include "core/store/retired.h"
+#include "core/store/revision.h"
 #include "features/objects/office.h"
 #include "features/record_search/find.h"
 #include "features/stats/indicators/subjects.h"
@@ -113,6 +115,10 @@ static void test_bookings(struct office *office)
     CHECK(strstr(to_tell, booked) && strstr(to_tell, waiting) && strstr(to_tell, "手机课"));
     CHECK(strstr(ask_hub(office, officer, "open", booked), "refused") == NULL);
 
+    /* A booking that was made on the web or by phone has no kiosk to tell its station. */
+    CHECK(member_expects(world->hub.store, "", id, "demo"));
+    CHECK(!member_expects(world->hub.store, "", id, "elsewhere"));
+
     /* The figures still count it under its category and name. */
     struct store *hub = world->hub.store;
     day_number today = day_of_instant(world->clock.wall);
@@ -220,6 +226,41 @@ static void test_restored_object_is_forgotten(struct office *office)
     CHECK_INT(world_int(hub, count), 0);
 }
 
+static void test_a_load_retires_too(struct office *office)
+{
+    struct store *hub = office->world.hub.store;
+    struct editor *head = &office->head;
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    CHECK_INT(revision_read(hub, &office->arena, &rows, &n), OK);
+    const char *ids[3];
+    ids[0] = office_create(office, head, CONTENT_REQUEST, "{" FORM "}");
+    ids[1] = office_create(office, head, CONTENT_REQUEST,
+                           "{" FORM ",'name':'心事','confidential':true,'shown':'约见'}");
+    ids[2] = office_create(office, head, CONTENT_REQUEST, "{" FORM ",'name':'约见'}");
+    CHECK_INT(revision_publish(hub, rows, n, NULL, &revision), OK);
+    for (size_t i = 0; i < 3; i++) {
+        CHECK(catalogue_find_request(store_catalogue(hub), ids[i]) == NULL);
+        CHECK_INT(retired_is_discreet(hub, true, ids[i]), i > 0);
+        CHECK_STR(retired_find_title(hub, true, ids[i], &office->arena).zh,
+                  i > 0 ? "约见" : "借梯子");
+    }
+    station_settle(&office->world);
+}
+
+static void test_a_cover_outlasts_its_form(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *hidden =
+        office_create(office, head, CONTENT_REQUEST,
+                      "{" FORM ",'name':'家事','confidential':true,'shown':'面谈'}");
+    const char *cover = office_create(office, head, CONTENT_REQUEST, "{" FORM ",'name':'面谈'}");
+    CHECK_INT(office_retire(office, head, CONTENT_REQUEST, hidden).obstacles.n, 0);
+    (void)office_publish(office, head);
+    CHECK(retired_is_discreet(office->world.hub.store, true, cover));
+}
+
 int main(void)
 {
     struct office office;
@@ -230,6 +271,8 @@ int main(void)
     test_requests(&office);
     test_loans(&office);
     test_restored_object_is_forgotten(&office);
+    test_a_cover_outlasts_its_form(&office);
+    test_a_load_retires_too(&office);
     office_close(&office);
     return check_done();
 }

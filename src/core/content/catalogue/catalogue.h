@@ -353,6 +353,8 @@ struct catalogue {
     size_t queues_len;
     const struct request_kind *requests;
     size_t requests_len;
+    const struct request_kind *retired_confidential; /* only in a hub's store */
+    size_t retired_confidential_len;
     const struct menu *menus;
     size_t menus_len;
     const struct menu *seasons;

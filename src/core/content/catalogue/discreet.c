@@ -2,15 +2,23 @@
 
 #include "base/str.h"
 
-bool request_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
+static bool hides_one_of(const struct request_kind *others, size_t n,
+                         const struct request_kind *kind)
 {
-    for (size_t i = 0; i < catalogue->requests_len; i++) {
-        const struct request_kind *other = &catalogue->requests[i];
+    for (size_t i = 0; i < n; i++) {
+        const struct request_kind *other = &others[i];
         bool is_beside =
             kind->station[0] == '\0' || catalogue_is_for(other->station, kind->station);
         if (other->is_confidential && is_beside && str_equal(other->shown.zh, kind->name.zh)) {
             return true;
         }
     }
-    return kind->is_confidential;
+    return false;
+}
+
+bool request_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
+{
+    return kind->is_confidential ||
+           hides_one_of(catalogue->requests, catalogue->requests_len, kind) ||
+           hides_one_of(catalogue->retired_confidential, catalogue->retired_confidential_len, kind);
 }

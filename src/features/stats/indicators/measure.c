@@ -6,10 +6,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/discreet.h"
 #include "core/pages/page.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
+#include "core/store/retired.h"
 #include "features/booking/measure_sql.h"
 #include "features/care/measure_sql.h"
 #include "features/emergency/measure_sql.h"
@@ -108,19 +108,17 @@ static void read_plain(struct reading *reading)
     add_rows(reading, reading->count->station, NULL);
 }
 
-/* A figure of one kind must not tell which tickets are of a confidential one, as any may have
- * been that content has no more. */
+/* A figure of one kind must not tell which tickets are of a confidential one. */
 static void read_requests(struct reading *reading)
 {
-    const struct catalogue *catalogue = reading->count->catalogue;
     read_plain(reading);
     json_t *hidden = json_object(); /* by kind */
     for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
          row++) {
         if (json_object_get(hidden, row->subject) == NULL) {
-            const struct request_kind *kind = catalogue_find_request(catalogue, row->subject);
-            json_object_set_new(hidden, row->subject,
-                                json_boolean(kind == NULL || request_is_discreet(catalogue, kind)));
+            json_object_set_new(
+                hidden, row->subject,
+                json_boolean(retired_is_discreet(reading->count->store, true, row->subject)));
         }
         row->ref = json_is_false(json_object_get(hidden, row->subject)) ? row->ref : "";
     }

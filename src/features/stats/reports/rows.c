@@ -1,7 +1,7 @@
 /* 明细: the rows behind a figure, with names beside their ids. A file is passed on, so a row has no
  * place finer than a grid, and one that is confidential only its day and amount. */
-#include "core/content/catalogue/discreet.h"
 #include "core/domain/number.h"
+#include "core/store/retired.h"
 #include "features/stats/reports/making.h"
 #include "features/teams/content.h"
 
@@ -33,17 +33,24 @@ bool paper_has_rows(const struct paper_order *order, const struct figure *figure
            !(measure_is_stock(figure->measure) && order->months.last < day_of_instant(order->now));
 }
 
-static bool is_confidential(const struct catalogue *catalogue, enum rows_of of, const char *subject)
+static bool is_confidential(const struct making *making, enum rows_of of, const char *subject)
 {
-    if (of == OF_REQUESTS) {
-        const struct request_kind *kind = catalogue_find_request(catalogue, subject);
-        return kind != NULL ? request_is_discreet(catalogue, kind) : subject[0] != '\0';
+    const struct catalogue *catalogue = making->catalogue;
+    struct store *store = making->order->store;
+    if (of == OF_THINGS || subject[0] == '\0') {
+        return false;
     }
-    const struct series *series = catalogue_find_bookable(catalogue, subject);
+    if (of == OF_REQUESTS) {
+        return retired_is_discreet(store, true, subject);
+    }
+    struct arena arena = {0};
+    const struct series *series = retired_find_bookable(store, subject, &arena);
     const struct occasion *occasion = series != NULL ? catalogue_occasion_of(catalogue, subject)
                                                      : catalogue_find_occasion(catalogue, subject);
-    return of != OF_THINGS && ((series != NULL && series->is_confidential) ||
-                               (occasion != NULL && occasion->is_confidential));
+    bool is = (series != NULL && series->is_confidential) ||
+              (occasion != NULL && occasion->is_confidential);
+    arena_fini(&arena);
+    return is;
 }
 
 static const struct paper_head heads[] = {
@@ -68,7 +75,7 @@ static void put_row(struct making *making, const struct figure *counted, const s
             arena_printf(making->arena, "%.*f", row->n % 3 == 0 ? 2 : 4, (double)row->n / 60);
     }
     cells[SUPPLEMENT].text = counted_is_by_hand(row) ? MT(making, MSG_PAPER_YES) : NULL;
-    if (is_confidential(making->catalogue, of, row->subject)) {
+    if (is_confidential(making, of, row->subject)) {
         cells[SUBJECT].text = MT(making, MSG_PAPER_UNTOLD);
         return;
     }
