@@ -4,6 +4,7 @@
 
 #include "core/content/catalogue/discreet.h"
 #include "core/store/internal.h"
+#include "core/store/retired_read.h"
 
 bool retired_is_kept(const char *kind_word)
 {
@@ -33,63 +34,17 @@ void retired_forget_restored(struct store *store)
            "");
 }
 
-/* Returns a catalogue of the retired objects with this id, which is empty if there are none. */
-static const struct catalogue *read_retired(struct store *store, const char *id,
-                                            struct arena *arena)
-{
-    char why[128];
-    size_t n = 0;
-    struct content_row *rows = arena_array(arena, CONTENT_KIND_COUNT, sizeof *rows);
-    struct catalogue *catalogue = arena_alloc(arena, sizeof *catalogue);
-    struct query *query =
-        db_query(store->db,
-                 "SELECT kind, id, body FROM retired_content WHERE id = ?1 ORDER BY kind", "s", id);
-    while (n < CONTENT_KIND_COUNT && query_next(query)) {
-        rows[n++] = (struct content_row){arena_strdup(arena, query_text(query, 0)),
-                                         arena_strdup(arena, query_text(query, 1)),
-                                         arena_strdup(arena, query_text(query, 2))};
-    }
-    query_end(query);
-    if (n == 0 ||
-        catalogue_load(store->mechanisms, rows, n, 0, arena, catalogue, why, sizeof why) != OK) {
-        *catalogue = (struct catalogue){.features = store->mechanisms};
-    }
-    return catalogue;
-}
-
-void retired_add_confidential(struct store *store, struct catalogue *catalogue, struct arena *arena)
-{
-    size_t room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM retired_content", ""), n = 0;
-    if (room == 0) {
-        return;
-    }
-    struct request_kind *kinds = arena_array(arena, room, sizeof *kinds);
-    struct query *query =
-        db_query(store->db, "SELECT id FROM retired_content WHERE kind IN('request','jot')", "");
-    while (n < room && query_next(query)) {
-        const char *id = query_text(query, 0);
-        const struct request_kind *kind =
-            catalogue_find_request(read_retired(store, id, arena), id);
-        if (kind != NULL && kind->is_confidential) {
-            kinds[n++] = *kind;
-        }
-    }
-    query_end(query);
-    catalogue->retired_confidential = kinds;
-    catalogue->retired_confidential_len = n;
-}
-
 const struct request_kind *retired_find_request(struct store *store, const char *id,
                                                 struct arena *arena)
 {
     const struct request_kind *kind = catalogue_find_request(store_catalogue_locked(store), id);
-    return kind != NULL ? kind : catalogue_find_request(read_retired(store, id, arena), id);
+    return kind != NULL ? kind : catalogue_find_request(retired_read(store, id, arena), id);
 }
 
 const struct series *retired_find_bookable(struct store *store, const char *id, struct arena *arena)
 {
     const struct series *series = catalogue_find_bookable(store_catalogue_locked(store), id);
-    return series != NULL ? series : catalogue_find_bookable(read_retired(store, id, arena), id);
+    return series != NULL ? series : catalogue_find_bookable(retired_read(store, id, arena), id);
 }
 
 bool retired_is_discreet(struct store *store, bool is_request, const char *id)
@@ -108,7 +63,7 @@ struct text retired_find_title(struct store *store, bool is_request, const char 
 {
     struct text title = catalogue_programme(store_catalogue_locked(store), is_request, id);
     return text_is_empty(title)
-               ? catalogue_programme(read_retired(store, id, arena), is_request, id)
+               ? catalogue_programme(retired_read(store, id, arena), is_request, id)
                : title;
 }
 

@@ -12,10 +12,6 @@ bool retired_is_kept(const char *kind_word);
 void retired_keep(struct store *store, const struct content_row *row);
 /* Hub: forgets the objects that are in force again. */
 void retired_forget_restored(struct store *store);
-/* Tells the catalogue of the retired confidential forms. Their requests remain, so the ordinary
- * forms with their neutral titles must stay discreet. */
-void retired_add_confidential(struct store *store, struct catalogue *catalogue,
-                              struct arena *arena);
 
 /* These return the object in force, or else the retired one, or else NULL. They serve the reading
  * of records; nothing new can be filed or booked with a retired object. */

@@ -17,7 +17,7 @@
 
 #define LOG_MODULE "store"
 #include "base/log.h"
-#include "core/store/retired.h"
+#include "core/store/retired_read.h"
 
 bool is_hub(const struct store *store)
 {
