@@ -11,6 +11,8 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from lint_cache import LintCache
+
 RELEASE = "9652cf89"
 DEBIAN_PYTHON = "/usr/bin/python3"  # the one that has Debian's flake8 and mypy
 
@@ -47,11 +49,14 @@ def language_of(file):
     return None if interpreter is None else "python" if interpreter[1] else "shell"
 
 
+def list_files(root):
+    return git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
+
+
 def new_files(root, release):
     """Returns the new files by language, including those that are not committed yet."""
     files = {"c": [], "python": [], "shell": [], None: []}
-    listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
-    for path in sorted(set(listed) - exempt_files(root, release)):
+    for path in sorted(set(list_files(root)) - exempt_files(root, release)):
         if (root / path).is_file():
             files[language_of(root / path)].append(path)
     return files
@@ -78,10 +83,18 @@ def commands(files, build):
 def main(root, build, release=RELEASE):
     root, build = Path(root).resolve(), Path(build).resolve()
     files = new_files(root, release)
+    cache = LintCache(root, build, list_files(root))
 
     def run(command):
-        return subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        path = next((word for word in command if word in files["c"]), None)
+        mark = cache.find_mark(command, path) if path else None
+        if mark and mark.exists():
+            return subprocess.CompletedProcess(command, 0)
+        done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               encoding="utf-8", errors="replace")
+        if mark and done.returncode == 0:
+            cache.keep(mark)
+        return done
 
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         failed = [done for done in pool.map(run, commands(files, build)) if done.returncode != 0]

@@ -1,5 +1,6 @@
 """The lint with the real linters, on a small repository in which findings are planted."""
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -45,7 +46,8 @@ class LintTest(unittest.TestCase):
 
     def lint(self):
         done = subprocess.run([sys.executable, "-B", ROOT / "tests/style/lint.py", self.root,
-                               self.build, "release"], capture_output=True, text=True)
+                               self.build, "release"], capture_output=True, text=True,
+                              env={**os.environ, "XDG_CACHE_HOME": str(self.build)})
         return done.returncode, done.stdout + done.stderr
 
     def test_each_linter_fails_on_a_new_file(self):
@@ -56,6 +58,20 @@ class LintTest(unittest.TestCase):
             self.assertEqual(status, 1, said)
             self.assertIn(finding, said)
             (self.root / path).unlink()
+
+    def test_a_kept_result_ends_with_a_change_to_an_indirect_header(self):
+        (self.root / "src/outer.h").write_text('#include "../src/inner.h"\n')
+        (self.root / "src/inner.h").write_text("#define PLACE &a\n")
+        self.release()
+        (self.root / "src/a.c").write_text(
+            '#include "outer.h"\nint get(int a) { int *place = PLACE; return *place; }\n')
+        self.assertEqual(self.lint()[0], 0)
+        mark, = (self.build / "yizhan-lint").iterdir()
+        os.utime(mark, (1, 1))
+        self.assertEqual((self.lint()[0], mark.stat().st_mtime), (0, 1))
+        (self.root / "src/inner.h").write_text("#define PLACE 0\n")
+        for _ in range(2):
+            self.assertIn("NullDereference", self.lint()[1])
 
     def test_a_test_needs_no_types(self):
         self.release()
