@@ -7,6 +7,7 @@
 #include "kiosk/screens/marks.h"
 #include "kiosk/screens/pages/editing.h"
 #include "kiosk/screens/staff/sheet.h"
+#include "lib/ui/text_cache.h"
 
 #define SCREEN_EXTERN(id, name) extern const struct screen screen_##name;
 SCREEN_LIST(SCREEN_EXTERN)
@@ -32,6 +33,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
         .measure = app->setup.measure,
         .pressed = app->visit.touch.is_down ? &canvas.press : NULL,
         .focused_id = NULL,
+        .texts = text_cache_create(list->arena),
     };
     app_screen(app)->view(app, &canvas);
     dialog_scan(app, &canvas);

@@ -52,7 +52,10 @@ static void column_series(struct column *column, const struct series_of *all)
             column_break(column);
             continue;
         }
-        put_some(&column->ui, column_take(column, height), all, done, n);
+        struct box box = column_take(column, height);
+        if (column->ui.list != NULL) {
+            put_some(&column->ui, box, all, done, n);
+        }
         done += n;
         if (done < all->n) {
             column_break(column);

@@ -22,6 +22,7 @@ struct ui {
     const struct text_measure *measure;
     const struct press *pressed; /* NULL: none */
     const char *focused_id;      /* NULL: none; gets the focus ring */
+    struct text_cache *texts;    /* may be NULL */
 };
 
 /* The same for working out a height: it draws nothing. */

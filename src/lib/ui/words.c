@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "lib/ui/text_cache.h"
+
 static struct font block_font(const struct ui *ui, const struct text_block *text)
 {
     int px = text->px > 0 ? style_type_px(ui->style, text->type, text->px)
@@ -47,8 +49,8 @@ static struct text_lines block_break(const struct ui *ui, int width_px,
                                      const struct text_block *text, struct font font)
 {
     bool is_heading = text->face == FACE_BOLD && text->line_height == LINES_TITLE;
-    return (is_heading ? text_layout_heading : text_layout)(ui->arena, ui->measure, font,
-                                                            text->utf8, width_px, text->max_lines);
+    struct text_request request = {text->utf8, font, width_px, text->max_lines, is_heading};
+    return text_cache_layout(ui->texts, ui->arena, ui->measure, &request);
 }
 
 /* Lines and the font they are set in: a word wider than its place is not torn but set smaller, as

@@ -1,3 +1,4 @@
+#include "lib/ui/text_cache.h"
 #include "measure.h"
 #include "support/check.h"
 
@@ -232,6 +233,39 @@ static void test_any(struct arena *arena)
     }
 }
 
+/* Each request differs from the first in one member, and is measured only once. */
+static void test_cache(struct arena *arena)
+{
+    static const char text[] = "Hello, what can we do";
+    static const struct {
+        struct text_request request;
+        const char *first_line;
+    } cases[] = {
+        {{text, {FACE_REGULAR, 20}, 150, 0, false}, "Hello, what can"},
+        {{"Hello, what may we do", {FACE_REGULAR, 20}, 150, 0, false}, "Hello, what may"},
+        {{text, {FACE_BOLD, 20}, 150, 0, false}, "Hello, what can"},
+        {{text, {FACE_REGULAR, 10}, 150, 0, false}, text},
+        {{text, {FACE_REGULAR, 20}, 120, 0, false}, "Hello, what"},
+        {{text, {FACE_REGULAR, 20}, 150, 2, false}, "Hello, what can"},
+        {{text, {FACE_REGULAR, 20}, 150, 0, true}, "Hello,"},
+    };
+    int calls = 0;
+    struct text_measure measure = {.ctx = &calls, .width_px = measure_em};
+    struct text_cache *cache = text_cache_create(arena);
+    /* Lines in another arena are not kept, because that arena may be freed first. */
+    struct arena other = {0};
+    CHECK_INT(text_cache_layout(cache, &other, &measure, &cases[0].request).n, 2);
+    arena_fini(&other);
+    for (int round = 0; round < 2; round++) {
+        for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+            calls = 0;
+            struct text_lines lines = text_cache_layout(cache, arena, &measure, &cases[i].request);
+            CHECK_STR(lines.lines[0].utf8, cases[i].first_line);
+            CHECK_INT(calls > 0, round == 0);
+        }
+    }
+}
+
 int main(void)
 {
     struct arena arena = {0};
@@ -244,6 +278,7 @@ int main(void)
     test_phrases_stay_whole(&arena);
     test_headings(&arena);
     test_widths(&arena);
+    test_cache(&arena);
     test_any(&arena);
     arena_fini(&arena);
     return check_done();
