@@ -237,10 +237,17 @@ char *arena_vprintf(struct arena *arena, const char *format, va_list args)
 {
     va_list again;
     va_copy(again, args);
-    int len = vsnprintf(NULL, 0, format, args);
+    char first[256]; /* Most texts fit here, and need not be formatted twice. */
+    int len = vsnprintf(first, sizeof first, format, args);
     assert(len >= 0);
-    char *text = arena_alloc(arena, (size_t)len + 1);
-    vsnprintf(text, (size_t)len + 1, format, again);
+    size_t size = (size_t)len + 1;
+    char *text = arena_alloc(arena, size);
+    if (size <= sizeof first) {
+        memcpy(text, first, size);
+    } else {
+        vsnprintf(text, size, format, again);
+    }
+    wipe_memory(first, size < sizeof first ? size : sizeof first);
     va_end(again);
     return text;
 }

@@ -62,7 +62,12 @@ void buf_puts(struct buf *buf, const char *text)
 
 void buf_putc(struct buf *buf, char c)
 {
-    buf_append(buf, &c, 1);
+    if (buf->len + 2 > buf->cap) {
+        buf_reserve(buf, 1);
+    }
+    char *end = buf->data + buf->len++;
+    end[0] = c;
+    end[1] = '\0';
 }
 
 void buf_printf(struct buf *buf, const char *format, ...)

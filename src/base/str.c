@@ -19,7 +19,7 @@ bool str_copy(char *to, size_t size, const char *text)
 
 bool str_equal(const char *a, const char *b)
 {
-    return strcmp(a, b) == 0;
+    return a[0] == b[0] && strcmp(a, b) == 0;
 }
 
 bool str_starts(const char *text, const char *prefix)

@@ -45,6 +45,10 @@ static bool decode(const char *text, size_t len, uint32_t *point, size_t *bytes)
 
 uint32_t utf8_next(const char *text, size_t len, size_t *bytes)
 {
+    if (len > 0 && (unsigned char)text[0] < 0x80) {
+        *bytes = 1;
+        return (unsigned char)text[0];
+    }
     uint32_t point = 0xfffd;
     size_t n = 1;
     if (!decode(text, len, &point, &n)) {
@@ -59,8 +63,8 @@ bool utf8_is_valid(const char *text, size_t len)
 {
     for (size_t i = 0; i < len;) {
         uint32_t point;
-        size_t n;
-        if (!decode(text + i, len - i, &point, &n)) {
+        size_t n = 1;
+        if ((unsigned char)text[i] >= 0x80 && !decode(text + i, len - i, &point, &n)) {
             return false;
         }
         i += n;

@@ -199,6 +199,9 @@ static void test_arena(void)
 {
     struct arena arena = {0};
     char *large = arena_alloc(&arena, 200000);
+    for (int width = 250; width < 260; width++) {
+        CHECK_STR(arena_printf(&arena, "%*s", width, "x") + width - 2, " x");
+    }
     char *text = arena_printf(&arena, "%s-%d", "demo", 1);
     CHECK_STR(text, "demo-1");
     CHECK_INT(large[199999], 0);
