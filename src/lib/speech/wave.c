@@ -101,8 +101,8 @@ static int16_t sample_at(const struct wave *wave, size_t i, uint32_t rate_hz)
     uint64_t scaled = (uint64_t)i * (uint64_t)wave->rate_hz;
     size_t at = (size_t)(scaled / rate_hz);
     int64_t part = (int64_t)(scaled % rate_hz);
-    int32_t a = frame_at(wave, at), b = frame_at(wave, at + 1);
-    return (int16_t)(a + (b - a) * part / rate_hz);
+    int32_t a = frame_at(wave, at);
+    return (int16_t)(part == 0 ? a : a + (frame_at(wave, at + 1) - a) * part / rate_hz);
 }
 
 static size_t count_samples(const struct wave *wave, uint32_t rate_hz)
@@ -148,6 +148,10 @@ void wave_pack(const struct wave *wave, struct buf *out)
     put_little(out, 16, 2);          /* bits a sample */
     buf_puts(out, "data");
     put_little(out, (uint32_t)(2 * n), 4);
+    if (wave->channels == 1 && (uint32_t)wave->rate_hz == rate_hz) {
+        buf_append(out, wave->data, 2 * n);
+        return;
+    }
     for (size_t i = 0; i < n; i++) {
         put_little(out, (uint16_t)sample_at(wave, i, rate_hz), 2);
     }
