@@ -164,11 +164,13 @@ bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)
 {
     int64_t copied = store_meta_int(store, META_COPIED, 0);
     int looked_at = 0, opened = 0;
-    /* SQLite starts at the first of two lower bounds; the second only selects the partial index. */
+    /* SQLite starts at the first of two lower bounds; the second only selects the partial index.
+     * Without the sum it would compile the statement again at each call, to test ?1 against that
+     * index. */
     struct query *query =
         db_query(store->db,
                  "SELECT r.op, EXISTS (SELECT 1 FROM resident_copy c WHERE c.op = r.op), r.id"
-                 " FROM resident r WHERE r.op > ?1 AND r.op > 0 ORDER BY r.op LIMIT ?2",
+                 " FROM resident r WHERE r.op > ?1 + 0 AND r.op > 0 ORDER BY r.op LIMIT ?2",
                  "ii", copied, (int64_t)LOOKED_AT_MOST);
     for (; looked_at < LOOKED_AT_MOST && opened < OPENED_MOST && query_next(query); looked_at++) {
         copied = query_int(query, 0);
