@@ -1,14 +1,12 @@
 /* The records that a change of the content would leave dangling. */
+#include "core/content/diff/copy_catalogue.h"
 #include "core/store/reference.h"
 #include "ctl/publishing.h"
 
 static bool load_copy(struct publishing *publishing, const json_t *copy, struct catalogue *out)
 {
-    char why[CTL_WHY_SIZE];
-    size_t n = 0;
-    const struct content_row *rows = copy_to_rows(copy, &publishing->arena, &n);
-    return catalogue_load(store_mechanisms(publishing->ctl.store), rows, n, 0, &publishing->arena,
-                          out, why, sizeof why) == OK;
+    return copy_load_catalogue(store_mechanisms(publishing->ctl.store), copy, 0, &publishing->arena,
+                               out) == OK;
 }
 
 const char *dangling_describe(struct publishing *publishing, const json_t *before,

@@ -40,7 +40,10 @@ static uint32_t sign_at(const struct mender *m, size_t at)
 static bool is_sign(const struct mender *m, size_t at, const char *signs)
 {
     uint32_t sign = sign_at(m, at);
-    return sign != 0 && sign < 0x80 && strchr(signs, (int)sign) != NULL;
+    while (*signs != '\0' && (uint32_t)*signs != sign) {
+        signs++;
+    }
+    return *signs != '\0';
 }
 
 static bool is_ascii(const struct mender *m, size_t at, const char *signs)
@@ -54,6 +57,15 @@ static bool is_ascii(const struct mender *m, size_t at, const char *signs)
 static size_t skip(const struct mender *m, size_t at, const char *signs)
 {
     while (at < m->len && (is_sign(m, at, signs) || m->in[at] == BYTE_ORDER_MARK)) {
+        at++;
+    }
+    return at;
+}
+
+/* Passes small letters and Chinese characters, which never mean a sign. */
+static size_t skip_letters(const struct mender *m, size_t at)
+{
+    while (at < m->len && ((m->in[at] >= 'a' && m->in[at] <= 'z') || utf8_is_chinese(m->in[at]))) {
         at++;
     }
     return at;
@@ -329,7 +341,7 @@ static void put_plain(struct mender *m, char inside)
 {
     size_t begin = m->at, end = begin + 1;
     int brackets = is_sign(m, begin, "[{"); /* wide ones of the text, still open */
-    for (; !ends_plain(m, end, inside, brackets); end++) {
+    for (; !ends_plain(m, end, inside, brackets); end = skip_letters(m, end + 1)) {
         brackets += is_sign(m, end, "[{") - (brackets > 0 && is_sign(m, end, "]}"));
     }
     size_t last = end, rest = is_ascii(m, end, "#") ? line_end(m, end) : end;

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/parsed.h"
 #include "core/content/diff/edit.h"
 #include "core/store/parts.h"
 #include "core/store/retired.h"
@@ -34,22 +35,12 @@ static bool is_object_row(const json_t *row)
 static bool rows_load(const struct mechanism *const *features, const json_t *objects,
                       int64_t revision, struct arena *arena, struct catalogue *out)
 {
-    char why[256];
-    size_t n = json_array_size(objects);
-    struct content_row *rows = arena_array(arena, n, sizeof *rows);
-    bool is_good = true;
-    for (size_t i = 0; i < n && is_good; i++) {
-        const json_t *row = json_array_get(objects, i);
-        is_good = is_object_row(row);
-        if (is_good) {
-            char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
-            rows[i] =
-                (struct content_row){text_at(row, 0), text_at(row, 1), arena_strdup(arena, json)};
-            free(json);
+    for (size_t i = 0; i < json_array_size(objects); i++) {
+        if (!is_object_row(json_array_get(objects, i))) {
+            return false;
         }
     }
-    return is_good &&
-           catalogue_load(features, rows, n, revision, arena, out, why, sizeof why) == OK;
+    return catalogue_load_objects(features, objects, revision, arena, out) == OK;
 }
 
 /* Returns the body of the last load at or before that revision. Such a body begins with its

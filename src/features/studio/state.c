@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/copy_catalogue.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/booking/demand.h"
@@ -33,11 +34,8 @@ static void replace(json_t **place, json_t *value)
 
 static bool load_catalogue(struct studio *studio, const json_t *copy)
 {
-    char why[128];
-    size_t n = 0;
-    const struct content_row *rows = copy_to_rows(copy, &studio->derived, &n);
-    return catalogue_load(studio->features, rows, n, studio->revision, &studio->derived,
-                          &studio->catalogue, why, sizeof why) == OK;
+    return copy_load_catalogue(studio->features, copy, studio->revision, &studio->derived,
+                               &studio->catalogue) == OK;
 }
 
 /* Half a step, such as an end before its start, makes none: then it goes without that. */
@@ -365,9 +363,7 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
 
 static void read_references(struct studio *studio, struct store *store)
 {
-    char why[128];
     uint64_t kinds = 0;
-    size_t n = 0;
     bool may_affect = false;
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
@@ -382,9 +378,8 @@ static void read_references(struct studio *studio, struct store *store)
     studio->demand =
         may_affect && is_hub(store) ? demand_read(store, studio->now, &studio->read) : NULL;
     if (studio->references != NULL || studio->demand != NULL) {
-        const struct content_row *rows = copy_to_rows(studio->base, &studio->read, &n);
-        if (catalogue_load(studio->features, rows, n, studio->revision, &studio->read,
-                           &studio->in_force, why, sizeof why) != OK) {
+        if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->read,
+                                &studio->in_force) != OK) {
             studio->references = NULL;
             studio->demand = NULL;
         }

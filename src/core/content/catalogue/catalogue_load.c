@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/part.h"
 
 /* Where the objects of one of the core's kinds go. */
@@ -62,7 +63,7 @@ static int compare_parsed(const void *a, const void *b)
 
 /* Fills parsed with the rows of known kinds, sorted; returns how many, each to be decref'd. */
 static size_t parse_rows(struct reader *reader, const struct content_row *rows, size_t n,
-                         struct parsed *parsed)
+                         const json_t *objects, struct parsed *parsed)
 {
     size_t len = 0;
     for (size_t i = 0; i < n; i++) {
@@ -72,7 +73,9 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
         }
         reader->kind = rows[i].kind;
         reader->id = rows[i].id;
-        json_t *object = json_loads(rows[i].json, JSON_REJECT_DUPLICATES, NULL);
+        json_t *object = objects != NULL
+                             ? json_incref(json_array_get(json_array_get(objects, i), 2))
+                             : json_loads(rows[i].json, JSON_REJECT_DUPLICATES, NULL);
         const char *id = json_string_value(json_object_get(object, "id"));
         if (id == NULL || strcmp(id, rows[i].id) != 0) {
             read_fail(reader, "the object", "a JSON object with the row's id");
@@ -271,14 +274,16 @@ static void check_ids(struct reader *reader, const struct parsed *parsed, size_t
     }
 }
 
-enum status catalogue_load(const struct mechanism *const *features, const struct content_row *rows,
-                           size_t n, int64_t revision, struct arena *arena, struct catalogue *out,
-                           char *why, size_t why_size)
+/* objects is NULL, or has the rows already parsed. */
+static enum status load_rows(const struct mechanism *const *features,
+                             const struct content_row *rows, size_t n, const json_t *objects,
+                             int64_t revision, struct arena *arena, struct catalogue *out,
+                             char *why, size_t why_size)
 {
     struct reader reader = {.arena = arena, .why = why, .why_size = why_size};
     struct catalogue catalogue = {.revision = revision, .features = features};
     struct parsed *parsed = xalloc(n * sizeof *parsed);
-    size_t len = parse_rows(&reader, rows, n, parsed);
+    size_t len = parse_rows(&reader, rows, n, objects, parsed);
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
     mark_used_photos(parsed, len, &catalogue);
@@ -304,4 +309,31 @@ enum status catalogue_load(const struct mechanism *const *features, const struct
     }
     *out = catalogue;
     return OK;
+}
+
+enum status catalogue_load(const struct mechanism *const *features, const struct content_row *rows,
+                           size_t n, int64_t revision, struct arena *arena, struct catalogue *out,
+                           char *why, size_t why_size)
+{
+    return load_rows(features, rows, n, NULL, revision, arena, out, why, why_size);
+}
+
+enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,
+                                   int64_t revision, struct arena *arena, struct catalogue *out)
+{
+    char why[256];
+    size_t n = json_array_size(objects);
+    struct content_row *rows = arena_array(arena, n, sizeof *rows);
+    for (size_t i = 0; i < n; i++) {
+        const json_t *row = json_array_get(objects, i);
+        rows[i].kind = arena_strdup(arena, json_string_value(json_array_get(row, 0)));
+        rows[i].id = arena_strdup(arena, json_string_value(json_array_get(row, 1)));
+        /* The catalogue keeps subjects as text. */
+        if (strcmp(rows[i].kind, content_kind_word(CONTENT_SUBJECT)) == 0) {
+            char *text = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
+            rows[i].json = arena_strdup(arena, text);
+            free(text);
+        }
+    }
+    return load_rows(features, rows, n, objects, revision, arena, out, why, sizeof why);
 }

@@ -3,21 +3,43 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/load/check.h"
 #include "core/content/load/trees.h"
 
-static void tell_mistake(void *ctx, struct place at, const char *text)
+enum { KNOWN_KEYS_MAX = 1021 };
+
+struct reading {
+    struct checker *checker;
+    const char *known_keys[KNOWN_KEYS_MAX]; /* keys that were found in the schema, by their hash */
+};
+
+static void tell_mistake(struct checker *checker, struct place at, const char *text)
 {
-    struct checker *checker = ctx;
     checker->has_unread = true;
     check_note(checker, CONTENT_ERROR, at, text);
 }
 
+static void on_mistake(void *ctx, struct place at, const char *text)
+{
+    const struct reading *reading = ctx;
+    tell_mistake(reading->checker, at, text);
+}
+
+/* This is asked several times for each line, and searching the whole schema is slow. */
 static bool is_key(void *ctx, const char *word)
 {
-    const struct checker *checker = ctx;
-    return schema_has_key(&checker->sections, word);
+    struct reading *reading = ctx;
+    const char **known = &reading->known_keys[hash_text(HASH_BEGIN, word) % KNOWN_KEYS_MAX];
+    if (*known != NULL && str_equal(*known, word)) {
+        return true;
+    }
+    bool is_found = schema_has_key(&reading->checker->sections, word);
+    if (is_found && *known == NULL) {
+        *known = arena_strdup(reading->checker->arena, word);
+    }
+    return is_found;
 }
 
 static const char *kind_word(enum content_kind kind)
@@ -56,13 +78,14 @@ static void fill_rows(struct arena *arena, const struct object **objects, size_t
 
 /* A file without a sign was cut off or never saved, and would take away all that it had; one of
  * remarks alone was emptied on purpose. */
-static void read_file(struct checker *checker, const struct content_file *file)
+static void read_file(struct reading *reading, const struct content_file *file)
 {
+    struct checker *checker = reading->checker;
     checker->file = file->path;
     checker->station = file->station;
     size_t errors = checker->errors;
     const char *text = NULL;
-    const struct yaml_reader reader = {checker, tell_mistake, checker->lang, is_key};
+    const struct yaml_reader reader = {reading, on_mistake, checker->lang, is_key};
     struct node *root = yaml_read(checker->arena, file->text, file->len, &reader, &text);
     if (root != NULL && !(root->kind == NODE_SCALAR && root->text[0] == '\0')) {
         check_file(checker, root);
@@ -100,8 +123,9 @@ static enum status make_rows(struct checker *checker, const struct content_row *
 static enum status read_all(struct checker *checker, const struct content_file *files, size_t n,
                             const struct content_row **rows, size_t *rows_len)
 {
+    struct reading reading = {.checker = checker};
     for (size_t i = 0; i < n; i++) {
-        read_file(checker, &files[i]);
+        read_file(&reading, &files[i]);
     }
     return make_rows(checker, rows, rows_len);
 }

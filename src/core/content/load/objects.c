@@ -21,14 +21,23 @@ json_t *content_object_of_row(const struct content_row *row)
     return object;
 }
 
-const char *content_object_to_row(const char *kind, const json_t *object, struct arena *arena)
+json_t *content_object_as_published(const char *kind, const json_t *object)
 {
+    if (!has_tiles(kind) && !str_equal(kind, "calendar")) {
+        return json_incref((json_t *)object);
+    }
     json_t *row = json_deep_copy(object);
     if (has_tiles(kind)) {
         menu_finish(row);
-    } else if (str_equal(kind, "calendar")) {
+    } else {
         calendar_finish(row);
     }
+    return row;
+}
+
+const char *content_object_to_row(const char *kind, const json_t *object, struct arena *arena)
+{
+    json_t *row = content_object_as_published(kind, object);
     char *text = json_dumps(row, JSON_COMPACT | JSON_SORT_KEYS);
     const char *kept = arena_strdup(arena, text);
     free(text);

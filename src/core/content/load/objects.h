@@ -11,7 +11,9 @@ struct json_t;
 
 /* A row's object for a copy; the caller owns it. NULL: the row is no JSON. */
 struct json_t *content_object_of_row(const struct content_row *row);
-/* And back, in canonical form, in the arena. */
+/* A copy's object as a row holds it. The caller owns a reference, and must not change it. */
+struct json_t *content_object_as_published(const char *kind, const struct json_t *object);
+/* The same as text, in canonical form, in the arena. */
 const char *content_object_to_row(const char *kind, const struct json_t *object,
                                   struct arena *arena);
 

@@ -1,0 +1,15 @@
+/* Loads a catalogue from content that is already parsed. Writing it as text and parsing it again
+ * would take most of the time. */
+#ifndef CORE_CONTENT_CATALOGUE_PARSED_H
+#define CORE_CONTENT_CATALOGUE_PARSED_H
+
+#include "core/content/catalogue/catalogue.h"
+
+struct json_t;
+
+/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes. */
+enum status catalogue_load_objects(const struct mechanism *const *features,
+                                   const struct json_t *objects, int64_t revision,
+                                   struct arena *arena, struct catalogue *out) MUST_CHECK;
+
+#endif

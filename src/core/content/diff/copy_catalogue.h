@@ -1,0 +1,12 @@
+/* The catalogue that a copy of the content (copy.h) would give if it were published. */
+#ifndef CORE_CONTENT_DIFF_COPY_CATALOGUE_H
+#define CORE_CONTENT_DIFF_COPY_CATALOGUE_H
+
+#include "core/content/catalogue/parsed.h"
+
+/* Returns ERR_PARSE and leaves out unchanged if an object is incomplete. */
+enum status copy_load_catalogue(const struct mechanism *const *features, const struct json_t *copy,
+                                int64_t revision, struct arena *arena,
+                                struct catalogue *out) MUST_CHECK;
+
+#endif
