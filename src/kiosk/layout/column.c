@@ -329,7 +329,9 @@ static void put_choices(struct column *column, struct box box, const struct choi
                         size_t n, int columns)
 {
     box.h = 0;
-    input_choices(&column->ui, box, choices, n, columns);
+    if (column->ui.list != NULL) {
+        input_choices(&column->ui, box, choices, n, columns);
+    }
     for (size_t i = 0; i < n; i++) {
         if (choices[i].tap.state == TAP_CHOSEN) {
             column->matter_page = column_page(column);

@@ -225,7 +225,7 @@ int input_choices(const struct ui *ui, struct box box, const struct choice *choi
     int share = box.h > 0 && rows > 0 ? (box.h - (rows - 1) * gap) / rows : 0;
     for (size_t from = 0; from < n; from += (size_t)n_columns) {
         int height = share;
-        for (int pass = 0; pass < 2; pass++) {
+        for (int pass = 0; pass < (ui->list != NULL ? 2 : 1); pass++) {
             for (int i = 0; i < n_columns && from + (size_t)i < n; i++) {
                 struct box at =
                     box_column((struct box){box.x, y, box.w, height}, i, n_columns, gap);
