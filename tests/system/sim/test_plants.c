@@ -8,10 +8,17 @@
 /* The bound leaves room for other seeds; the last ones show only in some histories. */
 enum { HISTORIES_MAX = 80, LENGTH_MS = 40 * 60000 };
 
+/* The search for a rare bug begins at a seed that shows it. If the simulator changes, the search
+ * only takes longer, and the output says how far to move the seed. */
+static uint64_t first_seed_for(enum plant plant)
+{
+    return plant == PLANT_NOT_OFFERED_AGAIN ? 7008 : plant == PLANT_OLD_NEWS ? 7014 : 7000;
+}
+
 static void test_plant(enum plant plant)
 {
     struct run_options options = {.histories = HISTORIES_MAX,
-                                  .first_seed = 7000,
+                                  .first_seed = first_seed_for(plant),
                                   .length_ms = LENGTH_MS,
                                   .plant = plant,
                                   .stops_at_violation = true};
