@@ -17,7 +17,7 @@ endfunction()
 # What long tests take from YIZHAN_OPTIMISED. The launcher builds this target without sanitizers.
 add_custom_target(optimised-for-tests)
 add_dependencies(optimised-for-tests run_screens soak-clocks test_names test_rates test_sim_plants
-  test_sim_vfs walk yizhan-demo-history yizhan-hub yizhan-kiosk yizhan-sim yizhanctl)
+  test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub yizhan-kiosk yizhan-sim yizhanctl)
 
 # Each folder with tests has a CMakeLists.txt of its own.
 file(GLOB_RECURSE subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)

@@ -7,6 +7,11 @@ endforeach()
 
 yizhan_test(test_upgrade SOURCES test_upgrade.c LINKS store_fixture)
 target_compile_definitions(test_upgrade PRIVATE _GNU_SOURCE KEPT="${CMAKE_CURRENT_BINARY_DIR}")
+# Under the sanitizers it is killed at every seventh step only.
+add_test(NAME test_upgrade_long COMMAND ${YIZHAN_OPTIMISED}/test_upgrade --every-step
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+yizhan_long_tests(test_upgrade_long)
+yizhan_test_seconds(30 test_upgrade_long)
 
 function(kept_test name script release)
   add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
