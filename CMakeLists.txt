@@ -35,6 +35,9 @@ endif()
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# python3 may be a version manager's wrapper script, which is slow to start.
+execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
+  OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
 foreach(pair
     "SDL:sdl2" "TTF:SDL2_ttf" "X11:x11" "XRANDR:xrandr" "FREETYPE:freetype2" "SQLITE:sqlite3"
     "QRENCODE:libqrencode" "CURL:libcurl" "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium"

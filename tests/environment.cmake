@@ -13,6 +13,7 @@ if("$ENV{TMPDIR}" STREQUAL "" AND IS_DIRECTORY /dev/shm)
 endif()
 
 # Freed memory is kept from use for the next 16 MB, not 256: new pages cost more than the checks.
-set(ENV{ASAN_OPTIONS} "quarantine_size_mb=16:$ENV{ASAN_OPTIONS}")
+# The check of C++'s one-definition rule finds nothing in C, and it slows every start.
+set(ENV{ASAN_OPTIONS} "quarantine_size_mb=16:detect_odr_violation=0:$ENV{ASAN_OPTIONS}")
 set(ENV{LSAN_OPTIONS}
   "print_suppressions=0:suppressions=${CMAKE_CURRENT_LIST_DIR}/support/lsan.supp:$ENV{LSAN_OPTIONS}")

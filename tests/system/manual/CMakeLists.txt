@@ -10,3 +10,4 @@ set_tests_properties(manual_commands PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 yizhan_long_tests(manual_editors manual_commands)
+yizhan_test_seconds(30 manual_editors)

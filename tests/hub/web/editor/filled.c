@@ -36,6 +36,10 @@ json_t *filled_read(const char *html, struct arena *arena)
     const char *select = "";
     for (const char *at = html; (at = strchr(at, '<')) != NULL && !str_starts(at, "</form>");
          at++) {
+        if (!str_starts(at, "<input") && !str_starts(at, "<option") && !str_starts(at, "<select") &&
+            !str_starts(at, "<textarea")) {
+            continue;
+        }
         const char *tag = arena_strndup(arena, at, strcspn(at, ">") + 1);
         const char *name = attribute(tag, "name", arena), *value = attribute(tag, "value", arena);
         const char *type = attribute(tag, "type", arena), *inside = at + strlen(tag);
