@@ -206,10 +206,11 @@ static void renumber(struct store *store, int64_t n, struct op *op, struct chain
 static bool renumber_next(struct store *store, struct chain_head *head, int64_t *after,
                           struct arena *arena)
 {
+    /* With the index on kiosk, each call would read and sort all ops. */
     struct query *query =
         db_query(store->db,
                  "SELECT n, id, kiosk, kind, wall, offset_s, revision, body, envelope_hash FROM op"
-                 " WHERE n > ?1 AND kiosk = ?2 ORDER BY n LIMIT 1",
+                 " WHERE n > ?1 AND +kiosk = ?2 ORDER BY n LIMIT 1",
                  "is", *after, head->kiosk);
     if (!query_next(query)) {
         return false;

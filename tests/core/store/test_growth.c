@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <sqlite3.h>
+
 #include "base/str.h"
 #include "core/domain/session.h"
 #include "core/store/feed.h"
@@ -178,8 +180,36 @@ static void test_unknown_due(void)
     world_stop(&world);
 }
 
+static int count_step(void *steps)
+{
+    ++*(int64_t *)steps;
+    return 0;
+}
+
+/* A restored kiosk numbers its ops anew. Twice as many ops take twice the work, not four times. */
+static void test_renumbering(void)
+{
+    struct world world;
+    char ticket[TICKET_SIZE];
+    int64_t steps[2] = {0};
+    world_start(&world, 1);
+    struct store *store = world.kiosks[0].store;
+    for (int round = 0; round < 2; round++) {
+        for (int i = 0; i < 60; i++) {
+            world.clock.wall += DAY_S;
+            world_file(&world.kiosks[0], ticket);
+        }
+        sqlite3_progress_handler(db_handle(store_db(store)), 1, count_step, &steps[round]);
+        CHECK_INT(outbox_new_life(store, 99 + round), OK);
+        sqlite3_progress_handler(db_handle(store_db(store)), 0, NULL, NULL);
+    }
+    CHECK(2 * steps[1] > 3 * steps[0] && 2 * steps[1] < 5 * steps[0]);
+    world_stop(&world);
+}
+
 int main(void)
 {
+    test_renumbering();
     test_leap();
     test_unknown_due();
     test_ten_weeks();
