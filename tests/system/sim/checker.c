@@ -493,6 +493,11 @@ void checker_conclude(struct world *world)
     }
     struct db *db = store_db(hub->ctl);
     checker_look(world);
+    scan_disks(world); /* before the indexes are written over free pages */
+    /* Without these, the checks would read all ops for each ticket. */
+    db_script(
+        db,
+        "CREATE INDEX checked_ticket ON op(ticket, kind); CREATE INDEX checked_kind ON op(kind)");
     check_sequences(world, db);
     check_contacts(world, db);
     check_told(world, db);
@@ -515,6 +520,7 @@ void checker_conclude(struct world *world)
                    "a note's time to be erased does not follow its request");
     messages_check(world);
     checker_things(world);
+    db_script(db, "DROP INDEX checked_ticket; DROP INDEX checked_kind");
     checker_agree(world);
     scan_disks(world);
     bool same = false;
