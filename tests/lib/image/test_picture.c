@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include <jpeglib.h>
+#include <png.h>
 #include <zlib.h>
 
 #include "base/arena.h"
@@ -278,6 +279,25 @@ static void test_sixteen_bits(void)
     picture_fini(&picture);
 }
 
+/* Drawing programs save a plan with few colours as indexes into a palette. */
+static void test_palette(void)
+{
+    const uint32_t palette[] = {red, green, blue, grey};
+    const unsigned char indexes[] = {0, 1, 2, 3};
+    unsigned char png[256];
+    png_alloc_size_t len = sizeof png;
+    png_image image = {.version = PNG_IMAGE_VERSION,
+                       .width = 2,
+                       .height = 2,
+                       .format = PNG_FORMAT_BGRA_COLORMAP,
+                       .colormap_entries = 4};
+    struct picture picture;
+    CHECK(png_image_write_to_memory(&image, png, &len, 0, indexes, 0, palette));
+    CHECK_INT(picture_read(png, len, 2, &picture), OK);
+    check_quarters(&picture, 2, 2, palette);
+    picture_fini(&picture);
+}
+
 int main(void)
 {
     test_both_kinds();
@@ -287,6 +307,7 @@ int main(void)
     test_giant();
     test_photo();
     test_sixteen_bits();
+    test_palette();
     test_ink();
     return check_done();
 }
