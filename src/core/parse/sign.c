@@ -14,7 +14,7 @@ uint32_t sign_meant(uint32_t point)
         {0x3000, 0x3000, ' '}, {0x3001, 0x3001, ','}, {0x3002, 0x3002, '.'}, {0x3010, 0x3010, '['},
         {0x3011, 0x3011, ']'}, {0xFE55, 0xFE55, ':'},
     };
-    if (point < 0x80 || (point > 0x3011 && point < 0xFE55)) {
+    if (point < 0x80 || (point >= 0x4E00 && point <= 0x9FFF)) {
         return point; /* ASCII and Chinese characters, which are nearly all of a file */
     }
     if (point >= FULL_WIDTH_FIRST && point <= FULL_WIDTH_LAST) {

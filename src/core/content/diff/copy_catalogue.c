@@ -15,8 +15,12 @@ enum status copy_load_catalogue(const struct mechanism *const *features, const j
     {
         size_t len = strcspn(name, "/");
         const char *kind = arena_strndup(arena, name, len);
-        json_array_append_new(objects, json_pack("[sso]", kind, name + len + 1,
-                                                 content_object_as_published(kind, object)));
+        json_t *row =
+            json_pack("[sso]", kind, name + len + 1, content_object_as_published(kind, object));
+        if (json_array_append_new(objects, row) != 0) {
+            json_decref(objects);
+            return ERR_PARSE;
+        }
     }
     enum status status = catalogue_load_objects(features, objects, revision, arena, out);
     json_decref(objects);
