@@ -59,8 +59,23 @@ class FailoverTest(StageTest):
     def wait_standing_by(self, hub):
         wait_until(lambda: self.health(hub).startswith("standing by"), "a hub to stand by")
 
+    def open_review(self, kiosk):
+        """The notice that a kiosk is offline moves the list, so a tap at that moment can miss."""
+        def link_changes():
+            return len(re.findall("sync: (online|offline)", Path(kiosk.log).read_text()))
+
+        before = link_changes()
+        kiosk.small_table()
+        tree = kiosk.tap(kiosk.tree().ids("session.small.")[0])
+        if not (tree.has("session.book") and "小桌会" in tree.text()) and link_changes() > before:
+            kiosk.end_visit()
+            kiosk.small_table()
+            kiosk.tap(kiosk.tree().ids("session.small.")[0])
+        kiosk.tap("session.book")
+
     def book(self, kiosk):
-        kiosk.book_small_table()
+        self.open_review(kiosk)
+        self.assertEqual(kiosk.tap("submit").screen, "result")
         self.tickets.append(kiosk.slips()[-1].qr_texts()[0].split("/T/")[1][:10])
         kiosk.end_visit()
 
