@@ -27,6 +27,8 @@ TEMPLATES = {
     "staff_alarm_short_call": "${station}有紧急情况，${what}。请马上到工作群或值班台接单。",
     "staff_alarm_over": "${station}通知过您的紧急情况（${what}）有了新消息：${state}。详情请看工作群或值班台。",
     "staff_news": "${station}有${count}条待办需要您处理，请到值班台查看。",
+    "staff_door": "${station}有居民敲门不应。请马上联系家属，到${deadline}还没有消息就打110。详情请看工作群或值班台。",
+    "staff_door_call": "${station}有居民敲门不应。请马上联系家属，到${deadline}还没有消息就报警。",
     "request_taken": "您在驿站登记的“${what}”已有工作人员受理，进度可向驿站查询。",
     "visit_agreed": "您在驿站登记的“${what}”已约好时间：${date}的${from}至${until}。",
     "request_done": "您在驿站登记的“${what}”已办完。如果还没办好，请告诉驿站。",

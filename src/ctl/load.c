@@ -62,6 +62,10 @@ static int submit(struct publishing *publishing, void *ctx, bool is_trial)
     if (status == OK) {
         return EXIT_SUCCESS;
     }
+    if (status == ERR_CONFLICT) {
+        return publishing_fail(publishing,
+                               SAY(publishing, MSG_LOAD_CARE_ALERT_OPEN, loading->what));
+    }
     if (status != ERR_PARSE) {
         return publishing_fail(
             publishing, SAY(publishing, MSG_LOAD_CANNOT_STORE, loading->what, status_text(status)));

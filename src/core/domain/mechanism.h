@@ -9,6 +9,7 @@
 struct application;
 struct arena;
 struct buf;
+struct catalogue;
 struct catalogue_part;
 struct charge_row;
 struct content_row;
@@ -62,6 +63,8 @@ struct mechanism {
     /* Hub: a channel or a staff phone number was added or removed, or a channel began or stopped
      * failing. */
     void (*channels_changed)(struct store *store, instant now);
+    /* Hub: sets the verdict if a load may not put this content in force. */
+    void (*judge_load)(struct application *a, const struct catalogue *next);
     /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */
     void (*describe_request)(struct store *store, const char *ticket,
                              const struct request_kind *kind, struct buf *out);

@@ -345,7 +345,10 @@ static enum status submit(struct store *store, const struct buf *objects,
     buf_putc(&body, '}');
     enum status status = store_submit(store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict);
     buf_fini(&body);
-    return status == OK && verdict.code != VERDICT_ACCEPTED ? ERR_PARSE : status;
+    if (status != OK || verdict.code == VERDICT_ACCEPTED) {
+        return status;
+    }
+    return verdict.reason == REASON_CARE_ALERT_OPEN ? ERR_CONFLICT : ERR_PARSE;
 }
 
 enum status revision_follow(struct store *store)

@@ -39,7 +39,7 @@ bool revision_find_clash(struct store *store, const struct content_row *rows, si
  * in force. removed: a station that goes although the rows do not have it; NULL: none does.
  * *out: the revision in force afterwards; a new one is the UTC second, or the last plus one where
  * that is more. ERR_PARSE: the rows are refused as a whole, for a clash or for what other stations
- * need of them; else the store's failures. */
+ * need of them. ERR_CONFLICT: they would end an open care alert. Else the store's failures. */
 enum status revision_publish(struct store *store, const struct content_row *rows, size_t n,
                              const char *removed, int64_t *out) MUST_CHECK;
 

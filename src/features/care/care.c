@@ -1,8 +1,10 @@
 #include "features/care/care.h"
 
+#include "core/store/internal.h"
 #include "features/care/content.h"
 #include "features/care/entry.h"
 #include "features/care/pages.h"
+#include "features/care/standing.h"
 
 enum care_escape care_escape_of(struct store *store, const char *person)
 {
@@ -10,6 +12,14 @@ enum care_escape care_escape_of(struct store *store, const char *person)
     return !care_file_find(store, person, &file) || file.is_over ? CARE_NO_FILE
            : file.is_carried                                     ? CARE_CARRY
                                                                  : CARE_CALL;
+}
+
+/* Publications need no such guard, because only a load changes a station's care. */
+static void judge_load(struct application *a, const struct catalogue *next)
+{
+    if (care_would_lose_alert(a->store, next, a->judged_at)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_CARE_ALERT_OPEN);
+    }
 }
 
 static const struct op_row ops[] = {
@@ -47,4 +57,5 @@ const struct mechanism mechanism_care = {.schema = &care_schema,
                                          .charges = &care_charges,
                                          .ledger = &care_ledger,
                                          .follow = care_entry_follow,
+                                         .judge_load = judge_load,
                                          .heard = care_file_heard};

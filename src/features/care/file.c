@@ -121,16 +121,18 @@ static enum reason why_not_begin(struct application *a, const struct care_file *
                                                                             : REASON_NONE;
 }
 
-/* Closing the file, or stopping a kind that watches for signs of life, would end an open alert. */
+/* Closing the file, or stopping a kind that watches for signs of life, would end an open alert.
+ * A kind that the content has lost may be such a one. */
 static enum reason why_not_end(struct application *a, const struct care_file *file)
 {
     struct care_standing standing;
     care_stand(a->store, file, a->judged_at, &standing);
-    bool ends_watch = a->kind == OP_CARE_CLOSE;
-    for (size_t i = 0; i < standing.dues_len; i++) {
+    bool ends_watch = true;
+    for (size_t i = 0; a->kind == OP_CARE_STOP && i < standing.dues_len; i++) {
         const struct care_kind *kind = standing.dues[i].kind;
-        ends_watch = ends_watch || (str_equal(kind->id, row_text(a->body.json, "care")) &&
-                                    (kind->way == CARE_BY_CALL || kind->way == CARE_BY_CURTAIN));
+        if (str_equal(kind->id, row_text(a->body.json, "care"))) {
+            ends_watch = kind->way == CARE_BY_CALL || kind->way == CARE_BY_CURTAIN;
+        }
     }
     return standing.alert != CARE_CALM && ends_watch ? REASON_CARE_ALERT_OPEN : REASON_NONE;
 }

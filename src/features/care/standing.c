@@ -123,14 +123,21 @@ static void count_look(struct tally *tally, const struct entry *entry)
                                                    : 0;
 }
 
+/* The way of a lost kind is not known. It may have been this one, so its entries still count. */
+static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
+{
+    const struct care_due *watch = care_due_by(standing, entry->way);
+    return (watch != NULL && entry->day >= watch->since) ||
+           (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
+}
+
 static void count_entry(struct tally *tally, const struct entry *entry)
 {
     bool is_resting = entry->day < tally->rests_until;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
         tally->out->dues[i].day = next_due(&tally->out->dues[i], entry, is_resting);
     }
-    const struct care_due *watch = care_due_by(tally->out, entry->way);
-    bool is_watched = watch != NULL && entry->day >= watch->since && !is_resting;
+    bool is_watched = is_in_watch(tally->out, entry) && !is_resting;
     switch (entry->result) {
     case CARE_OPEN:
     case CARE_SHUT:
@@ -163,10 +170,8 @@ static void count_entry(struct tally *tally, const struct entry *entry)
 /* ---- reading ---- */
 
 static void read_rhythms(struct store *store, const struct care_file *file,
-                         struct care_standing *out)
+                         const struct care_plan *plan, struct care_standing *out)
 {
-    const struct care_plan *plan =
-        catalogue_find_care(store_catalogue_locked(store), file->person.station);
     struct care_due all[CARE_KINDS_MAX] = {0};
     struct query *query =
         db_query(store->db, "SELECT kind, since, consent FROM care_rhythm WHERE person = ?1", "s",
@@ -179,6 +184,8 @@ static void read_rhythms(struct store *store, const struct care_file *file,
             due->since = due->day = (day_number)query_int(query, 1);
             str_copy(due->consent, sizeof due->consent, query_text(query, 2));
         } else {
+            day_number since = (day_number)query_int(query, 1);
+            out->lost_since = out->lost[0] != '\0' ? least(out->lost_since, since) : since;
             str_copy(out->lost, sizeof out->lost, query_text(query, 0));
         }
     }
@@ -288,17 +295,19 @@ static instant find_knock(const struct tally *tally, instant silent_at)
     return tally->out->alert != CARE_CALM && counts ? knock->at : 0;
 }
 
-void care_stand(struct store *store, const struct care_file *file, instant now,
-                struct care_standing *out)
+static void stand_under(struct store *store, const struct care_file *file,
+                        const struct care_plan *plan, instant now, struct care_standing *out)
 {
     struct tally tally = {.out = out};
     *out = (struct care_standing){.alert = CARE_CALM};
     if (!file->is_over) {
-        read_rhythms(store, file, out);
+        read_rhythms(store, file, plan, out);
     }
     instant silent_at = find_silence(store, file);
     bool lacks_sign = silent_at != 0;
-    if (out->dues_len == 0 && !lacks_sign) {
+    /* Without a plan there is no page on which an alert of a lost kind could be settled. */
+    bool has_lost = plan != NULL && out->lost[0] != '\0';
+    if (out->dues_len == 0 && !has_lost && !lacks_sign) {
         return;
     }
     read_entries(store, &file->person, day_of_instant(now), &tally);
@@ -315,6 +324,43 @@ void care_stand(struct store *store, const struct care_file *file, instant now,
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
+}
+
+void care_stand(struct store *store, const struct care_file *file, instant now,
+                struct care_standing *out)
+{
+    stand_under(store, file,
+                catalogue_find_care(store_catalogue_locked(store), file->person.station), now, out);
+}
+
+static bool would_lose(struct store *store, const struct care_file *file,
+                       const struct care_plan *next, instant now)
+{
+    struct care_standing before, after;
+    care_stand(store, file, now, &before);
+    if (before.alert == CARE_CALM) {
+        return false;
+    }
+    stand_under(store, file, next, now, &after);
+    return next == NULL || after.alert == CARE_CALM ||
+           (before.knocked_at != 0 && after.knocked_at == 0);
+}
+
+bool care_would_lose_alert(struct store *store, const struct catalogue *next, instant now)
+{
+    const struct catalogue *current = store_catalogue_locked(store);
+    struct arena arena = {0};
+    bool would = false;
+    for (size_t i = 0; current != NULL && !would && i < catalogue_len(current, CONTENT_CARE); i++) {
+        const char *station = catalogue_care_plans(current)[i].station;
+        struct care_files files = care_files_of(store, station, false, &arena);
+        for (size_t k = 0; !would && k < files.n; k++) {
+            would = would_lose(store, &files.all[k], catalogue_find_care(next, station), now);
+        }
+        arena_reset(&arena);
+    }
+    arena_fini(&arena);
+    return would;
 }
 
 const struct care_due *care_due_by(const struct care_standing *standing, enum care_way way)

@@ -53,6 +53,7 @@ struct care_standing {
     size_t dues_len; /* in the order of content; none of a file that is over */
     /* One of their kinds that content no longer has, or only with a consent that they lack. */
     char lost[CONTENT_ID_SIZE];
+    day_number lost_since; /* when the first of such kinds was agreed */
     enum care_alert alert;
     instant knocked_at; /* the last unanswered door since the alert began, or 0 */
     bool is_unseen;     /* nobody has looked at the curtain in time */
@@ -60,6 +61,9 @@ struct care_standing {
 
 void care_stand(struct store *store, const struct care_file *file, instant now,
                 struct care_standing *out);
+/* Whether putting this content in force would end an open alert, forget its unanswered door, or
+ * remove the pages on which staff settle it. */
+bool care_would_lose_alert(struct store *store, const struct catalogue *next, instant now);
 /* Of the kinds that are done in this way the one that is due first; NULL: they have none. */
 const struct care_due *care_due_by(const struct care_standing *standing, enum care_way way);
 

@@ -368,6 +368,20 @@ static const char *say_waited(const struct message_context *context,
                     text_number(context->arena, is_long ? (context->now - at) / HOUR_S : minutes));
 }
 
+/* The usual text says that nobody has taken the matter. That is true of the call for help, but not
+ * of the alert, so a channel without the door's own template names the former. */
+static void add_door(const struct message_context *context, const struct incident *incident,
+                     json_t *pairs)
+{
+    const char *deadline = context->now < incident->due_at
+                               ? text_clock(context->arena, incident->due_at)
+                               : text_get(LANG_ZH, MSG_DOOR_TEXTS_NOW);
+    json_array_append_new(pairs, json_pack("[s, s]", "rather", "staff_door"));
+    json_array_append_new(pairs, json_pack("[s, s]", "deadline", deadline));
+    json_array_append_new(
+        pairs, json_pack("[s, s]", "written", text_get(LANG_ZH, MSG_DOOR_TEXTS_HELP_WANTED)));
+}
+
 const char *message_alarm_variables(const struct message_context *context,
                                     const struct incident *incident, instant began_at)
 {
@@ -379,11 +393,14 @@ const char *message_alarm_variables(const struct message_context *context,
     const char *what = gist.lead[0] != '\0' ? gist.lead : text_in(incident->title, LANG_ZH);
     /* An emergency call is at the station, which is named already. */
     const char *where = str_equal(incident->kind, "sos") ? "" : text_in(gist.place, LANG_ZH);
-    return message_dump(context,
-                        json_pack("[[s, s], [s, s], [s, s], [s, s], [s, s], [s, s]]", "station",
-                                  shorten(context, message_station_name(context, LANG_ZH)), "time",
-                                  time, "what", shorten(context, what), "kind", gist.kind, "where",
-                                  where, "waited", say_waited(context, incident, at, began_at)));
+    json_t *pairs = json_pack("[[s, s], [s, s], [s, s], [s, s], [s, s], [s, s]]", "station",
+                              shorten(context, message_station_name(context, LANG_ZH)), "time",
+                              time, "what", shorten(context, what), "kind", gist.kind, "where",
+                              where, "waited", say_waited(context, incident, at, began_at));
+    if (incident->doors > 0) {
+        add_door(context, incident, pairs);
+    }
+    return message_dump(context, pairs);
 }
 
 const char *message_news_variables(const struct message_context *context, int64_t count)

@@ -53,7 +53,7 @@ struct message message_of_round(const struct message_context *context,
 struct message message_of_end(const struct message_context *context,
                               const struct incident *incident, const struct message_round *round);
 
-/* The variables of the templates staff_alarm and staff_alarm_call, and of staff_news. */
+/* The variables of the templates staff_alarm and staff_door with their calls, and of staff_news. */
 const char *message_alarm_variables(const struct message_context *context,
                                     const struct incident *incident, instant began_at);
 const char *message_news_variables(const struct message_context *context, int64_t count);

@@ -339,7 +339,7 @@ static bool has_turn(struct claim *claim, const struct channel *channel, struct 
     row->target = pace_phone_target(claim->keys, &row->message, claim->arena);
     struct phone_request request = {row->id,  row->target,      row->topic,
                                     row->ref, row->message.way, row->priority};
-    if (pace_phone_is_double(claim->store, &request)) {
+    if (pace_phone_is_double(claim->store, &request, claim->now)) {
         rows_finish(claim->store, row->id, NOTIFICATION_WITHDRAWN, NOTIFICATION_SAME_PHONE,
                     claim->now);
         rows_announce(claim->store, row->id, claim->now);
@@ -384,7 +384,13 @@ static bool prepare(struct claim *claim, const struct channel *channel, struct r
             row->priority == NOTIFICATION_ALARM || row->priority == NOTIFICATION_DRILL;
         return !messaging_kind_is_provider(channel->kind) || fail(claim, row, "removed");
     }
-    row->template_name = choose_template(claim, channel, row->template_name);
+    const char *preferred =
+        variables_preferred_template(row->variables, row->message.way, claim->arena);
+    bool has_preferred =
+        preferred != NULL && channel_template_id(claim->store, channel->id, row->message.way,
+                                                 preferred, claim->arena) != NULL;
+    row->template_name =
+        has_preferred ? preferred : choose_template(claim, channel, row->template_name);
     row->message.template_id = channel_template_id(claim->store, channel->id, row->message.way,
                                                    row->template_name, claim->arena);
     if (row->message.template_id == NULL) {

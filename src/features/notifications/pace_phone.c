@@ -4,6 +4,7 @@
 #include "core/crypto/phone_mark.h"
 #include "features/notifications/code_text.h"
 #include "features/notifications/pace.h"
+#include "features/notifications/variables.h"
 
 enum {
     COUNTED_S = DAY_S + MINUTE_S,
@@ -31,28 +32,40 @@ void channel_count_message(struct store *store, const struct hub_keys *keys,
 }
 
 /* The requests to the phone ?1 for other rows than ?2 that are about the record ?3, ?4. */
-#define TRIES_ABOUT_RECORD                                                                         \
-    "SELECT 1 FROM channel_try t JOIN notification n ON n.id = t.notification"                     \
-    " WHERE t.target = ?1 AND t.target <> '' AND n.id <> ?2 AND n.topic = ?3 AND n.ref = ?4"
+#define TRIES "channel_try t JOIN notification n ON n.id = t.notification"
+#define ARE_ABOUT_RECORD                                                                           \
+    "t.target = ?1 AND t.target <> '' AND n.id <> ?2 AND n.topic = ?3 AND n.ref = ?4"
 
-bool pace_phone_is_double(struct store *store, const struct phone_request *request)
+/* The other row may have been queued together with this one and sent long before it. It may also
+ * have been queued much earlier and sent just now. */
+bool pace_phone_is_double(struct store *store, const struct phone_request *request, instant now)
 {
-    return notification_is_pressing(request->priority) &&
-           db_int(store->db, 0,
-                  TRIES_ABOUT_RECORD
-                  " AND EXISTS (SELECT 1 FROM notification m WHERE m.id = ?2"
-                  "  AND m.template = n.template AND m.variables = n.variables"
-                  "  AND (m.member <> n.member OR m.public_phone <> n.public_phone)"
-                  "  AND n.created_at > m.created_at - ?5) LIMIT 1",
-                  "sissi", request->target, request->row, request->topic, request->ref,
-                  (int64_t)DOUBLE_S) != 0;
+    if (str_equal(request->topic, CHANNEL_TEST_TOPIC)) {
+        return false;
+    }
+    struct arena scratch = {0};
+    bool is_double = false;
+    struct query *query = db_query(
+        store->db,
+        "SELECT n.variables, m.variables FROM " TRIES " JOIN notification m ON m.id = ?2"
+        " WHERE " ARE_ABOUT_RECORD " AND m.template = n.template"
+        " AND (m.member <> n.member OR m.public_phone <> n.public_phone)"
+        " AND (n.created_at > m.created_at - ?5 OR (n.state <> 'failed' AND t.at BETWEEN ?6 AND ?7))",
+        "sissiii", request->target, request->row, request->topic, request->ref, (int64_t)DOUBLE_S,
+        now - MINUTE_S, now);
+    while (!is_double && query_next(query)) {
+        is_double = variables_say_the_same(query_text(query, 0), query_text(query, 1), &scratch);
+    }
+    query_end(query);
+    arena_fini(&scratch);
+    return is_double;
 }
 
 static bool is_first_of_alarm(struct store *store, const struct phone_request *request)
 {
     return request->priority == NOTIFICATION_ALARM &&
-           db_int(store->db, 0, TRIES_ABOUT_RECORD " LIMIT 1", "siss", request->target,
-                  request->row, request->topic, request->ref) == 0;
+           db_int(store->db, 0, "SELECT 1 FROM " TRIES " WHERE " ARE_ABOUT_RECORD " LIMIT 1",
+                  "siss", request->target, request->row, request->topic, request->ref) == 0;
 }
 
 struct history {

@@ -21,8 +21,8 @@ struct phone_turn {
 /* The way and a mark of the number, under which its requests are stored. */
 const char *pace_phone_target(const struct hub_keys *keys, const struct messaging_message *message,
                               struct arena *arena);
-/* Whether the same words have just gone to this number for somebody else. */
-bool pace_phone_is_double(struct store *store, const struct phone_request *request);
+/* Whether the same news has just gone to this number in another of its roles. */
+bool pace_phone_is_double(struct store *store, const struct phone_request *request, instant now);
 /* When this channel may send it. */
 struct phone_turn pace_phone_find_turn(struct store *store, const struct channel *channel,
                                        const struct phone_request *request, instant now);

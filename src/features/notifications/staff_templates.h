@@ -8,6 +8,8 @@
     X(STAFF_ALARM_SHORT_CALL, "staff_alarm_short_call", "station what")                            \
     X(STAFF_ALARM_CALL, "staff_alarm_call", "station time what")                                   \
     X(STAFF_ALARM_OVER, "staff_alarm_over", "station what state")                                  \
-    X(STAFF_NEWS, "staff_news", "station count")
+    X(STAFF_NEWS, "staff_news", "station count")                                                   \
+    X(STAFF_DOOR, "staff_door", "station deadline")                                                \
+    X(STAFF_DOOR_CALL, "staff_door_call", "station deadline")
 
 #endif

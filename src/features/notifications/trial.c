@@ -25,7 +25,8 @@ const struct message_template *trial_template(struct store *store, const char *c
 /* A provider may check that a variable looks like the time, date or number it was approved for. */
 static const char *sample_value(const char *name, instant now, struct arena *arena)
 {
-    if (str_equal(name, "time") || str_equal(name, "from") || str_equal(name, "until")) {
+    if (str_equal(name, "time") || str_equal(name, "from") || str_equal(name, "until") ||
+        str_equal(name, "deadline")) {
         return text_clock(arena, now);
     }
     if (str_equal(name, "date") || str_equal(name, "old")) {

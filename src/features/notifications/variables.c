@@ -45,7 +45,8 @@ static const char *find(const struct given *given, const char *name)
 static const char *say_what(const struct given *given, enum messaging_way way)
 {
     static const char *const parts[] = {"kind", "where", "waited"};
-    const char *what = find(given, "what"), *tail = "";
+    const char *written = way == MESSAGING_TEXT ? find(given, "written") : "";
+    const char *what = written[0] != '\0' ? written : find(given, "what"), *tail = "";
     for (size_t i = sizeof parts / sizeof parts[0]; i-- > 0;) {
         const char *part = find(given, parts[i]);
         const char *longer = arena_printf(
@@ -92,4 +93,25 @@ void variables_fill(const struct message_template *template, const char *json, s
             (struct messaging_variable){name, find_value(&given, name, message->way)};
         at += strlen(name);
     }
+}
+
+const char *variables_preferred_template(const char *json, enum messaging_way way,
+                                         struct arena *arena)
+{
+    struct given given = read_given(json, arena);
+    const char *name = find(&given, "rather");
+    return name[0] != '\0' ? arena_printf(arena, "%s%s", name, way == MESSAGING_CALL ? "_call" : "")
+                           : NULL;
+}
+
+bool variables_say_the_same(const char *first_json, const char *second_json, struct arena *arena)
+{
+    struct given first = read_given(first_json, arena), second = read_given(second_json, arena);
+    bool is_same = first.n == second.n;
+    for (size_t i = 0; is_same && i < first.n; i++) {
+        const struct messaging_variable *pair = &first.pairs[i];
+        is_same =
+            str_equal(pair->name, "waited") || str_equal(pair->value, find(&second, pair->name));
+    }
+    return is_same;
 }

@@ -7,8 +7,14 @@
 
 /* `json` is [["name","value"],…]. Without a template, the message gets these pairs as they are.
  * `what` takes in "kind", "where" and "waited", as far as it has room. `when` is the date with
- * the time. */
+ * the time. In a text, "written" takes the place of `what`. */
 void variables_fill(const struct message_template *template, const char *json, struct arena *arena,
                     struct messaging_message *message);
+/* "rather" names an optional template that says it better than the one under which the message is
+ * queued. Returns its name for this way, or NULL. */
+const char *variables_preferred_template(const char *json, enum messaging_way way,
+                                         struct arena *arena);
+/* Whether they differ at most in how long the matter has been waiting. */
+bool variables_say_the_same(const char *first_json, const char *second_json, struct arena *arena);
 
 #endif

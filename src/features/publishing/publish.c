@@ -149,11 +149,17 @@ static void publish_judge(struct application *a)
     const json_t *objects = json_object_get(a->body.json, "objects");
     struct arena arena = {0};
     struct catalogue catalogue;
+    const struct mechanism *const *features = a->store->mechanisms;
     if (json_is_array(objects) &&
-        rows_load(a->store->mechanisms, objects, a->body.revision, &arena, &catalogue)) {
+        rows_load(features, objects, a->body.revision, &arena, &catalogue)) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
+    }
+    for (size_t m = 0; a->verdict.code == VERDICT_ACCEPTED && features[m] != NULL; m++) {
+        if (features[m]->judge_load != NULL) {
+            features[m]->judge_load(a, &catalogue);
+        }
     }
     arena_fini(&arena);
 }

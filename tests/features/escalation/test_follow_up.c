@@ -315,6 +315,7 @@ static void start_at_door(struct stage *stage, char person[PERSON_ID_SIZE])
     CHECK(stage_has_said(stage, "【敲门没开】") && !stage_has_said(stage, "有人接了"));
     CHECK(stage_has_said(stage, "9:35 前还没有消息，就打 110"));
     CHECK(!stage_has_said(stage, "马上去看看"));
+    CHECK(stage_has_said(stage, "what=居民敲门不应") && stage_has_said(stage, "what=敲门不应求援"));
 }
 
 static void test_a_door_is_not_answered(void)
@@ -332,6 +333,32 @@ static void test_a_door_is_not_answered(void)
     stage_enter_care(&stage, person, "visit", "seen");
     CHECK_SENT(&stage, "robot care.closed, " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE) ", " TEXT(
                            LIU_MOBILE));
+    stage_stop(&stage);
+}
+
+static void test_the_door_has_its_own_templates(void)
+{
+    static const struct channel_template templates[] = {{MESSAGING_TEXT, "staff_door", "T5"},
+                                                        {MESSAGING_CALL, "staff_door_call", "T6"}};
+    struct channel_setup setup = {.id = "phones", .templates = templates, .templates_len = 2};
+    struct stage stage;
+    struct verdict verdict;
+    char person[PERSON_ID_SIZE];
+    start(&stage);
+    CHECK_INT(channel_set_templates(stage.world.hub.store, &setup, &verdict), OK);
+    stage_add_resident(&stage, person);
+    stage_leap(&stage, 1, 9);
+    stage_enter_care(&stage, person, "call", "unanswered");
+    CHECK(stage_has_said(&stage, "what=") && !stage_has_said(&stage, "deadline="));
+    stage_pass(&stage, 5 * MINUTE_S);
+    stage_clear(&stage);
+    stage_enter_care(&stage, person, "visit", "no_answer");
+    CHECK_SENT(&stage, CALL(HEAD_MOBILE) ", " CALL(LIU_MOBILE) ", robot care.escalated, " TEXT(
+                           HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
+    CHECK(stage_has_said(&stage, "deadline=9:35") && !stage_has_said(&stage, "what="));
+    stage_clear(&stage);
+    stage_pass(&stage, 30 * MINUTE_S);
+    CHECK(stage_has_said(&stage, "deadline=现在") && !stage_has_said(&stage, "what="));
     stage_stop(&stage);
 }
 
@@ -376,6 +403,7 @@ int main(void)
     test_a_danger_is_taken_at_night_and_left();
     test_an_alarm_from_before_the_first_channel();
     test_a_door_is_not_answered();
+    test_the_door_has_its_own_templates();
     test_another_alert_does_not_wait_for_that_door();
     test_she_is_away_until_tomorrow();
     return check_done();

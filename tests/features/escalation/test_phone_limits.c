@@ -144,6 +144,47 @@ static void test_one_number_in_two_roles(void)
     stage_stop(&stage);
 }
 
+/* Liu's number is entered while the round is under way, so her text is queued later. */
+static void test_a_second_role_begins_later(int later_s, int texts)
+{
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start(&stage, MESSAGING_ALIYUN);
+    raise_sos(&stage, id);
+    stage_pass(&stage, later_s);
+    stage_set_phone(&stage, "liu", DUTY_MOBILE);
+    stage_sync(&stage);
+    stage_pass(&stage, 70);
+    CHECK_INT(count(&stage, TEXT(DUTY_MOBILE)), texts);
+    stage_stop(&stage);
+}
+
+static void test_routine_news_for_two_roles(void)
+{
+    static const char *const members[] = {"head", "liu"};
+    struct stage stage;
+    start(&stage, MESSAGING_ALIYUN);
+    stage_set_phone(&stage, "liu", HEAD_MOBILE);
+    struct store *hub = stage.world.hub.store;
+    CHECK_INT(store_begin(hub), OK);
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
+        struct notification text = {.key = members[i],
+                                    .station = "demo",
+                                    .topic = "staff_news",
+                                    .ref = "demo",
+                                    .priority = NOTIFICATION_ROUTINE,
+                                    .way = MESSAGING_TEXT,
+                                    .member = members[i],
+                                    .template_name = "staff_news",
+                                    .variables_json = "[[\"count\",\"1\"]]"};
+        CHECK_INT(notification_add(hub, &text, stage.world.clock.wall), 1);
+    }
+    CHECK_INT(store_commit(hub), OK);
+    stage_pass(&stage, 2 * MINUTE_S);
+    CHECK_SENT(&stage, TEXT(HEAD_MOBILE));
+    stage_stop(&stage);
+}
+
 static void test_clutter_waits_for_the_morning(void)
 {
     struct stage stage;
@@ -283,6 +324,10 @@ int main(void)
     test_tencents_only_call_of_the_night();
     test_another_provider_has_calls_left();
     test_one_number_in_two_roles();
+    test_a_second_role_begins_later(45, 1);
+    test_a_second_role_begins_later(60, 1); /* Its text also says how long the alarm has waited. */
+    test_a_second_role_begins_later(90, 2);
+    test_routine_news_for_two_roles();
     test_clutter_waits_for_the_morning();
     test_an_untaken_alarm_does_not_pester();
     test_the_provider_refuses_a_phone();

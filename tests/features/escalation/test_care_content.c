@@ -1,0 +1,133 @@
+/* A change of the content ends no care alert. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/revision.h"
+#include "features/care/standing.h"
+#include "features/escalation/stage.h"
+#include "support/check.h"
+
+struct scene {
+    struct stage stage;
+    char person[PERSON_ID_SIZE];
+};
+
+/* It is Wednesday at 09:00, and her call is due by 10:00. */
+static void start(struct scene *scene)
+{
+    stage_start(&scene->stage, ",'mute':['kiosk']");
+    stage_add_channel(&scene->stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_resident(&scene->stage, scene->person);
+    stage_leap(&scene->stage, 1, 9);
+}
+
+/* Loads the content with `to` in place of `from` in the station's care; with NULL, without it. */
+static enum status load(struct scene *scene, const char *from, const char *to)
+{
+    struct store *hub = scene->stage.world.hub.store;
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    size_t n = store_content(hub, "", &arena, &rows), kept = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct content_row row = rows[i];
+        bool is_care = str_equal(row.kind, "care");
+        const char *at = is_care && from != NULL ? strstr(row.json, from) : NULL;
+        if (at != NULL) {
+            row.json = arena_printf(&arena, "%.*s%s%s", (int)(at - row.json), row.json, to,
+                                    at + strlen(from));
+        }
+        CHECK(!is_care || from == NULL || at != NULL);
+        if (!is_care || from != NULL) {
+            rows[kept++] = row;
+        }
+    }
+    int64_t revision = 0;
+    enum status status = revision_publish(hub, rows, kept, NULL, &revision);
+    arena_fini(&arena);
+    stage_sync(&scene->stage);
+    return status;
+}
+
+/* The hub and the kiosk agree, and the ladder has not ended. */
+static void expect_open(struct scene *scene, enum care_alert alert)
+{
+    struct world *world = &scene->stage.world;
+    struct store *stores[] = {world->hub.store, world->kiosks[0].store};
+    for (size_t i = 0; i < 2; i++) {
+        struct care_file file;
+        struct care_standing standing;
+        CHECK(care_file_find(stores[i], scene->person, &file));
+        care_stand(stores[i], &file, world->clock.wall, &standing);
+        CHECK_INT(standing.alert, alert);
+    }
+    stage_pass(&scene->stage, 4 * MINUTE_S);
+    const char *routes = stage_take_routes(&scene->stage);
+    CHECK(strstr(routes, "care.escalated") != NULL && strstr(routes, "care.closed") == NULL);
+}
+
+static void see_her(struct scene *scene)
+{
+    stage_enter_care(&scene->stage, scene->person, "visit", "seen");
+    CHECK(strstr(stage_take_routes(&scene->stage), "care.closed") != NULL);
+}
+
+static void test_an_unanswered_call_outlasts_its_kind(void)
+{
+    struct scene scene;
+    struct arena arena = {0};
+    struct verdict verdict;
+    start(&scene);
+    stage_enter_care(&scene.stage, scene.person, "call", "unanswered");
+    CHECK_INT(load(&scene, "\"way\":\"call\"", "\"way\":\"visit\""), ERR_CONFLICT);
+    CHECK_INT(load(&scene, NULL, NULL), ERR_CONFLICT);
+    CHECK_INT(load(&scene, "\"ring\"", "\"rung\""), OK);
+    const char *body =
+        arena_printf(&arena, "{\"by\":\"head\",\"person\":\"%s\",\"care\":\"ring\"}", scene.person);
+    struct apply_context context = {.arrived_at = scene.stage.world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(scene.stage.world.hub.store, OP_CARE_STOP, body, NULL, &context, NULL,
+                           &verdict),
+              OK);
+    CHECK_INT(verdict.reason, REASON_CARE_ALERT_OPEN);
+    expect_open(&scene, CARE_NO_REPLY);
+    see_her(&scene);
+    CHECK_INT(load(&scene, NULL, NULL), OK);
+    arena_fini(&arena);
+    stage_stop(&scene.stage);
+}
+
+static void test_a_shut_curtain_outlasts_its_kind(void)
+{
+    struct scene scene;
+    start(&scene);
+    stage_enter_care(&scene.stage, scene.person, "call", "phoned");
+    stage_enter_care(&scene.stage, scene.person, "curtain", "shut");
+    stage_leap(&scene.stage, 2, 9);
+    stage_enter_care(&scene.stage, scene.person, "curtain", "shut");
+    CHECK_INT(load(&scene, "\"blue\"", "\"red\""), OK);
+    expect_open(&scene, CARE_STILL_SHUT);
+    see_her(&scene);
+    stage_stop(&scene.stage);
+}
+
+static void test_a_missed_call_keeps_its_kind(void)
+{
+    static const char hour[] = "\"until\":\"10:00\",\"way\":\"call\"";
+    struct scene scene;
+    start(&scene);
+    stage_leap(&scene.stage, 1, 10);
+    CHECK_INT(load(&scene, "\"ring\"", "\"rung\""), ERR_CONFLICT);
+    CHECK_INT(load(&scene, hour, "\"until\":\"20:00\",\"way\":\"call\""), ERR_CONFLICT);
+    CHECK_INT(load(&scene, "\"name\":\"C\"", "\"name\":\"Call\""), OK);
+    expect_open(&scene, CARE_NOT_CALLED);
+    see_her(&scene);
+    CHECK_INT(load(&scene, "\"ring\"", "\"rung\""), OK);
+    stage_stop(&scene.stage);
+}
+
+int main(void)
+{
+    test_an_unanswered_call_outlasts_its_kind();
+    test_a_shut_curtain_outlasts_its_kind();
+    test_a_missed_call_keeps_its_kind();
+    return check_done();
+}
