@@ -348,7 +348,7 @@ static enum status submit(struct store *store, const struct buf *objects,
     if (status != OK || verdict.code == VERDICT_ACCEPTED) {
         return status;
     }
-    return verdict.reason == REASON_CARE_ALERT_OPEN ? ERR_CONFLICT : ERR_PARSE;
+    return verdict.reason == REASON_BAD_BODY ? ERR_PARSE : ERR_CONFLICT;
 }
 
 enum status revision_follow(struct store *store)

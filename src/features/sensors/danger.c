@@ -40,6 +40,24 @@ bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alar
     return found != NULL && str_equal(text_in(found->name, LANG_ZH), alarm->where[LANG_ZH]);
 }
 
+void sensor_judge_load(struct application *a, const struct catalogue *next)
+{
+    const struct catalogue *present = store_catalogue_locked(a->store);
+    struct alarm alarm;
+    struct query *query = db_query(a->store->db,
+                                   "SELECT l.id FROM alarm l JOIN sensor_alarm s ON s.alarm = l.id"
+                                   " WHERE l.closed_at = 0",
+                                   "");
+    while (query_next(query)) {
+        if (alarm_find(a->store, query_text(query, 0), &alarm) &&
+            (sensor_alarm_is_fire(present, &alarm) > sensor_alarm_is_fire(next, &alarm) ||
+             sensor_alarm_is_inside(present, &alarm, alarm.station) >
+                 sensor_alarm_is_inside(next, &alarm, alarm.station))) {
+            verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+        }
+    }
+}
+
 static bool find_device(struct store *store, const char *alarm, struct sensor_device *out)
 {
     char id[SENSOR_ID_SIZE];

@@ -12,6 +12,9 @@ bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm 
 bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alarm *alarm,
                             const char *station);
 
+/* Refuses a load after which an open fire alarm would no longer be known as one. */
+void sensor_judge_load(struct application *a, const struct catalogue *next);
+
 struct sensor_door {
     const char *place;                 /* with the door, if the device is a resident's */
     const char *phone, *contact_phone; /* "": not known */

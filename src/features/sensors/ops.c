@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/reference.h"
 #include "features/care/file.h"
+#include "features/sensors/danger.h"
 #include "features/sensors/pages.h"
 #include "features/sensors/receive.h"
 #include "features/sensors/stray.h"
@@ -271,4 +272,5 @@ const struct mechanism mechanism_sensors = {.schema = &sensor_schema,
                                             .references = references,
                                             .ledger = &sensor_ledger,
                                             .attend = attend,
+                                            .judge_load = sensor_judge_load,
                                             .describe_alarm = sensor_describe_alarm};

@@ -21,7 +21,7 @@ static const char content[] =
     ",[\"station\",\"east\",{\"id\":\"east\",\"name\":\"E\",\"phone\":\"000\","
     "\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]"
     ",[\"sensor\",\"t\",{\"id\":\"t\",\"name\":\"T\",\"silent_hours\":50,\"life_hours\":24,"
-    "\"events\":[{\"id\":\"s\",\"name\":\"Smoke\",\"field\":\"smoke\",\"is\":\"1\",\"means\":\"alarm\"},"
+    "\"events\":[{\"id\":\"smoke\",\"name\":\"Smoke\",\"field\":\"smoke\",\"is\":\"1\",\"means\":\"alarm\"},"
     "{\"id\":\"d\",\"name\":\"Door\",\"field\":\"door\",\"means\":\"life\"},"
     "{\"id\":\"r\",\"name\":\"Off\",\"field\":\"off\",\"means\":\"request\"},"
     "{\"id\":\"b\",\"name\":\"Low\",\"field\":\"volt\",\"below\":20,\"means\":\"battery\"}]}]";

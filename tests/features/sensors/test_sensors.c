@@ -6,6 +6,7 @@
 #include "core/pages/ledger.h"
 #include "core/store/query.h"
 #include "core/store/reference.h"
+#include "core/store/revision.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/notifications/notification.h"
@@ -44,6 +45,35 @@ static void test_alarms(void)
     pass(&stage, 2 * (instant)HOUR);
     CHECK(push(&stage, "\"smoke\":1", 0)); /* The forgotten alarm does not hide this one. */
     CHECK_INT(count_alarms(&stage), 3);
+    stop(&stage);
+}
+
+static enum status load_without_sensors(struct stage *stage)
+{
+    struct content_row *rows = NULL;
+    size_t n = store_content(stage->hub, "", &stage->arena, &rows), kept = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!str_equal(rows[i].kind, "sensor")) {
+            rows[kept++] = rows[i];
+        }
+    }
+    CHECK(kept < n);
+    int64_t revision = 0;
+    return revision_publish(stage->hub, rows, kept, NULL, &revision);
+}
+
+static void test_an_open_fire_alarm_keeps_its_type(void)
+{
+    struct stage stage;
+    start(&stage);
+    pass(&stage, HOUR);
+    CHECK(push(&stage, "\"smoke\":1", 0));
+    CHECK_INT(load_without_sensors(&stage), ERR_CONFLICT);
+    CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_CLOSE,
+                  arena_printf(&stage.arena, ",\"op\":\"%s\",\"result\":\"settled\"",
+                               select_text(&stage, "SELECT id FROM alarm"))),
+              REASON_NONE);
+    CHECK_INT(load_without_sensors(&stage), OK);
     stop(&stage);
 }
 
@@ -471,6 +501,7 @@ static void test_strays_belong_to_one_station(void)
 int main(void)
 {
     test_alarms();
+    test_an_open_fire_alarm_keeps_its_type();
     test_tasks();
     test_signs_of_life();
     test_only_reaching_the_resident_is_a_sign();
