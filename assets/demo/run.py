@@ -55,6 +55,7 @@ class Demo:
         hub_port = self._start_hub(public_port=loopback.port_of(page))
         phone = PhonePanel()
         phone.connect(self.station)  # Only a database whose hub has run has the keys for this.
+        self.station.back_up()
         network = NetworkPanel(hub_port)
         smoke = SmokePanel(self.station, hub_port)
         receipts = self.station.folder / "slips.bin"

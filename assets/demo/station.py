@@ -50,6 +50,16 @@ class Station:
         self._samples.write_text(self._make_history(self.database, is_empty), encoding="utf-8")
         self._unfinished.unlink()
 
+    def back_up(self) -> None:
+        """Replaces the last start's backup. The hub must have run, so that it has its keys."""
+        if not Path(f"{self.database}.recovery").exists():
+            (self.folder / "recovery-code.txt").write_text(self.ctl("recovery"))
+        backups = self.folder / "backup"
+        if backups.exists():
+            shutil.rmtree(backups)
+        backups.mkdir()
+        self.ctl("backup", backups / "hub.db")
+
     def samples(self) -> Samples:
         if not self._samples.exists():
             self._samples.write_text(json.dumps(self._add_staff()), encoding="utf-8")

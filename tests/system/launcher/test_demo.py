@@ -27,9 +27,9 @@ OWN_NOTICE = """notices:
 
 
 class RestartTest(RunningDemoTest):
-    def ctl(self, *arguments):
+    def ctl(self, *arguments, db="hub.db"):
         done = subprocess.run(
-            [os.path.join(BIN, "yizhanctl"), *arguments, "--db", self.run_folder / "hub.db"],
+            [os.path.join(BIN, "yizhanctl"), *arguments, "--db", self.run_folder / db],
             env={**os.environ, **self.clocks.env}, capture_output=True, text=True,
             timeout=PATIENCE_S, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -67,6 +67,9 @@ class RestartTest(RunningDemoTest):
             self.start_demo()
             self.check_own_changes()
             self.assertTrue(self.content("series") != before, "the activities have new dates")
+            self.assertRegex(self.ctl("status"), r"\nhealth +problems: 0,")
+        self.ctl("restore", self.run_folder / "backup/hub.db", "--recovery",
+                 (self.run_folder / "recovery-code.txt").read_text().strip(), db="trial.db")
         self.assertEqual(self.panel("scanner"), samples)
         self.assertEqual(len(re.findall(r"kiosk demo-\d+ +active", self.ctl("status"))), 1)
 
