@@ -367,6 +367,7 @@ static int settle_live(struct restoring *r)
         return EXIT_SUCCESS; /* none, or one that is beyond use: it is set aside as it is */
     }
     r->first = fleet_next_free(store);
+    r->has_offsite = offsite_read(store, 0).state != OFFSITE_UNUSED;
     if (!restore_loss_read(store, r->env.wall(r->env.ctx), &r->earlier_loss)) {
         r->earlier_loss = (struct restore_loss){0};
     }

@@ -47,6 +47,10 @@ bool ctl_print_offsite(struct ctl *ctl)
     ctl_format_time(report.at, time);
     if (report.state == OFFSITE_UNUSED) {
         printf("off-site backup  none; see --backup-to in yizhanctl setup --help\n");
+    } else if (report.state == OFFSITE_RESTORED) {
+        printf("off-site backup  none since the restore at %s\n"
+               "      needs a person: run systemctl start yizhan-backup\n",
+               time);
     } else if (report.state == OFFSITE_FAILED) {
         printf("off-site backup  failed at %s\n"
                "      needs a person: %s; see journalctl -u yizhan-backup\n",

@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/domain/op.h"
+#include "core/store/gauges.h"
 #include "core/store/journal_part.h"
 #include "ctl/offsite_steps.h"
 #include "ctl/restoring.h"
@@ -267,7 +268,10 @@ static enum status note_loss(struct restoring *r, struct store *store, const cha
     return restore_loss_write(store, &loss);
 }
 
-/* The first off-site backup has no record of a place, but its parts show that one is in use. */
+/* ---- the records of backups ---- */
+
+/* A backup holds the records of the one before it, which must not pass for the newest. The first
+ * off-site backup has no record of a place, but its parts show that one is in use. */
 static enum status end_copying(struct restoring *r, struct store *store, bool has_parts,
                                instant now)
 {
@@ -277,11 +281,22 @@ static enum status end_copying(struct restoring *r, struct store *store, bool ha
                                         "the hub was restored, and has no off-site backup since"};
     enum status status = has_parts ? journal_copy_write(store, &report) : OK;
     status = status == OK ? offsite_end_parts(store, now, report.text) : status;
-    if (journal_copy_read(store, now).state == OFFSITE_FAILED) {
+    if (status == OK &&
+        ((r->has_offsite && !r->is_stranger) || offsite_read(store, now).state != OFFSITE_UNUSED ||
+         journal_copy_read(store, now).state != OFFSITE_UNUSED)) {
+        report.state = OFFSITE_RESTORED;
+        status = offsite_write(store, &report);
         buf_puts(&r->said, "no change is copied off site until the next backup; when the hub runs, "
                            "make one: systemctl start yizhan-backup\n");
     }
     return status;
+}
+
+/* Only the journal on this machine knows when the last backup was made. */
+static enum status forget_last_backup(const struct restoring *r, struct store *store)
+{
+    bool has_journal = !r->is_old && !r->is_stranger && access(r->journal, F_OK) == 0;
+    return has_journal || gauges_backed_up_at(store) == 0 ? OK : gauges_note_backup(store, 0);
 }
 
 int restoring_replay_later(struct restoring *r, struct store *store, const char *live, instant now)
@@ -293,8 +308,9 @@ int restoring_replay_later(struct restoring *r, struct store *store, const char 
         r->earlier_loss = restore_loss_read(store, now, &own) ? own : (struct restore_loss){0};
     }
     int exit_status = replay_all(r, store, &later);
-    if (exit_status == EXIT_SUCCESS && (note_loss(r, store, live, &later, now) != OK ||
-                                        end_copying(r, store, later.has_parts, now) != OK)) {
+    if (exit_status == EXIT_SUCCESS &&
+        (note_loss(r, store, live, &later, now) != OK || forget_last_backup(r, store) != OK ||
+         end_copying(r, store, later.has_parts, now) != OK)) {
         return ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);
     }
     return exit_status;

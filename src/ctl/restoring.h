@@ -18,6 +18,7 @@ struct restoring {
     bool has_others;               /* keys that are not the copy's, and go aside */
     bool is_keyless;               /* the copy's keys are not here */
     bool is_stranger;              /* what is replaced is another hub, which has served nobody */
+    bool has_offsite;              /* the replaced database uses an off-site place */
     char lock_path[PATH_MAX];
     char fresh[PATH_MAX]; /* the copy of the copy, beside the database */
     char aside[PATH_MAX]; /* what is replaced */

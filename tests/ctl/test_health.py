@@ -1,34 +1,32 @@
 """Each trouble of a real hub shows on the start page, in status, in doctor and in /metrics, and its
 remedy cures it. Where the machine allows it, the hub's disk is a small one in a mount namespace."""
 
-import html
 import json
 import os
 import re
+import socket
 import sqlite3
 import subprocess
 import sys
-from collections import namedtuple
 from pathlib import Path
 
-from pages import TESTS, Clerk, Form, PageTest
+from pages import TESTS, Clerk, Form
 
 import ending
-from stage import PATIENCE_S, Hub, wait_until
+from health_table import OUTSIDE, Case, TableTest, as_it_is
+from stage import CONTENT, PATIENCE_S, ROOT, Hub
 
-sys.path.append(str(TESTS / "support"))
+sys.path += [str(TESTS / "support"), str(TESTS / "system/postgres")]
+import test_standbys  # noqa: E402
 from messaging_server import ACCEPT, Http, MessagingServer  # noqa: E402
 
 DAY_S = 86400
 UNSHARE = ["unshare", "--user", "--map-root-user", "--mount"]
 HAS_DISK = "YIZHAN_HAS_NAMESPACE" in os.environ
-LEVELS = {"good": 0, "warning": 1, "problem": 2}
-
-# `remedy` is a part of the printed remedy, and `cure` does what it says.
-Case = namedtuple("Case", "check trouble level cause remedy cure")
+NEED_DISK = {("disk", "low"), ("disk", "full"), ("reserve", "in_use")}
 
 
-class HealthTest(PageTest):
+class HealthTest(TableTest):
     wakes = True
 
     def setUp(self):
@@ -37,74 +35,61 @@ class HealthTest(PageTest):
             disk.mkdir()
             subprocess.run(["mount", "-t", "tmpfs", "-o", "size=128m", "tmpfs", disk], check=True)
             self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
-        self.hub = Hub(self.stage, "disk/hub" if HAS_DISK else "hub", counter=True)
+        empty = os.path.join(self.stage.folder, "empty")
+        os.mkdir(empty)
+        self.hub = Hub(self.stage, "disk/hub" if HAS_DISK else "hub", content=empty,
+                       counter=True)
         self.hub.log = os.path.join(self.stage.folder, "hub.log")
         self.stage.hubs.append(self.hub)
+        self.hub.ctl("setup", "--name", "周站长", "--address", self.hub.url)
+        Path(self.hub.db + ".recovery").unlink()
         self.hub.start()
         self.ballast = Path(self.hub.db).with_name("ballast")
         self.server = self.enterContext(MessagingServer(now=self.stage.clocks.now))
         self.robot = self.server.add("wecom")
-        self.head = Clerk(self.hub, "wang", "head")
-        self.browser = Form("http://127.0.0.1:%d" % self.hub.port)
-        os.makedirs(os.path.join(self.stage.folder, "visitor"))
-        self.file(self.hub.enrol(), 1, "灯不亮")
+        # A manager of one station can be added only once there is content.
+        self.add_manager(self.hub, station=None)
         self.backups = []
 
-    # ---- looking ----
-
-    def read_page(self, path="/counter"):
-        page = self.browser.ask(path)[1]
-        if 'id="badge"' in page:
-            self.browser.sign_in(self.head)
-            page = self.browser.ask(path)[1]
-        return html.unescape(page)
-
-    def find(self, case):
-        checks = json.loads(self.hub.ctl("status", "--json", check=False).stdout)["checks"]
-        return next((one for one in checks
-                     if (one["id"], one["trouble"]) == (case.check, case.trouble)), None)
-
-    def read_places(self):
-        doctor = self.hub.ctl("doctor", "--lang", "en", check=False)
-        self.assertEqual(doctor.returncode, "PROBLEM" in doctor.stdout, doctor.stderr)
-        return {"status": self.hub.ctl("status", check=False).stdout, "doctor": doctor.stdout,
-                "metrics": self.hub.get("/metrics")[1], "page": self.read_page()}
-
-    def try_case(self, case):
-        series = 'yizhan_health{check="%s",trouble="%s",' % (case.check, case.trouble)
-        case.cause()
-        wait_until(lambda: series in self.hub.get("/metrics")[1], series)
-        found, places = self.find(case), self.read_places()
-        self.assertEqual(found["level"], case.level)
-        self.assertIn(case.remedy, found["remedy"]["en"])
-        label = "PROBLEM" if case.level == "problem" else "warning"
-        lines = "%s %s\n        Remedy: %s\n" % (label, found["sentence"]["en"],
-                                                 found["remedy"]["en"])
-        # A kiosk's row on the page has its name and its trouble apart.
-        on_page = found["remedy" if case.check == "kiosk" else "sentence"]["zh"]
-        expected = {"status": lines, "doctor": lines, "page": on_page,
-                    "metrics": '%ssubject="%s",station="%s"} %d\n'
-                    % (series, found["subject"], found["station"], LEVELS[case.level])}
-        for place, text in expected.items():
-            self.assertIn(text, places[place], place)
-        self.check_alarm_chain(case)
-        case.cure()
-        wait_until(lambda: series not in self.hub.get("/metrics")[1], "the end of " + series)
-        self.assertIsNone(self.find(case))
-        places = self.read_places()
-        self.assertIn("中心的状况", places["page"])
-        for place, text in expected.items():
-            self.assertNotIn(text, places[place], place)
-
-    def check_alarm_chain(self, case):
+    def check_more(self, case):
         link = {"damaged": 'broken" data-link="hub', "full": 'weak" data-link="hub',
                 "unwritten": 'weak" data-link="hub', "silent": 'broken" data-link="kiosks',
                 "failing": 'broken" data-link="channels', "keyless": 'good" data-link="hub',
                 "writes_fail": 'broken" data-link="hub'}
-        if case.trouble in link:
+        if case.trouble in link and case.check != "heartbeat":
             self.assertIn(link[case.trouble], self.read_page("/counter/alarm_chain"))
 
     # ---- causes and cures ----
+
+    def load_content(self):
+        self.hub.ctl("load", CONTENT)
+        self.head = Clerk(self.hub, "zhao", "head")
+        self.browser = Form(self.browser.address)
+        self.file(self.hub.enrol(), 1, "灯不亮")
+
+    def restart(self, *options):
+        self.hub.stop()
+        self.hub.options = list(options)
+        self.hub.start()
+
+    def beat_at(self, path):
+        """The hub's own pages serve as the monitor."""
+        self.restart("--heartbeat", self.hub.url + path)
+
+    def take_staff_port(self):
+        self.hub.stop()
+        host, port = self.hub.counter.split(":")
+        self.squatter = self.enterContext(socket.create_server((host, int(port))))
+        self.hub.start()
+
+    def empty_database(self):
+        self.back_up()
+        self.hub.stop()
+        Path(self.hub.db).write_bytes(b"")
+
+    def lose_table(self):
+        self.back_up()
+        self.hub.execute("ALTER TABLE channel RENAME TO gone")
 
     def back_up(self):
         self.backups.append("copy%d.db" % len(self.backups))
@@ -193,15 +178,8 @@ class HealthTest(PageTest):
         ctl, clocks = self.hub.ctl, self.stage.clocks
         add = ("channel", "add", "--kind", "wecom", "--url", self.robot.url, "--id")
 
-        def as_it_is():
-            pass
-
-        on_disk = [
-            Case("disk", "low", "warning", lambda: self.leave_room(5 << 20), "Make room",
-                 self.ballast.unlink),
-            Case("disk", "full", "problem", lambda: self.leave_room(1 << 19), "Make room",
-                 self.ballast.unlink)]
         return [
+            Case("content", "none", "warning", as_it_is, "yizhanctl load", self.load_content),
             Case("backup", "none", "problem", as_it_is, "start yizhan-backup", self.back_up),
             Case("backup", "keyless", "problem", as_it_is, "yizhanctl recovery",
                  self.make_code_and_back_up),
@@ -215,6 +193,16 @@ class HealthTest(PageTest):
                  lambda: ctl(*add, "tech", "--technician")),
             Case("channel", "untried", "warning", as_it_is, "channel test tech",
                  lambda: ctl("channel", "test", "tech")),
+            Case("offsite", "none", "warning", as_it_is, "--backup-to",
+                 lambda: ctl("offsite", "--passed", "nas:copy")),
+            Case("heartbeat", "failing", "warning", lambda: self.beat_at("/nothing"), "--heartbeat",
+                 lambda: self.beat_at("/metrics")),
+            Case("staff_page", "off", "problem", self.take_staff_port, "a free port",
+                 lambda: (self.squatter.close(), self.restart())),
+            Case("reserve", "none", "warning", Path(self.hub.db + ".reserve").unlink, "restart",
+                 self.restart),
+            Case("hub", "stopped", "problem", self.hub.stop, "start yizhan-hub", self.hub.start,
+                 OUTSIDE),
             Case("offsite", "failed", "problem", lambda: ctl("offsite", "--failed", "no room"),
                  "start yizhan-backup", lambda: ctl("offsite", "--passed", "nas:copy")),
             Case("offsite_journal", "failed", "problem",
@@ -238,7 +226,12 @@ class HealthTest(PageTest):
                  Path(self.hub.db + ".journal.damaged").unlink),
             Case("journal", "unwritten", "problem", self.lock_journal, "journalctl",
                  lambda: (self.lock.close(), clocks.pass_s(3))),
-            *(on_disk if HAS_DISK else []),
+            Case("disk", "low", "warning", lambda: self.leave_room(5 << 20), "Make room",
+                 self.ballast.unlink),
+            Case("disk", "full", "problem", lambda: self.leave_room(1 << 19), "Make room",
+                 self.ballast.unlink),
+            Case("reserve", "in_use", "problem", lambda: self.leave_room(1 << 19), "Make room",
+                 self.ballast.unlink),
             Case("outage", "ended", "warning", self.stop_for_a_night, "called for help",
                  lambda: clocks.pass_s(DAY_S)),
             Case("backup", "old", "problem", lambda: clocks.pass_s(DAY_S), "start yizhan-backup",
@@ -246,22 +239,34 @@ class HealthTest(PageTest):
             Case("offsite", "old", "problem", as_it_is, "start yizhan-backup",
                  lambda: ctl("offsite", "--passed", "nas:copy")),
             Case("database", "damaged", "problem", self.damage, "yizhanctl restore", self.restore),
+            Case("offsite", "restored", "problem", as_it_is, "start yizhan-backup",
+                 lambda: (self.back_up(), ctl("offsite", "--passed", "nas:copy"))),
+            Case("database", "unreadable", "problem", self.lose_table, "yizhanctl restore",
+                 self.restore),
+            Case("database", "closed", "problem", self.empty_database, "yizhanctl restore",
+                 self.restore, OUTSIDE),
             Case("restore", "loss", "warning", self.restore_without_journal, "Enter again",
                  lambda: clocks.pass_s(7 * DAY_S)),
+            Case("kiosk", "no_station", "problem",
+                 lambda: self.hub.execute("UPDATE kiosk SET station = 'gone'"), "retire the kiosk",
+                 lambda: ctl("retire", "demo-1")),
         ]
 
     def test_every_trouble_shows_everywhere_until_it_is_cured(self):
         for case in self.list_cases():
-            print(case.check, case.trouble, flush=True)
-            self.try_case(case)
-        self.hub.stop()
-        stopped = Case("hub", "stopped", *[None] * 4)
-        sentence = self.find(stopped)["sentence"]["en"]
-        self.assertIn("PROBLEM " + sentence, self.hub.ctl("status"))
-        doctor = self.hub.ctl("doctor", "--lang", "en", check=False)
-        self.assertIn("PROBLEM " + sentence, doctor.stdout)
-        self.hub.start()
-        self.assertIsNone(self.find(stopped))
+            if HAS_DISK or (case.check, case.trouble) not in NEED_DISK:
+                self.try_case(case)
+
+    def test_every_trouble_has_a_row_and_is_in_the_manual(self):
+        header = Path(ROOT, "src/features/health/health.h").read_text(encoding="utf-8")
+        listed = {(name.lower(), word) for name, word in re.findall(
+            r'X\((\w+), "(\w+)"\)', header.partition("#define HEALTH_TROUBLE_LIST")[2])}
+        cases = self.list_cases() + test_standbys.StandbysTest().list_cases()
+        # All faults that a kiosk reports of itself take the same way as this one.
+        self.assertEqual({case[:2] for case in cases}, listed | {("kiosk", "paper_out")})
+        manual = Path(ROOT, "assets/manual/health.md").read_text(encoding="utf-8")
+        for check, trouble in listed:
+            self.assertRegex(manual, r"\n\| `%s` \|.*\(`%s`\)" % (check, trouble))
 
 
 if __name__ == "__main__":

@@ -186,8 +186,9 @@ class BothEngines(Scene):
         self.assertNotIn("NEWER", said)
         troubles = self.list_troubles()
         self.assertIn("set up or restored", troubles["backup"]["sentence"]["en"])
-        self.assertIn("start yizhan-backup", troubles["offsite_journal"]["remedy"]["en"])
-        self.assertNotIn("offsite", troubles, "the place need not be described again")
+        self.assertIn("start yizhan-backup", troubles["offsite"]["remedy"]["en"])
+        self.assertEqual(troubles["offsite"]["trouble"], "restored")
+        self.assertNotIn("offsite_journal", troubles, "one cause has one finding")
         self.hub.start()
         hours = r"10:\d\d 到 [^<]*18:\d\d [^<]*可能丢了"
         post, = group.wait_for(1, lambda post: "恢复工作" in post.text, PATIENCE_S)
@@ -201,6 +202,22 @@ class BothEngines(Scene):
         self.hub.stop()
         self.assertRegex(self.restore_on_a_new_machine("third"),
                          r"hub-2027-01-12_18\d+\.db is a NEWER backup")
+
+    def test_a_restored_hub_does_not_show_the_records_inside_its_backup(self):
+        for _ in range(2):
+            self.stage.clocks.pass_s(0, 3600)
+            self.finish(self.start_backup(self.hub))
+        self.assertFalse({"backup", "offsite"} & set(self.list_troubles()))
+        self.hub.stop()
+        self.restore_on_a_new_machine("new", backup=max(self.far.glob("*.db")).name)
+        troubles = self.list_troubles()
+        self.assertEqual([troubles[check]["trouble"] for check in ("backup", "offsite")],
+                         ["none", "restored"])
+        self.assertRegex(self.hub.ctl("status"),
+                         "last backup +never\noff-site backup +none since the restore")
+        self.assertEqual(self.hub.ctl("offsite", check=False).returncode, 1)
+        self.finish(self.start_backup(self.hub))
+        self.assertFalse({"backup", "offsite", "offsite_journal"} & set(self.list_troubles()))
 
     def test_two_backups_at_once_do_not_collide(self):
         for script in [self.start_backup(self.hub) for _ in range(2)]:
@@ -327,7 +344,7 @@ class Sqlite(Scene):
         self.restore_on_a_new_machine("new", backup=max(self.far.glob("*.db")).name)
         troubles = self.list_troubles()
         self.assertIn("start yizhan-hub", troubles["kiosk"]["remedy"]["en"])
-        self.assertEqual(troubles["backup"]["trouble"], "old")
+        self.assertEqual(troubles["backup"]["trouble"], "none")
         self.assertIn("set up or restored", troubles["backup"]["sentence"]["en"])
         self.hub.start()
         self.assertIn("Check its power", self.list_troubles()["kiosk"]["remedy"]["en"])

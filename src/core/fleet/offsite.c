@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 
-/* Its value is "", "passed TIME TEXT" or "failed TIME TEXT". */
+/* Its value is "", "passed TIME TEXT", "failed TIME TEXT" or "restored TIME TEXT". */
 #define META_OFFSITE "offsite"
 
 struct offsite_report offsite_read_from(struct store *store, const char *key, instant now,
@@ -22,9 +22,10 @@ struct offsite_report offsite_read_from(struct store *store, const char *key, in
     (void)str_copy(report.text, sizeof report.text, text + strspn(text, " "));
     /* A time that a wrong clock has put far ahead must not count as recent for years. */
     bool is_recent = report.at > now - late_s && report.at < now + late_s;
-    report.state = !str_starts(value, "passed ") ? OFFSITE_FAILED
-                   : is_recent                   ? OFFSITE_PASSED
-                                                 : OFFSITE_LATE;
+    report.state = str_starts(value, "restored ")  ? OFFSITE_RESTORED
+                   : !str_starts(value, "passed ") ? OFFSITE_FAILED
+                   : is_recent                     ? OFFSITE_PASSED
+                                                   : OFFSITE_LATE;
     return report;
 }
 
@@ -34,8 +35,10 @@ enum status offsite_write_to(struct store *store, const char *key,
     char value[META_VALUE_MAX] = "";
     if (report->state != OFFSITE_UNUSED) {
         (void)snprintf(value, sizeof value, "%s %" PRId64 " %s",
-                       report->state == OFFSITE_FAILED ? "failed" : "passed", report->at,
-                       report->text);
+                       report->state == OFFSITE_RESTORED ? "restored"
+                       : report->state == OFFSITE_FAILED ? "failed"
+                                                         : "passed",
+                       report->at, report->text);
     }
     return store_meta_set(store, key, value);
 }

@@ -7,7 +7,14 @@
 /* A nightly job counts as late when it has missed two nights. */
 enum { BACKUP_LATE_S = 2 * DAY_S, OFFSITE_TEXT_SIZE = 448 };
 
-enum offsite_state { OFFSITE_UNUSED, OFFSITE_PASSED, OFFSITE_FAILED, OFFSITE_LATE };
+/* OFFSITE_RESTORED: the hub was restored at the report's time, and no backup has reported since. */
+enum offsite_state {
+    OFFSITE_UNUSED,
+    OFFSITE_PASSED,
+    OFFSITE_FAILED,
+    OFFSITE_LATE,
+    OFFSITE_RESTORED
+};
 
 struct offsite_report {
     enum offsite_state state;

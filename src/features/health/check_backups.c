@@ -7,7 +7,6 @@
 #include "core/store/gauges.h"
 #include "core/store/location.h"
 #include "features/health/checks.h"
-#include "features/notifications/notification.h"
 
 static void check_recovery_code(struct health *health)
 {
@@ -39,10 +38,7 @@ static void check_backup(struct health *health)
         finding.patience_s = BACKUP_LATE_S; /* A new hub has not had its first night. */
     } else if (llabs(health->now - at) >= BACKUP_LATE_S) {
         finding.trouble = "old";
-        /* A backup records only the ones before it, so a restored hub may know an earlier time. */
-        finding.says = notification_restored_at(health->store) > at
-                           ? health_say(MSG_DOCTOR_BACKUP_NONE)
-                           : HEALTH_FILL(health, MSG_DOCTOR_BACKUP_OLD, time);
+        finding.says = HEALTH_FILL(health, MSG_DOCTOR_BACKUP_OLD, time);
     } else if (backup_lacks_keys(health->store)) {
         finding.trouble = "keyless";
         finding.says = HEALTH_FILL(health, MSG_HEALTH_KEYLESS, time);
@@ -74,6 +70,18 @@ static void check_offsite(struct health *health)
     case OFFSITE_FAILED:
         finding.trouble = "failed";
         finding.says = HEALTH_FILL(health, MSG_DOCTOR_OFFSITE_FAILED, last.text, time);
+        finding.what = HEALTH_FILL(health, MSG_HEALTH_BRIEF_OFFSITE, time);
+        finding.reason = arena_strdup(health->arena, last.text);
+        break;
+    case OFFSITE_RESTORED:
+        finding = (struct health_finding){
+            HEALTH_OFFSITE,
+            HEALTH_PROBLEM,
+            "restored",
+            HEALTH_FILL(health, MSG_HEALTH_OFFSITE_RESTORED, time),
+            HEALTH_FILL(health, MSG_HEALTH_RUN_DO, "systemctl start yizhan-backup"),
+            .audience = HEALTH_TECHNICIANS,
+            .patience_s = JOURNAL_COPY_LATE_S};
         break;
     case OFFSITE_LATE:
         finding.trouble = "old";
@@ -95,14 +103,17 @@ static void check_offsite_journal(struct health *health)
     if (last.state == OFFSITE_PASSED) {
         health_add_good(health, HEALTH_OFFSITE_JOURNAL,
                         HEALTH_FILL(health, MSG_HEALTH_COPY_GOOD, time));
-    } else if (last.state != OFFSITE_UNUSED) {
+    } else if (last.state != OFFSITE_UNUSED &&
+               health_find(health, HEALTH_OFFSITE, "restored") == NULL) {
         health_add(health,
                    (struct health_finding){
                        HEALTH_OFFSITE_JOURNAL, HEALTH_PROBLEM, has_failed ? "failed" : "old",
                        has_failed ? HEALTH_FILL(health, MSG_HEALTH_COPY_FAILED, last.text, time)
                                   : HEALTH_FILL(health, MSG_HEALTH_COPY_OLD, time),
                        health_say(MSG_HEALTH_COPY_DO), .audience = HEALTH_TECHNICIANS,
-                       .patience_s = has_failed ? JOURNAL_COPY_LATE_S : 0});
+                       .patience_s = has_failed ? JOURNAL_COPY_LATE_S : 0,
+                       .what = HEALTH_FILL(health, MSG_HEALTH_BRIEF_COPY, time),
+                       .reason = has_failed ? arena_strdup(health->arena, last.text) : NULL});
     }
 }
 

@@ -70,6 +70,8 @@ void health_check_files(struct health *health)
                                            HEALTH_FILL(health, MSG_DOCTOR_DATABASE_DAMAGED, reason),
                                            health_say(MSG_DOCTOR_DATABASE_DAMAGED_DO),
                                            .audience = HEALTH_MANAGERS, .stops_service = true,
+                                           .what = health_say(MSG_HEALTH_BRIEF_DAMAGED),
+                                           .reason = arena_strdup(health->arena, reason),
                                            .kiosk_word = fault_name(FAULT_DAMAGED)});
         return;
     }
@@ -186,6 +188,8 @@ static void check_staff_page(struct health *health)
                                HEALTH_STAFF_PAGE, HEALTH_PROBLEM, "off",
                                HEALTH_FILL(health, MSG_DOCTOR_PAGE_OFF, problem),
                                health_say(MSG_DOCTOR_PAGE_DO), .audience = HEALTH_MANAGERS,
+                               .what = health_say(MSG_HEALTH_BRIEF_PAGE),
+                               .reason = arena_strdup(health->arena, problem),
                                .kiosk_word = "counter_off"});
     }
 }

@@ -168,25 +168,30 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
 {
     struct kiosk_check check = {ctx, status};
     struct health *health = check.health;
-    if (!status->kiosk.is_active || !catalogue_is_for(health->station, status->kiosk.station)) {
+    if (!status->kiosk.is_active) {
         return;
     }
-    struct vitals vitals;
-    const char *words[TROUBLES_OF_ONE_MAX];
-    bool has_vitals = vitals_read(health->store, status->kiosk.id, &vitals);
     size_t before = health->n;
-    size_t n = troubles_of(status, has_vitals ? &vitals : NULL, health->now, words);
-    for (size_t i = 0; i < n; i++) {
-        add_trouble(&check, words[i], "");
-    }
-    repair_each_trouble(health->store, status->kiosk.id, health->now, add_trouble, &check);
+    bool is_asked_for = catalogue_is_for(health->station, status->kiosk.station);
     const struct catalogue *catalogue = store_catalogue(health->store);
-    if (catalogue == NULL || catalogue_find_station(catalogue, status->kiosk.station) == NULL) {
+    if ((is_asked_for || health->has_strays) &&
+        (catalogue == NULL || catalogue_find_station(catalogue, status->kiosk.station) == NULL)) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_PROBLEM,
                                                   .trouble = "no_station",
                                                   .what = health_say(MSG_HEALTH_KIOSK_NO_STATION),
                                                   .remedy = health_say(MSG_HEALTH_NO_STATION_DO)});
     }
+    if (!is_asked_for) {
+        return;
+    }
+    struct vitals vitals;
+    const char *words[TROUBLES_OF_ONE_MAX];
+    bool has_vitals = vitals_read(health->store, status->kiosk.id, &vitals);
+    size_t n = troubles_of(status, has_vitals ? &vitals : NULL, health->now, words);
+    for (size_t i = 0; i < n; i++) {
+        add_trouble(&check, words[i], "");
+    }
+    repair_each_trouble(health->store, status->kiosk.id, health->now, add_trouble, &check);
     if (has_vitals && vitals.is_paused) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_WARNING,
                                                   .trouble = "paused",

@@ -1,10 +1,12 @@
 #include "features/health/health.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/trouble.h"
+#include "core/store/internal.h"
 #include "features/health/checks.h"
 
 const char *health_check_id(enum health_check check)
@@ -61,9 +63,25 @@ static void make_room(struct health *health)
     }
 }
 
+static bool is_listed(const struct health_finding *finding)
+{
+#define ROW_OF(name, word) {HEALTH_##name, word},
+    static const struct {
+        enum health_check check;
+        const char *trouble;
+    } rows[] = {HEALTH_TROUBLE_LIST(ROW_OF)};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if (rows[i].check == finding->check && str_equal(rows[i].trouble, finding->trouble)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void health_add(struct health *health, struct health_finding finding)
 {
     fill_blank(&finding.trouble);
+    assert(finding.trouble[0] == '\0' || finding.check == HEALTH_KIOSK || is_listed(&finding));
     fill_blank(&finding.subject);
     fill_blank(&finding.station);
     for (int lang = 0; lang < LANG_COUNT; lang++) {
@@ -126,7 +144,7 @@ void health_judge(struct health *health, unsigned parts)
     if (store == NULL) {
         return;
     }
-    int64_t failures = store_failures(store);
+    int64_t errors = db_errors(store->db);
     if ((parts & HEALTH_OF_HUB) != 0) {
         health_check_hub(health);
         health_check_backups(health);
@@ -138,10 +156,10 @@ void health_judge(struct health *health, unsigned parts)
         health_check_stations(health);
     }
     /* A query that fails finds nothing, which must not look like health. */
-    if (store_failures(store) != failures && health_find(health, HEALTH_DATABASE, NULL) == NULL) {
+    if (db_errors(store->db) != errors && health_find(health, HEALTH_DATABASE, NULL) == NULL) {
         health_add(health, (struct health_finding){HEALTH_DATABASE, HEALTH_PROBLEM, "unreadable",
                                                    health_say(MSG_HEALTH_UNREADABLE),
-                                                   health_say(MSG_HEALTH_READ_LOG_DO),
+                                                   health_say(MSG_HEALTH_UNREADABLE_DO),
                                                    .audience = HEALTH_TECHNICIANS});
     }
 }

@@ -45,6 +45,50 @@
 enum health_check { HEALTH_CHECK_LIST(HEALTH_CHECK_ENUM) HEALTH_CHECKS };
 #undef HEALTH_CHECK_ENUM
 
+/* Every trouble, apart from the faults that a kiosk reports of itself (core/fleet/trouble.h).
+ * tests/ctl/test_health.py fails unless a test causes and cures each of them. */
+#define HEALTH_TROUBLE_LIST(X)                                                                     \
+    X(DATABASE, "damaged")                                                                         \
+    X(DATABASE, "no_server")                                                                       \
+    X(DATABASE, "closed")                                                                          \
+    X(DATABASE, "unreadable")                                                                      \
+    X(DISK, "full")                                                                                \
+    X(DISK, "low")                                                                                 \
+    X(RESERVE, "in_use")                                                                           \
+    X(RESERVE, "none")                                                                             \
+    X(HUB, "stopped")                                                                              \
+    X(HUB, "writes_fail")                                                                          \
+    X(HUB, "stalled")                                                                              \
+    X(JOURNAL, "unwritten")                                                                        \
+    X(JOURNAL, "set_aside")                                                                        \
+    X(OUTAGE, "ended")                                                                             \
+    X(RESTORE, "loss")                                                                             \
+    X(CLOCK, "behind")                                                                             \
+    X(STANDBY_HUB, "none")                                                                         \
+    X(STANDBY_SERVER, "none")                                                                      \
+    X(PG_DUMP, "failing")                                                                          \
+    X(RECOVERY_CODE, "none")                                                                       \
+    X(BACKUP, "none")                                                                              \
+    X(BACKUP, "old")                                                                               \
+    X(BACKUP, "keyless")                                                                           \
+    X(OFFSITE, "none")                                                                             \
+    X(OFFSITE, "failed")                                                                           \
+    X(OFFSITE, "old")                                                                              \
+    X(OFFSITE, "restored")                                                                         \
+    X(OFFSITE_JOURNAL, "failed")                                                                   \
+    X(OFFSITE_JOURNAL, "old")                                                                      \
+    X(STAFF_PAGE, "off")                                                                           \
+    X(CONTENT, "none")                                                                             \
+    X(CHANNEL, "none")                                                                             \
+    X(CHANNEL, "failing")                                                                          \
+    X(CHANNEL, "untried")                                                                          \
+    X(TECHNICIAN, "none")                                                                          \
+    X(HEARTBEAT, "failing")                                                                        \
+    X(ALARM, "untaken")                                                                            \
+    X(KIOSK, "silent")                                                                             \
+    X(KIOSK, "no_station")                                                                         \
+    X(KIOSK, "paused")
+
 /* The numbers are the values of the metric yizhan_health. */
 enum health_level { HEALTH_GOOD, HEALTH_WARNING, HEALTH_PROBLEM };
 
@@ -67,12 +111,12 @@ struct health_finding {
     const char *subject; /* a kiosk, a channel or a station; "" for the hub itself */
     const char *station; /* "": it concerns all stations */
     enum health_audience audience;
-    instant patience_s;    /* how long it may last before a message; 0: a usual short while */
-    bool stops_service;    /* Visitors' entries are refused or at risk. */
-    bool is_for_all_staff; /* Clerks must know it too. */
-    /* Only for a kiosk: the sentence without the kiosk's name, and its last contact. */
-    struct health_words what;
-    instant heard_at;
+    instant patience_s;       /* how long it may last before a message; 0: a usual short while */
+    bool stops_service;       /* Visitors' entries are refused or at risk. */
+    bool is_for_all_staff;    /* Clerks must know it too. */
+    struct health_words what; /* the sentence without the kiosk's name, or without `reason` */
+    const char *reason;       /* a program's English words that the sentence quotes, or NULL */
+    instant heard_at;         /* a kiosk's last contact */
     /* The word under which staff at kiosks see a trouble of the hub (core/fleet/trouble.h). */
     const char *kiosk_word;
 };
@@ -90,6 +134,7 @@ struct health {
     struct arena *arena; /* for the findings */
     instant now;
     const char *station; /* NULL or "": all */
+    bool has_strays;     /* Also report other kiosks whose station is not in the content. */
     bool is_outside;     /* The asker is not the hub, which may therefore be stopped. */
 
     struct health_finding *findings;

@@ -33,6 +33,7 @@ void db_fail(struct db *db, enum status status)
 {
     db->status = status;
     db->failures += status != ERR_DB ? 1 : 0;
+    db->errors++;
 }
 
 enum status db_status(struct db *db)
@@ -52,6 +53,11 @@ void db_clear(struct db *db)
 int64_t db_failures(const struct db *db)
 {
     return db->failures;
+}
+
+int64_t db_errors(const struct db *db)
+{
+    return db->errors;
 }
 
 void db_set_batch(struct db *db, bool is_batch)

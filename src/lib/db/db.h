@@ -26,6 +26,8 @@ void db_clear(struct db *db);
 /* How many statements ever failed, or were passed over, because of the disk or the network. A
  * statement that a constraint refuses does not count. */
 int64_t db_failures(const struct db *db);
+/* The same for any reason, such as a table that is missing. */
+int64_t db_errors(const struct db *db);
 /* In a batch the first error holds until db_clear, so that nothing runs outside a transaction that
  * the engine has already rolled back. Outside a batch the next statement starts afresh. */
 void db_set_batch(struct db *db, bool is_batch);

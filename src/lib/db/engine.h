@@ -48,7 +48,7 @@ struct db {
     enum status status;
     bool is_batch;
     bool is_reading_ahead; /* only in an engine that has `await` */
-    int64_t failures;
+    int64_t failures, errors;
     struct query *buckets[DB_BUCKETS]; /* by the address of the text */
 };
 

@@ -5,7 +5,8 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
     struct health health = {.store = html->store,
                             .arena = html->arena,
                             .now = html->now,
-                            .station = turn->member.station};
+                            .station = turn->member.station,
+                            .has_strays = turn->member.role == MEMBER_HEAD};
     health_judge(&health, parts);
     return health;
 }
@@ -26,6 +27,13 @@ void findings_put_banners(struct html *html, const struct health *health)
     }
 }
 
+static struct markup format_reason(struct html *html, const struct health_finding *one)
+{
+    return one->reason == NULL ? MARKUP("")
+                               : html_format(html, "<small>%s <span lang=\"en\">%s</span></small>",
+                                             html_say(html, MSG_HEALTH_REASON), one->reason);
+}
+
 /* Kiosks have a card of their own, and a banner has all that there is to say of its warning. */
 static struct markup format_rows(struct html *html, const struct health *health,
                                  enum health_level level, size_t *count)
@@ -38,18 +46,20 @@ static struct markup format_rows(struct html *html, const struct health *health,
             (is_problem || !one->is_for_all_staff)) {
             html_write(html,
                        "<li data-check=\"%s\">%s<span class=\"grow\"><span>%s</span>"
-                       "<small>%s</small></span></li>\n",
+                       "<small>%s</small>%s</span></li>\n",
                        health_check_id(one->check),
                        markup_icon_as(html, is_problem ? "mark-red" : "mark-yellow",
                                       is_problem ? "i red" : "i yellow"),
-                       one->says.in[html->lang], one->remedy.in[html->lang]);
+                       (one->reason != NULL ? one->what : one->says).in[html->lang],
+                       one->remedy.in[html->lang], format_reason(html, one));
             ++*count;
         }
     }
     return html_cut(html, mark);
 }
 
-void findings_put_card(const struct turn *turn, struct html *html, const struct health *health)
+void findings_put_card(const struct turn *turn, struct html *html, const struct health *health,
+                       bool is_live)
 {
     if (turn->member.role != MEMBER_HEAD) {
         return;
@@ -61,7 +71,7 @@ void findings_put_card(const struct turn *turn, struct html *html, const struct 
         html_format(html, "<span class=\"small end\">%s</span>",
                     html_say(html, problems_len > 0 ? MSG_HEALTH_PASS_ON : MSG_HEALTH_NO_PROBLEM));
     html_card_begin(html, (struct web_card){html_say(html, MSG_HEALTH_TITLE), "health",
-                                            .beside = beside, .is_live = true});
+                                            .beside = beside, .is_live = is_live});
     if (problems_len > 0) {
         html_write(html, "<ul class=\"rows\">\n%s</ul>", problems);
     }

@@ -8,6 +8,7 @@
 /* For the member's station. `parts` are those of health_judge. */
 struct health findings_judge(const struct turn *turn, const struct html *html, unsigned parts);
 void findings_put_banners(struct html *html, const struct health *health);
-void findings_put_card(const struct turn *turn, struct html *html, const struct health *health);
+void findings_put_card(const struct turn *turn, struct html *html, const struct health *health,
+                       bool is_live);
 
 #endif

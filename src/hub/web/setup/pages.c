@@ -1,8 +1,18 @@
 /* The pages of the wizard. */
 #include "base/str.h"
 #include "hub/web/frame.h"
+#include "hub/web/health/findings.h"
 #include "hub/web/setup/steps.h"
 #include "service/setup/station.h"
+
+/* Until there is a station, the wizard is the start page. */
+static void put_health(const struct turn *turn, struct html *html)
+{
+    if (setup_is_needed(turn->store)) {
+        struct health health = findings_judge(turn, html, HEALTH_OF_HUB | HEALTH_OF_CHANNELS);
+        findings_put_card(turn, html, &health, false);
+    }
+}
 
 enum counter_next setup_show_start(struct turn *turn)
 {
@@ -15,6 +25,7 @@ enum counter_next setup_show_start(struct turn *turn)
     enum msg why = setup_is_needed(turn->store) ? MSG_SETUP_NONE_YET : MSG_SETUP_ONLY_HEADS;
     html_write(&html, "</div>");
     html_notice(&html, "", html_say(&html, why));
+    put_health(turn, &html);
     return frame_end(turn, &html);
 }
 
@@ -102,5 +113,8 @@ enum counter_next setup_show_step(struct turn *turn)
                    html_say(&html, MSG_SETUP_NO_EXAMPLES));
     }
     put_buttons(&html, step, has_more);
+    if (step == 0) {
+        put_health(turn, &html);
+    }
     return frame_end(turn, &html);
 }

@@ -139,7 +139,7 @@ static void put_kiosk(const struct turn *turn, struct html *html, const struct h
     const struct station *station =
         catalogue != NULL ? catalogue_find_station(catalogue, one->station) : NULL;
     const char *name = kiosk_name(html->store, html->arena, html->lang, one->subject);
-    if (turn->member.station[0] == '\0') {
+    if (!str_equal(turn->member.station, one->station)) {
         name = kiosk_name_at(html->arena, html->lang,
                              station != NULL ? text_in(station->name, html->lang) : one->station,
                              name);

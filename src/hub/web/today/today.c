@@ -53,6 +53,14 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
     html_write(html, "</div>\n");
 }
 
+/* It has the id of the card that it replaces, so that the live page brings that one back. */
+static void put_withheld(struct html *html, enum msg title, const char *id)
+{
+    html_card_begin(html, (struct web_card){html_say(html, title), id, .is_live = true});
+    html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_COUNTER_NOT_RECORDED));
+    html_card_end(html);
+}
+
 enum counter_next today_show(struct turn *turn)
 {
     if (phone_has_today(turn)) {
@@ -69,13 +77,19 @@ enum counter_next today_show(struct turn *turn)
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     put_head(turn, &html, overview, &health);
     html_write(&html, "<div class=\"split\"><div class=\"stack\">\n");
-    size_t to_ring = today_put_pressing(turn, &html);
-    today_put_reminders(turn, &html, overview, to_ring);
+    /* Showing requests is recorded first. The page that reports a fault must not wait for that. */
+    if (health_find(&health, HEALTH_HUB, NULL) == NULL) {
+        size_t to_ring = today_put_pressing(turn, &html);
+        today_put_reminders(turn, &html, overview, to_ring);
+    } else {
+        put_withheld(&html, MSG_WEB_PRESSING, "pressing");
+        put_withheld(&html, MSG_WEB_REMINDERS, "reminders");
+    }
     html_write(&html, "</div><div class=\"stack\">\n");
     page_queues(&html, turn->member.station, true);
     today_put_sessions(turn, &html);
     today_put_kiosks(turn, &html, &health);
-    findings_put_card(turn, &html, &health);
+    findings_put_card(turn, &html, &health, true);
     html_write(&html, "</div></div>\n");
     json_decref(overview);
     return frame_end(turn, &html);

@@ -1,0 +1,96 @@
+"""Goes through a table of a real hub's troubles: causes each, finds it on the start page, in
+status, in doctor and in /metrics, and cures it with its remedy."""
+
+import html
+import json
+import os
+from collections import namedtuple
+
+from pages import Clerk, Form, PageTest
+
+from stage import wait_until
+
+LEVELS = {"warning": 1, "problem": 2}
+EVERYWHERE = ("status", "doctor", "metrics", "page")
+OUTSIDE = ("status", "doctor")  # for a trouble that no running hub can know
+REASON = "给技术员看的原因："
+
+# `remedy` is a part of the printed remedy, and `cure` does what it says.
+Case = namedtuple("Case", "check trouble level cause remedy cure places", defaults=[EVERYWHERE])
+
+
+def as_it_is():
+    pass
+
+
+class TableTest(PageTest):
+    def add_manager(self, hub, station="demo"):
+        self.hub = hub
+        self.head = Clerk(hub, "wang", "head", station)
+        self.browser = Form("http://127.0.0.1:%d" % hub.port)
+        os.makedirs(os.path.join(self.stage.folder, "visitor"))
+
+    def read_page(self, path="/counter"):
+        page = self.browser.ask(path)[1]
+        if 'id="badge"' in page:
+            self.browser.sign_in(self.head)
+            page = self.browser.ask(path)[1]
+        return html.unescape(page)
+
+    def find(self, check, trouble):
+        checks = json.loads(self.hub.ctl("status", "--json", check=False).stdout)["checks"]
+        return next((one for one in checks
+                     if (one["id"], one["trouble"]) == (check, trouble)), None)
+
+    def read_place(self, place):
+        if place == "doctor":
+            doctor = self.hub.ctl("doctor", "--lang", "en", check=False)
+            self.assertEqual(doctor.returncode, "PROBLEM" in doctor.stdout, doctor.stderr)
+            return doctor.stdout
+        if place == "status":
+            return self.hub.ctl("status", check=False).stdout
+        if place == "metrics":
+            return self.hub.get("/metrics")[1]
+        page = self.read_page()
+        self.assertIn("中心的状况", page)
+        return page
+
+    def check_more(self, case):
+        """Runs while the trouble lasts."""
+
+    def try_case(self, case):
+        print(case.check, case.trouble, flush=True)
+        series = 'yizhan_health{check="%s",trouble="%s",' % (case.check, case.trouble)
+
+        def is_shown():
+            if "metrics" in case.places:
+                return series in self.read_place("metrics")
+            return self.find(case.check, case.trouble) is not None
+
+        case.cause()
+        wait_until(is_shown, series)
+        found = self.find(case.check, case.trouble)
+        self.assertEqual(found["level"], case.level)
+        self.assertIn(case.remedy, found["remedy"]["en"])
+        label = "PROBLEM" if case.level == "problem" else "warning"
+        lines = "%s %s\n        Remedy: %s\n" % (label, found["sentence"]["en"],
+                                                 found["remedy"]["en"])
+        # A kiosk's row on the page has its name and its trouble apart.
+        words, _, reason = found["remedy" if case.check == "kiosk" else "sentence"][
+            "zh"].partition(REASON)
+        expected = {"status": lines, "doctor": lines, "page": words,
+                    "metrics": '%ssubject="%s",station="%s"} %d\n'
+                    % (series, found["subject"], found["station"], LEVELS[case.level])}
+        shown = {place: self.read_place(place) for place in case.places}
+        for place, text in shown.items():
+            self.assertIn(expected[place], text, place)
+        if "page" in shown:
+            self.assertNotRegex(words, "[a-z]+ [a-z]+", "English belongs behind the label")
+            if reason:
+                self.assertIn('%s <span lang="en">%s</span>' % (REASON, reason), shown["page"])
+        self.check_more(case)
+        case.cure()
+        wait_until(lambda: not is_shown(), "the end of " + series)
+        self.assertIsNone(self.find(case.check, case.trouble))
+        for place in case.places:
+            self.assertNotIn(expected[place], self.read_place(place), place)
