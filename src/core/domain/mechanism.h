@@ -26,12 +26,14 @@ struct schema;
 struct sheet_kind;
 struct store;
 struct ticket_row;
+struct typed_row;
 struct verdict;
 
 struct mechanism {
     const struct schema *schema;            /* its content keys (core/content/load/check.h) */
     const struct catalogue_part *catalogue; /* … as structs (core/content/catalogue/part.h) */
     const struct op_row *ops;
+    const struct typed_row *typed; /* the texts that people type into them (core/store/typed.h) */
     const struct replica_row *rows;
     const struct derived_row *derived;
     const struct due_kind *due;

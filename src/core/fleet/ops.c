@@ -7,6 +7,7 @@
 #include "core/fleet/name.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 
 /* One that was retired, or moves, is enrolled again as who it was, by its key. */
 static void enroll_judge(struct application *a)
@@ -100,21 +101,28 @@ static void name_effect(struct application *a)
     }
 }
 
+static int64_t find_erased(struct application *a)
+{
+    return db_int(a->store->db, 0, "SELECT n FROM op WHERE id = ?1", "b", a->body.op.bytes,
+                  sizeof a->body.op.bytes);
+}
+
 static void erase_judge(struct application *a)
 {
-    bool is_there =
-        db_int(a->store->db, 0, "SELECT 1 FROM envelope e JOIN op o ON o.n = e.op WHERE o.id = ?1",
-               "b", a->body.op.bytes, sizeof a->body.op.bytes) != 0;
+    int64_t op = find_erased(a);
+    bool is_there = db_int(a->store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1", "i", op) != 0 ||
+                    typed_is_kept(a->store, op);
     verdict_set(a, is_there ? VERDICT_ACCEPTED : VERDICT_REFUSED, REASON_NONE);
 }
 
 static void erase_effect(struct application *a)
 {
+    int64_t op = find_erased(a);
     erasure_reach_copies(a->store, &a->body.op);
     db_run(a->store->db,
-           "UPDATE envelope SET box = NULL, contact = NULL, erase_at = NULL"
-           " WHERE op = (SELECT n FROM op WHERE id = ?1)",
-           "b", a->body.op.bytes, sizeof a->body.op.bytes);
+           "UPDATE envelope SET box = NULL, contact = NULL, erase_at = NULL WHERE op = ?1", "i",
+           op);
+    typed_erase(a->store, op);
 }
 
 /* ---- replication ---- */

@@ -52,6 +52,10 @@ static const char *say(struct arena *arena, enum lang lang, const char *word, si
 
 const char *door_word_in(struct arena *arena, enum lang lang, const char *word)
 {
+    const char *sentence = text_said(lang, word); /* One is sent for an encrypted word. */
+    if (sentence != word) {
+        return sentence;
+    }
     size_t len = strcspn(word, " ");
     const char *first = say(arena, lang, word, len);
     return word[len] == '\0'

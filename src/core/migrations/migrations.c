@@ -572,6 +572,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_23_calls},
     {format_24_drills},
     {format_25_early_steps},
+    {format_26_texts},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

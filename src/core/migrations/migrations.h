@@ -68,6 +68,8 @@ extern const char format_23_calls[];
 extern const char format_24_drills[];
 /* The parts of format 25. */
 extern const char format_25_early_steps[];
+/* The parts of format 26. */
+extern const char format_26_texts[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

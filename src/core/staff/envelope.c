@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/store/typed.h"
 
 static bool hub_box_key(struct store *store, unsigned char out[KEY_SIZE])
 {
@@ -42,4 +43,17 @@ enum status envelope_seal(struct store *store, const struct env *env,
     out->box_len = personal->len + SEAL_OVERHEAD;
     out->has_contact = phone[0] != '\0';
     return out->has_contact ? envelope_contact(store, cost, phone, out->contact) : OK;
+}
+
+enum status envelope_seal_texts(struct store *store, const struct env *env, enum op_kind kind,
+                                struct buf *body, unsigned char **box, struct envelope *out)
+{
+    struct buf personal = {0};
+    enum status status = OK;
+    if (typed_move(store, kind, body, &personal)) {
+        status = envelope_seal(store, env, NULL, &personal, "", box, out);
+        out->erase_days = TYPED_KEPT_DAYS;
+    }
+    buf_wipe(&personal);
+    return status;
 }

@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 
 #define LOG_MODULE "apply"
 #include "base/log.h"
@@ -322,6 +323,7 @@ static void advance_chain(struct application *a)
 
 void apply_effect(struct application *a)
 {
+    typed_refer(a);
     op_row_of(a->store, a->kind)->effect(a);
     for (size_t m = 0; is_hub(a->store) && a->store->mechanisms[m] != NULL; m++) {
         if (a->store->mechanisms[m]->attend != NULL) {
@@ -362,6 +364,7 @@ static void apply_new(struct application *a)
         take_effect(a);
     }
     envelope_insert(a);
+    typed_keep(a);
     if (memcmp(&judged, &a->verdict, sizeof judged) != 0) {
         op_settle(a, waits); /* its effects added something */
     }
@@ -456,6 +459,7 @@ static void finish_waiting(struct application *a)
         take_effect(a);
     }
     op_settle(a, is_early ? WAIT_FOR_STEP : WAIT_NONE);
+    typed_keep(a);
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
     feed_mark(a->store, "verdict", id);
 }

@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "core/store/replica.h"
 #include "core/store/submit.h"
+#include "core/store/typed.h"
 
 #define LOG_MODULE "store"
 #include "base/log.h"
@@ -129,12 +130,23 @@ static void run_one(struct store *store, const struct due_row *due, instant now)
     due_set(store, due->kind, due->key, now + DAY_S);
 }
 
+/* The id of the next op whose envelope or texts are due, and that time. */
+static struct query *find_to_erase(struct store *store, instant now)
+{
+    instant at = 0;
+    int64_t op = typed_find_due(store, now, &at);
+    if (op != 0) {
+        return db_query(store->db, "SELECT id, ?2 + 0 FROM op WHERE n = ?1", "ii", op, at);
+    }
+    return db_query(store->db,
+                    "SELECT o.id, e.erase_at FROM envelope e JOIN op o ON o.n = e.op"
+                    " WHERE e.erase_at <= ?1 ORDER BY e.erase_at, e.op LIMIT 1",
+                    "i", now);
+}
+
 static bool run_erase(struct store *store, instant now)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT o.id, e.erase_at FROM envelope e JOIN op o ON o.n = e.op"
-                                   " WHERE e.erase_at <= ?1 ORDER BY e.erase_at, e.op LIMIT 1",
-                                   "i", now);
+    struct query *query = find_to_erase(store, now);
     if (!query_next(query)) {
         return false;
     }
@@ -160,9 +172,10 @@ static instant first_of(instant a, instant b)
 
 static instant next_at_of(struct store *store)
 {
-    return first_of(
-        db_int(store->db, 0, "SELECT min(at) FROM due", ""),
+    instant erase_at = first_of(
+        db_int(store->db, 0, "SELECT min(look_at) FROM typed_text WHERE look_at IS NOT NULL", ""),
         db_int(store->db, 0, "SELECT min(erase_at) FROM envelope WHERE erase_at IS NOT NULL", ""));
+    return first_of(db_int(store->db, 0, "SELECT min(at) FROM due", ""), erase_at);
 }
 
 /* The same without what waits for the proof of a leap. */

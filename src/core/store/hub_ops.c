@@ -5,6 +5,7 @@
 
 #include "base/buf.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 
 /* Hubs of the first release do not say it. */
 static const char first_release[] =
@@ -24,6 +25,7 @@ static void put_ops(const struct store *store, struct buf *out)
             buf_printf(out, " %s", op_kind_word((enum op_kind)kind));
         }
     }
+    buf_puts(out, " " TYPED_TAKEN);
 }
 
 static enum status tell(struct store *store, const char *key, const char *words)

@@ -8,6 +8,7 @@
 #include "base/buf.h"
 #include "core/domain/mechanism.h"
 
+struct hub_keys;
 struct json_t;
 struct member;
 
@@ -72,8 +73,10 @@ struct derived_row {
  */
 struct ticket_row {
     const char *kind; /* in table ticket, and in what is told of a ticket */
-    /* Appends the ticket's members (put_text, put_int); false: nothing came of it. */
-    bool (*put)(struct store *store, const char *number, struct buf *out);
+    /* Appends the ticket's members (put_text, put_int); false: nothing came of it. With keys, which
+     * may be NULL, its typed texts are opened. */
+    bool (*put)(struct store *store, const struct hub_keys *keys, const char *number,
+                struct buf *out);
     /* Kiosk: takes over how it stands at the hub. */
     void (*merge)(struct store *store, const char *number, const struct json_t *body);
     /* Kiosk: back to before there was a verdict, which then follows again. */

@@ -76,6 +76,7 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
             (struct ticket_event){.at = member_int(event, "at"),
                                   .kind = arena_strdup(arena, event_kind_read(event)),
                                   .note = arena_strdup(arena, member_text(event, "note")),
+                                  .is_sealed = member_int(event, "is_sealed") != 0,
                                   .helper = arena_strdup(arena, member_text(event, "helper"))};
     }
 }
@@ -133,6 +134,7 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
                                .agreed_at = member_int(object, "agreed_at"),
                                .agreed_until = member_int(object, "agreed_until"),
                                .door_word = arena_strdup(arena, member_text(object, "door_word")),
+                               .is_word_sealed = member_int(object, "is_word_sealed") != 0,
                                .rating = (int32_t)member_int(object, "rating")};
     enum status status = ERR_PARSE;
     /* Other tickets exist for the record only, and have no page of their own. */

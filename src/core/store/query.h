@@ -28,6 +28,12 @@ struct session_counts query_session_counts(struct store *store, const char *sess
 /* A ticket with its history as one JSON object (form: struct ticket_view below). Appends; false
  * when this node does not have it. kiosk: who issued it, KIOSK_ID_SIZE, may be NULL. */
 bool query_ticket_json(struct store *store, const char *ticket, struct buf *out, char *kiosk);
+/* That one has no encrypted text (core/store/typed.h). Such an event has "is_sealed", and its note
+ * is a sentence that a reply is waiting; a password has "is_word_sealed" in the same way. This one
+ * opens them, for whoever has proved the slip's code. With NULL for keys the two are the same. */
+struct hub_keys;
+bool query_ticket_opened_json(struct store *store, const struct hub_keys *keys, const char *ticket,
+                              struct buf *out, char *kiosk);
 
 /* For who shows a request's slip: appends {FIELD: [question, answer]…} as the visitor read them, of
  * the questions that are open by this content. false, and nothing: this node has no such request,
@@ -80,12 +86,14 @@ struct ticket_view {
     instant due_at, closed_at;
     instant agreed_at, agreed_until; /* when somebody comes; else 0 */
     const char *door_word;           /* what they say then, for who holds the slip; or "" */
+    bool is_word_sealed;             /* door_word only says that there is one. */
     int32_t rating;
     struct ticket_event {
         instant at;
         const char *kind; /* an op kind, or "promoted" */
         const char *note;
         const char *helper; /* the name of the staff member who did it for the visitor, or "" */
+        bool is_sealed;     /* The note only says that a reply is waiting. */
     } * events;
     size_t events_len;
     size_t events_more; /* earlier ones, which were left out */

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/search_block.h"
+#include "core/store/typed.h"
 
 static void set_aside(struct store *store)
 {
@@ -63,6 +64,7 @@ static void replay_one(struct store *store, struct query *query, struct arena *a
     a.kind = (enum op_kind)kind;
     if (a.kind != OP_ERASE) { /* what is erased stays erased */
         apply_effect(&a);
+        typed_replay(&a);
     }
     body_fini(&a.body);
 }

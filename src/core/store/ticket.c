@@ -6,10 +6,12 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/text.h"
 #include "core/store/counted_changes.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "core/store/typed.h"
 
 static const struct mechanism *mechanism_of_ticket(const struct store *store, const char *kind)
 {
@@ -72,9 +74,25 @@ void ticket_put_helper(struct store *store, const char *ticket, int64_t turn, st
     }
 }
 
+/* The words with which a request was reopened are the resident's own, so no reply is waiting. */
+static void put_note(struct store *store, const struct hub_keys *keys, const char *kind,
+                     const char *stored, struct buf *out)
+{
+    struct arena arena = {0};
+    struct typed_text note = typed_read(store, keys, stored, &arena);
+    bool is_waiting = note.state == TYPED_SEALED && !str_equal(kind, op_kind_word(OP_REOPEN));
+    put_text(out, "note", is_waiting ? text_get(LANG_ZH, MSG_TYPED_WAITING) : note.text);
+    if (is_waiting) {
+        put_int(out, "is_sealed", 1);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
 /* Which colleague goes on with it, and what others said of it, is nothing that visitors are told.
  */
-static void put_events(struct store *store, const char *number, struct buf *out)
+static void put_events(struct store *store, const struct hub_keys *keys, const char *number,
+                       struct buf *out)
 {
     struct query *query = db_query(store->db,
                                    "SELECT turn, at, kind, note FROM ticket_event WHERE ticket = ?1"
@@ -87,7 +105,7 @@ static void put_events(struct store *store, const char *number, struct buf *out)
         buf_printf(out, "%s{\"turn\":%lld", separator, (long long)query_int(query, 0));
         put_int(out, "at", query_int(query, 1));
         event_kind_put(query_text(query, 2), out);
-        put_text(out, "note", query_text(query, 3));
+        put_note(store, keys, query_text(query, 2), query_text(query, 3), out);
         ticket_put_helper(store, number, query_int(query, 0), out);
         buf_putc(out, '}');
         separator = ",";
@@ -98,6 +116,12 @@ static void put_events(struct store *store, const char *number, struct buf *out)
 
 bool query_ticket_json(struct store *store, const char *number, struct buf *out, char *kiosk)
 {
+    return query_ticket_opened_json(store, NULL, number, out, kiosk);
+}
+
+bool query_ticket_opened_json(struct store *store, const struct hub_keys *keys, const char *number,
+                              struct buf *out, char *kiosk)
+{
     size_t start = out->len;
     bool is_there = false;
     struct query *query = db_query(
@@ -106,7 +130,7 @@ bool query_ticket_json(struct store *store, const char *number, struct buf *out,
         const struct mechanism *mechanism = mechanism_of_ticket(store, query_text(query, 0));
         buf_printf(out, "{\"kind\":\"%s\"", query_text(query, 0));
         put_text(out, "ticket", number);
-        is_there = mechanism != NULL && mechanism->ticket->put(store, number, out);
+        is_there = mechanism != NULL && mechanism->ticket->put(store, keys, number, out);
         if (!is_there) { /* refused at once: nothing came of it */
             out->len = start;
             out->data[start] = '\0';
@@ -116,7 +140,7 @@ bool query_ticket_json(struct store *store, const char *number, struct buf *out,
     }
     query_end(query);
     if (is_there) {
-        put_events(store, number, out);
+        put_events(store, keys, number, out);
     }
     return is_there;
 }
@@ -147,7 +171,8 @@ static void merge_events(struct store *store, const char *number, const json_t *
                " VALUES(?1, ?2, ?3, ?4, ?5) ON CONFLICT(ticket, turn) DO UPDATE"
                " SET at = excluded.at, kind = excluded.kind, note = excluded.note",
                "siiss", number, row_int(event, "turn"), row_int(event, "at"),
-               event_kind_read(event), row_text(event, "note"));
+               event_kind_read(event),
+               row_int(event, "is_sealed") != 0 ? TYPED_MARK : row_text(event, "note"));
     }
 }
 

@@ -354,8 +354,10 @@ static void cancel_effect(struct application *a)
 
 /* ---- its tickets ---- */
 
-static bool put_booking(struct store *store, const char *ticket, struct buf *out)
+static bool put_booking(struct store *store, const struct hub_keys *keys, const char *ticket,
+                        struct buf *out)
 {
+    (void)keys;
     struct query *query = db_query(
         store->db,
         "SELECT programme, session, starts_at, ends_at, seats, state, created_at,"

@@ -463,8 +463,10 @@ static void forgive_effect(struct application *a)
 
 /* ---- its tickets ---- */
 
-static bool put_loan(struct store *store, const char *ticket, struct buf *out)
+static bool put_loan(struct store *store, const struct hub_keys *keys, const char *ticket,
+                     struct buf *out)
 {
+    (void)keys;
     struct query *query = db_query(store->db,
                                    "SELECT item, lent_at, due_at, coalesce(returned_at, 0),"
                                    " is_lost, is_forgiven, thing FROM loan WHERE ticket = ?1",

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 
 static bool take(const json_t *body, struct agreed *out)
 {
@@ -98,12 +99,37 @@ void agreed_read(struct store *store, const char *ticket, struct agreed *out)
     }
 }
 
-void agreed_put(const struct agreed *agreed, bool has_word, struct buf *out)
+void agreed_put(const struct agreed *agreed, struct buf *out)
 {
     if (agreed->at != 0) {
         put_int(out, "agreed_at", agreed->at);
         put_int(out, "agreed_until", agreed->until);
-        put_text(out, "door_word", has_word ? agreed->word : "");
+    }
+}
+
+void agreed_put_word(struct store *store, const struct hub_keys *keys, const struct agreed *agreed,
+                     enum msg instead, struct buf *out)
+{
+    if (agreed->at == 0) {
+        return;
+    }
+    struct arena arena = {0};
+    struct typed_text word = typed_read(store, keys, agreed->word, &arena);
+    put_text(out, "door_word", word.state == TYPED_SEALED ? text_get(LANG_ZH, instead) : word.text);
+    if (word.state == TYPED_SEALED) {
+        put_int(out, "is_word_sealed", 1);
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void agreed_forget(struct store *store, int64_t op, const json_t *body)
+{
+    (void)op;
+    db_run(store->db, "UPDATE request SET door_word = '' WHERE ticket = ?1 AND door_word <> ''",
+           "s", row_text(body, "ticket"));
+    if (db_changes(store->db) > 0) {
+        feed_mark_ticket(store, row_text(body, "ticket"));
     }
 }
 
@@ -112,5 +138,5 @@ void agreed_merge(struct store *store, const char *ticket, const json_t *body)
     db_run(store->db,
            "UPDATE request SET agreed_at = ?2, agreed_until = ?3, door_word = ?4 WHERE ticket = ?1",
            "siis", ticket, row_int(body, "agreed_at"), row_int(body, "agreed_until"),
-           row_text(body, "door_word"));
+           row_int(body, "is_word_sealed") != 0 ? TYPED_MARK : row_text(body, "door_word"));
 }

@@ -11,14 +11,16 @@
 #include "base/buf.h"
 #include "base/instant.h"
 #include "core/domain/request.h"
+#include "core/i18n/text.h"
 #include "core/store/store.h"
 
 struct application;
+struct hub_keys;
 struct json_t;
 
 struct agreed {
-    instant at, until; /* 0: nothing is agreed */
-    char word[DOOR_WORD_SIZE];
+    instant at, until;         /* 0: nothing is agreed */
+    char word[DOOR_WORD_SIZE]; /* as it is stored (core/store/typed.h) */
 };
 
 /* Of an op that the rule for moves has accepted: whether its times and its word will do. */
@@ -29,8 +31,14 @@ void agreed_write(struct application *application, int64_t op);
 
 /* As it stands with what was done at this terminal and the hub has not heard. */
 void agreed_read(struct store *store, const char *ticket, struct agreed *out);
-/* Members agreed_at, agreed_until and door_word of a row, where something is agreed. Appends. */
-void agreed_put(const struct agreed *agreed, bool has_word, struct buf *out);
+/* Members agreed_at and agreed_until of a row, where something is agreed. Appends. */
+void agreed_put(const struct agreed *agreed, struct buf *out);
+/* The same for door_word. Where it cannot be opened, it is the message `instead`, and the row has
+ * is_word_sealed. keys may be NULL. */
+void agreed_put_word(struct store *store, const struct hub_keys *keys, const struct agreed *agreed,
+                     enum msg instead, struct buf *out);
+/* The hook `forget` of the op `agree` (core/store/typed.h). */
+void agreed_forget(struct store *store, int64_t op, const struct json_t *body);
 /* Kiosk: takes over what the hub tells of it. */
 void agreed_merge(struct store *store, const char *ticket, const struct json_t *body);
 

@@ -16,6 +16,7 @@
 #include "core/store/retired.h"
 #include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
+#include "features/requests/words.h"
 #include "features/riders/amenity.h"
 #include "features/riders/card.h"
 #include "features/riders/content.h"
@@ -94,16 +95,14 @@ static void put_grid(struct store *store, const char *id, const char *spot, stru
     put_text(out, "where_en", text_in(name, LANG_EN));
 }
 
-/* When somebody comes, for who may know what it is about; the word for who may go. */
+/* When somebody comes, for who may know what it is about. */
 static void put_agreed(struct store *store, const struct member *member, const char *ticket,
-                       bool is_own, struct buf *out)
+                       struct buf *out)
 {
-    struct right_matter matter;
     struct agreed agreed;
-    if (is_told(store, member, ticket) && member_matter(store, member, ticket, &matter)) {
-        matter.is_own = is_own;
+    if (is_told(store, member, ticket)) {
         agreed_read(store, ticket, &agreed);
-        agreed_put(&agreed, member_may(member->role, RIGHT_SETTLE, &matter), out);
+        agreed_put(&agreed, out);
     }
 }
 
@@ -136,8 +135,7 @@ static void put_row(struct store *store, const struct member *member, struct que
     put_int(out, "has_person", query_int(query, PERSON));
     put_int(out, "is_own", str_equal(standing.owner, member->id));
     put_int(out, "is_of_own_grid", member_has_grid(member, query_text(query, GRID)));
-    put_agreed(store, member, query_text(query, TICKET), str_equal(standing.owner, member->id),
-               out);
+    put_agreed(store, member, query_text(query, TICKET), out);
 }
 
 bool matter_contact_is_phone(const unsigned char *contact, size_t len)
@@ -326,9 +324,16 @@ static void put_filed(struct store *store, int64_t op, const char *ticket, struc
     json_decref(body);
 }
 
-/* is_told_all: the notes, too, which speak of what is confidential. */
-static void put_events(struct store *store, const char *ticket, bool is_told_all, struct buf *out)
+/* The notes are left out where they speak of what is confidential. Returns whether it has put
+ * typed words. */
+static bool put_events(struct store *store, const struct hub_keys *keys,
+                       const struct member *member, const char *ticket, struct buf *out)
 {
+    struct arena arena = {0};
+    struct right_matter matter;
+    bool is_told_all =
+        is_told(store, member, ticket) && member_matter(store, member, ticket, &matter);
+    bool has_words = false;
     const char *separator = "";
     struct query *query = db_query(store->db,
                                    "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1"
@@ -338,13 +343,39 @@ static void put_events(struct store *store, const char *ticket, bool is_told_all
     while (query_next(query)) {
         buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));
         event_kind_put(query_text(query, 1), out);
-        put_text(out, "note", is_told_all ? query_text(query, 2) : "");
+        struct request_words words = {.text = {TYPED_NONE, ""}};
+        if (is_told_all) {
+            struct request_event event = {query_text(query, 1), query_text(query, 2),
+                                          query_int(query, 3)};
+            words = request_words_read(store, keys, member, &matter, event, &arena);
+        }
+        has_words = has_words || (words.is_typed && words.text.state == TYPED_READ);
+        put_text(out, "note", request_words_say(LANG_ZH, words));
         ticket_put_helper(store, ticket, query_int(query, 3), out);
         buf_putc(out, '}');
         separator = ",";
     }
     query_end(query);
     buf_putc(out, ']');
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return has_words;
+}
+
+/* The password is for who may go. */
+static void put_word(struct store *store, const struct hub_keys *keys, const struct member *member,
+                     const char *ticket, const struct request_standing *standing, struct buf *out)
+{
+    struct right_matter matter;
+    struct agreed agreed;
+    if (!is_told(store, member, ticket) || !member_matter(store, member, ticket, &matter)) {
+        return;
+    }
+    matter.is_own = str_equal(standing->owner, member->id);
+    if (member_may(member->role, RIGHT_SETTLE, &matter)) {
+        agreed_read(store, ticket, &agreed);
+        agreed_put_word(store, keys, &agreed, MSG_TYPED_WORD_SEALED, out);
+    }
 }
 
 /* What the rule would accept now, so that nothing is offered to be refused. */
@@ -373,6 +404,14 @@ static void put_moves(struct store *store, const struct member *member, const ch
 
 bool matter_put(struct store *store, const struct member *member, const char *ticket,
                 struct buf *out)
+{
+    bool has_words = false;
+    return matter_put_opened(store, NULL, member, ticket, out, &has_words);
+}
+
+bool matter_put_opened(struct store *store, const struct hub_keys *keys,
+                       const struct member *member, const char *ticket, struct buf *out,
+                       bool *has_words)
 {
     struct query *query = db_query(store->db, MATTER_COLUMNS " WHERE r.ticket = ?1", "s", ticket);
     if (!query_next(query)) {
@@ -410,7 +449,8 @@ bool matter_put(struct store *store, const struct member *member, const char *ti
             (*one)->describe_request(store, ticket, of, out);
         }
     }
-    put_events(store, ticket, is_told_all, out);
+    *has_words = put_events(store, keys, member, ticket, out);
+    put_word(store, keys, member, ticket, &standing, out);
     put_moves(store, member, ticket, &standing, out);
     buf_putc(out, '}');
     arena_fini(&arena);

@@ -23,7 +23,7 @@ struct matters_left_out {
  * more than MATTERS_MAX the member's own and the earliest:
  *   ticket title{zh en} state urgency grid where where_en owner owner_name filed_at began_at
  *   due_at has_person (somebody can be called) is_own is_of_own_grid
- *   [agreed_at agreed_until door_word]   when somebody comes (features/requests/agreed.h)
+ *   [agreed_at agreed_until]   when somebody comes (features/requests/agreed.h)
  * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
  * and a state of done. Appends. */
 struct matters_left_out matter_put_open(struct store *store, const struct member *member,
@@ -33,6 +33,7 @@ int64_t matter_count_open(struct store *store, const char *station);
 /* The same as matter_put_open of one ticket, settled or not, and
  *   answers [[question answer]…]   as the visitor read them; a spoken one is {"note_s": seconds}
  *   events [{at kind note}…]
+ *   [door_word]                    for those who may settle it
  *   is_to_ring                     as above, 0 or 1
  *   taker is_need                  who does it, or ""; one may be looked for
  *                                  (features/matching/need.h)
@@ -42,6 +43,12 @@ int64_t matter_count_open(struct store *store, const char *station);
  * such request. */
 bool matter_put(struct store *store, const struct member *member, const char *ticket,
                 struct buf *out);
+/* That one opens no typed text (features/requests/words.h). This one does, unless keys is NULL, and
+ * sets *has_words if the answer has any. */
+struct hub_keys;
+bool matter_put_opened(struct store *store, const struct hub_keys *keys,
+                       const struct member *member, const char *ticket, struct buf *out,
+                       bool *has_words);
 /* The member "title" as above, with a comma before it; kind: the request's. Appends. */
 void matter_put_title(struct store *store, const struct member *member, const char *ticket,
                       const char *kind, struct buf *out);

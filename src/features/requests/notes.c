@@ -7,6 +7,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/requests/attachments.h"
+#include "features/requests/words.h"
 
 /* For a request that has no envelope, and whose kind the content has lost. */
 enum { ERASE_DAYS_USUAL = 90 };
@@ -125,7 +126,8 @@ static void after_apply(struct application *a)
         return;
     }
     bool may_have_note = a->kind == OP_REQUEST_NOTE || request_is_move_of(a->kind, MOVER_STAFF);
-    if (a->kind == OP_CALL_BACK || (may_have_note && has_envelope(a))) {
+    bool has_note = may_have_note && has_envelope(a) && !typed_is_all_of_envelope(a->body.json);
+    if (a->kind == OP_CALL_BACK || has_note) {
         add_note(a);
     }
 }
@@ -138,4 +140,4 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {{"request_note", "ticket, op, turn, at"}, {0}};
 const struct mechanism mechanism_request_notes = {
-    .ops = ops, .derived = derived, .attend = after_apply};
+    .ops = ops, .typed = request_words_rows, .derived = derived, .attend = after_apply};

@@ -7,7 +7,8 @@
  *
  * A staff member's move, such as `done`, may bring an internal note along in the same way. Internal
  * notes are never part of a ticket's events, so no kiosk and no resident receives them. A note is
- * erased `erase_days` after its request was closed, or after it was written if that is later. */
+ * erased with its request's envelope. If there is none, it goes `erase_days` after the request was
+ * closed, or after it was written if that is later. */
 #ifndef FEATURES_REQUESTS_NOTES_H
 #define FEATURES_REQUESTS_NOTES_H
 

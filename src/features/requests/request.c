@@ -364,7 +364,8 @@ static void hand_over_effect(struct application *a)
 
 /* ---- its tickets ---- */
 
-static bool put_request(struct store *store, const char *ticket, struct buf *out)
+static bool put_request(struct store *store, const struct hub_keys *keys, const char *ticket,
+                        struct buf *out)
 {
     struct query *query =
         db_query(store->db,
@@ -387,7 +388,8 @@ static bool put_request(struct store *store, const char *ticket, struct buf *out
     put_text(out, "owner", query_text(query, 8));
     if (!retired_is_discreet(store, true, query_text(query, 0))) {
         agreed_read(store, ticket, &agreed);
-        agreed_put(&agreed, true, out);
+        agreed_put(&agreed, out);
+        agreed_put_word(store, keys, &agreed, MSG_TYPED_WORD_TOLD, out);
     }
     query_end(query);
     return true;

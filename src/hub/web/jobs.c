@@ -98,8 +98,7 @@ static void apply_change(struct counter_job *job, struct store *store)
                                    op_makes_ticket(job->kind) ? job->ticket : "", job->said.data,
                                    NULL, &job->verdict);
     } else {
-        job->status = desk_submit(store, job->counter->env, job->kind, &job->op, job->said.data,
-                                  NULL, &job->verdict);
+        ledger_change(job, store); /* Its typed texts need an envelope too. */
     }
 }
 

@@ -9,6 +9,7 @@
 #include "core/staff/stead.h"
 #include "core/store/body.h"
 #include "core/store/submit.h"
+#include "core/store/typed.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/outbox.h"
@@ -83,6 +84,9 @@ static void end_op(struct turn *turn)
     make_id(turn, form_turn, job);
     outbox_name_op(turn, &job->op);
     buf_putc(&job->said, '}');
+    if (typed_move(turn->store, job->kind, &job->said, &job->personal)) {
+        job->erase_days = TYPED_KEPT_DAYS;
+    }
     if (!submit_origin(turn->store, job->kind, job->origin)) {
         str_copy(job->origin, sizeof job->origin, COUNTER_ASKS_AS);
     }

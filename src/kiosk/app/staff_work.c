@@ -380,6 +380,10 @@ bool staff_submitted(struct app *app, const struct event *event, struct effects 
     staff->status = event->answer->status;
     staff->verdict = event->answer->verdict;
     staff->op = event->answer->op;
+    if (staff->move.kind == OP_AGREE && staff->status == OK &&
+        staff->verdict.code != VERDICT_REFUSED) {
+        clerk_keep_word(&staff->clerk, event->answer->door_word);
+    }
     keys_wipe(&staff->move.signer, sizeof staff->move.signer);
     keys_wipe(&staff->move.receiver, sizeof staff->move.receiver);
     app_load(app);

@@ -70,11 +70,16 @@ static bool is_internal(const char *step)
            str_starts(step, op_kind_word(OP_CALL_BACK));
 }
 
-static json_t *make_history(const struct request_reader *reader, const char *ticket)
+/* Words that others typed are personal, so they are there only with `is_personal`. */
+static json_t *make_history(const struct api_call *call, struct request_reader reader,
+                            const char *ticket, bool is_personal)
 {
+    struct access_shown shown = {.n = 0};
     struct request_step *steps = NULL;
     json_t *history = json_array();
-    for (size_t i = request_timeline_read(reader, ticket, &steps); i-- > 0;) {
+    reader.keys = call->keys;
+    reader.shown = &shown;
+    for (size_t i = request_timeline_read(&reader, ticket, &steps); i-- > 0;) {
         const struct request_step *step = &steps[i];
         if (is_internal(step->kind)) {
             continue;
@@ -83,11 +88,24 @@ static json_t *make_history(const struct request_reader *reader, const char *tic
         api_set_time(one, "at", step->at);
         api_set_string(one, "by", step->staff[0] != '\0' ? step->staff : step->helper);
         api_set_string(one, "to", step->to);
-        api_set_string(one, "note", step->words);
+        bool is_withheld = step->words.is_typed && !step->words.is_own && !is_personal;
+        api_set_string(one, "note", is_withheld ? "" : step->words.text.text);
+        if (is_withheld) {
+            json_object_set_new(one, "note_is_personal", json_true());
+        }
         api_set_count(one, "rating", step->rating);
         json_array_append_new(history, one);
     }
     return history;
+}
+
+json_t *api_personal_history_json(const struct api_call *call, const char *ticket)
+{
+    struct member member = api_member(&call->key, "");
+    struct request_reader reader = {
+        .store = call->store, .member = &member, .arena = call->arena, .now = call->now};
+    member.role = MEMBER_ADMIN; /* The key's right has been checked. */
+    return make_history(call, reader, ticket, true);
 }
 
 static void add_filed(const struct api_call *call, const char *ticket, json_t *request)
@@ -107,7 +125,7 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
     }
 }
 
-/* The reader has no keys, so nothing personal and no internal note can get in here. */
+/* The reader has no keys, so none of the encrypted answers can get in here. */
 json_t *api_request_json(const struct api_call *call, const char *ticket)
 {
     char number[NUMBER_SHOWN_SIZE];
@@ -135,7 +153,7 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
         api_set_string(request, "handler", zh.handler);
         api_set_count(request, "rating", zh.rating);
         add_filed(call, ticket, request);
-        json_object_set_new(request, "history", make_history(&reader, ticket));
+        json_object_set_new(request, "history", make_history(call, reader, ticket, false));
     }
     return request;
 }

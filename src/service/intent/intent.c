@@ -17,6 +17,7 @@
 #include "core/store/mechanism.h"
 #include "core/store/query.h"
 #include "core/store/submit.h"
+#include "core/store/typed.h"
 #include "features/riders/rules.h"
 #include "service/intent/body.h"
 #include "service/intent/stricter.h"
@@ -165,14 +166,19 @@ static enum status make_presence(struct op_maker *maker, const struct intent *in
 }
 
 /* box is the caller's to give back. */
-static enum status make_envelope(struct op_maker *maker, const struct intent_person *person,
-                                 unsigned char **box, struct envelope *envelope)
+static enum status make_envelope(struct op_maker *maker, const struct intent *intent,
+                                 struct buf *body, unsigned char **box, struct envelope *envelope)
 {
+    const struct intent_person *person = &intent->person;
     struct buf personal = {0};
+    if (person->json[0] == '\0') {
+        return envelope_seal_texts(maker->store, maker->env, intent->kind, body, box, envelope);
+    }
     if (person->note_len > INTENT_NOTE_MAX) {
         return ERR_LIMIT;
     }
     put_personal(person, &personal);
+    (void)typed_move(maker->store, intent->kind, body, &personal);
     enum status status = envelope_seal(maker->store, maker->env, maker->cost, &personal,
                                        person->phone, box, envelope);
     envelope->erase_days = person->erase_days;
@@ -186,12 +192,11 @@ static enum status make_envelope(struct op_maker *maker, const struct intent_per
 }
 
 /* What whoever comes says at the door, behind what is there. */
-static void put_door_word(struct op_maker *maker, struct buf *body)
+static void put_door_word(struct op_maker *maker, char word[DOOR_WORD_SIZE], struct buf *body)
 {
     uint32_t random = 0;
-    char word[DOOR_WORD_SIZE];
     maker->env->random(maker->env->ctx, &random, sizeof random);
-    door_word_make(random, word, sizeof word);
+    door_word_make(random, word, DOOR_WORD_SIZE);
     body->len--;
     put_text(body, "word", word);
     buf_putc(body, '}');
@@ -223,7 +228,7 @@ static void make_body(struct op_maker *maker, const struct intent *intent,
     }
     intent_put_body(intent, answer->ticket, pool, body);
     if (intent->kind == OP_AGREE) {
-        put_door_word(maker, body);
+        put_door_word(maker, answer->door_word, body);
     }
     if (intent->kind == OP_CARD) {
         put_card(maker, answer, body);
@@ -353,10 +358,10 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
         str_copy(answer->ticket, sizeof answer->ticket, intent_ticket(intent));
     }
     bool is_presence = intent->kind == OP_PRESENT && intent->present.has_card;
-    bool has_envelope = intent->person.json[0] != '\0' || is_presence;
-    if (status == OK && has_envelope) {
+    if (status == OK) {
+        make_body(maker, intent, answer, &body);
         status = is_presence ? make_presence(maker, intent, &box, &envelope)
-                             : make_envelope(maker, &intent->person, &box, &envelope);
+                             : make_envelope(maker, intent, &body, &box, &envelope);
     }
     if (status == OK) {
         struct apply_context context = {.arrived_at = now_of(maker),
@@ -366,7 +371,6 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
                                         .revision = intent->revision};
         char kiosk[KIOSK_ID_SIZE];
         maker->env->random(maker->env->ctx, answer->op.bytes, sizeof answer->op.bytes);
-        make_body(maker, intent, answer, &body);
         if (intent->is_signed && submit_origin(maker->store, intent->kind, kiosk)) {
             if (intent->is_received) {
                 member_sign_receipt(&intent->receiver, &answer->op, kiosk,
@@ -375,7 +379,7 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
             member_sign(&intent->signer, &answer->op, kiosk, op_kind_word(intent->kind), &body);
             context.member = intent_member(intent);
         }
-        status = submit_with_copy(maker, intent, body.data, has_envelope ? &envelope : NULL,
+        status = submit_with_copy(maker, intent, body.data, box != NULL ? &envelope : NULL,
                                   &context, answer);
     }
     buf_fini(&body);

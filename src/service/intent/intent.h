@@ -25,6 +25,7 @@
 #include "core/domain/code.h"
 #include "core/domain/op.h"
 #include "core/domain/phone.h"
+#include "core/domain/request.h"
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/store.h"
@@ -159,9 +160,10 @@ struct intent_answer {
     int64_t wait_until_ms;  /* until then the hub may still answer */
     instant at;
     char ticket[TICKET_SIZE];
-    char token[TOKEN_TEXT_SIZE]; /* of a new ticket */
-    char qr[QR_TEXT_MAX + 1];    /* "" when the verdict gives no ticket. CARD: the card's code,
-                                    which is nowhere else */
+    char token[TOKEN_TEXT_SIZE];    /* of a new ticket */
+    char qr[QR_TEXT_MAX + 1];       /* "" when the verdict gives no ticket. CARD: the card's code,
+                                       which is nowhere else */
+    char door_word[DOOR_WORD_SIZE]; /* AGREE: the op has it only in its envelope. */
     /* BOOK of several dates, the first among them: `verdict` is the best of theirs. */
     struct date_answer {
         struct op_id op;

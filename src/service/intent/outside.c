@@ -72,7 +72,13 @@ enum status outside_make(const struct outside_source *source, const struct inten
 
 void outside_submit(struct store *store, const struct env *env, struct outside_op *op)
 {
-    const struct jot *jot = &op->jot;
+    struct jot *jot = &op->jot;
+    op->status = jot->box != NULL ? OK
+                                  : envelope_seal_texts(store, env, op->kind, &jot->body, &jot->box,
+                                                        &jot->envelope);
+    if (op->status != OK) {
+        return;
+    }
     const struct envelope *envelope = jot->box != NULL ? &jot->envelope : NULL;
     struct apply_context context = {
         .arrived_at = env->wall(env->ctx), .proof = op->proof, .by_staff = op->is_authorised};

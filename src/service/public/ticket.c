@@ -149,6 +149,19 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
     }
 }
 
+void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
+                        struct public_ticket *ticket)
+{
+    struct buf json = {0};
+    struct ticket_view view;
+    if (ticket->access == ACCESS_CODE && ticket->view.is_request &&
+        query_ticket_opened_json(store, keys, ticket->number, &json, NULL) &&
+        ticket_view_parse(json.data, arena, &view) == OK) {
+        ticket->view = view;
+    }
+    buf_wipe(&json);
+}
+
 /* ---- its state ---- */
 
 const char *public_ticket_state(const struct public_ticket *ticket, instant now)

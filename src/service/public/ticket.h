@@ -38,6 +38,11 @@ struct public_ticket {
 void public_ticket_find(struct store *store, struct arena *arena, const char *reference,
                         const char *date, instant now, struct public_ticket *out);
 
+/* Opens the replies and the password of a request, if the visitor has its code. The arena's owner
+ * wipes it. */
+void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
+                        struct public_ticket *ticket);
+
 /* The word of its state, for the message groups request_state and booking_state. */
 const char *public_ticket_state(const struct public_ticket *ticket, instant now);
 /* Whether the request is still to be settled, or the booking still has or awaits its places. */

@@ -28,6 +28,14 @@ void clerk_enter(struct clerk *clerk, const struct member *member, const struct 
     clerk->keys = *keys;
 }
 
+void clerk_keep_word(struct clerk *clerk, const char *word)
+{
+    if (clerk->one.door_word[0] == '\0') {
+        str_copy(clerk->made_word.ticket, sizeof clerk->made_word.ticket, clerk->one.ticket);
+        str_copy(clerk->made_word.word, sizeof clerk->made_word.word, word);
+    }
+}
+
 /* ---- questions ---- */
 
 void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const char *kiosk,
@@ -187,6 +195,10 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     str_copy(before, sizeof before, clerk->one.ticket);
     clerk->has_one = json_is_object(matter);
     take_matter(matter, &clerk->one);
+    if (row_int(matter, "is_word_sealed") != 0 && clerk->made_word.word[0] != '\0' &&
+        str_equal(clerk->made_word.ticket, clerk->one.ticket)) {
+        TAKE(clerk->one.door_word, clerk->made_word.word);
+    }
     TAKE(clerk->promise_zh, row_text(matter, "promise"));
     TAKE(clerk->promise_en, row_text(matter, "promise_en"));
     TAKE(clerk->taker, row_text(matter, "taker"));

@@ -204,6 +204,10 @@ struct clerk {
 
     bool has_one;
     struct clerk_matter one;
+    /* The password that this member has just made. An offline kiosk cannot open it again. */
+    struct {
+        char ticket[TICKET_SIZE], word[DOOR_WORD_SIZE];
+    } made_word;
     char promise_zh[160], promise_en[160]; /* which may be more than the due time */
     char taker[96];
     bool is_need; /* a taker may be looked for */
@@ -225,6 +229,8 @@ static inline bool clerk_is_in(const struct clerk *clerk)
 void clerk_begin(struct clerk *clerk, const char *badge);
 /* Their badge and PIN were good. */
 void clerk_enter(struct clerk *clerk, const struct member *member, const struct member_keys *keys);
+/* The member has agreed a time for `one`. The op's password counts only if there was none yet. */
+void clerk_keep_word(struct clerk *clerk, const char *word);
 
 /* Writes and signs a question (service/staff_api/desk.h) that this terminal asks at `now`; of the
  * list ticket and note are "". Of guests note is what they are looked for by, of receipts which

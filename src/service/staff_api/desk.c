@@ -1,6 +1,7 @@
 #include "service/staff_api/desk.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include <jansson.h>
@@ -10,6 +11,7 @@
 #include "core/fleet/name.h"
 #include "core/fleet/trouble.h"
 #include "core/pages/ledger.h"
+#include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/mechanism.h"
@@ -184,8 +186,15 @@ static void open_matter(const struct desk *desk, const char *ticket, const char 
     put_text(&body, "by", desk->member.id);
     put_text(&body, "note", note);
     buf_putc(&body, '}');
+    struct envelope envelope;
+    unsigned char *box = NULL;
     enum status status =
-        store_submit(desk->store, OP_OPEN, body.data, NULL, &context, NULL, &verdict);
+        envelope_seal_texts(desk->store, desk->env, OP_OPEN, &body, &box, &envelope);
+    if (status == OK) {
+        status = store_submit(desk->store, OP_OPEN, body.data, box != NULL ? &envelope : NULL,
+                              &context, NULL, &verdict);
+    }
+    free(box);
     buf_fini(&body);
     if (status != OK || verdict.code != VERDICT_ACCEPTED) {
         put_refused(out, status != OK ? REASON_AWAITING_HUB : verdict.reason);
@@ -213,7 +222,8 @@ static void put_copy(const struct desk *desk, const char *ticket, struct buf *ou
 bool desk_is_personal(const char *what)
 {
     return str_equal(what, "open") || str_equal(what, "guests") || str_equal(what, "day") ||
-           str_equal(what, "guest") || str_equal(what, "slip") || str_equal(what, "ledger");
+           str_equal(what, "guest") || str_equal(what, "slip") || str_equal(what, "ledger") ||
+           str_equal(what, "matter");
 }
 
 static bool may_see(const struct desk *desk, const char *ticket)
@@ -221,6 +231,28 @@ static bool may_see(const struct desk *desk, const char *ticket)
     struct right_matter matter;
     return member_matter(desk->store, &desk->member, ticket, &matter) &&
            member_may(desk->member.role, RIGHT_LIST, &matter);
+}
+
+/* The staff web page shows a history of its own, and records that itself. */
+static void put_matter(const struct desk *desk, const char *ticket, struct access *access,
+                       struct buf *out)
+{
+    bool has_words = false;
+    buf_puts(out, "{\"matter\":");
+    if (!may_see(desk, ticket) ||
+        !matter_put_opened(desk->store, desk->keys, &desk->member, ticket, out, &has_words)) {
+        buf_puts(out, "null");
+    }
+    buf_putc(out, '}');
+    if (has_words && desk->keys != NULL && desk->access == NULL) {
+        char path[TICKET_SIZE + 8];
+        const char *station = desk->member.station;
+        struct access_shown shown = {.n = 0};
+        access_add_shown(&shown, ticket);
+        (void)snprintf(path, sizeof path, "matter/%.*s", TICKET_SIZE - 1, ticket);
+        access_describe_reading(desk->member.id, station[0] != '\0' ? station : "all", path, &shown,
+                                access);
+    }
 }
 
 /* Answers the questions that give the names of visitors, and describes that reading. */
@@ -275,11 +307,7 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         buf_puts(out, "{\"matters\":null");
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "matter")) {
-        buf_puts(out, "{\"matter\":");
-        if (!may_see(desk, ticket) || !matter_put(desk->store, &desk->member, ticket, out)) {
-            buf_puts(out, "null");
-        }
-        buf_putc(out, '}');
+        put_matter(desk, ticket, access, out);
     } else if (str_equal(what, "guests") || str_equal(what, "day") || str_equal(what, "guest")) {
         put_names(desk, question, access, out);
     } else if (str_equal(what, "slip")) {

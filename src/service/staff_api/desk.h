@@ -7,7 +7,7 @@
  *   what     with           answer
  *   list                    {"matters":[…],"calls":[…],"reminders":…}
  *                           features/requests/matter.h
- *   matter   ticket         {"matter":{…} or null}
+ *   matter   ticket         {"matter":{…} or null}; goes sealed
  *   guests   [text]          who comes today (service/staff_api/guests.h); goes sealed, like
  *                            open, as do
  *   guest    ticket          … one of them, or whoever a request is from

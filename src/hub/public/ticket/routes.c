@@ -11,6 +11,8 @@ static struct ticket_work *find_ticket(struct public_visit *visit)
     struct ticket_work *work = (struct ticket_work *)visit;
     public_ticket_find(visit->html.store, visit->html.arena, visit->call->rest,
                        route_query(visit->call, "date"), visit->html.now, &work->ticket);
+    public_ticket_open(visit->html.store, visit->call->host->keys, visit->html.arena,
+                       &work->ticket);
     visit->station = work->ticket.station;
     return work;
 }

@@ -3,6 +3,8 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "features/requests/words.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/requests/choice.h"
 #include "hub/web/requests/requests.h"
@@ -49,20 +51,26 @@ static const char *say_time(struct arena *arena, instant at)
 }
 
 /* What the resident was told when the request was closed. */
-static const char *find_result(const struct request_reader *reader,
+static const char *find_result(const struct request_reader *reader, const struct hub_keys *keys,
                                const struct request_summary *summary)
 {
     const char *result = "";
+    struct right_matter rights;
     if (summary->is_discreet || request_is_open(summary->state) ||
-        summary->state == REQUEST_WITHDRAWN) {
+        summary->state == REQUEST_WITHDRAWN ||
+        !member_matter(reader->store, reader->member, summary->ticket, &rights)) {
         return result;
     }
     struct query *query = db_query(store_db(reader->store),
-                                   "SELECT note FROM ticket_event WHERE ticket = ?1"
+                                   "SELECT kind, note, turn FROM ticket_event WHERE ticket = ?1"
                                    " AND kind IN('done', 'refuse') ORDER BY turn DESC LIMIT 1",
                                    "s", summary->ticket);
     if (query_next(query)) {
-        result = text_said(reader->lang, arena_strdup(reader->arena, query_text(query, 0)));
+        struct request_event event = {query_text(query, 0), query_text(query, 1),
+                                      query_int(query, 2)};
+        result =
+            request_words_say(reader->lang, request_words_read(reader->store, keys, reader->member,
+                                                               &rights, event, reader->arena));
         query_end(query);
     }
     return result;
@@ -74,8 +82,9 @@ static const char *name_station(const struct request_reader *reader, const char 
     return station != NULL ? text_in(station->name, reader->lang) : id;
 }
 
-static void add_request(const struct request_reader *reader, const struct request_summary *summary,
-                        struct arena *kept, struct paper_table *table)
+static void add_request(const struct request_reader *reader, const struct hub_keys *keys,
+                        const struct request_summary *summary, struct arena *kept,
+                        struct paper_table *table)
 {
     char number[NUMBER_SHOWN_SIZE];
     struct arena *arena = reader->arena;
@@ -93,7 +102,7 @@ static void add_request(const struct request_reader *reader, const struct reques
                                         say_time(arena, summary->closed_at),
                                         request_row_say_kept(arena, reader->lang, summary),
                                         request_row_say_rating(arena, reader->lang, summary),
-                                        find_result(reader, summary),
+                                        find_result(reader, keys, summary),
                                         name_station(reader, summary->station)};
     add_row(kept, table, texts, PAPER_TEXT);
 }
@@ -199,7 +208,7 @@ enum counter_next requests_export(struct turn *turn)
     for (size_t i = 0; i < list.n; i++) {
         struct request_summary summary;
         if (request_summary_read(&reader, list.tickets[i], &summary)) {
-            add_request(&reader, &summary, &job->paper_arena, table);
+            add_request(&reader, turn->counter->keys, &summary, &job->paper_arena, table);
         }
     }
     job->format = FORMAT_XLSX;

@@ -78,7 +78,7 @@ static struct markup format_sentence(struct html *html, const struct request_ste
     const char *deed = say_step(html->lang, step);
     const char *rating = text_word(html->lang, "rating", text_number(html->arena, step->rating));
     bool is_helped = actor == BY_RESIDENT && step->helper[0] != '\0';
-    bool is_told = actor == BY_STAFF_MEMBER && step->words[0] != '\0';
+    bool is_told = actor == BY_STAFF_MEMBER && step->words.text.state == TYPED_READ;
     return html_format(
         html, "%s%s%s%s%s%s%s", html_some(html, "<b>%s</b> ", name_actor(html->lang, step, actor)),
         is_helped ? html_say(html, MSG_REQUESTS_HELPED_BY, deed) : deed,
@@ -106,8 +106,10 @@ static struct markup format_note(struct html *html, const struct request_step *s
 static void put_step(struct html *html, const struct request_step *step)
 {
     struct step_look look = find_look(step->kind);
-    const char *words = text_said(html->lang, step->words);
-    struct markup said = look.actor == BY_STAFF_MEMBER
+    const char *words = request_words_say(html->lang, step->words);
+    struct markup said = step->words.text.state != TYPED_READ
+                             ? html_some(html, "<p class=\"said muted\">%s</p>", words)
+                         : look.actor == BY_STAFF_MEMBER
                              ? html_some(html, "<p class=\"said typed\">%s</p>", words)
                              : html_some(html, "<p class=\"said theirs typed\">%s</p>", words);
     html_write(html, "<li>%s<p>%s</p><time>%s</time>%s%s</li>\n", markup_icon(html, look.icon),

@@ -1,5 +1,7 @@
 #include "service/staff_api/requests/request_timeline.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
@@ -9,11 +11,23 @@
 #include "features/requests/notes.h"
 #include "lib/db/db.h"
 
-enum { AT_TIME, AT_EVENT, AT_WORDS, AT_OP, AT_OP_KIND, AT_BODY, AT_HAS_NOTE, AT_IS_KEPT, AT_KIOSK };
+enum {
+    AT_TIME,
+    AT_EVENT,
+    AT_WORDS,
+    AT_OP,
+    AT_OP_KIND,
+    AT_BODY,
+    AT_HAS_NOTE,
+    AT_IS_KEPT,
+    AT_KIOSK,
+    AT_TURN
+};
 
 struct reading {
     const struct request_reader *reader;
     const char *ticket;
+    const struct right_matter *rights;
     bool may_open, is_confidential;
 };
 
@@ -75,6 +89,20 @@ static void read_note(const struct reading *reading, struct query *row, const ch
     json_decref(opened);
 }
 
+static struct request_words read_words(const struct reading *reading, struct query *row)
+{
+    const struct request_reader *reader = reading->reader;
+    struct request_event event = {query_text(row, AT_EVENT), query_text(row, AT_WORDS),
+                                  query_int(row, AT_TURN)};
+    struct request_words words = request_words_read(reader->store, reader->keys, reader->member,
+                                                    reading->rights, event, reader->arena);
+    if (words.is_typed && words.text.state == TYPED_READ && reader->shown != NULL &&
+        strstr(reader->shown->ids, reading->ticket) == NULL) {
+        access_add_shown(reader->shown, reading->ticket);
+    }
+    return words;
+}
+
 static struct request_step read_step(const struct reading *reading, struct query *row)
 {
     const struct request_reader *reader = reading->reader;
@@ -86,7 +114,7 @@ static struct request_step read_step(const struct reading *reading, struct query
                                 .to = find_name(reader, row_text(body, "to")),
                                 .kiosk = "",
                                 .via = arena_strdup(reader->arena, row_text(body, "via")),
-                                .words = "",
+                                .words = {.text = {TYPED_NONE, ""}},
                                 .note = "",
                                 .rating = (int)row_int(body, "rating")};
     if (str_equal(step.kind, op_kind_word(OP_FILE)) && step.via[0] == '\0') {
@@ -97,7 +125,7 @@ static struct request_step read_step(const struct reading *reading, struct query
     bool is_name = str_equal(step.kind, op_kind_word(OP_HAND_OVER)) ||
                    str_equal(step.kind, op_kind_word(OP_REPRINT));
     if (!is_name && (reading->may_open || !reading->is_confidential)) {
-        step.words = arena_strdup(reader->arena, query_text(row, AT_WORDS));
+        step.words = read_words(reading, row);
     }
     if (query_int(row, AT_HAS_NOTE) != 0) {
         read_note(reading, row, row_text(body, "by"), &step);
@@ -122,7 +150,7 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
         !member_may(reader->member->role, RIGHT_LIST, &rights)) {
         return 0;
     }
-    struct reading reading = {reader, ticket,
+    struct reading reading = {reader, ticket, &rights,
                               member_may(reader->member->role, RIGHT_OPEN_REQUEST, &rights),
                               rights.is_confidential};
     size_t n = 0,

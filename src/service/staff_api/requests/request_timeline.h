@@ -2,6 +2,7 @@
 #ifndef SERVICE_STAFF_API_REQUESTS_REQUEST_TIMELINE_H
 #define SERVICE_STAFF_API_REQUESTS_REQUEST_TIMELINE_H
 
+#include "features/requests/words.h"
 #include "service/staff_api/requests/request_summary.h"
 
 /* Texts are in the reader's arena, and "" where there is none. */
@@ -10,20 +11,20 @@ struct request_step {
     /* The kind of the ticket's event, or "file", "jot", "redo", "release", "request_note",
      * "call_back", "call_back_unreachable", "visitor_photo" or "posting_lapse". */
     const char *kind;
-    const char *staff;  /* the name of the staff member who did it */
-    const char *helper; /* the name of the staff member who did it for the resident */
-    const char *to;     /* to whom the request was passed */
-    const char *kiosk;  /* the name of the kiosk at which the resident filed it */
-    const char *via;    /* as in service/intent/outside.h, if it came from outside */
-    const char *words;  /* what the resident can read or has said */
-    const char *note;   /* the internal note */
+    const char *staff;          /* the name of the staff member who did it */
+    const char *helper;         /* the name of the staff member who did it for the resident */
+    const char *to;             /* to whom the request was passed */
+    const char *kiosk;          /* the name of the kiosk at which the resident filed it */
+    const char *via;            /* as in service/intent/outside.h, if it came from outside */
+    struct request_words words; /* what the resident can read or has said */
+    const char *note;           /* the internal note */
     enum step_note { NOTE_NONE, NOTE_SHOWN, NOTE_HIDDEN, NOTE_ERASED } note_state;
     int rating; /* 0: none was given with this step */
 };
 
-/* The latest step comes first. The words of a confidential request, and internal notes, are there
- * only for those who may read the request's personal part; a note's author also reads it. Returns
- * how many steps there are, which is 0 if the member may not list the request. */
+/* The latest step comes first. The words of a confidential request, typed words and internal notes
+ * are there only for those who may read the request's personal part; a note's author also reads it.
+ * Returns how many steps there are, which is 0 if the member may not list the request. */
 size_t request_timeline_read(const struct request_reader *reader, const char *ticket,
                              struct request_step **out);
 

@@ -1,0 +1,32 @@
+/* The words that staff type into the steps of a ticket. They are encrypted, and are erased with the
+ * ticket's envelope (core/store/typed.h). */
+#ifndef FEATURES_REQUESTS_WORDS_H
+#define FEATURES_REQUESTS_WORDS_H
+
+#include "core/domain/member.h"
+#include "core/store/typed.h"
+
+extern const struct typed_row request_words_rows[];
+
+struct request_words {
+    struct typed_text text; /* It is empty if they are hidden. */
+    bool is_typed;          /* They are no ready-made sentence, so they are personal. */
+    bool is_hidden;         /* This member may not read them. */
+    bool is_own;            /* This member typed them. */
+};
+
+struct request_event {
+    const char *kind, *note; /* as in table ticket_event */
+    int64_t turn;
+};
+
+/* Typed words are for those who may read the request's personal part. Their author reads them too,
+ * unless the request is confidential. keys may be NULL. */
+struct request_words request_words_read(struct store *store, const struct hub_keys *keys,
+                                        const struct member *member,
+                                        const struct right_matter *request,
+                                        struct request_event event, struct arena *arena);
+/* The words, or a sentence that says why they are not shown. */
+const char *request_words_say(enum lang lang, struct request_words words);
+
+#endif
