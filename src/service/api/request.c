@@ -104,7 +104,7 @@ json_t *api_personal_history_json(const struct api_call *call, const char *ticke
     struct member member = api_member(&call->key, "");
     struct request_reader reader = {
         .store = call->store, .member = &member, .arena = call->arena, .now = call->now};
-    member.role = MEMBER_ADMIN; /* The key's right has been checked. */
+    member.role = MEMBER_HEAD; /* The key's right has been checked. */
     return make_history(call, reader, ticket, true);
 }
 
