@@ -53,7 +53,7 @@ struct search_hit *search_ask(struct search *search, const struct search_questio
 {
     struct arena scratch = {0};
     follow_content(search, question);
-    struct typed *typed = typed_read(&scratch, search->index, question->lang, question->typed);
+    struct typed *typed = typed_scan(&scratch, search->index, question->lang, question->typed);
     const struct matches *matches = matches_find(&scratch, search->index, typed);
     const float *scores = rank_items(&scratch, search->index, typed, matches);
     struct search_hit *hits = rank_list_hits(arena, search->index, scores, n);

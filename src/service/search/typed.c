@@ -227,7 +227,7 @@ static void read_tokens(struct lattice *lattice, const char *text)
     wipe_memory(&token, sizeof token);
 }
 
-struct typed *typed_read(struct arena *arena, const struct search_index *index, enum lang lang,
+struct typed *typed_scan(struct arena *arena, const struct search_index *index, enum lang lang,
                          const char *text)
 {
     struct typed *typed = arena_array(arena, 1, sizeof *typed);

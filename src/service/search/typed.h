@@ -54,7 +54,7 @@ struct typed {
 };
 
 /* The result is in the arena, which the caller must wipe. */
-struct typed *typed_read(struct arena *arena, const struct search_index *index, enum lang lang,
+struct typed *typed_scan(struct arena *arena, const struct search_index *index, enum lang lang,
                          const char *text);
 
 static inline float typed_width(const struct typed *typed, size_t start, size_t end)
