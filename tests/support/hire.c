@@ -203,3 +203,26 @@ json_t *ask(struct world *world, const struct clerk *clerk, const char *what, co
     CHECK(answer != NULL);
     return json_loads(answer != NULL ? answer : "null", 0, NULL);
 }
+
+json_t *ask_sealed(struct world *world, const struct clerk *clerk, const char *what,
+                   const char *ticket, const char *note)
+{
+    struct arena arena = {0};
+    struct hub_keys keys = {0};
+    char *plain = NULL;
+    size_t len = 0;
+    json_t *answer = ask(world, clerk, what, ticket, note);
+    const char *sealed = json_string_value(json_object_get(answer, "sealed"));
+    size_t box_len = sealed != NULL ? strlen(sealed) / 2 : 0;
+    unsigned char *box = arena_alloc(&arena, box_len + 1);
+    memcpy(keys.box_public, clerk->keys.box_public, KEY_SIZE);
+    memcpy(keys.box_secret, clerk->keys.box_secret, KEY_SIZE);
+    json_t *opened = NULL;
+    if (sealed != NULL && hex_decode(sealed, box, box_len) &&
+        personal_open(&keys, &arena, box, box_len, &plain, &len) == OK) {
+        opened = json_loadb(plain, len, 0, NULL);
+    }
+    json_decref(answer);
+    arena_fini(&arena);
+    return opened;
+}

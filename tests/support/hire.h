@@ -36,6 +36,9 @@ struct verdict file_as(struct world *world, const char *request, const char *gri
 /* What the hub answers to a question that this member asks at the first kiosk. */
 json_t *ask(struct world *world, const struct clerk *clerk, const char *what, const char *ticket,
             const char *note);
+/* The same where the answer is sealed to who asks; NULL: it is not. */
+json_t *ask_sealed(struct world *world, const struct clerk *clerk, const char *what,
+                   const char *ticket, const char *note);
 
 /* A move at the first kiosk, which is not sent yet; returns its op and what the kiosk says. */
 struct op_id work_there(struct world *world, const struct clerk *clerk, enum op_kind kind,

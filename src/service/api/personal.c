@@ -71,7 +71,8 @@ void api_show_personal(struct api_call *call)
                                                  : "unavailable";
     query_end(row);
     api_answer(call, 200,
-               json_pack("{ss so so}", "state", state, "contact", make_contact(person), "answers",
-                         api_answers_json(call->store, call->ticket, person)));
+               json_pack("{ss so so so}", "state", state, "contact", make_contact(person),
+                         "answers", api_answers_json(call->store, call->ticket, person), "history",
+                         api_personal_history_json(call, call->ticket)));
     json_decref(person);
 }

@@ -15,11 +15,13 @@ from pathlib import Path
 
 GROWING = {"op", "ticket", "booking", "request", "envelope", "feed", "ticket_event", "pool", "session",
            "call", "loan", "thing_act", "presence", "hand_out", "sighting", "concern", "alarm", "care_entry", "offer",
-           "need_order", "resident"}
+           "need_order", "resident", "typed_text"}
 
 # (file, words of the text): why it may look at everything.
 MAY_SCAN = [
     ("rebuild.c", "ORDER BY turn", "a rebuild reads every op"),
+    ("typed_keep.c", "FROM op ORDER BY n", "once after an upgrade"),
+    ("typed_keep.c", "WHERE kind = 'erase'", "only for a kiosk's text about an erased record"),
     ("publish.c", "FROM session WHERE starts_at > ?1", "a new revision is rare"),
     ("pool.c", "AND p.recall = 0", "a new revision is rare"),
     ("", "FROM stage", "a snapshot replaces everything; rare"),
@@ -49,7 +51,7 @@ MAY_SCAN = [
 ]
 
 # Indexes that hold only the few rows in question.
-PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase"
+PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase|typed_text_look"
                      r"|loan_of_station)\b")
 
 # What only SQLite understands; it has its place in files named *_sqlite.c.

@@ -19,7 +19,7 @@ static const char always_allowed[] =
     /* Timed jobs are compared by what they do. */
     " due"
     /* test_erasure.c follows every envelope. Those of other ops must stay as they were. */
-    " +envelope"
+    " +envelope +typed_text"
     /* The counters of a pool only rise, so its balance is compared. */
     " pool.granted pool.returned pool.drawn";
 /* The balances of the pools, and the envelopes that have no day of erasure. */

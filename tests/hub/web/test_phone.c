@@ -8,6 +8,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
+#include "core/store/query.h"
 #include "features/requests/photos.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"
@@ -286,7 +287,12 @@ static void test_a_form_with_photos(void)
     settle(&stage, &stage.liu, "p-pp", ENTRY);
     CHECK_STR(world_state(stage.hub, stage.home.ticket), "done");
     CHECK_INT(count_photos(&stage), 3);
-    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM ticket_event WHERE note = 'A&B=C'"), 1);
+    struct buf told = {0};
+    CHECK(query_ticket_opened_json(stage.hub, &stage.home.world.hub.keys, stage.home.ticket, &told,
+                                   NULL));
+    CHECK(strstr(told.data, "\"A&B=C\"") != NULL);
+    buf_fini(&told);
+    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM ticket_event WHERE kind = 'done'"), 1);
     world_settle(&stage.home.world);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM feed f, op o WHERE o.kind = 'photo'"
                                    " AND instr(f.key || f.body, lower(hex(o.id))) > 0"),

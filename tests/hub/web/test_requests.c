@@ -299,7 +299,7 @@ static void let_days_pass(struct stage *s, int days)
     }
 }
 
-static void test_a_reply_reaches_the_kiosk_and_a_note_never(struct stage *s)
+static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
 {
     struct buf told = {0};
     const char *ticket = file(s, "repair", "usual", "g1");
@@ -318,11 +318,26 @@ static void test_a_reply_reaches_the_kiosk_and_a_note_never(struct stage *s)
     open_request(s, &s->greeter, ticket);
     CHECK(says(&s->greeter, "rang again") && lacks(&s->greeter, "hard of hearing"));
     world_settle(&s->home.world);
-    CHECK(query_ticket_json(s->home.world.kiosks[0].store, ticket, &told, NULL));
+    CHECK(query_ticket_opened_json(s->hub, &s->home.world.hub.keys, ticket, &told, NULL));
     CHECK(strstr(told.data, "at eleven") != NULL && strstr(told.data, "mended") != NULL);
     CHECK(strstr(told.data, "again") == NULL && strstr(told.data, "hearing") == NULL);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%hearing%'"), 0);
     buf_fini(&told);
+}
+
+static void test_typed_words_are_for_those_who_may_read_the_request(struct stage *s)
+{
+    const char *ticket = file(s, "repair", "usual", "g1");
+    send(s, &s->greeter, ticket, "move=take");
+    send(s, &s->greeter, ticket, "move=transfer&why=0&note=her+own+words&to=wang");
+    send(s, &s->head, ticket, "move=take");
+    send(s, &s->head, ticket, "move=done&why=0&note=the+daughter+came");
+    CHECK(says(&s->head, "her own words") && says(&s->head, "the daughter came"));
+    CHECK(lacks(&s->head, "said inside"));
+    open_request(s, &s->greeter, ticket);
+    CHECK(says(&s->greeter, "her own words") && says(&s->greeter, "这段话只给"));
+    CHECK(lacks(&s->greeter, "daughter"));
+    CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%daughter%'"), 0);
 }
 
 static void test_notes_are_erased_with_their_request(struct stage *s)
@@ -407,7 +422,8 @@ int main(void)
         test_a_confidential_request_looks_like_its_companion,
         test_a_request_is_passed_to_another_system,
         test_the_work_does_not_grow_with_the_years,
-        test_a_reply_reaches_the_kiosk_and_a_note_never,
+        test_a_reply_reaches_the_resident_and_a_note_never,
+        test_typed_words_are_for_those_who_may_read_the_request,
         test_notes_are_erased_with_their_request,
         test_a_refused_move_keeps_its_words,
         test_a_bad_rating_asks_for_a_call_back,

@@ -166,14 +166,30 @@ static void test_moves_follow_the_rules(struct scene *s, const struct clerk *hea
     expect_refusal(s, ticket, "{'move':'refuse','note':'不'}", "not_allowed_now");
 
     struct request_step *steps = NULL;
-    struct request_reader reader = {
-        .store = s->world.hub.store, .member = &head->member, .arena = &s->arena};
+    struct request_reader reader = {.store = s->world.hub.store,
+                                    .member = &head->member,
+                                    .arena = &s->arena,
+                                    .keys = &s->world.hub.keys};
     CHECK_INT(request_timeline_read(&reader, ticket, &steps), 6);
     CHECK_STR(steps[0].staff, "城运 (API)");
-    CHECK_STR(steps[0].words, "换好了");
+    CHECK_STR(steps[0].words.text.text, "换好了");
     world_settle(&s->world);
     CHECK_STR(world_state(s->world.kiosks[0].store, ticket), "done");
     CHECK_INT(world_staff(&s->world, "parked", NULL), 0);
+}
+
+static void test_words_of_staff_are_personal(struct scene *s, const struct clerk *head)
+{
+    const char *ticket = scene_file(s, A_LAMP);
+    world_settle(&s->world);
+    CHECK_INT(scene_move(s, ticket, "{'move':'take','note':'ours'}"), 200);
+    CHECK_INT(work(&s->world, head, OP_DONE, ticket, "her daughter").code, VERDICT_ACCEPTED);
+    CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
+    EXPECT(s, "history.1.note", "ours");
+    EXPECT(s, "history.2.note_is_personal", "true");
+    CHECK(strstr(s->text, "daughter") == NULL);
+    CHECK_INT(scene_get(s, "/requests/%s/personal", ticket), 200);
+    EXPECT(s, "history.2.note", "her daughter");
 }
 
 static void test_staff_and_systems_share_requests(struct scene *s, const struct clerk *head)
@@ -252,6 +268,7 @@ int main(void)
     test_wrong_values_are_named(&scene);
     test_moves_follow_the_rules(&scene, &head);
     test_staff_and_systems_share_requests(&scene, &head);
+    test_words_of_staff_are_personal(&scene, &head);
     test_idempotency(&scene);
     scene.idempotency_key = NULL;
     test_the_habits_of_ordinary_clients(&scene);

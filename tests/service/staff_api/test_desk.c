@@ -192,30 +192,6 @@ static void test_forged(void)
     world_stop(&world);
 }
 
-/* The same where the answer is sealed to who asks; NULL: it is not. */
-static json_t *ask_sealed(struct world *world, const struct clerk *clerk, const char *what,
-                          const char *ticket, const char *note)
-{
-    struct arena arena = {0};
-    struct hub_keys keys = {0};
-    char *plain = NULL;
-    size_t len = 0;
-    json_t *answer = ask(world, clerk, what, ticket, note);
-    const char *sealed = json_string_value(json_object_get(answer, "sealed"));
-    size_t box_len = sealed != NULL ? strlen(sealed) / 2 : 0;
-    unsigned char *box = arena_alloc(&arena, box_len + 1);
-    memcpy(keys.box_public, clerk->keys.box_public, KEY_SIZE);
-    memcpy(keys.box_secret, clerk->keys.box_secret, KEY_SIZE);
-    json_t *opened = NULL;
-    if (sealed != NULL && hex_decode(sealed, box, box_len) &&
-        personal_open(&keys, &arena, box, box_len, &plain, &len) == OK) {
-        opened = json_loadb(plain, len, 0, NULL);
-    }
-    json_decref(answer);
-    arena_fini(&arena);
-    return opened;
-}
-
 /* The person behind a ticket, as the member reads it; NULL: refused, with the reason. */
 static json_t *open_matter(struct world *world, const struct clerk *clerk, const char *ticket,
                            const char *note, char reason[32])
@@ -335,11 +311,11 @@ static void test_questions(void)
     list = ask(&world, &far, "list", "", "");
     CHECK_INT(json_array_size(json_object_get(list, "matters")), 0);
     json_decref(list);
-    json_t *other = ask(&world, &far, "matter", ticket, "");
+    json_t *other = ask_sealed(&world, &far, "matter", ticket, "");
     CHECK(json_is_null(json_object_get(other, "matter")));
     json_decref(other);
 
-    json_t *answer = ask(&world, &li, "matter", ticket, "");
+    json_t *answer = ask_sealed(&world, &li, "matter", ticket, "");
     char *moves =
         json_dumps(json_object_get(json_object_get(answer, "matter"), "moves"), JSON_COMPACT);
     CHECK_STR(moves, "[\"take\",\"transfer\"]");

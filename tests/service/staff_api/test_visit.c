@@ -5,7 +5,9 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/text.h"
 #include "core/store/query.h"
+#include "lib/db/db.h"
 #include "support/check.h"
 #include "support/hire.h"
 
@@ -14,6 +16,8 @@
     ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"" id "\","        \
     "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":2}}],"  \
     "\"fields\":[]," more "}]"
+
+static char made_word[DOOR_WORD_SIZE]; /* by the last call of agree */
 
 /* A moment at which somebody comes, agreed at the terminal; what the hub says. */
 static struct verdict agree(struct world *world, const struct clerk *clerk, const char *ticket,
@@ -34,6 +38,7 @@ static struct verdict agree(struct world *world, const struct clerk *clerk, cons
     intent.work.ends = until;
     intent_submit(&maker, &intent, &answer);
     CHECK_INT(answer.status, OK);
+    str_copy(made_word, sizeof made_word, answer.door_word);
     if (is_online) {
         world_settle(world);
         CHECK(query_op_verdict(maker.store, &answer.op, &verdict, &is_final) && is_final);
@@ -57,7 +62,7 @@ static void read_agreed(struct store *store, const char *ticket, struct ticket_v
 static void check_seen(struct world *world, const struct clerk *clerk, const char *ticket,
                        instant agreed_at, const char *word)
 {
-    json_t *answer = ask(world, clerk, "matter", ticket, "");
+    json_t *answer = ask_sealed(world, clerk, "matter", ticket, "");
     const json_t *matter = json_object_get(answer, "matter");
     CHECK_INT(row_int(matter, "agreed_at"), agreed_at);
     CHECK_STR(row_text(matter, "door_word"), word);
@@ -92,7 +97,11 @@ static void test_agreed(void)
     CHECK_INT(here.agreed_at, from);
     CHECK_INT(here.agreed_until, until);
     CHECK_INT(here.due_at, until);
-    CHECK(strchr(here.door_word, ' ') != NULL);
+    CHECK(here.is_word_sealed);
+    CHECK_STR(here.door_word, text_get(LANG_ZH, MSG_TYPED_WORD_TOLD));
+    char word[DOOR_WORD_SIZE];
+    str_copy(word, sizeof word, made_word);
+    CHECK(strchr(word, ' ') != NULL);
     /* Its holder may do what they could do before. */
     char pending[OP_KIND_SIZE];
     query_pending_move(world.kiosks[0].store, ticket, pending);
@@ -101,6 +110,13 @@ static void test_agreed(void)
     read_agreed(world.hub.store, ticket, &there, &arena);
     CHECK_INT(there.agreed_at, from);
     CHECK_STR(there.door_word, here.door_word);
+    CHECK_INT(db_int(store_db(world.hub.store), -1,
+                     "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s", word),
+              0);
+    struct buf opened = {0};
+    CHECK(query_ticket_opened_json(world.hub.store, &world.hub.keys, ticket, &opened, NULL));
+    CHECK(strstr(opened.data, word) != NULL);
+    buf_fini(&opened);
     CHECK_INT(there.due_at, until); /* nobody is late for what they agreed to */
 
     CHECK_INT(agree(&world, &li, ticket, from + HOUR_S, until, true).code, VERDICT_ACCEPTED);
@@ -109,7 +125,7 @@ static void test_agreed(void)
     CHECK_STR(there.door_word, here.door_word);
 
     /* Who may not go there is not told the word. */
-    check_seen(&world, &li, ticket, from + HOUR_S, here.door_word);
+    check_seen(&world, &li, ticket, from + HOUR_S, word);
     check_seen(&world, &wang, ticket, from + HOUR_S, "");
 
     CHECK_INT(work(&world, &li, OP_FOLLOW_UP, ticket, "unreached").code, VERDICT_ACCEPTED);
@@ -181,7 +197,7 @@ static void test_agreed_in_confidence(void)
     read_agreed(world.hub.store, ticket, &told, &arena);
     CHECK_INT(told.agreed_at, 0);
     CHECK_STR(told.door_word, "");
-    json_t *answer = ask(&world, &li, "matter", ticket, "");
+    json_t *answer = ask_sealed(&world, &li, "matter", ticket, "");
     CHECK_INT(row_int(json_object_get(answer, "matter"), "agreed_at"), from);
     CHECK(row_text(json_object_get(answer, "matter"), "door_word")[0] != '\0');
     json_decref(answer);
@@ -241,8 +257,12 @@ static void test_follow_up(void)
     CHECK(verdict.due_at > world.clock.wall);
     CHECK_STR(world_state(world.kiosks[0].store, ticket), "filed");
     CHECK_INT(world_int(world.kiosks[0].store, "SELECT count(*) FROM ticket_event"
-                                               " WHERE kind = 'reopen' AND note = '还在漏'"),
+                                               " WHERE kind = 'reopen' AND note = ''"),
               1);
+    json_t *answer = ask_sealed(&world, &li, "matter", ticket, "");
+    const json_t *events = json_object_get(json_object_get(answer, "matter"), "events");
+    CHECK_STR(row_text(json_array_get(events, json_array_size(events) - 1), "note"), "还在漏");
+    json_decref(answer);
     CHECK_INT(to_ring(&world, &li), 0);
 
     /* Done once more, and content: that is the end of it. */

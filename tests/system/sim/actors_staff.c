@@ -108,7 +108,13 @@ static void staff_moves(struct world *world, struct rng *rng)
     }
     told.kind = actors_staff_move(rng, state);
     actors_staff_say(&body, told.ticket, "officer-1", "officer-2", env->wall(env->ctx));
-    staff_submit(world, told, body.data);
+    /* The same move from a kiosk stays plain, as that of an older release does. */
+    struct envelope envelope = {0};
+    unsigned char *box = NULL;
+    if (envelope_seal_texts(world->hub.ctl, env, told.kind, &body, &box, &envelope) == OK) {
+        staff_submit_with(world, told, body.data, box != NULL ? &envelope : NULL);
+    }
+    free(box);
     buf_fini(&body);
 }
 

@@ -125,7 +125,9 @@ static const struct subject subjects[] = {
      " WHERE kiosk = ?1 ORDER BY 1",
      true},
     {"its timelines",
-     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
+     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || CASE WHEN note = '[erased]' THEN ''"
+     " WHEN substr(note, 1, 2) <> '[#' THEN note WHEN kind = 'reopen' THEN '' ELSE '[sealed]' END"
+     " FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1 AND op IN (SELECT n FROM op WHERE kiosk = ?1))"
      " AND kind NOT IN('hand_over', 'join') ORDER BY 1",
