@@ -56,7 +56,5 @@ const struct matching_form *need_offering(const struct need_reader *reader, cons
 const char *need_taker(const struct need_reader *reader, const char *ticket);
 /* Hub: the id of the offer by which they took it, or "". */
 const char *need_taker_offer(const struct need_reader *reader, const char *ticket);
-/* The words with which it was closed or put off last, or "". */
-const char *need_measure(const struct need_reader *reader, const char *ticket);
 
 #endif

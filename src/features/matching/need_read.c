@@ -288,13 +288,3 @@ const char *need_taker_offer(const struct need_reader *reader, const char *ticke
         db_query(reader->store->db, "SELECT offer FROM need_order WHERE ticket = ?1", "s", ticket),
         reader->arena);
 }
-
-const char *need_measure(const struct need_reader *reader, const char *ticket)
-{
-    return first_text(db_query(reader->store->db,
-                               "SELECT CASE kind WHEN 'reopen' THEN '' ELSE note END"
-                               " FROM ticket_event WHERE ticket = ?1 AND kind"
-                               " IN('done','refuse','delay','reopen') ORDER BY turn DESC LIMIT 1",
-                               "s", ticket),
-                      reader->arena);
-}

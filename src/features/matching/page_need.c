@@ -55,8 +55,7 @@ bool matching_show_need(struct ledger_call *call)
     ledger_title(call, matching_need_title(call, &need), matching_need_terms(call, &need));
     add_owner(call, &need);
     ledger_fact(call, LT(call, MSG_MATCHING_TAKER), taker);
-    ledger_fact(call, LT(call, MSG_MATCHING_MEASURE),
-                text_said(call->lang, need_measure(&reader, need.ticket)));
+    ledger_fact(call, LT(call, MSG_MATCHING_MEASURE), matching_measure(call, need.ticket));
     const char *offer = need_taker_offer(&reader, need.ticket);
     if (offer[0] != '\0') {
         matching_add_link(call, "need.taker", "phone", LT(call, MSG_MATCHING_TO_TAKER), NULL,

@@ -108,10 +108,9 @@ static enum progress progress_of(const struct ledger_call *call, const struct ne
 
 static void add_delivered(struct ledger_call *call, const struct need *need, size_t n)
 {
-    struct need_reader reader = matching_reader(call);
     struct outline_part row = matching_need_row(call, need, n);
     const char *taker = matching_taker(call, need);
-    const char *measure = text_said(call->lang, need_measure(&reader, need->ticket));
+    const char *measure = matching_measure(call, need->ticket);
     const char *line = row.line;
     bool is_late = request_is_overdue(need->state, need->due_at, call->now);
     if (need->owner[0] != '\0') {

@@ -21,6 +21,8 @@ const char *matching_arg(const struct ledger_call *call, int i);
 const char *matching_step(const char *text);
 struct need_reader matching_reader(const struct ledger_call *call);
 bool matching_may_edit(const struct ledger_call *call);
+/* The words with which a need was closed or put off last, as this member may read them, or "". */
+const char *matching_measure(struct ledger_call *call, const char *ticket);
 /* With a dot between those that say something. */
 const char *matching_line(struct ledger_call *call, const char *one, const char *other);
 /* A row that leads somewhere. */

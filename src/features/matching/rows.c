@@ -2,8 +2,11 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "core/staff/member.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
+#include "features/requests/words.h"
+#include "lib/db/db.h"
 
 const char *matching_arg(const struct ledger_call *call, int i)
 {
@@ -18,6 +21,31 @@ const char *matching_step(const char *text)
 struct need_reader matching_reader(const struct ledger_call *call)
 {
     return (struct need_reader){call->store, call->catalogue, call->station, call->arena};
+}
+
+const char *matching_measure(struct ledger_call *call, const char *ticket)
+{
+    struct right_matter rights;
+    struct request_words words = {.text = {TYPED_NONE, ""}};
+    struct query *query =
+        db_query(store_db(call->store),
+                 "SELECT kind, note, turn FROM ticket_event WHERE ticket = ?1 AND kind"
+                 " IN('done','refuse','delay','reopen') ORDER BY turn DESC LIMIT 1",
+                 "s", ticket);
+    if (query_next(query)) {
+        struct request_event event = {query_text(query, 0), query_text(query, 1),
+                                      query_int(query, 2)};
+        if (!str_equal(event.kind, op_kind_word(OP_REOPEN)) &&
+            member_matter(call->store, call->member, ticket, &rights)) {
+            words = request_words_read(call->store, call->keys, call->member, &rights, event,
+                                       call->arena);
+        }
+        query_end(query);
+    }
+    if (words.is_typed && words.text.state == TYPED_READ && call->keys != NULL) {
+        call->page.has_opened = true;
+    }
+    return request_words_say(call->lang, words);
 }
 
 bool matching_may_edit(const struct ledger_call *call)

@@ -230,9 +230,6 @@ static void make_body(struct op_maker *maker, const struct intent *intent,
     if (intent->kind == OP_AGREE) {
         put_door_word(maker, answer->door_word, body);
     }
-    if (intent->kind == OP_CARD) {
-        put_card(maker, answer, body);
-    }
 }
 
 static enum token_proof prove(struct op_maker *maker, const struct intent *intent)
@@ -371,6 +368,9 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
                                         .revision = intent->revision};
         char kiosk[KIOSK_ID_SIZE];
         maker->env->random(maker->env->ctx, answer->op.bytes, sizeof answer->op.bytes);
+        if (intent->kind == OP_CARD) {
+            put_card(maker, answer, &body);
+        }
         if (intent->is_signed && submit_origin(maker->store, intent->kind, kiosk)) {
             if (intent->is_received) {
                 member_sign_receipt(&intent->receiver, &answer->op, kiosk,

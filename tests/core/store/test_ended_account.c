@@ -79,7 +79,7 @@ static void begin(struct twins *twins, struct clerk *li)
     }
     equip(real, "li", TAKEN, li);
     CHECK_INT(work(&real->world, li, OP_TAKE, real->tickets[WORKED], "").code, VERDICT_ACCEPTED);
-    CHECK_INT(work(&real->world, li, OP_WORK, real->tickets[WORKED], "N").code, VERDICT_ACCEPTED);
+    CHECK_INT(work(&real->world, li, OP_WORK, real->tickets[WORKED], "").code, VERDICT_ACCEPTED);
     twins_play(twins, SPARE + 1, &(struct step){OP_CARE_STEWARD, "'person':'$0','to':'li'", 0},
                false);
     twins_play(twins, SPARE + 2, &(struct step){OP_CARE_STEWARD, "'person':'$2','to':'li'", 0},
