@@ -19,7 +19,6 @@
 #define LOG_MODULE "store"
 #include "base/log.h"
 #include "core/store/retired_read.h"
-#include "core/store/typed.h"
 
 bool is_hub(const struct store *store)
 {
@@ -56,9 +55,6 @@ enum status store_make_ready(struct store *store, const struct store_options *op
     }
     if (status == OK && store->role == STORE_HUB) {
         status = tidy_begin(store);
-    }
-    if (status == OK && store->role == STORE_HUB) {
-        status = typed_begin(store);
     }
     if (status == OK) {
         instant now = store->env->wall(store->env->ctx);

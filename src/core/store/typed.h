@@ -109,7 +109,7 @@ void typed_replay(struct application *application);
 bool typed_is_kept(struct store *store, int64_t op);
 /* The row of an op whose texts are due without their record, or 0. *at is when they were due. */
 int64_t typed_find_due(struct store *store, instant now, instant *at);
-/* When a hub's store is opened: enters the ops that were stored before their kind had a row. */
+/* When a hub starts: enters the ops that were stored before their kind had a row. */
 enum status typed_begin(struct store *store) MUST_CHECK;
 
 #endif

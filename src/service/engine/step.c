@@ -10,6 +10,7 @@
 #include "core/store/feed.h"
 #include "core/store/location.h"
 #include "core/store/reserve.h"
+#include "core/store/typed.h"
 #include "features/record_search/index.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
@@ -84,6 +85,9 @@ enum status hub_open(struct store *store, const struct hub_keys *keys, const str
     }
     if (status == OK) {
         status = feed_run_start(store);
+    }
+    if (status == OK) {
+        status = typed_begin(store);
     }
     if (status != OK) {
         if (why[0] == '\0') {

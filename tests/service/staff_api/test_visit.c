@@ -69,6 +69,17 @@ static void check_seen(struct world *world, const struct clerk *clerk, const cha
     json_decref(answer);
 }
 
+static void check_word_is_encrypted(struct world *world, const char *ticket, const char *word)
+{
+    CHECK_INT(db_int(store_db(world->hub.store), -1,
+                     "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s", word),
+              0);
+    struct buf opened = {0};
+    CHECK(query_ticket_opened_json(world->hub.store, &world->hub.keys, ticket, &opened, NULL));
+    CHECK(strstr(opened.data, word) != NULL);
+    buf_fini(&opened);
+}
+
 /* Agreed without a network it is so at the terminal at once, and at the hub later; the word stays
  * when the time changes, and both go when the matter is settled. */
 static void test_agreed(void)
@@ -110,13 +121,7 @@ static void test_agreed(void)
     read_agreed(world.hub.store, ticket, &there, &arena);
     CHECK_INT(there.agreed_at, from);
     CHECK_STR(there.door_word, here.door_word);
-    CHECK_INT(db_int(store_db(world.hub.store), -1,
-                     "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s", word),
-              0);
-    struct buf opened = {0};
-    CHECK(query_ticket_opened_json(world.hub.store, &world.hub.keys, ticket, &opened, NULL));
-    CHECK(strstr(opened.data, word) != NULL);
-    buf_fini(&opened);
+    check_word_is_encrypted(&world, ticket, word);
     CHECK_INT(there.due_at, until); /* nobody is late for what they agreed to */
 
     CHECK_INT(agree(&world, &li, ticket, from + HOUR_S, until, true).code, VERDICT_ACCEPTED);
