@@ -191,8 +191,30 @@ static void test_disk_full(void)
     finish(world);
 }
 
+/* An offline kiosk cannot open the password, but the member must tell it to the resident. */
+static void test_a_new_password_is_shown_offline(void)
+{
+    static const char sealed[] =
+        "{\"matter\":{\"ticket\":\"%s\",\"door_word\":\"later\",\"is_word_sealed\":1}}";
+    static const char *const cases[][3] = {{"FIRST", "A B", "A B"},
+                                           {"FIRST", "C D", "A B"}, /* A new time keeps the word. */
+                                           {"OTHER", NULL, "later"}};
+    static struct clerk clerk = {.one = {.ticket = "FIRST"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char answer[128];
+        if (cases[i][1] != NULL) {
+            clerk_keep_word(&clerk, cases[i][1]);
+        }
+        (void)snprintf(answer, sizeof answer, sealed, cases[i][0]);
+        clerk.asked = CLERK_ASKED_MATTER;
+        clerk_answered(&clerk, answer);
+        CHECK_STR(clerk.one.door_word, cases[i][2]);
+    }
+}
+
 int main(void)
 {
+    test_a_new_password_is_shown_offline();
     test_who_comes();
     test_copy_is_here();
     test_signed_out();

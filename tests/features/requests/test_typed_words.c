@@ -233,7 +233,7 @@ static void test_old_plain_words_leave_the_tables(struct stage *s)
     move_plainly(s, OP_AGREE,
                  arena_printf(&s->arena,
                               OLD_MOVE("") ",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
-                              (long long)from, (long long)(from + HOUR_S)));
+                              (long long)from, (long long)from + HOUR_S));
     move_plainly(s, OP_REPLY, OLD_MOVE(WORDS));
     CHECK_STR(at_kiosk(s), WORDS);
     CHECK_STR(read_by(s, &s->head), WORDS);

@@ -108,11 +108,10 @@ static void test_agreed(void)
     CHECK_INT(here.agreed_at, from);
     CHECK_INT(here.agreed_until, until);
     CHECK_INT(here.due_at, until);
-    CHECK(here.is_word_sealed);
     CHECK_STR(here.door_word, text_get(LANG_ZH, MSG_TYPED_WORD_TOLD));
     char word[DOOR_WORD_SIZE];
     str_copy(word, sizeof word, made_word);
-    CHECK(strchr(word, ' ') != NULL);
+    CHECK(here.is_word_sealed && strchr(word, ' ') != NULL);
     /* Its holder may do what they could do before. */
     char pending[OP_KIND_SIZE];
     query_pending_move(world.kiosks[0].store, ticket, pending);
