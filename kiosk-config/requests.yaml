@@ -43,7 +43,8 @@
 #   for_messages: true marks the message form (留言). It is offered next to the desk phone, as on the 叫人帮我
 #     page, for visitors who cannot hear or find nobody on duty. Its first question should be a text
 #   in_public: {answer_hours: 12} promises that staff accept it within that many hours. Visitors can see how
-#     often this and the due time were met, and the first choice and final reply of recent requests
+#     often this and the due time were met, and for recent requests the first choice and a sentence that
+#     staff write for everybody (诉求公示). Replies stay private
 requests:
   - id: fire-risk
     category: report

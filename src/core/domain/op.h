@@ -233,7 +233,10 @@
     X(VISITOR_PHOTO, "visitor_photo")                                                              \
     X(PHOTO_SHOW, "photo_show")                                                                    \
     X(REMOTE_ASK, "remote_ask")                                                                    \
-    X(REMOTE_STATE, "remote_state")
+    X(REMOTE_STATE, "remote_state")                                                                \
+    X(CONCERN_WORDS, "concern_words")                                                              \
+    X(STRIKE, "strike")                                                                            \
+    X(PHOTO_REMOVE, "photo_remove")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

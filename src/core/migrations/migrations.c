@@ -573,6 +573,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_24_drills},
     {format_25_early_steps},
     {format_26_texts},
+    {format_26_concern_words},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

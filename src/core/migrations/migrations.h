@@ -70,6 +70,8 @@ extern const char format_24_drills[];
 extern const char format_25_early_steps[];
 /* The parts of format 26. */
 extern const char format_26_texts[];
+/* The parts of format 27. */
+extern const char format_26_concern_words[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

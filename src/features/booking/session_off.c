@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/public_words.h"
 #include "core/domain/session_off.h"
+#include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/booking/places.h"
@@ -52,6 +54,10 @@ static void judge(struct application *a)
         facts.ends_at = plan.ends_at;
     }
     a->verdict = session_off_judge(&facts, a->kind == OP_SESSION_OFF, a->body.note, a->judged_at);
+    if (a->verdict.code == VERDICT_ACCEPTED &&
+        (public_words_have_phone(a->body.note) || public_words_have_phone(en))) {
+        verdict_set(a, VERDICT_REFUSED, REASON_OFFER_PHONE);
+    }
     if (a->verdict.code == VERDICT_ACCEPTED && !is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB); /* and yet so at this terminal */
     }
@@ -86,6 +92,16 @@ static void effect(struct application *a)
     follow_content(a->store);
     due_set_content(a->store);
     feed_mark(a->store, "session_off", a->body.session);
+}
+
+void session_off_strike_reason(struct store *store, const char *session)
+{
+    db_run(store->db,
+           "UPDATE session_off SET zh = ?2, en = ?3 WHERE session = ?1 AND op = 0 AND is_off <> 0",
+           "sss", session, text_get(LANG_ZH, MSG_STAFF_OFF_IS),
+           text_get(LANG_EN, MSG_STAFF_OFF_IS));
+    follow_content(store);
+    feed_mark(store, "session_off", session);
 }
 
 /* The hub has taken what was said here, which is then what the hub says; or it has not. */

@@ -38,4 +38,7 @@ size_t session_off_coming(struct store *store, const char *station, instant now,
 /* Whether the member may call it off. */
 bool session_off_may(struct store *store, const struct member *member, const char *session);
 
+/* Hub, in an effect: the session stays called off, with a neutral sentence as its reason. */
+void session_off_strike_reason(struct store *store, const char *session);
+
 #endif

@@ -7,6 +7,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/phone.h"
+#include "core/domain/public_words.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
@@ -35,13 +37,14 @@ static bool has_right(struct application *a, const char *station)
                                                   catalogue_is_for(member.station, station)}));
 }
 
-static bool has_phone_number(const char *text)
+bool offer_words_have_phone(const char *text, bool is_pay)
 {
     int digits = 0;
     for (const char *at = text; *at != '\0' && digits < PHONE_LEAST; at++) {
         digits = *at >= '0' && *at <= '9' ? digits + 1 : *at == ' ' ? digits : 0;
     }
-    return digits == PHONE_LEAST;
+    return digits == PHONE_LEAST || (is_pay ? public_words_count_digits(text) >= PHONE_DIGITS
+                                            : public_words_have_phone(text));
 }
 
 static enum reason judge_words(const json_t *body, enum offer_sort sort)
@@ -49,13 +52,13 @@ static enum reason judge_words(const json_t *body, enum offer_sort sort)
     static const char *const of_jobs[] = {"employer", "place", "pay"};
     char text[WORDS_SIZE];
     bool is_good = take_text(body, "what_en", text, sizeof text);
-    bool has_phone = has_phone_number(text);
+    bool has_phone = offer_words_have_phone(text, false);
     is_good = take_text(body, "what", text, sizeof text) && is_good;
-    has_phone = has_phone || has_phone_number(text);
+    has_phone = has_phone || offer_words_have_phone(text, false);
     for (size_t i = 0; i < sizeof of_jobs / sizeof of_jobs[0]; i++) {
         is_good = take_text(body, of_jobs[i], text, sizeof text) && is_good &&
                   (text[0] != '\0') == (sort == OFFER_JOB);
-        has_phone = has_phone || has_phone_number(text);
+        has_phone = has_phone || offer_words_have_phone(text, str_equal(of_jobs[i], "pay"));
     }
     return !is_good ? REASON_BAD_BODY : has_phone ? REASON_OFFER_PHONE : REASON_NONE;
 }

@@ -25,6 +25,9 @@ const char *offer_sort_word(enum offer_sort sort);
 /* False: the word is none of them. */
 bool offer_sort_parse(const char *word, enum offer_sort *out);
 
+/* The check of core/domain/public_words.h. Pay may be a range, such as 4000-6000. */
+bool offer_words_have_phone(const char *text, bool is_pay);
+
 enum {
     OFFER_WORDS_MOST = 24, /* characters of a text that is typed */
     OFFER_SET_SIZE = 72,

@@ -278,6 +278,19 @@ static void add_rows(struct ledger_call *call, struct entry *entry)
     }
 }
 
+static void check_public_words(struct ledger_call *call, struct entry *entry)
+{
+    /* A form that was handed in may have given the English words. */
+    bool has_phone = offer_words_have_phone(entry->offer.what.en, false);
+    for (int i = JOB; i <= PAY; i++) {
+        has_phone = has_phone || offer_words_have_phone(value_of(entry, i), i == PAY);
+    }
+    if (has_phone) {
+        entry->is_whole = false;
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_REASON_OFFER_PHONE), NULL);
+    }
+}
+
 bool matching_show_entry(struct ledger_call *call)
 {
     static const enum msg titles[OFFER_SORT_COUNT] = {MSG_MATCHING_NEW_RESOURCE,
@@ -298,6 +311,7 @@ bool matching_show_entry(struct ledger_call *call)
                  is_job               ? LT(call, MSG_MATCHING_JOB_CHECK)
                  : entry.is_handed_in ? LT(call, MSG_MATCHING_ACCEPT_LINE)
                                       : NULL);
+    check_public_words(call, &entry);
     add_rows(call, &entry);
     if (entry.is_whole) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,

@@ -4,6 +4,7 @@
 #include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/right.h"
+#include "core/store/erase_at_once.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/requests/attachments.h"
@@ -87,10 +88,19 @@ bool request_photos_may_be_shown(struct store *store, const char *ticket)
     return may_be_shown;
 }
 
+bool request_photos_were_removed(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request_photo p JOIN envelope e ON e.op = p.op"
+                  " WHERE p.ticket = ?1 AND p.step = 0 AND e.box IS NULL LIMIT 1",
+                  "s", ticket) != 0;
+}
+
 size_t request_photos_count_room(struct store *store, const char *ticket)
 {
     int64_t n = db_int(store->db, REQUEST_VISITOR_PHOTOS_MAX,
-                       "SELECT (SELECT count(*) FROM request_photo WHERE ticket = ?1 AND step = 0)"
+                       "SELECT (SELECT count(*) FROM request_photo p JOIN envelope e ON e.op = p.op"
+                       " WHERE p.ticket = ?1 AND p.step = 0 AND e.box IS NOT NULL)"
                        " FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
                        "s", ticket);
     return n < REQUEST_VISITOR_PHOTOS_MAX ? (size_t)(REQUEST_VISITOR_PHOTOS_MAX - n) : 0;
@@ -190,10 +200,30 @@ static void apply_showing(struct application *a)
     }
 }
 
+/* The row of the photo that the op names, or 0 if the visitor of this request did not send it. */
+static int64_t find_visitors_photo(struct application *a)
+{
+    return db_int(a->store->db, 0,
+                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind = 'visitor_photo'", "bs",
+                  a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
+}
+
+/* A photo that has gone meanwhile is as she wants it, so that is accepted too. */
+static void decide_removal(struct application *a)
+{
+    verdict_set_by_hub(a, find_visitors_photo(a) == 0 ? REASON_NOT_ALLOWED_NOW : REASON_NONE);
+}
+
+static void apply_removal(struct application *a)
+{
+    erase_at_once(a, find_visitors_photo(a));
+}
+
 static const struct op_row ops[] = {
     {OP_PHOTO, BY_STAFF, "ticket op by", decide, apply},
     {OP_PHOTO_SHOW, BY_STAFF, "ticket op by", decide_showing, apply_showing},
     {OP_VISITOR_PHOTO, BY_HUB, "ticket", decide_visitors, apply},
+    {OP_PHOTO_REMOVE, BY_HUB, "ticket op", decide_removal, apply_removal},
     {0}};
 static const struct derived_row derived[] = {{"request_photo", "ticket, op, step, at, is_shown"},
                                              {0}};

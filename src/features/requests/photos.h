@@ -6,6 +6,7 @@
  *   photo_show     ticket op by   `op` is a photo of staff, which "number" shows (1) or hides (0).
  *   visitor_photo  ticket         It comes from the phone of a visitor who has the signed code,
  *                                 while the request is open. Only the hub makes this op.
+ *   photo_remove   ticket op      The visitor erases a photo that she sent, at any time.
  *
  * A photo is erased with the request's own envelope, `erase_days` after the request was closed. */
 #ifndef FEATURES_REQUESTS_PHOTOS_H
@@ -46,6 +47,8 @@ void request_photo_put_body(const char *ticket, const struct op_id *step, const 
 /* False for a discreet kind, and for one of which the hub has no version. The ticket's page then
  * shows no photo, whatever staff chose. */
 bool request_photos_may_be_shown(struct store *store, const char *ticket);
+/* Whether a photo that the visitor sent is gone. */
+bool request_photos_were_removed(struct store *store, const char *ticket);
 /* How many photos the visitor may add now. */
 size_t request_photos_count_room(struct store *store, const char *ticket);
 

@@ -39,8 +39,18 @@ bool concern_mark_board(struct store *store, int64_t op)
     return true;
 }
 
+void concern_set_words(struct store *store, int64_t op, const char *words)
+{
+    if (concern_mark_board(store, op)) {
+        db_run(store->db, "UPDATE concern SET words = ?2 WHERE op = ?1", "is", op, words);
+    }
+}
+
 void concern_moved(struct application *a, int64_t op)
 {
+    if (a->kind == OP_REOPEN || a->kind == OP_REDO) {
+        concern_set_words(a->store, op, "");
+    }
     if (concern_mark_board(a->store, op) && op_is_of_staff(a->store, a->kind)) {
         db_run(a->store->db,
                "UPDATE concern SET answered_at = ?2 WHERE op = ?1 AND answered_at IS NULL", "ii",
@@ -59,12 +69,10 @@ static json_t *make_list(struct store *store, const char *station, const char *r
     struct query *query = db_query(
         store->db,
         "SELECT c.answer_by, c.answered_at, c.settle_by, r.closed_at, r.filed_at, c.what, r.state,"
-        " (SELECT CASE WHEN length(e.note) > ?4 THEN substr(e.note, 1, ?4) || '…' ELSE e.note END"
-        "  FROM ticket_event e WHERE e.ticket = r.ticket AND e.kind IN('done','refuse')"
-        "  AND NOT " REQUEST_IS_OPEN " ORDER BY e.turn DESC LIMIT 1)"
+        " c.words"
         " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.kind = ?2"
         " AND (r.state <> 'withdrawn' OR " CLOSED_LATE ") ORDER BY c.op DESC LIMIT ?3",
-        "ssii", station, request, (int64_t)CONCERNS_COUNTED, (int64_t)CONCERN_WORDS_MAX);
+        "ssi", station, request, (int64_t)CONCERNS_COUNTED);
     while (query_next(query)) {
         json_t *row = json_pack("{s:[I, I], s:[I, I]}", "answer", (json_int_t)query_int(query, 0),
                                 (json_int_t)query_int(query, 1), "settle",
@@ -129,8 +137,17 @@ void concern_read(struct store *store, const char *station, const char *request,
     json_decref(board);
 }
 
+/* The upgrade to the format with public words asks for this. */
+static void remake_board(struct store *store, const struct due_row *due, instant now)
+{
+    (void)now;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    board_mark(store, &concern_board, due->key);
+}
+
+static const struct due_kind due[] = {{"concern_board", remake_board}, {0}};
 static const struct derived_row derived[] = {
-    {"concern", "op, station, kind, what, answer_by, settle_by, answered_at"},
+    {"concern", "op, station, kind, what, answer_by, settle_by, answered_at, words"},
     {0},
 };
-const struct mechanism mechanism_concern = {.derived = derived};
+const struct mechanism mechanism_concern = {.derived = derived, .due = due};

@@ -1,7 +1,8 @@
 /* 诉求: requests of a kind that is counted in public. Each has two limits, until staff first move
  * it and until it is settled; everybody reads how often they were kept, and what became of the last
- * ones: the topic that was tapped and staff's closing words, never the visitor's own. What was
- * filed before its kind became public stays out of it. */
+ * ones: the topic that was tapped, and a sentence that staff wrote for the board
+ * (features/moderation/concern_words.c). No reply and none of the visitor's words are shown. What
+ * was filed before its kind became public stays out of it. */
 #ifndef FEATURES_RIDERS_CONCERN_H
 #define FEATURES_RIDERS_CONCERN_H
 
@@ -34,6 +35,8 @@ void concern_read(struct store *store, const char *station, const char *request,
 /* Effects of requests, at a hub: one was filed, or that of this op has moved. */
 void concern_filed(struct application *a);
 void concern_moved(struct application *a, int64_t op);
+/* Hub, in an effect: sets the public words of the request of this op, if that is a concern. */
+void concern_set_words(struct store *store, int64_t op, const char *words);
 /* Hub: the board that shows this request may have changed. False: the request is no concern. */
 bool concern_mark_board(struct store *store, int64_t op);
 

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/public_words.h"
 #include "core/store/internal.h"
 #include "features/teams/content.h"
 #include "features/teams/pages.h"
@@ -187,6 +188,12 @@ static void put_deeds(struct ledger_call *call, const struct form *form)
                              .label = LT(call, MSG_RECAP_SKIP),
                              .deed = ledger_deed(call, OP_RECAP_DROP, body_of(call, form), NULL,
                                                  "events", LT(call, MSG_RECAP_SKIPPED))});
+    }
+    if (public_words_have_phone(words_of(call, form))) {
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_PUBLIC_WORDS_HAS_PHONE), NULL);
+        teams_lead(call, OUTLINE_MAIN, "event.rewrite", MSG_WALL_DESK_REWRITE,
+                   path_of(call, *form, "words"));
+        return;
     }
     if (form->came < 0) {
         teams_lead(call, OUTLINE_MAIN, "event.count", MSG_RECAP_CAME_FIRST,

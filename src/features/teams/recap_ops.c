@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/domain/public_words.h"
 #include "core/store/internal.h"
 #include "features/teams/content.h"
 #include "features/teams/pages.h"
@@ -106,6 +107,7 @@ static enum reason judge_event(struct application *a, const struct said *said)
         return REASON_UNKNOWN_SESSION;
     }
     return subject.is_confidential && said->words[0] != '\0' ? REASON_RECAP_CONFIDENTIAL
+           : public_words_have_phone(said->words)            ? REASON_OFFER_PHONE
                                                              : REASON_NONE;
 }
 

@@ -4,10 +4,8 @@
 #include <strings.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/content/catalogue/part.h"
-
-enum { PHONE_DIGITS_LEAST = 7 };
+#include "core/domain/public_words.h"
 
 static struct wall_phrases read_phrases(struct reader *reader, const json_t *row, const char *key)
 {
@@ -96,28 +94,6 @@ int wall_find_step(const struct wall *wall, const char *id)
 
 /* ---- public words ---- */
 
-/* Digits in either width, in groups of three or more with spaces or dashes between them: dates and
- * hours have shorter ones. */
-static bool has_phone(const char *words)
-{
-    enum { WIDE_ZERO = 0xFF10, WIDE_DASH = 0xFF0D, WIDE_SPACE = 0x3000, GROUP_LEAST = 3 };
-    int before = 0, group = 0;
-    for (size_t len = strlen(words), bytes = 0; len > 0; words += bytes, len -= bytes) {
-        uint32_t point = utf8_next(words, len, &bytes);
-        bool parts = point == ' ' || point == '-' || point == WIDE_DASH || point == WIDE_SPACE;
-        if ((point >= '0' && point <= '9') || (point >= WIDE_ZERO && point <= WIDE_ZERO + 9)) {
-            group++;
-        } else {
-            before = parts && (group == 0 || group >= GROUP_LEAST) ? before + group : 0;
-            group = 0;
-        }
-        if (group >= GROUP_LEAST && before + group >= PHONE_DIGITS_LEAST) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool holds(const char *words, const char *word)
 {
     size_t len = strlen(word);
@@ -132,7 +108,7 @@ static bool holds(const char *words, const char *word)
 enum wall_leak wall_find_leak(const struct catalogue *catalogue, const struct wall *wall,
                               const char *words, const char **word)
 {
-    if (has_phone(words)) {
+    if (public_words_have_phone(words)) {
         return WALL_LEAK_PHONE;
     }
     for (size_t i = 0; wall->never_len > 0 && i < wall->never_len + catalogue->estates_len; i++) {

@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 #include "features/wall/content.h"
 #include "features/wall/course.h"
 #include "features/wall/pages.h"
@@ -264,6 +265,16 @@ static void run_lapse(struct store *store, const struct due_row *due, instant no
     }
 }
 
+/* The reason for a removal is not published. It is the reply to the request that was posted. */
+static int64_t find_source(struct application *a)
+{
+    return db_int(
+        a->store->db, 0,
+        "SELECT r.op FROM posting p JOIN request r ON r.ticket = p.source WHERE p.id = ?1", "s",
+        row_text(a->body.json, "posting"));
+}
+
+static const struct typed_row typed[] = {{OP_POSTING_REMOVE, "zh", .record = find_source}, {0}};
 static const struct op_row ops[] = {
     {OP_POST, BY_STAFF, "by wall zh", judge, effect},
     {OP_POSTING_CHANGE, BY_STAFF, "by posting what", judge, effect},
@@ -284,6 +295,7 @@ static const struct due_kind due[] = {{"posting", run_lapse}, {0}};
 const struct mechanism mechanism_wall = {.schema = &wall_schema,
                                          .catalogue = &wall_catalogue,
                                          .ops = ops,
+                                         .typed = typed,
                                          .rows = posting_rows,
                                          .derived = derived,
                                          .due = due,

@@ -11,6 +11,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
+#include "core/domain/public_words.h"
 #include "core/domain/request.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
@@ -185,7 +186,19 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
 /* A session is called off, or takes place after all. */
 enum counter_next counter_take_session(struct turn *turn)
 {
+    char own[OFF_OWN_SIZE], why[4];
+    int64_t ready = 0;
     turn->job->page = "/sessions";
+    /* No op is made, because the log would keep the number. */
+    if (form_take(turn->request->form, "note", own, sizeof own) && public_words_have_phone(own) &&
+        form_take(turn->request->form, "why", why, sizeof why) &&
+        !str_to_int(why, 1, OFF_WHYS, &ready)) {
+        turn->session->outcome = OUTCOME_REFUSED;
+        str_copy(turn->session->outcome_word, sizeof turn->session->outcome_word,
+                 reason_word(REASON_OFFER_PHONE));
+        counter_go_to(turn->arena, turn->answer, "", "/sessions");
+        return COUNTER_ANSWERS;
+    }
     if (!signed_session(turn)) {
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;

@@ -209,8 +209,9 @@ bool public_ticket_knows(const struct public_ticket *ticket, enum op_kind kind)
     if (!ticket->view.is_request) {
         return kind == OP_CANCEL || kind == OP_ACCEPT;
     }
-    return kind == OP_VISITOR_PHOTO ? ticket->kind != NULL
-                                    : request_is_move_of(kind, MOVER_VISITOR);
+    return kind == OP_VISITOR_PHOTO || kind == OP_PHOTO_REMOVE
+               ? ticket->kind != NULL
+               : request_is_move_of(kind, MOVER_VISITOR);
 }
 
 static struct booking_move_facts make_facts(int state, instant starts_at, instant ends_at)

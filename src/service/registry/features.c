@@ -84,6 +84,8 @@
     X(overdue)                                                                                     \
     X(station_pages)                                                                               \
     X(missed_words)                                                                                \
+    X(concern_words)                                                                               \
+    X(strike)                                                                                      \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \

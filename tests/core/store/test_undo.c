@@ -295,6 +295,7 @@ static const char undo_nothing[] =
     "volunteer roster_add roster_change census supplement loan_look release import_begin "
     "request_note reply call_back photo photo_show visitor_photo "
     "remote_ask remote_state "
+    "concern_words strike photo_remove "
     "api_key_add api_key_revoke "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "

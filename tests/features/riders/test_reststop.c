@@ -240,7 +240,8 @@ static void test_concerns(struct world *world)
     CHECK(all.answered.kept == 1 && all.answered.missed == 1);
     CHECK(all.settled.kept == 1 && all.settled.missed == 0);
     CHECK_STR(all.last[0].words, "");
-    CHECK_STR(all.last[1].words, "seen to");
+    CHECK_STR(all.last[1].state, "done");
+    CHECK_STR(all.last[1].words, ""); /* The closing reply is private. */
     concern_read(world->kiosks[1].store, "demo", "voice", began + 8 * DAY_S, &arena, &all);
     CHECK_INT(all.settled.missed, 1);
 

@@ -154,7 +154,9 @@ class RestStopTest(MemberTest, NoteStage):
         self.hub.ctl("request", ticket, "take", "--by", "wang")
         self.hub.ctl("request", ticket, "done", "--by", "wang", "--note", "东门划了车位")
         taps(there, "visitor.rider", "menu.voice", "item.concerns")
-        self.assertIn("做到 1 件，超时 0 件", reads(there, "东门划了车位").text())
+        board = reads(there, "· 办好了").text()
+        self.assertIn("做到 1 件，超时 0 件", board)
+        self.assertNotIn("东门划了车位", board)
 
 
 if __name__ == "__main__":

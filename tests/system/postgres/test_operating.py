@@ -156,6 +156,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
+             "ALTER TABLE concern DROP COLUMN words;"
              "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"
              "UPDATE database_state SET format = 20")
         self.stage.ctl("enroll", "--station", "demo", "--db", self.url)

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 #include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/subjects.h"
 
@@ -208,7 +209,7 @@ static void choose_rows(struct count *count, const struct figure *figure,
 
 /* ---- what the log does not know ---- */
 
-/* The latest first. */
+/* The latest first. An encrypted source is left out. */
 static struct reading read_supplements(struct count *count, const struct figure *figure,
                                        struct months months)
 {
@@ -220,13 +221,15 @@ static struct reading read_supplements(struct count *count, const struct figure 
         "siiis", count->station, (int64_t)months.first, (int64_t)months.last,
         (int64_t)(measure_is_stock(figure->measure) ? 0 : months.first), figure->id);
     while (query_next(query)) {
-        reading_add(&reading,
-                    (struct counted){.day = (day_number)query_int(query, 0),
-                                     .n = query_int(query, 1),
-                                     .grid = query_text(query, 2),
-                                     .ref = arena_strdup(count->arena, query_text(query, 3)),
-                                     .words = arena_strdup(count->arena, query_text(query, 4)),
-                                     .is_supplement = true});
+        reading_add(
+            &reading,
+            (struct counted){
+                .day = (day_number)query_int(query, 0),
+                .n = query_int(query, 1),
+                .grid = query_text(query, 2),
+                .ref = arena_strdup(count->arena, query_text(query, 3)),
+                .words = typed_read(count->store, NULL, query_text(query, 4), count->arena).text,
+                .is_supplement = true});
         struct counted *row = &reading.rows[reading.n - 1];
         row->is_of_former_grid = row->grid[0] == '\0' && query_text(query, 2)[0] != '\0';
     }

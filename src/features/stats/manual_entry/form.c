@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/typed.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"
@@ -115,8 +116,9 @@ static const char *words_of(struct ledger_call *call, const struct form *form)
     int64_t n = 0;
     return str_to_int(form->source, 1, SOURCES, &n) ? text_get(LANG_ZH, sources[n - 1])
            : str_equal(form->source, SOURCE_TYPED)  ? ledger_typed(call, "source")
-           : form->was.id != NULL                   ? form->was.words
-                                                    : "";
+           : form->was.id != NULL
+               ? typed_read(call->store, call->keys, form->was.words, call->arena).text
+               : "";
 }
 
 static void put_choice(struct ledger_call *call, const char *id, const char *label, bool is_chosen,

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 #include "features/residents/pages.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"
@@ -106,6 +107,18 @@ static bool show_months(struct ledger_call *call)
     return true;
 }
 
+static const char *say_source(struct ledger_call *call, const struct supplement *one, bool may_read)
+{
+    if (one->batch[0] != '\0' || typed_is_ready(one->words)) {
+        return text_said(call->lang, one->words);
+    }
+    if (!may_read) {
+        return NULL;
+    }
+    call->page.has_opened = true;
+    return typed_say(call->lang, typed_read(call->store, call->keys, one->words, call->arena));
+}
+
 static bool show_one(struct ledger_call *call)
 {
     struct supplement one;
@@ -130,7 +143,7 @@ static bool show_one(struct ledger_call *call)
     ledger_fact(call, LT(call, MSG_SUPPLEMENT_WHEN),
                 supplement_days_words(one.first, one.last, call->lang, call->arena));
     ledger_fact(call, LT(call, MSG_SUPPLEMENT_GRID), grid_of(call, &one));
-    ledger_fact(call, LT(call, MSG_SUPPLEMENT_SOURCE), text_said(call->lang, one.words));
+    ledger_fact(call, LT(call, MSG_SUPPLEMENT_SOURCE), say_source(call, &one, may));
     ledger_fact(call, LT(call, MSG_SUPPLEMENT_BY), who(call, one.by));
     ledger_fact(call, LT(call, MSG_SUPPLEMENT_AT), when(call, one.at));
     if (figure != NULL) {

@@ -6,7 +6,9 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/staff/right.h"
+#include "core/store/erase_at_once.h"
 #include "core/store/internal.h"
+#include "core/store/typed.h"
 #include "features/stats/manual_entry/pages.h"
 #include "features/stats/manual_entry/restore.h"
 #include "features/stats/manual_entry/sheets.h"
@@ -131,6 +133,19 @@ static void judge(struct application *a)
                                                      : judge_drop(a, &said));
 }
 
+/* The source that staff typed goes with its entry. An imported amount may come back. */
+static void erase_source(struct application *a, const char *id)
+{
+    int64_t op = db_int(a->store->db, 0,
+                        "SELECT o.n FROM op o JOIN supplement s ON s.id = ?2 AND s.station = ?3"
+                        " WHERE o.id = ?1 AND s.is_imported = 0",
+                        "bss", a->body.op.bytes, sizeof a->body.op.bytes, id, a->body.station);
+    if (op != 0 && !a->store->is_rebuilding) {
+        erase_at_once(a, op);
+        typed_erase(a->store, op);
+    }
+}
+
 static void effect(struct application *a)
 {
     struct db *db = a->store->db;
@@ -140,6 +155,7 @@ static void effect(struct application *a)
     if (!is_hub(a->store) || !take_said(a, &said)) {
         return;
     }
+    erase_source(a, said.was);
     db_run(db, "DELETE FROM supplement WHERE id = ?1 AND station = ?2", "ss", said.was, station);
     if (a->kind == OP_SUPPLEMENT) {
         hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
@@ -180,6 +196,37 @@ static void attend(struct application *a)
     }
 }
 
+/* ---- the typed source ---- */
+
+static int64_t find_itself(struct application *a)
+{
+    return a->n;
+}
+
+/* An import names a cell of its table as the source, which is kept. */
+static instant find_end(struct store *store, int64_t record, instant written_at)
+{
+    enum { FOR_GOOD_DAYS = 100 * 365 };
+    bool is_imported =
+        db_int(store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND body ->> 'batch' <> ''", "i",
+               record) != 0;
+    return written_at + (is_imported ? (instant)FOR_GOOD_DAYS : SUPPLEMENT_SOURCE_DAYS) * DAY_S;
+}
+
+static void forget_source(struct store *store, int64_t op, const json_t *body)
+{
+    (void)body;
+    db_run(
+        store->db,
+        "UPDATE supplement SET words = ?2 WHERE id = (SELECT lower(hex(id)) FROM op WHERE n = ?1)",
+        "is", op, TYPED_ERASED_MARK);
+}
+
+static const struct typed_row typed[] = {
+    {OP_SUPPLEMENT, "words", .record = find_itself, .kept_until = find_end,
+     .forget = forget_source},
+    {0},
+};
 static const struct op_row ops[] = {
     {OP_SUPPLEMENT, BY_STAFF | RIGHT_ALWAYS, "station", judge, effect},
     {OP_SUPPLEMENT_DROP, BY_STAFF | RIGHT_ALWAYS, "station", judge, effect},
@@ -193,6 +240,7 @@ static const struct derived_row derived[] = {
 };
 static const struct sheet_kind *const sheets[] = {&sheet_of_events, &sheet_of_figures, NULL};
 const struct mechanism mechanism_supplement = {.ops = ops,
+                                               .typed = typed,
                                                .derived = derived,
                                                .ledger = &supplement_ledger,
                                                .sheets = sheets,

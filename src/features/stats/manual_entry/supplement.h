@@ -1,6 +1,6 @@
 /* 补录: amounts of a figure that passed no terminal, entered by staff or imported from an office's
- * table. Only the hub keeps them, and features/stats/indicators/count.h adds them. Nothing of them
- * is personal.
+ * table. Only the hub keeps them, and features/stats/indicators/count.h adds them. A source that
+ * staff type is encrypted (core/store/typed.h), and only those who may change the entry read it.
  *
  *   supplement       {"station", "figure", "grid", "first", "last": "YYYY-MM-DD", "n", "words",
  *                     "by"}. By hand it is of one day, and of a flow. With "batch", which names an
@@ -17,7 +17,8 @@
 
 enum {
     SUPPLEMENT_N_MAX = 99999999,
-    SUPPLEMENT_WORDS_MOST = 60, /* characters */
+    SUPPLEMENT_WORDS_MOST = 60,       /* characters */
+    SUPPLEMENT_SOURCE_DAYS = 2 * 365, /* A typed source is kept so long. */
     SUPPLEMENT_FIRST_YEAR = 2000,
 };
 
@@ -25,8 +26,8 @@ enum {
 struct supplement {
     const char *id, *figure, *grid;
     day_number first, last;
-    int64_t n; /* in the figure's unit */
-    const char *words;
+    int64_t n;         /* in the figure's unit */
+    const char *words; /* as typed_read takes it */
     const char *batch; /* "": entered by hand */
     const char *by;    /* "": the hub's operator */
     instant at;

@@ -131,12 +131,42 @@ static void put_photo_form(struct ticket_work *work)
     html_write(html, "</details>\n");
 }
 
+static void put_photo_removal(struct ticket_work *work)
+{
+    struct html *html = &work->visit.html;
+    struct request_photo *photos = NULL;
+    const char *move = op_kind_word(OP_PHOTO_REMOVE);
+    size_t n = public_ticket_knows(&work->ticket, OP_PHOTO_REMOVE)
+                   ? request_photos_list(html->store, work->ticket.number, html->arena, &photos)
+                   : 0;
+    int64_t count = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!photos[i].is_visitors) {
+            continue;
+        }
+        if (count++ == 0) {
+            begin_fold(html, move, "trash", MSG_PHOTO_REMOVE_OPEN, false);
+            html_write(html, "<div class=\"card stack removal\"><p>%s</p>",
+                       html_say(html, MSG_PHOTO_REMOVE_HINT));
+        }
+        const char *link = public_link(
+            &work->visit, ticket_path(work, arena_printf(html->arena, "?photo=%s", photos[i].id)));
+        begin_form(work, move, "removable", false);
+        html_hidden(html, "photo_id", photos[i].id);
+        html_write(html, "<img loading=\"lazy\" src=\"%s\" alt=\"%s\">", link,
+                   html_say(html, MSG_PHOTOS_NUMBER, count));
+        html_submit(html, html_say(html, MSG_PHOTO_REMOVE_DO), "danger");
+    }
+    html_write(html, "%s", count > 0 ? MARKUP("</div></details>\n") : MARKUP(""));
+}
+
 static void put_request_actions(struct ticket_work *work)
 {
     if (offers(work, OP_CONFIRM) || offers(work, OP_RATE) || offers(work, OP_REOPEN)) {
         put_verdict_form(work);
     }
     put_photo_form(work);
+    put_photo_removal(work);
     if (offers(work, OP_WITHDRAW)) {
         const char *text = text_get(work->visit.html.lang, MSG_TICKET_SURE_WITHDRAW);
         put_question(work,

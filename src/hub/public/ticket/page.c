@@ -90,6 +90,10 @@ static const char *find_news(const struct ticket_work *work)
         request_photos_list(html->store, view->ticket, html->arena, &photos) > 0) {
         return text_get(html->lang, MSG_PHONES_PHOTOS_ADDED);
     }
+    if (str_equal(did, op_kind_word(OP_PHOTO_REMOVE)) && work->ticket.kind != NULL &&
+        request_photos_were_removed(html->store, view->ticket)) {
+        return text_get(html->lang, MSG_PHOTO_REMOVE_DONE);
+    }
     return is_new(work) ? text_get(html->lang, MSG_PHONES_KEEP_PAGE) : NULL;
 }
 

@@ -1,5 +1,6 @@
 /* Answers the address of a ticket, and turns its forms into the ops that a kiosk would make. */
 #include "base/str.h"
+#include "core/staff/stead.h"
 #include "features/requests/photos.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/ticket/parts.h"
@@ -69,6 +70,27 @@ static enum route_next prepare_photos(struct ticket_work *work)
     return public_photos_seal(visit, &work->photos, work->about) == OK
                ? ROUTE_CHANGES
                : public_notice(visit, NOTICE_NOT_STORED);
+}
+
+static enum route_next prepare_removal(struct ticket_work *work)
+{
+    struct public_visit *visit = &work->visit;
+    const struct outside_source source = public_source(visit, "");
+    const char *id = public_posted_text(&visit->form, "photo_id", visit->html.arena);
+    struct op_id photo;
+    if (!hex_decode(id, photo.bytes, sizeof photo.bytes)) {
+        return public_notice(visit, NOTICE_BAD_FORM);
+    }
+    struct outside_op *op = &work->ops[work->ops_n++];
+    op->kind = OP_PHOTO_REMOVE;
+    stead_make_ids(source.store, source.env, op->kind,
+                   arena_printf(visit->html.arena, "yizhan photo remove 1 %s %s %s", source.seed,
+                                work->about, id),
+                   &op->jot.op, NULL);
+    buf_printf(&op->jot.body, "{\"ticket\":\"%s\",\"via\":\"%s\",\"op\":", work->about, source.via);
+    buf_put_json_hex(&op->jot.body, photo.bytes, sizeof photo.bytes);
+    buf_putc(&op->jot.body, '}');
+    return ROUTE_CHANGES;
 }
 
 static bool add_op(struct ticket_work *work, struct intent *intent, const char *ticket)
@@ -159,7 +181,9 @@ static enum route_next prepare_move(struct ticket_work *work)
     }
     work->kind = (enum op_kind)kind;
     str_copy(work->about, sizeof work->about, ticket->view.ticket);
-    return work->kind == OP_VISITOR_PHOTO ? prepare_photos(work) : prepare_ops(work, is_for_all);
+    return work->kind == OP_VISITOR_PHOTO  ? prepare_photos(work)
+           : work->kind == OP_PHOTO_REMOVE ? prepare_removal(work)
+                                           : prepare_ops(work, is_for_all);
 }
 
 /* ---- the steps ---- */
@@ -214,6 +238,7 @@ static bool is_as_wanted(const struct ticket_work *work)
 static bool is_outdated(const struct ticket_work *work)
 {
     return work->ops_n > 0 && work->ops[work->ops_n - 1].is_repeat &&
+           work->kind != OP_PHOTO_REMOVE &&
            public_ticket_offers(&work->ticket, work->kind, work->visit.html.now);
 }
 

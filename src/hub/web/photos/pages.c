@@ -97,6 +97,9 @@ static void put_thumbnails(struct html *html, const struct request_photo *photos
     for (size_t i = 0; i < n; i++) {
         html_write(html, "<li><a href=\"" COUNTER_ROOT "/photo/%s\">%s</a>", photos[i].id,
                    format_image(html, &photos[i], html_say(html, MSG_PHOTOS_NUMBER, i + 1)));
+        /* A manager who strikes a photo chooses it by this number. */
+        html_write(html, "<span class=\"small\" aria-hidden=\"true\">%s</span>",
+                   html_say(html, MSG_PHOTOS_NUMBER, i + 1));
         put_showing(html, &photos[i], may_change);
         html_write(html, "</li>");
     }

@@ -11,6 +11,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
+#include "hub/web/moderation/links.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/requests.h"
@@ -219,6 +220,7 @@ static void put_page(const struct request_view *view)
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
     put_facts(view);
     photos_put_card(view->turn, html, view->summary.ticket);
+    moderation_put_links(view->turn, html, view->summary.ticket);
     request_put_timeline(view);
     html_write(html, "</div><div class=\"stack\">\n");
     request_put_contact(view);

@@ -1,5 +1,6 @@
 /* What became of the last concerns, and how often the limits were kept (features/riders/concern.h).
  */
+#include "core/domain/request.h"
 #include "kiosk/screens/riders/riders.h"
 
 static const struct request_kind *find_public(const struct app *app, const char *request)
@@ -33,6 +34,12 @@ static const char *count_words(const struct canvas *canvas, const struct concern
     return TF(canvas, MSG_CONCERN_COUNT, TN(canvas, count->kept), TN(canvas, count->missed));
 }
 
+static bool is_settled(const struct concern *concern)
+{
+    int state = request_state_parse(concern->state);
+    return state >= 0 && state != REQUEST_WITHDRAWN && !request_is_open((enum request_state)state);
+}
+
 static void put_last(const struct canvas *canvas, struct column *column,
                      const struct request_kind *kind)
 {
@@ -50,7 +57,7 @@ static void put_last(const struct canvas *canvas, struct column *column,
                                   canvas_text(canvas, what ? what->name : kind->name),
                                   state ? state : ""),
             .line = text_said(canvas->lang, one->words),
-            .state = one->words[0] != '\0' ? MOMENT_DONE : MOMENT_OPEN};
+            .state = is_settled(one) ? MOMENT_DONE : MOMENT_OPEN};
     }
     column_history(column, T(canvas, MSG_CONCERN_LAST), moments, concerns->last_n);
 }

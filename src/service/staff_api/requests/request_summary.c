@@ -326,7 +326,8 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         ", r.closed_at, r.rating, r.called_back, " REQUEST_REOPENED_AT
         ", k.station, o.body, e.box IS NOT NULL, r.agreed_at, r.agreed_until,"
         " (SELECT count(*) FROM ticket_event v WHERE v.ticket = r.ticket),"
-        " EXISTS (SELECT 1 FROM request_photo p WHERE p.ticket = r.ticket AND p.step = 0 AND"
+        " EXISTS (SELECT 1 FROM request_photo p JOIN envelope kept ON kept.op = p.op"
+        "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket))"
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"

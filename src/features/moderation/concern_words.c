@@ -1,0 +1,274 @@
+#include "features/moderation/concern_words.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/domain/public_words.h"
+#include "core/domain/request_sql.h"
+#include "core/pages/ledger.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+#include "features/riders/concern.h"
+#include "features/wall/content.h"
+
+enum { WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1, NAME_LEAST = 2 /* characters */ };
+
+#define CONCERNS " FROM concern c JOIN request r ON r.op = c.op"
+#define TAKES_WORDS                                                                                \
+    "NOT " REQUEST_IS_OPEN " AND r.state <> 'withdrawn'"                                           \
+    " AND NOT EXISTS (SELECT 1 FROM envelope e WHERE e.op = c.op AND e.box IS NULL)"
+
+struct closed_concern {
+    int64_t op;
+    char station[KIOSK_ID_SIZE], words[WORDS_SIZE];
+};
+
+static bool find_closed(struct store *store, const char *ticket, struct closed_concern *out)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT c.op, c.station, c.words" CONCERNS " WHERE r.ticket = ?1 AND " TAKES_WORDS,
+                 "s", ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    out->op = query_int(query, 0);
+    (void)str_copy(out->station, sizeof out->station, query_text(query, 1));
+    (void)str_copy(out->words, sizeof out->words, query_text(query, 2));
+    query_end(query);
+    return true;
+}
+
+bool concern_words_may_write(struct store *store, const struct member *member, const char *ticket)
+{
+    struct closed_concern concern;
+    struct right_matter matter;
+    return find_closed(store, ticket, &concern) && member_matter(store, member, ticket, &matter) &&
+           member_may(member->role, RIGHT_EDIT, &matter);
+}
+
+/* A word that one of the station's anonymous walls would refuse, or NULL. */
+static const char *find_telling_word(const struct catalogue *catalogue, const char *station,
+                                     const char *words)
+{
+    const char *word = NULL;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = &catalogue_walls(catalogue)[i];
+        if (str_equal(wall->station, station) &&
+            wall_find_leak(catalogue, wall, words, &word) == WALL_LEAK_WORD) {
+            return word;
+        }
+    }
+    return NULL;
+}
+
+/* ---- the op ---- */
+
+static enum reason find_objection(struct application *a)
+{
+    struct closed_concern concern;
+    char words[WORDS_SIZE];
+    if (is_hub(a->store) && !right_holds(a, RIGHT_EDIT, a->body.ticket)) {
+        return REASON_NO_RIGHT;
+    }
+    if (!take_text(a->body.json, "zh", words, sizeof words) || words[0] == '\0' ||
+        utf8_count(words) > CONCERN_WORDS_MAX) {
+        return REASON_BAD_BODY;
+    }
+    if (public_words_have_phone(words)) {
+        return REASON_OFFER_PHONE;
+    }
+    if (!is_hub(a->store)) {
+        return REASON_NONE;
+    }
+    if (!find_closed(a->store, a->body.ticket, &concern)) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    return find_telling_word(store_catalogue_locked(a->store), concern.station, words) != NULL
+               ? REASON_POSTING_TELLS
+               : REASON_NONE;
+}
+
+static void decide(struct application *a)
+{
+    verdict_set_by_hub(a, find_objection(a));
+}
+
+/* A rebuild finds the envelope erased from the start, and so leaves out what the erasure removed.
+ */
+static void apply(struct application *a)
+{
+    struct closed_concern concern;
+    if (is_hub(a->store) && find_closed(a->store, a->body.ticket, &concern)) {
+        concern_set_words(a->store, concern.op, row_text(a->body.json, "zh"));
+    }
+}
+
+static void follow_erasure(struct application *a)
+{
+    if (a->kind == OP_ERASE) {
+        concern_set_words(a->store,
+                          db_int(a->store->db, 0, "SELECT n FROM op WHERE id = ?1", "b",
+                                 a->body.op.bytes, sizeof a->body.op.bytes),
+                          "");
+    }
+}
+
+/* ---- the pages ---- */
+
+static bool is_public_here(const struct ledger_call *call, const struct request_kind *kind)
+{
+    return kind->answer_hours > 0 && catalogue_is_for(kind->station, call->station);
+}
+
+static void add_concerns(struct ledger_call *call, const struct request_kind *kind)
+{
+    const struct field *topic = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT r.ticket, r.filed_at, c.what, c.words, CASE WHEN " TAKES_WORDS
+                 " THEN 1 ELSE 0 END" CONCERNS " WHERE c.station = ?1 AND c.kind = ?2"
+                 " AND r.state <> 'withdrawn' ORDER BY c.op DESC LIMIT ?3",
+                 "ssi", call->station, kind->id, (int64_t)CONCERNS_TOLD);
+    while (query_next(query)) {
+        if (query_int(query, 4) == 0) {
+            continue;
+        }
+        const struct option *what =
+            topic != NULL ? field_find_option(topic, query_text(query, 2)) : NULL;
+        bool is_written = query_text(query, 3)[0] != '\0';
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_ROW,
+                       .id = LP(call, "concern.%s", query_text(query, 0)),
+                       .label = LP(call, "%s · %s",
+                                   text_date(call->arena, call->lang, query_int(query, 1)),
+                                   text_in(what != NULL ? what->name : kind->name, call->lang)),
+                       .line = is_written ? arena_strdup(call->arena, query_text(query, 3)) : NULL,
+                       .tag = is_written ? NULL : LT(call, MSG_CONCERN_WORDS_MISSING),
+                       .tone = OUTLINE_CAUTION,
+                       .go = LP(call, "concerns/%s", query_text(query, 0))});
+    }
+}
+
+static void show_list(struct ledger_call *call)
+{
+    ledger_title(call, LT(call, MSG_CONCERN_WORDS_TITLE), LT(call, MSG_CONCERN_WORDS_PRIVATE));
+    for (size_t i = 0; i < call->catalogue->requests_len; i++) {
+        if (is_public_here(call, &call->catalogue->requests[i])) {
+            add_concerns(call, &call->catalogue->requests[i]);
+        }
+    }
+    if (call->page.outline.n == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CONCERN_WORDS_NONE), NULL);
+    }
+}
+
+/* The name that the visitor gave, if the words contain it and the member may read it. */
+static const char *find_name(struct ledger_call *call, int64_t op, const char *words)
+{
+    struct right_matter matter;
+    if (!member_matter(call->store, call->member, call->args[0], &matter) ||
+        !member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter)) {
+        return NULL;
+    }
+    json_t *personal = ledger_open(call, op);
+    const char *name = arena_strdup(call->arena, row_text(personal, "name"));
+    json_decref(personal);
+    return utf8_count(name) >= NAME_LEAST && strstr(words, name) != NULL ? name : NULL;
+}
+
+/* Why the words cannot be published, or NULL. */
+static const char *explain_leak(struct ledger_call *call, int64_t op, const char *words)
+{
+    if (public_words_have_phone(words)) {
+        return LT(call, MSG_PUBLIC_WORDS_HAS_PHONE);
+    }
+    const char *word = find_telling_word(call->catalogue, call->station, words);
+    word = word != NULL ? word : find_name(call, op, words);
+    return word != NULL ? LF(call, MSG_PUBLIC_WORDS_TELLS, word) : NULL;
+}
+
+static bool show_last_look(struct ledger_call *call, const struct closed_concern *concern)
+{
+    const char *words = ledger_typed(call, "words");
+    if (words[0] == '\0') {
+        return false;
+    }
+    const char *leak = explain_leak(call, concern->op, words);
+    ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), NULL);
+    ledger_fact(call, LT(call, MSG_WALL_DESK_READS), words);
+    if (leak != NULL) {
+        ledger_add(
+            call, (struct outline_part){.tone = OUTLINE_WRONG, .label = leak, .is_personal = true});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "concern.rewrite",
+                                               .icon = "pencil",
+                                               .label = LT(call, MSG_WALL_DESK_REWRITE),
+                                               .go = call->page.up});
+        return true;
+    }
+    json_t *body = json_pack("{ss ss}", "ticket", call->args[0], "zh", words);
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CONCERN_WORDS_HINT), NULL);
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_MAIN,
+                         .id = "concern.publish",
+                         .icon = "check",
+                         .label = LT(call, MSG_CONCERN_WORDS_PUBLISH),
+                         .deed = ledger_deed(call, OP_CONCERN_WORDS, body, NULL, "concerns",
+                                             LT(call, MSG_CONCERN_WORDS_PUBLISHED))});
+    return true;
+}
+
+static bool show(struct ledger_call *call)
+{
+    struct closed_concern concern;
+    const char *ticket = call->args[0];
+    if (!is_hub(call->store) || !ledger_may(call, RIGHT_EDIT, "")) {
+        return false;
+    }
+    if (ticket[0] == '\0') {
+        show_list(call);
+        return true;
+    }
+    if (!concern_words_may_write(call->store, call->member, ticket) ||
+        !find_closed(call->store, ticket, &concern)) {
+        return false;
+    }
+    call->station = call->page.station = arena_strdup(call->arena, concern.station);
+    ledger_form(call, MSG_CONCERN_WORDS_TITLE, LP(call, "concerns/%s", ticket));
+    if (call->args[1][0] != '\0') {
+        return str_equal(call->args[1], "look") && show_last_look(call, &concern);
+    }
+    ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), LT(call, MSG_CONCERN_WORDS_HINT));
+    ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
+                                           .name = "words",
+                                           .text = arena_strdup(call->arena, concern.words),
+                                           .most = CONCERN_WORDS_MAX,
+                                           .then = LP(call, "concerns/%s/look", ticket)});
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (is_hub(call->store) && ledger_may(call, RIGHT_EDIT, "") &&
+        db_int(call->store->db, 0, "SELECT 1 FROM concern WHERE station = ?1 LIMIT 1", "s",
+               call->station) != 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.concerns",
+                                               .icon = "megaphone",
+                                               .label = LT(call, MSG_CONCERN_WORDS_TITLE),
+                                               .line = LT(call, MSG_CONCERN_WORDS_LINE),
+                                               .go = "concerns"});
+    }
+}
+
+static const struct ledger ledger = {"concerns", offer, NULL, show};
+static const struct op_row ops[] = {{OP_CONCERN_WORDS, BY_STAFF, "by ticket zh", decide, apply},
+                                    {0}};
+const struct mechanism mechanism_concern_words = {
+    .ops = ops, .ledger = &ledger, .heard = follow_erasure};

@@ -1,0 +1,56 @@
+/* A manager strikes a text or a photo that should not be there. Only the hub does it.
+ *
+ *   strike  by station what ref part   It needs RIGHT_ADMINISTER at that station.
+ *
+ *   what     ref         part                       afterwards
+ *   step     a ticket    the id of an op, in hex    That op's texts, note or photo are erased.
+ *   concern  a ticket    words                      The board has no sentence about it.
+ *   posting  its id      words, fund or step.ID     Its words say that they were struck; the other
+ *                                                   parts are empty.
+ *   offer    its id      what, employer, place, pay The part says that it was struck.
+ *   recap    its event   words                      It has no sentence.
+ *   session  its id      words                      It stays called off, for a neutral reason.
+ *
+ * The log keeps what was never encrypted. The pages are strike[/WHAT], which lists the public
+ * texts, strike/step/TICKET, and strike/WHAT/REF/PART, which asks once more. */
+#ifndef FEATURES_MODERATION_STRIKE_H
+#define FEATURES_MODERATION_STRIKE_H
+
+#include "core/pages/ledger.h"
+
+enum strike_what {
+    STRIKE_CONCERN,
+    STRIKE_POSTING,
+    STRIKE_OFFER,
+    STRIKE_RECAP,
+    STRIKE_SESSION,
+    STRIKE_STEP,
+    STRIKE_WHAT_COUNT
+};
+#define STRIKE_WHOLE "words" /* the part of something that has only one text */
+
+/* Its texts lie in the arena. */
+struct strike_target {
+    const char *ref, *part;
+    const char *words; /* "" for a step, whose op has them */
+    instant at;
+    int64_t op; /* the row of a step's op */
+};
+
+const char *strike_what_word(enum strike_what what);
+/* -1: the word is none of them. */
+int strike_what_parse(const char *word);
+
+/* Hub: what can be struck at this station, the newest first. Steps are those of `ticket`; the other
+ * kinds do not read it. Ready-made sentences are left out. */
+size_t strike_list(struct store *store, enum strike_what what, const char *station,
+                   const char *ticket, struct arena *arena, struct strike_target **out);
+/* False: there is none such, or not any more. */
+bool strike_find(struct store *store, enum strike_what what, const char *station, const char *ref,
+                 const char *part, struct arena *arena, struct strike_target *out);
+/* Hub: the station at which this request was filed. False: there is no such request. */
+bool strike_find_station(struct store *store, const char *ticket, char out[KIOSK_ID_SIZE]);
+
+extern const struct ledger strike_ledger;
+
+#endif

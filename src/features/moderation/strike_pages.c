@@ -1,0 +1,218 @@
+/* The pages on which a manager finds a text or a photo and strikes it. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "core/store/typed.h"
+#include "features/moderation/strike.h"
+#include "features/requests/photos.h"
+
+enum { ARG_WHAT, ARG_REF, ARG_PART };
+
+/* ---- describing ---- */
+
+static bool is_confidential(struct ledger_call *call, const char *ticket)
+{
+    struct right_matter matter;
+    return !member_matter(call->store, call->member, ticket, &matter) || matter.is_confidential;
+}
+
+static const char *join(struct ledger_call *call, const char *first, const char *second)
+{
+    return LP(call, "%s%s%s", first, first[0] != '\0' && second[0] != '\0' ? " · " : "", second);
+}
+
+/* Everything that is struck with this op: its typed texts, and an internal note. */
+static const char *read_words(struct ledger_call *call, int64_t op, int kind)
+{
+    char name[TYPED_STORED_SIZE];
+    const char *words = "";
+    const struct typed_row *row = typed_find_row(call->store, kind);
+    const char *members = kind == OP_POST || kind == OP_POSTING_STEP ? "zh"
+                          : row != NULL                              ? row->members
+                                                                     : "";
+    while (typed_next_member(&members, name)) {
+        words =
+            join(call, words, typed_read_op(call->store, call->keys, op, name, call->arena).text);
+    }
+    json_t *personal = ledger_open(call, op);
+    words = join(call, words, row_text(personal, "note"));
+    json_decref(personal);
+    call->page.has_opened = true;
+    return words;
+}
+
+/* A photo has the number that it has on the request's page. */
+static const char *name_photo(struct ledger_call *call, const struct strike_target *target)
+{
+    struct request_photo *photos = NULL;
+    size_t n = request_photos_list(call->store, target->ref, call->arena, &photos);
+    for (size_t i = 0; i < n; i++) {
+        if (photos[i].op == target->op) {
+            return LF(call, MSG_PHOTOS_NUMBER, LN(call, (int64_t)i + 1));
+        }
+    }
+    return NULL;
+}
+
+static void describe_step(struct ledger_call *call, const struct strike_target *target,
+                          struct outline_part *row)
+{
+    struct query *query =
+        db_query(call->store->db, "SELECT kind, coalesce(body ->> 'by', '') FROM op WHERE n = ?1",
+                 "i", target->op);
+    if (!query_next(query)) {
+        return;
+    }
+    int kind = op_kind_parse(query_text(query, 0));
+    const char *by = arena_strdup(call->arena, query_text(query, 1));
+    query_end(query);
+    const char *who =
+        by[0] != '\0' ? ledger_member_name(call, by) : LT(call, MSG_REQUESTS_RESIDENT);
+    const char *about =
+        join(call, who, text_moment(call->arena, call->lang, target->at, call->now));
+    const char *photo = name_photo(call, target);
+    const char *words = photo != NULL                        ? photo
+                        : is_confidential(call, target->ref) ? ""
+                                                             : read_words(call, target->op, kind);
+    row->icon = photo != NULL ? "camera" : "talk";
+    row->label = words[0] != '\0' ? words : about;
+    row->line = words[0] != '\0' ? about : NULL;
+}
+
+static struct outline_part describe(struct ledger_call *call, const struct strike_target *target)
+{
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .label = target->words,
+                               .line = text_date_year(call->arena, call->lang, target->at),
+                               .is_personal = true};
+    if (target->op != 0) {
+        describe_step(call, target, &row);
+    }
+    return row;
+}
+
+/* ---- the pages ---- */
+
+static const char *list_path(struct ledger_call *call, enum strike_what what)
+{
+    return what == STRIKE_STEP ? LP(call, "strike/step/%s", call->args[ARG_REF])
+                               : LP(call, "strike/%s", strike_what_word(what));
+}
+
+static void add_targets(struct ledger_call *call, enum strike_what what, enum msg if_none)
+{
+    struct strike_target *all = NULL;
+    size_t n =
+        strike_list(call->store, what, call->station, call->args[ARG_REF], call->arena, &all);
+    for (size_t i = 0; i < n; i++) {
+        struct outline_part row = describe(call, &all[i]);
+        row.id = LP(call, "text.%zu", i + 1);
+        row.go = LP(call, "strike/%s/%s/%s", strike_what_word(what), all[i].ref, all[i].part);
+        ledger_add(call, row);
+    }
+    if (n == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, if_none), NULL);
+    }
+}
+
+static void show_public(struct ledger_call *call, enum strike_what shown)
+{
+    call->page.up = "";
+    ledger_title(call, LT(call, MSG_STRIKE_TITLE), LT(call, MSG_STRIKE_TICKETS));
+    for (int what = 0; what < STRIKE_STEP; what++) {
+        const char *word = strike_what_word((enum strike_what)what);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
+                                               .id = LP(call, "kind.%s", word),
+                                               .label = text_word(call->lang, "strike_tab", word),
+                                               .state = what == (int)shown ? OUTLINE_CHOSEN
+                                                                           : OUTLINE_PLAIN,
+                                               .go = LP(call, "strike/%s", word)});
+    }
+    add_targets(call, shown, MSG_STRIKE_NONE);
+}
+
+static void show_steps(struct ledger_call *call)
+{
+    const char *ticket = call->args[ARG_REF];
+    call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
+    ledger_title(call, LT(call, MSG_STRIKE_WHICH),
+                 is_confidential(call, ticket) ? LT(call, MSG_STRIKE_CONFIDENTIAL) : NULL);
+    add_targets(call, STRIKE_STEP, MSG_STRIKE_NOTHING);
+}
+
+static bool ask_once_more(struct ledger_call *call, enum strike_what what)
+{
+    struct strike_target target;
+    if (!strike_find(call->store, what, call->station, call->args[ARG_REF], call->args[ARG_PART],
+                     call->arena, &target)) {
+        return false;
+    }
+    json_t *body = json_pack("{ss ss ss ss}", "station", call->station, "what",
+                             strike_what_word(what), "ref", target.ref, "part", target.part);
+    call->page.up = list_path(call, what);
+    ledger_title(call, LT(call, MSG_STRIKE_TITLE), NULL);
+    ledger_add(call, describe(call, &target));
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STRIKE_SURE), LT(call, MSG_STRIKE_SURE_LINE));
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_MAIN,
+                                     .id = "text.strike",
+                                     .icon = "trash",
+                                     .label = LT(call, MSG_STRIKE_DO),
+                                     .deed = ledger_deed(call, OP_STRIKE, body, NULL, call->page.up,
+                                                         LT(call, MSG_STRIKE_DONE))});
+    return true;
+}
+
+static bool may_strike(const struct ledger_call *call)
+{
+    return is_hub(call->store) && ledger_may(call, RIGHT_ADMINISTER, "");
+}
+
+/* A manager of all stations comes here from a request of any of them. */
+static bool go_to_station(struct ledger_call *call, const char *ticket)
+{
+    char station[KIOSK_ID_SIZE];
+    if (!strike_find_station(call->store, ticket, station) ||
+        !catalogue_is_for(call->member->station, station)) {
+        return false;
+    }
+    call->station = call->page.station = arena_strdup(call->arena, station);
+    return true;
+}
+
+static bool show(struct ledger_call *call)
+{
+    const char *word = call->args[ARG_WHAT];
+    int what = word[0] != '\0' ? strike_what_parse(word) : STRIKE_CONCERN;
+    if (what < 0 || !may_strike(call) ||
+        (what == STRIKE_STEP && !go_to_station(call, call->args[ARG_REF]))) {
+        return false;
+    }
+    if (call->args[ARG_PART][0] != '\0') {
+        return ask_once_more(call, (enum strike_what)what);
+    }
+    if (what == STRIKE_STEP) {
+        show_steps(call);
+    } else {
+        show_public(call, (enum strike_what)what);
+    }
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    if (may_strike(call)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "ledger.strike",
+                                               .icon = "trash",
+                                               .label = LT(call, MSG_STRIKE_TITLE),
+                                               .line = LT(call, MSG_STRIKE_LINE),
+                                               .go = "strike"});
+    }
+}
+
+const struct ledger strike_ledger = {"strike", offer, NULL, show};

@@ -1,0 +1,2 @@
+yizhan_test(test_moderation SOURCES test_moderation.c LINKS store_fixture)
+yizhan_long_tests(test_moderation)

@@ -1,0 +1,478 @@
+/* Public words, striking, and the typed texts that are about no ticket. Staff work on the hub's
+ * pages at the first kiosk, and visitors read the second. world_stop compares a rebuild. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/store/query.h"
+#include "features/riders/concern.h"
+#include "features/stats/manual_entry/supplement.h"
+#include "features/wall/posting.h"
+#include "lib/db/db.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define SECRET "王小虎的工资"
+#define EVENT "large.2026-11-23"
+
+static const char content[] =
+    "['request','voice',{'id':'voice','station':'demo','name':'V','in_public':{'answer_hours':12},"
+    "'urgencies':[{'id':'urgent','name':'U','within':{'unit':'hours','n':168}}]}],"
+    "['occasion','help',{'id':'help','station':'demo','name':'H','page':'p'}],"
+    "['page','p',{'id':'p','station':'demo','name':'P','icon':'board'}],"
+    "['wall','wishes',{'id':'wishes','station':'demo','page':'p','request':'hazard',"
+    "'neighbours':'support','never':['号楼'],'steps':[{'id':'a','name':'A'},{'id':'b','name':'B'},"
+    "{'id':'c','name':'C'}]}],"
+    "['matching','demo',{'id':'demo','station':'demo','page':'p','days':100,'jobs':{'page':'p','days':14}}],"
+    "['figure','leaflets',{'id':'leaflets','station':'demo','name':'L','counts':'events'}]";
+
+struct stage {
+    struct world world;
+    struct clerk officer, head, greeter;
+    struct arena arena;
+    char last[2 * OP_ID_SIZE + 1]; /* the op that was made last */
+    char ticket[TICKET_SIZE];
+};
+
+#define P(...) arena_printf(&stage->arena, __VA_ARGS__)
+
+static const char *with_quotes(char *text)
+{
+    for (char *at = text; (at = strchr(at, '\'')) != NULL;) {
+        *at = '"';
+    }
+    return text;
+}
+
+static enum reason submit(struct stage *stage, const struct clerk *clerk, enum op_kind kind,
+                          const char *body, const char *personal)
+{
+    struct intent *intent = arena_alloc(&stage->arena, sizeof *intent);
+    struct op_maker maker = maker_of(&stage->world.kiosks[0]);
+    struct intent_answer answer;
+    intent->kind = kind;
+    intent->is_whole = intent->is_signed = true;
+    intent->signer = clerk->keys;
+    intent->person.erase_days = 90;
+    str_copy(intent->whole.by, sizeof intent->whole.by, clerk->member.id);
+    str_copy(intent->whole.body, sizeof intent->whole.body, body);
+    str_copy(intent->person.json, sizeof intent->person.json, personal);
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    hex_encode(answer.op.bytes, OP_ID_SIZE, stage->last);
+    world_settle(&stage->world);
+    return answer.verdict.code == VERDICT_REFUSED ? answer.verdict.reason
+                                                  : work_verdict(&stage->world, &answer.op).reason;
+}
+
+/* `members` are written with ' for ". */
+static enum reason send(struct stage *stage, const struct clerk *clerk, enum op_kind kind,
+                        const char *members)
+{
+    return submit(stage, clerk, kind, with_quotes(P("{%s,'by':'%s'}", members, clerk->member.id)),
+                  "");
+}
+
+/* `typed` is NAME, TEXT, … and NULL, or NULL. */
+static struct ledger_page look(struct stage *stage, const struct clerk *clerk, const char *path,
+                               const char *const *typed)
+{
+    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &clerk->member,
+                                 stage->world.clock.wall, LANG_ZH};
+    struct ledger_place *place = arena_alloc(&stage->arena, sizeof *place);
+    str_copy(place->path, sizeof place->path, path);
+    for (size_t i = 0; typed != NULL && typed[2 * i] != NULL; i++) {
+        str_copy(place->typed[i].name, sizeof place->typed[i].name, typed[2 * i]);
+        str_copy(place->typed[i].text, sizeof place->typed[i].text, typed[2 * i + 1]);
+    }
+    return ledger_make(&asker, place, &stage->arena);
+}
+
+#define TYPED(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+static const struct outline_part *find_part(struct ledger_page page, const char *words)
+{
+    for (size_t i = 0; i < page.outline.n; i++) {
+        const struct outline_part *part = &page.outline.parts[i];
+        if ((part->label != NULL && strstr(part->label, words) != NULL) ||
+            (part->line != NULL && strstr(part->line, words) != NULL)) {
+            return part;
+        }
+    }
+    return NULL;
+}
+
+static bool offers(struct ledger_page page, const char *id)
+{
+    return ledger_page_part(&page, id) != NULL;
+}
+
+static void press(struct stage *stage, const struct clerk *clerk, struct ledger_page page,
+                  const char *id)
+{
+    const struct outline_part *part = ledger_page_part(&page, id);
+    CHECK(part != NULL);
+    if (part != NULL) {
+        const struct ledger_deed *deed = part->deed;
+        CHECK_INT(submit(stage, clerk, deed->kind, deed->body, ""), REASON_NONE);
+    }
+}
+
+/* Finds these words in the list, and strikes them. */
+static void strike(struct stage *stage, const char *list, const char *words)
+{
+    CHECK(find_part(look(stage, &stage->officer, list, NULL), words) == NULL);
+    const struct outline_part *row = find_part(look(stage, &stage->head, list, NULL), words);
+    CHECK(row != NULL);
+    if (row != NULL) {
+        struct ledger_page page = look(stage, &stage->head, row->go, NULL);
+        CHECK(find_part(page, words) != NULL);
+        press(stage, &stage->head, page, "text.strike");
+        CHECK(find_part(look(stage, &stage->head, list, NULL), words) == NULL);
+    }
+}
+
+/* In the log, if that is asked for, and otherwise in what the features keep and send. */
+static bool has_plain(struct store *store, bool is_log)
+{
+    return world_int(store,
+                     is_log
+                         ? "SELECT count(*) FROM op WHERE instr(body, '" SECRET "') > 0"
+                         : "SELECT count(*) FROM (SELECT body AS t FROM feed"
+                           " UNION ALL SELECT body FROM board UNION ALL SELECT said FROM posting"
+                           " UNION ALL SELECT note FROM ticket_event"
+                           " UNION ALL SELECT what || employer || told FROM offer"
+                           " UNION ALL SELECT words FROM recap UNION ALL SELECT words FROM concern"
+                           " UNION ALL SELECT words FROM supplement"
+                           " UNION ALL SELECT zh FROM session_off) AS texts"
+                           " WHERE instr(t, '" SECRET "') > 0") > 0;
+}
+
+static bool is_shown(struct stage *stage)
+{
+    return has_plain(stage->world.kiosks[1].store, false);
+}
+
+static bool is_anywhere(struct stage *stage)
+{
+    return is_shown(stage) || has_plain(stage->world.kiosks[0].store, false) ||
+           has_plain(stage->world.hub.store, false);
+}
+
+static void pass_days(struct stage *stage, int days)
+{
+    for (int day = 0; day < days; day += 20) {
+        stage->world.clock.wall += 20 * (instant)DAY_S;
+        world_hub_time(&stage->world);
+        world_settle(&stage->world);
+    }
+}
+
+/* ---- the concerns board ---- */
+
+static const char *on_board(struct stage *stage)
+{
+    struct concerns all;
+    concern_read(stage->world.kiosks[1].store, "demo", "voice", stage->world.clock.wall,
+                 &stage->arena, &all);
+    CHECK_INT(all.n, 1);
+    return all.last_n > 0 ? all.last[0].words : "none";
+}
+
+static struct ledger_page write_for_board(struct stage *stage, const char *words)
+{
+    return look(stage, &stage->officer, P("concerns/%s/look", stage->ticket),
+                TYPED("words", words));
+}
+
+static void close_concern(struct stage *stage)
+{
+    struct intent *intent = arena_alloc(&stage->arena, sizeof *intent);
+    struct op_maker maker = maker_of(&stage->world.kiosks[0]);
+    struct intent_answer answer;
+    *intent = (struct intent){.kind = OP_FILE, .file = {.request = "voice", .urgency = "urgent"}};
+    str_copy(intent->person.json, sizeof intent->person.json, "{\"name\":\"刘大勇\"}");
+    intent->person.erase_days = 30;
+    intent_submit(&maker, intent, &answer);
+    str_copy(stage->ticket, sizeof stage->ticket, answer.ticket);
+    world_settle(&stage->world);
+    work(&stage->world, &stage->officer, OP_TAKE, stage->ticket, "");
+    CHECK(!offers(write_for_board(stage, "办好了一半"), "concern.publish"));
+    CHECK_INT(work(&stage->world, &stage->officer, OP_DONE, stage->ticket, SECRET).code,
+              VERDICT_ACCEPTED);
+}
+
+static void test_only_public_words_reach_the_board(struct stage *stage)
+{
+    close_concern(stage);
+    CHECK_STR(on_board(stage), "");
+    CHECK(!is_shown(stage));
+    CHECK(offers(look(stage, &stage->officer, "concerns", NULL), P("concern.%s", stage->ticket)));
+    CHECK_STR(look(stage, &stage->greeter, "concerns", NULL).path, "");
+    CHECK(offers(write_for_board(stage, "请打１３８－００００－１１１１"), "concern.rewrite"));
+    CHECK(offers(write_for_board(stage, "3号楼的骑手"), "concern.rewrite"));
+    CHECK(offers(write_for_board(stage, "已帮刘大勇问到"), "concern.rewrite"));
+    const char *about = P("'ticket':'%s','zh':", stage->ticket);
+    CHECK_INT(send(stage, &stage->officer, OP_CONCERN_WORDS, P("%s'138 0000 1111'", about)),
+              REASON_OFFER_PHONE);
+    CHECK_INT(send(stage, &stage->officer, OP_CONCERN_WORDS, P("%s'3号楼'", about)),
+              REASON_POSTING_TELLS);
+    press(stage, &stage->officer, write_for_board(stage, "东门划了车位"), "concern.publish");
+    CHECK_STR(on_board(stage), "东门划了车位");
+
+    /* The sentence is not true of a request that is open again. */
+    CHECK_INT(work(&stage->world, &stage->officer, OP_REDO, stage->ticket, "没划").code,
+              VERDICT_ACCEPTED);
+    CHECK_STR(on_board(stage), "");
+}
+
+static void test_board_words_are_struck_and_erased(struct stage *stage)
+{
+    close_concern(stage);
+    press(stage, &stage->officer, write_for_board(stage, SECRET), "concern.publish");
+    CHECK(is_shown(stage));
+    strike(stage, "strike/concern", SECRET);
+    CHECK_STR(on_board(stage), "");
+    press(stage, &stage->officer, write_for_board(stage, SECRET), "concern.publish");
+    CHECK(is_shown(stage));
+    pass_days(stage, 120);
+    CHECK(!is_anywhere(stage));
+    CHECK(!offers(write_for_board(stage, "后来的话"), "concern.publish"));
+}
+
+/* A hub of an earlier release has sent a closing reply with the board. */
+static void test_an_upgrade_remakes_the_board(struct stage *stage)
+{
+    struct db *db = store_db(stage->world.hub.store);
+    close_concern(stage);
+    db_run(db, "UPDATE feed SET body = '[\"" SECRET "\"]' WHERE key = 'demo/concerns'", "");
+    db_run(store_db(stage->world.kiosks[1].store),
+           "UPDATE board SET body = '[\"" SECRET "\"]' WHERE key = 'demo/concerns'", "");
+    db_run(db, "INSERT INTO due(kind, key, at) VALUES('concern_board', 'demo', 1)", "");
+    CHECK(is_shown(stage));
+    pass_days(stage, 1);
+    CHECK(!is_shown(stage));
+    CHECK_STR(on_board(stage), "");
+}
+
+/* ---- the other boards ---- */
+
+static void test_a_recap(struct stage *stage)
+{
+    static const char form[] = "events/note/" EVENT "/60/typed/t";
+    struct ledger_page page =
+        look(stage, &stage->officer, form, TYPED("came", "5", "words", "问6552-9988"));
+    CHECK(offers(page, "event.rewrite") && !offers(page, "event.save"));
+    CHECK_INT(send(stage, &stage->officer, OP_RECAP,
+                   "'event':'" EVENT "','station':'demo','date':'2026-11-23','version':1,"
+                   "'came':5,'minutes':60,'teams':[],'words':'65529988'"),
+              REASON_OFFER_PHONE);
+    press(stage, &stage->officer,
+          look(stage, &stage->officer, form, TYPED("came", "5", "words", SECRET)), "event.save");
+    CHECK(is_shown(stage));
+    strike(stage, "strike/recap", SECRET);
+    CHECK(!is_anywhere(stage));
+    CHECK_INT(world_int(stage->world.kiosks[1].store, "SELECT came FROM recap"), 5);
+}
+
+static struct ledger_page enter_job(struct stage *stage, const char *employer, const char *pay)
+{
+    return look(stage, &stage->officer, "matching/enter/job/-/-/-/-/-",
+                TYPED("job", "保洁", "employer", employer, "place", "东门", "pay", pay, "name",
+                      "赵", "phone", "13800001111"));
+}
+
+static void test_an_offer(struct stage *stage)
+{
+    CHECK(!offers(enter_job(stage, "找138-0000-1111", "面议"), "entry.save"));
+    CHECK(!offers(enter_job(stage, "物业", "138-0000-1111"), "entry.save"));
+    press(stage, &stage->officer, enter_job(stage, SECRET, "10000-15000"), "entry.save");
+    CHECK(is_shown(stage));
+    strike(stage, "strike/offer", SECRET);
+    CHECK(!is_anywhere(stage));
+    CHECK_INT(
+        world_int(stage->world.kiosks[1].store, "SELECT count(*) FROM offer WHERE what = '保洁'"),
+        1);
+}
+
+static void test_a_reason_for_calling_off(struct stage *stage)
+{
+    CHECK_INT(send(stage, &stage->officer, OP_SESSION_OFF,
+                   P("'session':'%s','note':'问 138 0000 1111'", large)),
+              REASON_OFFER_PHONE);
+    CHECK_INT(send(stage, &stage->officer, OP_SESSION_OFF,
+                   P("'session':'%s','note':'" SECRET "'", large)),
+              REASON_NONE);
+    CHECK(is_shown(stage));
+    strike(stage, "strike/session", SECRET);
+    CHECK(!is_anywhere(stage));
+    CHECK(catalogue_find_session_notice(store_catalogue(stage->world.kiosks[1].store), large) !=
+          NULL);
+}
+
+/* Returns the members that name the posting. */
+static const char *post(struct stage *stage, const char *words)
+{
+    file(&stage->world, stage->ticket);
+    work(&stage->world, &stage->officer, OP_TAKE, stage->ticket, "");
+    CHECK_INT(send(stage, &stage->officer, OP_POST,
+                   P("'wall':'wishes','zh':'%s','source':'%s'", words, stage->ticket)),
+              REASON_NONE);
+    return P("'posting':'%s'", stage->last);
+}
+
+static void test_a_wall(struct stage *stage)
+{
+    const char *posting = post(stage, SECRET);
+    CHECK(is_shown(stage));
+    strike(stage, "strike/posting", SECRET);
+    CHECK(!is_anywhere(stage));
+    CHECK_INT(send(stage, &stage->officer, OP_POSTING_STEP,
+                   P("%s,'step':'c','zh':'" SECRET "'", posting)),
+              REASON_NONE);
+    CHECK(is_shown(stage));
+    strike(stage, "strike/posting", SECRET);
+    CHECK(!is_anywhere(stage));
+}
+
+static void test_words_that_only_the_history_still_has(struct stage *stage)
+{
+    const char *posting = post(stage, SECRET);
+    CHECK_INT(send(stage, &stage->officer, OP_POSTING_CHANGE,
+                   P("%s,'what':'words','zh':'一盏台灯'", posting)),
+              REASON_NONE);
+    CHECK(is_anywhere(stage));
+    strike(stage, P("strike/step/%s", stage->ticket), SECRET);
+    CHECK(!is_anywhere(stage));
+}
+
+/* ---- encrypted texts ---- */
+
+static bool resident_reads(struct stage *stage, const char *words)
+{
+    struct buf json = {0};
+    CHECK(query_ticket_opened_json(stage->world.hub.store, &stage->world.hub.keys, stage->ticket,
+                                   &json, NULL));
+    bool is_there = strstr(json.data, words) != NULL;
+    buf_fini(&json);
+    return is_there;
+}
+
+static int64_t count_envelopes(struct store *store)
+{
+    return world_int(store, "SELECT count(*) FROM envelope WHERE box IS NOT NULL");
+}
+
+static void test_a_reply_and_a_note(struct stage *stage)
+{
+    struct store *hub = stage->world.hub.store;
+    file(&stage->world, stage->ticket);
+    work(&stage->world, &stage->officer, OP_TAKE, stage->ticket, "");
+    const char *list = P("strike/step/%s", stage->ticket),
+               *about = P("'ticket':'%s'", stage->ticket);
+    CHECK_INT(send(stage, &stage->officer, OP_REPLY, P("%s,'note':'明天来修'", about)),
+              REASON_NONE);
+    CHECK_INT(send(stage, &stage->officer, OP_REPLY, P("%s,'note':'" SECRET "'", about)),
+              REASON_NONE);
+    const char *reply =
+        P("'station':'demo','what':'step','ref':'%s','part':'%s'", stage->ticket, stage->last);
+    CHECK_INT(submit(stage, &stage->officer, OP_REQUEST_NOTE,
+                     with_quotes(P("{%s,'by':'li'}", about)), "{\"note\":\"女儿在外地\"}"),
+              REASON_NONE);
+    /* An earlier release has sent this one as plain text. */
+    CHECK_INT(world_do(hub, &stage->world.hub.env, OP_DONE, stage->ticket,
+                       ",\"by\":\"li\",\"note\":\"找老李\"", PROOF_NONE)
+                  .code,
+              VERDICT_ACCEPTED);
+    int64_t before = count_envelopes(hub);
+    CHECK(resident_reads(stage, SECRET) && resident_reads(stage, "找老李"));
+    CHECK_INT(send(stage, &stage->officer, OP_STRIKE, reply), REASON_NO_RIGHT);
+    strike(stage, list, SECRET);
+    strike(stage, list, "女儿在外地");
+    strike(stage, list, "找老李");
+    CHECK_INT(send(stage, &stage->head, OP_STRIKE, reply), REASON_EDITED_MEANWHILE);
+    CHECK(!resident_reads(stage, SECRET) && !resident_reads(stage, "找老李"));
+    CHECK(resident_reads(stage, "明天来修"));
+    world_hub_time(&stage->world);
+    world_settle(&stage->world);
+    CHECK_INT(count_envelopes(hub), before - 2);
+    CHECK_INT(count_envelopes(stage->world.kiosks[0].store), before - 2);
+    CHECK_INT(world_int(stage->world.kiosks[0].store,
+                        "SELECT count(*) FROM ticket_event WHERE note = '找老李'"),
+              0);
+}
+
+static void test_the_reason_for_a_removal_is_private(struct stage *stage)
+{
+    const char *posting = post(stage, "一盏台灯");
+    CHECK_INT(send(stage, &stage->officer, OP_POSTING_REMOVE, P("%s,'zh':'" SECRET "'", posting)),
+              REASON_NONE);
+    CHECK(resident_reads(stage, SECRET));
+    CHECK(!is_anywhere(stage) && !has_plain(stage->world.hub.store, true) &&
+          !has_plain(stage->world.kiosks[0].store, true));
+    pass_days(stage, 120);
+    CHECK(!resident_reads(stage, SECRET));
+    CHECK_INT(count_envelopes(stage->world.hub.store), 0);
+}
+
+static const char *enter_amount(struct stage *stage, const char *source, const char *was)
+{
+    press(stage, &stage->head,
+          look(stage, &stage->head, P("supplement/new/leaflets/_/2026-11-23/%s/0/%s", source, was),
+               TYPED("amount", "5", "source", SECRET)),
+          "supplement.save");
+    const char *page = P("supplement/one/%s", stage->last);
+    CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);
+    return page;
+}
+
+static void test_the_source_of_a_manual_entry(struct stage *stage)
+{
+    struct store *hub = stage->world.hub.store;
+    const char *page = enter_amount(stage, "typed", "_");
+    CHECK(!is_anywhere(stage) && !has_plain(hub, true) &&
+          !has_plain(stage->world.kiosks[0].store, true));
+    struct ledger_page of_other_grid = look(stage, &stage->officer, page, NULL);
+    CHECK(str_equal(of_other_grid.path, page) && find_part(of_other_grid, SECRET) == NULL);
+
+    /* A correction keeps the source in an envelope of its own. */
+    page = enter_amount(stage, "_", P("%s", stage->last));
+    CHECK_INT(count_envelopes(hub), 1);
+    pass_days(stage, SUPPLEMENT_SOURCE_DAYS - 40);
+    CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);
+    pass_days(stage, 60);
+    CHECK(find_part(look(stage, &stage->head, page, NULL), text_get(LANG_ZH, MSG_TYPED_ERASED)) !=
+          NULL);
+    CHECK_INT(count_envelopes(hub), 0);
+    CHECK_INT(world_int(hub, "SELECT n FROM supplement"), 5);
+}
+
+int main(void)
+{
+    static void (*const tests[])(struct stage *) = {
+        test_only_public_words_reach_the_board,
+        test_board_words_are_struck_and_erased,
+        test_an_upgrade_remakes_the_board,
+        test_a_recap,
+        test_an_offer,
+        test_a_reason_for_calling_off,
+        test_a_wall,
+        test_words_that_only_the_history_still_has,
+        test_a_reply_and_a_note,
+        test_the_reason_for_a_removal_is_private,
+        test_the_source_of_a_manual_entry,
+    };
+    static struct stage one;
+    struct stage *stage = &one;
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        memset(stage, 0, sizeof *stage);
+        world_start_with(&stage->world, 2, with_quotes(P("%s", content)));
+        hire_alone(&stage->world, "li", MEMBER_OFFICER, "demo", &stage->officer);
+        hire_alone(&stage->world, "wang", MEMBER_HEAD, "demo", &stage->head);
+        hire(&stage->world, "zhao", MEMBER_GREETER, "demo", &stage->greeter);
+        tests[i](stage);
+        world_stop(&stage->world);
+        arena_fini(&stage->arena);
+    }
+    return check_done();
+}
