@@ -48,7 +48,7 @@ static void do_ask_desk(struct shell *shell, const struct effect *effect)
     if (shell->link && shell->app.link.state == LINK_ONLINE && !effect->is_here) {
         link_ask(shell->link, effect->arg, effect->text);
     } else if (shell->worker) { /* during the start there is none */
-        worker_ask(shell->worker, effect->arg, effect->text);
+        worker_ask(shell->worker, effect->arg, effect->text, &shell->app.visit.staff.clerk.keys);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "base/wipe.h"
 #include "core/store/erasure.h"
 #include "core/store/replica.h"
+#include "core/store/vault.h"
 #include "features/missed_words/missed_words.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/unpublished.h"
@@ -35,6 +36,7 @@ struct asked_phone {
 struct asked_desk {
     int64_t ask_id; /* 0: nothing */
     char question[CLERK_QUESTION_SIZE];
+    struct member_keys keys;
 };
 
 struct settled_slip {
@@ -125,12 +127,14 @@ static void answer_desk(struct worker *self, struct asked_desk *asked)
     struct desk desk = {.store = self->maker.store,
                         .env = self->maker.env,
                         .keys = self->maker.hub_keys,
-                        .own_keys = self->maker.keys};
+                        .own_keys = self->maker.keys,
+                        .member_keys = &asked->keys};
     struct buf answer = {0};
     /* The question was signed by the time that the terminal shows. */
     int64_t measured_s = 0;
     int64_t offset_s = replica_offset(self->maker.store, &measured_s) ? measured_s : 0;
     desk_answer_own(&desk, asked->question, now(self) + offset_s, &answer);
+    keys_wipe(&asked->keys, sizeof asked->keys);
     self->calls.asked(self->calls.ctx, asked->ask_id, answer.data != NULL ? answer.data : "");
     if (answer.data != NULL) {
         keys_wipe(answer.data, answer.len);
@@ -195,6 +199,7 @@ static int64_t run_due(struct worker *self)
         self->calls.changed(self->calls.ctx);
     }
     missed_words_erase_unsent(self->maker.store, at, &next_at);
+    vault_close_idle(self->maker.store, &next_at);
     erasure_empty_log(self->maker.store, &next_at);
     if (next_at == 0) {
         return -1;
@@ -277,6 +282,7 @@ static bool take(struct worker *self, struct intent *intent, struct asked_phone 
     if (self->desk.ask_id != 0) {
         *desk = self->desk;
         self->desk.ask_id = 0;
+        keys_wipe(&self->desk.keys, sizeof self->desk.keys);
         return true;
     }
     return false;
@@ -381,9 +387,11 @@ void worker_make_contact(struct worker *self, int64_t ask_id, const char *phone)
     thread_unlock(&self->thread);
 }
 
-void worker_ask(struct worker *self, int64_t ask_id, const char *question)
+void worker_ask(struct worker *self, int64_t ask_id, const char *question,
+                const struct member_keys *keys)
 {
     thread_lock(&self->thread);
+    self->desk.keys = *keys;
     self->desk.ask_id = ask_id;
     (void)str_copy(self->desk.question, sizeof self->desk.question, question);
     thread_wake(&self->thread);

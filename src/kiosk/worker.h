@@ -37,7 +37,8 @@ void worker_make_contact(struct worker *worker, int64_t ask_id, const char *phon
 /* Staff's question (service/staff_api/desk.h), answered from this node's data; and badge and PIN,
  * which may have to wait (service/staff_api/sign_in.h). Each in place of one that was not begun
  * yet. */
-void worker_ask(struct worker *worker, int64_t ask_id, const char *question);
+void worker_ask(struct worker *worker, int64_t ask_id, const char *question,
+                const struct member_keys *keys);
 void worker_sign_in(struct worker *worker, const struct sign_in *try);
 /* A draft (features/publishing/unpublished.h), in place of one that was not begun yet; `asked`
  * answers "" if it cannot be kept. */

@@ -34,6 +34,11 @@ void hire_alone(struct world *world, const char *id, enum member_role role, cons
     CHECK_INT(member_unlock(&out->member, out->code, pin, &contact_cost_least, &out->keys), OK);
     member_put_body(&out->member, &body);
     submit(world, OP_MEMBER, body.data);
+    for (struct test_kiosk *at = world->kiosks; at < world->kiosks + world->kiosks_len; at++) {
+        if (at->readers_len < LINK_READERS_MAX) {
+            at->readers[at->readers_len++] = out->keys;
+        }
+    }
     buf_fini(&body);
 }
 

@@ -12,6 +12,7 @@
 #include "core/domain/number.h"
 #include "core/store/fleet.h"
 #include "core/store/query.h"
+#include "core/store/vault.h"
 
 void link_hub_start(struct test_hub *hub, const char *folder, struct test_clock *clock)
 {
@@ -59,6 +60,7 @@ void link_kiosk_start(struct test_kiosk *kiosk, const char *folder, const char *
 {
     kiosk->env = fixture_env(clock);
     kiosk->store = fixture_open(folder, name, STORE_KIOSK, &kiosk->env);
+    vault_take_over(kiosk->store);
     if (kiosk->keys.sign_public[0] == 0 && kiosk->keys.sign_public[1] == 0) {
         kiosk_keys_make(&kiosk->env, &kiosk->keys);
     }
@@ -115,6 +117,13 @@ bool link_exchange(struct test_kiosk *kiosk, struct test_hub *hub, bool lose_ans
            carry(kiosk, hub, &request, lose_answer);
 }
 
+static void open_rows(struct test_kiosk *kiosk)
+{
+    for (int i = 0; i < kiosk->readers_len && (i == 0 || vault_has_gaps(kiosk->store)); i++) {
+        vault_open(kiosk->store, &kiosk->readers[i]);
+    }
+}
+
 bool link_settle(struct test_kiosk *kiosk, struct test_hub *hub)
 {
     for (int i = 0; i < 300; i++) {
@@ -126,6 +135,7 @@ bool link_settle(struct test_kiosk *kiosk, struct test_hub *hub)
         }
         bool is_poll = request.is_poll;
         if (!carry(kiosk, hub, &request, false)) {
+            open_rows(kiosk);
             return is_poll && sync_client_state(kiosk->client) == SYNC_ONLINE;
         }
     }

@@ -2,6 +2,7 @@
 #ifndef SUPPORT_LINK_H
 #define SUPPORT_LINK_H
 
+#include "core/crypto/member.h"
 #include "service/engine/step.h"
 #include "service/sync/client.h"
 #include "support/fixture.h"
@@ -14,11 +15,16 @@ struct test_hub {
     const char *folder;
 };
 
+enum { LINK_READERS_MAX = 8 };
+
 struct test_kiosk {
     struct store *store;
     struct kiosk_keys keys;
     struct sync_client *client;
     struct env env;
+    /* link_settle opens the sealed rows with the first of these that can (support/hire.h). */
+    struct member_keys readers[LINK_READERS_MAX];
+    int readers_len;
     bool is_older; /* its bookings do not say which time the visitor read */
 };
 

@@ -27,6 +27,7 @@ struct sheet_kind;
 struct store;
 struct ticket_row;
 struct typed_row;
+struct vault_part;
 struct verdict;
 
 struct mechanism {
@@ -39,6 +40,7 @@ struct mechanism {
     const struct due_kind *due;
     const struct ticket_row *ticket;
     const struct charge_row *charges;
+    const struct vault_part *vault; /* what a kiosk stores encrypted (core/store/vault.h) */
     /* How its live records refer to the content (core/store/reference.h). */
     const struct reference_row *references;
     const struct ledger *ledger; /* its pages for staff (core/pages/ledger.h) */

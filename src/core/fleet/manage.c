@@ -6,10 +6,11 @@
 #include "base/utf8.h"
 #include "core/fleet/name.h"
 #include "core/store/internal.h"
+#include "core/store/vault.h"
 
 /* ---- the list ---- */
 
-enum { HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 3 }; /* with those of a repair */
+enum { HEALTH_TROUBLES_MAX = TROUBLES_OF_ONE_MAX + 4 }; /* with a repair's and a release's */
 
 static void add_trouble(void *ctx, const char *word, const char *tickets)
 {
@@ -38,6 +39,10 @@ static void read_health(struct store *store, instant now, struct arena *arena,
         add_trouble(health, words[i], "");
     }
     repair_each_trouble(store, id, now, add_trouble, health);
+    const char *plain = vault_find_trouble(store, id, health->status.kiosk.station);
+    if (plain != NULL) {
+        add_trouble(health, plain, "");
+    }
 }
 
 size_t kiosk_list(struct store *store, const char *station, instant now, struct arena *arena,

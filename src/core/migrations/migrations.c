@@ -574,6 +574,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_25_early_steps},
     {format_26_texts},
     {format_26_concern_words},
+    {format_26_households},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -72,6 +72,8 @@ extern const char format_25_early_steps[];
 extern const char format_26_texts[];
 /* The parts of format 27. */
 extern const char format_26_concern_words[];
+/* The parts of format 28. */
+extern const char format_26_households[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

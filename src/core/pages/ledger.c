@@ -14,6 +14,7 @@
 #include "core/pages/privacy.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/vault.h"
 
 /* Of the page of all ledgers, for who works at all stations. */
 #define AT_STATION "at/"
@@ -53,6 +54,13 @@ void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *l
                  const char *line)
 {
     ledger_add(call, (struct outline_part){.tone = tone, .label = label, .line = line});
+}
+
+void ledger_note_gaps(struct ledger_call *call)
+{
+    if (vault_has_gaps(call->store)) {
+        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_VAULT_GAPS), LT(call, MSG_VAULT_GAPS_DO));
+    }
 }
 
 void ledger_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,

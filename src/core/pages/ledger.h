@@ -100,6 +100,8 @@ void ledger_add(struct ledger_call *call, struct outline_part part);
 void ledger_clear(struct ledger_call *call);
 void ledger_note(struct ledger_call *call, enum outline_tone tone, const char *label,
                  const char *line);
+/* Warns if a kiosk answers and cannot open all its residents for this member. */
+void ledger_note_gaps(struct ledger_call *call);
 void ledger_heading(struct ledger_call *call, const char *label);
 /* Adds a toolbar button that leads to the page `go`. */
 void ledger_tool(struct ledger_call *call, const char *id, const char *icon, enum msg label,

@@ -7,6 +7,7 @@
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
+#include "core/store/vault_private.h"
 
 #define LOG_MODULE "apply"
 #include "base/log.h"
@@ -122,7 +123,8 @@ static void op_insert(struct application *a, enum op_wait waits)
 {
     const struct op *op = a->op;
     struct db *db = a->store->db;
-    struct buf data = {0};
+    struct buf data = {0}, boxed = {0};
+    const char *body = vault_box(a->store, op, &boxed) ? boxed.data : op->body;
     const char *ticket = a->body.ticket[0] != '\0' ? a->body.ticket : NULL;
     a->n = next_n(a->store);
     a->turn = a->n * TURN_STEP;
@@ -135,11 +137,12 @@ static void op_insert(struct application *a, enum op_wait waits)
         " ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22, ?23)",
         "bsiissiiiisbbiisssiiiis", op->id.bytes, sizeof op->id.bytes, op->kiosk, op->incarnation,
         op->seq, op->kind, ticket, op->wall, (int64_t)op->has_offset, op->offset_s, op->revision,
-        op->body, op->has_envelope ? op->envelope_hash : NULL, (size_t)HASH_SIZE, op->chain,
+        body, op->has_envelope ? op->envelope_hash : NULL, (size_t)HASH_SIZE, op->chain,
         sizeof op->chain, a->context->arrived_at, a->judged_at, verdict_code_word(a->verdict.code),
         reason_word(a->verdict.reason), data.data, (int64_t)is_hub(a->store), a->n, a->turn,
         (int64_t)waits, a->body.helper);
     buf_fini(&data);
+    buf_fini(&boxed);
 }
 
 /* A booking's time runs out from its session's end, a request's from when it is settled, of
@@ -362,6 +365,7 @@ static void apply_new(struct application *a)
     bool acts = has_effect(&a->verdict) && waits == WAIT_NONE;
     if (acts) {
         take_effect(a);
+        vault_keep_op(a);
     }
     envelope_insert(a);
     typed_keep(a);

@@ -9,6 +9,7 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/vault_private.h"
 #include "lib/sqlite/db.h"
 
 static enum status check_copy(const char *path, const char *vfs, char *why, size_t why_size)
@@ -48,7 +49,12 @@ static enum status copy_into(struct db *db, const char *path, const char *vfs, c
 
 enum status store_copy(struct store *store, const char *path, char *why, size_t why_size)
 {
-    return copy_into(store->db, path, store->vfs, why, why_size);
+    bool was_hidden = vault_unhide_tables(store);
+    enum status status = copy_into(store->db, path, store->vfs, why, why_size);
+    if (was_hidden) {
+        vault_hide_tables(store);
+    }
+    return status;
 }
 
 enum status backup_write(struct db *db, const char *target, char *why, size_t why_size)
@@ -84,5 +90,10 @@ enum status store_backup(struct store *store, const char *target, char *why, siz
                  target);
         return ERR_IO;
     }
-    return backup_write(store->db, target, why, why_size);
+    bool was_hidden = vault_unhide_tables(store);
+    enum status status = backup_write(store->db, target, why, why_size);
+    if (was_hidden) {
+        vault_hide_tables(store);
+    }
+    return status;
 }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/vault_private.h"
 #include "lib/db/read_ahead.h"
 
 void feed_mark(struct store *store, const char *table, const char *key)
@@ -45,6 +46,9 @@ void numbers_forget(struct store *store)
 void feed_put(struct store *store, const char *table, const char *key, const char *scope,
               const char *body)
 {
+    if (store->vault->convert != NULL) {
+        store->vault->convert(store, table, key, body);
+    }
     if (store->role != STORE_HUB || store->is_rebuilding) {
         return;
     }

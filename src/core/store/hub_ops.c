@@ -6,6 +6,7 @@
 #include "base/buf.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
+#include "core/store/vault.h"
 
 /* Hubs of the first release do not say it. */
 static const char first_release[] =
@@ -26,6 +27,7 @@ static void put_ops(const struct store *store, struct buf *out)
         }
     }
     buf_puts(out, " " TYPED_TAKEN);
+    buf_puts(out, " " VAULT_BODY_WORD);
 }
 
 static enum status tell(struct store *store, const char *key, const char *words)

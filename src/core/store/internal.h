@@ -34,9 +34,10 @@ struct store {
     const struct env *env;
     const struct mechanism *const *mechanisms;
     char *path;
-    const char *vfs;     /* NULL: the system's; the caller's, outlives the store */
-    struct spare *spare; /* NULL: none (spare.h) */
-    bool is_spare_stale; /* it holds something that this connection has erased */
+    const char *vfs;           /* NULL: the system's; the caller's, outlives the store */
+    struct spare *spare;       /* NULL: none (spare.h) */
+    bool is_spare_stale;       /* it holds something that this connection has erased */
+    struct vault_state *vault; /* vault_private.h */
     bool is_in_batch;
     bool is_rebuilding; /* effects only: no feed, no staff list, no due list */
     struct chain_head *heads;

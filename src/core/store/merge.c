@@ -9,6 +9,7 @@
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
+#include "core/store/vault_private.h"
 
 #define LOG_MODULE "merge"
 #include "base/log.h"
@@ -31,12 +32,20 @@ enum status replica_stage(struct store *store, const json_t *rows, bool drops_st
         const json_t *body = json_object_get(row, "b");
         bool is_deleted = row_int(row, "d") != 0;
         char *text = is_deleted ? NULL : json_dumps(body, JSON_COMPACT);
+        const struct vault_table *table = vault_find_table(store, row_text(row, "t"));
+        struct buf sealed = {0};
+        if (table != NULL && text != NULL) {
+            vault_stage(store, table, row_text(row, "k"), text, &sealed);
+        }
         db_run(store->db,
                "INSERT INTO stage(tbl, key, deleted, body) VALUES(?1, ?2, ?3, ?4)"
                " ON CONFLICT(tbl, key) DO UPDATE SET deleted = excluded.deleted,"
                " body = excluded.body",
                "ssis", row_text(row, "t"), row_text(row, "k"), (int64_t)is_deleted,
-               text != NULL ? text : "");
+               sealed.len > 0 ? sealed.data
+               : text != NULL ? text
+                              : "");
+        buf_fini(&sealed);
         free(text);
     }
     return store_commit(store);
@@ -201,7 +210,8 @@ static void merge_staged(struct store *store)
         for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
             const struct replica_row *row = store->mechanisms[m]->rows;
             for (; row != NULL && row->table != NULL; row++) {
-                if ((int)row->phase == phase) {
+                if ((int)row->phase == phase && (store->mechanisms[m]->vault == NULL ||
+                                                 vault_find_table(store, row->table) == NULL)) {
                     merge_table(store, row);
                 }
             }
@@ -243,15 +253,20 @@ enum status replica_merge(struct store *store, const json_t *verdicts, bool is_c
     }
     size_t i;
     const json_t *row;
+    if (is_complete) {
+        vault_drop_answered(store);
+    }
     json_array_foreach(verdicts, i, row)
     {
         take_verdict(store, row_text(row, "id"), json_object_get(row, "verdict"));
     }
+    vault_drop_refused(store);
     if (is_complete) {
         if (is_snapshot) {
             drop_unseen(store);
         }
         merge_staged(store);
+        vault_merge(store, is_snapshot);
         db_run(store->db, "DELETE FROM stage", "");
         set_cursor(store, cursor);
     }

@@ -5,6 +5,7 @@
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/replica.h"
+#include "core/store/vault_private.h"
 
 static void put_hex(struct buf *out, const char *name, struct query *query, int column)
 {
@@ -283,6 +284,7 @@ enum status outbox_forget(struct store *store, instant before)
             }
         }
     }
+    vault_forget(store, before);
     db_run(store->db, "DELETE FROM staff_item WHERE at < ?1", "i", before);
     db_run(store->db,
            "DELETE FROM envelope WHERE op IN " OLD_OPS " AND op NOT IN (SELECT op FROM ticket)",

@@ -66,6 +66,11 @@ static void replay_one(struct store *store, struct query *query, struct arena *a
         apply_effect(&a);
         typed_replay(&a);
     }
+    for (size_t m = 0; a.kind == OP_ERASE && store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->attend != NULL) {
+            store->mechanisms[m]->attend(&a); /* what hangs on the record goes again */
+        }
+    }
     body_fini(&a.body);
 }
 

@@ -12,6 +12,7 @@
 #include "core/store/location.h"
 #include "core/store/schema.h"
 #include "core/store/spare.h"
+#include "core/store/vault_private.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
@@ -55,6 +56,8 @@ enum status store_make_ready(struct store *store, const struct store_options *op
     }
     if (status == OK && store->role == STORE_HUB) {
         status = tidy_begin(store);
+    } else if (status == OK) {
+        vault_hide_tables(store);
     }
     if (status == OK) {
         instant now = store->env->wall(store->env->ctx);
@@ -115,6 +118,7 @@ enum status store_open(const struct store_options *options, struct store **out, 
     store->mechanisms = options->mechanisms;
     store->path = xstrdup(options->path);
     store->vfs = options->vfs;
+    store->vault = xalloc(sizeof *store->vault);
     enum status status = open_db(store, options, why, why_size);
     if (status != OK) {
         goto out;
@@ -144,6 +148,8 @@ void store_close(struct store *store)
     }
     db_close(store->db);
     arena_fini(&store->catalogue_arena);
+    keys_wipe(store->vault, sizeof *store->vault);
+    free(store->vault);
     free(store->heads);
     free(store->dirty);
     free(store->path);

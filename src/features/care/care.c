@@ -1,6 +1,7 @@
 #include "features/care/care.h"
 
 #include "core/store/internal.h"
+#include "core/store/vault.h"
 #include "features/care/content.h"
 #include "features/care/entry.h"
 #include "features/care/pages.h"
@@ -37,9 +38,8 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct replica_row rows[] = {
-    {"care_file", PHASE_LAST, care_file_put, care_file_merge, care_file_drop, NULL, NULL},
-    {"care_entry", PHASE_LAST, care_entry_put, care_entry_merge, care_entry_drop,
-     care_entry_is_over, care_entry_forget},
+    {"care_file", PHASE_LAST, care_file_put, care_file_merge, NULL, NULL, NULL},
+    {"care_entry", PHASE_LAST, care_entry_put, care_entry_merge, NULL, care_entry_is_over, NULL},
     {0},
 };
 static const struct derived_row derived[] = {
@@ -49,6 +49,15 @@ static const struct derived_row derived[] = {
     {"care_event", "person, turn, at, kind, member, ref, consent"},
     {0},
 };
+static const enum op_kind vault_ops[] = {
+    OP_CARE_OPEN,  OP_CARE_CLOSE, OP_CARE_LOOK,  OP_CARE_ASSESS, OP_CARE_SIGN, OP_CARE_STEWARD,
+    OP_CARE_BEGIN, OP_CARE_STOP,  OP_CARE_ENTER, OP_CARE_UNDO,   OP_CARE_WISH, OP_KIND_COUNT};
+static const struct vault_table vault_tables[] = {
+    {"care_file", {"care_file", "care_rhythm"}, "SELECT person FROM care_file", NULL},
+    {"care_entry", {"care_entry"}, "SELECT id FROM care_entry", care_entry_over_at},
+    {0},
+};
+static const struct vault_part vault = {vault_ops, vault_tables, NULL};
 const struct mechanism mechanism_care = {.schema = &care_schema,
                                          .catalogue = &care_catalogue,
                                          .ops = ops,
@@ -56,6 +65,7 @@ const struct mechanism mechanism_care = {.schema = &care_schema,
                                          .derived = derived,
                                          .charges = &care_charges,
                                          .ledger = &care_ledger,
-                                         .follow = care_entry_follow,
                                          .judge_load = judge_load,
+                                         .vault = &vault,
+                                         .attend = care_erase_findings,
                                          .heard = care_file_heard};

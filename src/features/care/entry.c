@@ -195,10 +195,12 @@ void care_undo_effect(struct application *a)
         staff_add(a, "excess", own, op_kind_word(a->kind));
     }
     /* What was noted may be of somebody else. */
-    db_run(a->store->db,
-           "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
-           " AND op = (SELECT op FROM care_entry WHERE id = ?1)",
-           "si", id, a->judged_at);
+    if (is_hub(a->store)) {
+        db_run(a->store->db,
+               "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
+               " AND op = (SELECT op FROM care_entry WHERE id = ?1)",
+               "si", id, a->judged_at);
+    }
     feed_mark(a->store, "care_entry", id);
     if (care_file_named(a, &file) != REASON_NONE) {
         return;
@@ -316,41 +318,16 @@ void care_entry_merge(struct store *store, const char *id, const char *text,
     }
 }
 
-void care_entry_drop(struct store *store, const char *own)
-{
-    (void)own;
-    db_run(store->db,
-           "DELETE FROM care_entry WHERE id NOT IN (SELECT key FROM stage WHERE tbl = 'care_entry')"
-           " AND op NOT IN (SELECT n FROM op WHERE acked = 0)",
-           "");
-}
-
 bool care_entry_is_over(struct store *store, const char *id, instant before)
 {
     return db_int(store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND day < ?2", "si", id,
                   (int64_t)day_of_instant(before) - CARE_REACH_DAYS) != 0;
 }
 
-void care_entry_forget(struct store *store, instant before)
+instant care_entry_over_at(const struct json_t *body)
 {
-    db_run(store->db, "DELETE FROM care_entry WHERE day < ?1", "i",
-           (int64_t)day_of_instant(before) - CARE_REACH_DAYS);
-}
-
-/* What the hub refused never was. */
-void care_entry_follow(struct store *store, int64_t op, const struct verdict *verdict)
-{
-    char id[ID_SIZE];
-    size_t len = 0;
-    if (verdict->code != VERDICT_REFUSED && verdict->code != VERDICT_PARKED) {
-        return;
-    }
-    struct query *query = db_query(store->db, "SELECT id FROM op WHERE n = ?1", "i", op);
-    if (query_next(query)) {
-        const void *bytes = query_blob(query, 0, &len);
-        hex_encode(bytes, len < OP_ID_SIZE ? len : OP_ID_SIZE, id);
-        query_end(query);
-        db_run(store->db, "DELETE FROM care_entry WHERE id = ?1", "s", id);
-        db_run(store->db, "UPDATE care_entry SET undone = '' WHERE undone = ?1", "s", id);
-    }
+    int64_t day = row_int(body, "day");
+    return day > 0 && day < INT32_MAX - CARE_REACH_DAYS
+               ? instant_of_day((day_number)day + CARE_REACH_DAYS, 0)
+               : 0;
 }

@@ -34,9 +34,7 @@ void care_wish_effect(struct application *a);
 void care_entry_put(struct store *store, const char *id);
 void care_entry_merge(struct store *store, const char *id, const char *text,
                       const struct json_t *body);
-void care_entry_drop(struct store *store, const char *own);
 bool care_entry_is_over(struct store *store, const char *id, instant before);
-void care_entry_forget(struct store *store, instant before);
-void care_entry_follow(struct store *store, int64_t op, const struct verdict *verdict);
+instant care_entry_over_at(const struct json_t *body);
 
 #endif

@@ -141,8 +141,9 @@ static enum reason why_not(struct application *a, const struct care_file *file)
 {
     struct member to;
     if (a->kind == OP_CARE_OPEN) {
-        return file->is_over && !person_has_ended(&file->person) ? REASON_NONE
-                                                                 : REASON_NOT_ALLOWED_NOW;
+        bool is_there =
+            !person_has_ended(&file->person) && !people_is_erased(a->store, &file->person);
+        return file->is_over && is_there ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
     }
     if (file->is_over && a->kind != OP_CARE_LOOK) {
         return REASON_NOT_ALLOWED_NOW;
@@ -386,15 +387,4 @@ void care_file_merge(struct store *store, const char *person, const char *text, 
                "ssis", person, row_text(rhythm, "kind"), row_int(rhythm, "since"),
                row_text(rhythm, "consent"));
     }
-}
-
-void care_file_drop(struct store *store, const char *own)
-{
-    (void)own;
-    db_run(store->db,
-           "DELETE FROM care_file WHERE person NOT IN (SELECT key FROM stage"
-           " WHERE tbl = 'care_file')",
-           "");
-    db_run(store->db, "DELETE FROM care_rhythm WHERE person NOT IN (SELECT person FROM care_file)",
-           "");
 }

@@ -62,7 +62,7 @@ void care_file_heard(struct application *a);
 void care_file_put(struct store *store, const char *person);
 void care_file_merge(struct store *store, const char *person, const char *text,
                      const struct json_t *body);
-void care_file_drop(struct store *store, const char *own);
+void care_erase_findings(struct application *a);
 extern const struct charge_row care_charges;
 
 #endif

@@ -1,5 +1,6 @@
 /* Many people at once: the day's list, who must be looked for, all files, and the desk's reminders.
  */
+#include "core/store/vault.h"
 #include "features/care/page.h"
 
 #include "base/str.h"
@@ -115,6 +116,14 @@ void care_remind(struct ledger_call *call)
     }
     struct counts n = count(call, cases_of(call, false));
     put_alerts(call, n);
+    if (vault_has_gaps(call->store)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "care.gaps",
+                                               .tone = OUTLINE_CAUTION,
+                                               .icon = "alert",
+                                               .label = LT(call, MSG_VAULT_GAPS),
+                                               .go = "care/alerts"});
+    }
     put_count(call, n.without, MSG_CARE_WITHOUT_N,
               (struct outline_part){.id = "care.without",
                                     .tone = OUTLINE_CAUTION,

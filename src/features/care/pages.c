@@ -75,6 +75,7 @@ static bool show(struct ledger_call *call)
     if (catalogue_find_care(call->catalogue, call->station) == NULL) {
         return false;
     }
+    ledger_note_gaps(call);
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(word, pages[i].word)) {
             return show_about(call, &pages[i]);

@@ -433,6 +433,7 @@ static bool show(struct ledger_call *call)
     if (emergency == NULL) {
         return false;
     }
+    ledger_note_gaps(call);
     if (page[0] == '\0') {
         show_all(call, emergency);
         return true;

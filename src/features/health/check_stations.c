@@ -3,6 +3,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
 #include "core/store/internal.h"
+#include "core/store/vault.h"
 #include "features/escalation/content.h"
 #include "features/health/checks.h"
 #include "features/notifications/advice.h"
@@ -192,6 +193,10 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
         add_trouble(&check, words[i], "");
     }
     repair_each_trouble(health->store, status->kiosk.id, health->now, add_trouble, &check);
+    const char *plain = vault_find_trouble(health->store, status->kiosk.id, status->kiosk.station);
+    if (plain != NULL) {
+        add_trouble(&check, plain, "");
+    }
     if (has_vitals && vitals.is_paused) {
         add_kiosk(&check, (struct health_finding){.level = HEALTH_WARNING,
                                                   .trouble = "paused",

@@ -369,6 +369,7 @@ static bool show(struct ledger_call *call)
     if (str_equal(call->args[0], "import")) {
         return ledger_may(call, RIGHT_EDIT, "") && show_import(call);
     }
+    ledger_note_gaps(call);
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(call->args[0], pages[i].step)) {
             return people_may_any(call) && pages[i].show(call);

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "core/store/vault.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import_log.h"
@@ -97,7 +98,11 @@ static void judge_state(struct application *a)
 {
     struct person person;
     bool is_good = person_state_parse(row_text(a->body.json, "state")) >= 0;
-    verdict_set_by_hub(a, is_good ? why_not_them(a, &person) : REASON_BAD_BODY);
+    enum reason reason = is_good ? why_not_them(a, &person) : REASON_BAD_BODY;
+    bool is_finding = str_equal(row_text(a->body.json, "state"), "in_hospital");
+    verdict_set_by_hub(a, reason == REASON_NONE && is_finding && people_is_erased(a->store, &person)
+                              ? REASON_UNKNOWN_RESIDENT
+                              : reason);
 }
 
 static void judge_building(struct application *a)
@@ -119,11 +124,6 @@ static void erase_at(struct application *a, int64_t op, instant at)
                "UPDATE envelope SET erase_at = nullif(?2, 0) WHERE op = ?1 AND box IS NOT NULL",
                "ii", op, at);
     }
-}
-
-static int64_t own_op(const struct application *a)
-{
-    return is_hub(a->store) ? 0 : a->n;
 }
 
 /* The number of a resident whom an undone import brought is not given again. */
@@ -159,20 +159,19 @@ static void resident_effect(struct application *a)
     if (json_object_get(body, "person") == NULL) {
         db_run(a->store->db,
                "INSERT INTO resident(id, station, number, estate, building, household, state,"
-               " state_at, version, op, own_op)"
-               " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'here', ?7, 1, ?8, nullif(?9, 0))",
-               "ssisisiii", id, a->body.station, is_hub(a->store) ? next_number(a) : 0,
-               row_text(body, "estate"), row_int(body, "building"), household, a->judged_at, a->n,
-               own_op(a));
+               " state_at, version, op)"
+               " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 'here', ?7, 1, ?8) ON CONFLICT(id) DO NOTHING",
+               "ssisisii", id, a->body.station, is_hub(a->store) ? next_number(a) : 0,
+               row_text(body, "estate"), row_int(body, "building"), household, a->judged_at, a->n);
         a->stays_open = true;
         import_log_row(a, "new", id, 0, "");
         feed_mark(a->store, "resident", id);
     } else if (people_find(a->store, row_text(body, "person"), &was)) {
         db_run(a->store->db,
                "UPDATE resident SET estate = ?2, building = ?3, household = ?4, version = ?5,"
-               " op = ?6, own_op = nullif(?7, 0) WHERE id = ?1",
-               "ssisiii", was.id, row_text(body, "estate"), row_int(body, "building"), household,
-               row_int(body, "version") + 1, a->n, own_op(a));
+               " op = ?6 WHERE id = ?1",
+               "ssisii", was.id, row_text(body, "estate"), row_int(body, "building"), household,
+               row_int(body, "version") + 1, a->n);
         retire_envelope(a, &was);
         a->stays_open = !person_has_ended(&was);
         a->over_at = was.state_at;
@@ -185,9 +184,8 @@ void people_restore_state(struct application *a, const struct person *person,
 {
     struct person changed = *person;
     changed.state = state;
-    db_run(a->store->db,
-           "UPDATE resident SET state = ?2, state_at = ?3, own_op = nullif(?4, 0) WHERE id = ?1",
-           "ssii", person->id, person_state_word(state), since, own_op(a));
+    db_run(a->store->db, "UPDATE resident SET state = ?2, state_at = ?3 WHERE id = ?1", "ssi",
+           person->id, person_state_word(state), since);
     erase_at(a, person->op,
              person_has_ended(&changed) ? since + PEOPLE_ERASE_DAYS * (instant)DAY_S : 0);
     feed_mark(a->store, "resident", person->id);
@@ -305,6 +303,51 @@ static void building_effect(struct application *a)
     people_put_building(a, body);
 }
 
+/* ---- erasure ---- */
+
+bool people_is_erased(struct store *store, const struct person *person)
+{
+    return is_hub(store) &&
+           db_int(store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND box IS NULL", "i",
+                  person->op) != 0;
+}
+
+bool people_find_erased(struct application *a, struct person *out)
+{
+    char id[PERSON_ID_SIZE];
+    if (a->kind != OP_ERASE) {
+        return false;
+    }
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT id FROM resident WHERE op > 0 AND op = (SELECT n FROM op WHERE id = ?1)",
+                 "b", a->body.op.bytes, sizeof a->body.op.bytes);
+    if (!query_next(query)) {
+        return false;
+    }
+    str_copy(id, sizeof id, query_text(query, 0));
+    query_end(query);
+    return people_find(a->store, id, out);
+}
+
+/* The details that an import has replaced go too, and so does a stay in hospital. */
+static void follow_erasure(struct application *a)
+{
+    struct person person;
+    if (!people_find_erased(a, &person)) {
+        return;
+    }
+    if (!a->store->is_rebuilding) {
+        db_run(a->store->db,
+               "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
+               " AND op IN (SELECT was_op FROM import_row WHERE subject = ?1)",
+               "si", person.id, a->judged_at);
+    }
+    if (person.state == PERSON_IN_HOSPITAL) {
+        people_restore_state(a, &person, PERSON_HERE, a->judged_at);
+    }
+}
+
 /* ---- replication ---- */
 
 static void resident_put(struct store *store, const char *id)
@@ -331,45 +374,16 @@ static void resident_put(struct store *store, const char *id)
 
 static void resident_merge(struct store *store, const char *id, const char *text, const json_t *row)
 {
+    (void)text;
     db_run(store->db, "DELETE FROM resident WHERE id = ?1", "s", id);
     if (row != NULL) {
         db_run(store->db,
                "INSERT INTO resident(id, station, number, estate, building, household, state,"
-               " state_at, version, op, told) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, 0, ?10)",
-               "ssisissiis", id, row_text(row, "station"), row_int(row, "number"),
+               " state_at, version, op) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, 0)",
+               "ssisissii", id, row_text(row, "station"), row_int(row, "number"),
                row_text(row, "estate"), row_int(row, "building"), row_text(row, "household"),
-               row_text(row, "state"), row_int(row, "state_at"), row_int(row, "version"), text);
+               row_text(row, "state"), row_int(row, "state_at"), row_int(row, "version"));
     }
-}
-
-void people_follow(struct store *store, int64_t op, const struct verdict *verdict)
-{
-    char id[PERSON_ID_SIZE];
-    struct buf told = {0};
-    if (verdict->code != VERDICT_REFUSED && verdict->code != VERDICT_PARKED) {
-        return;
-    }
-    struct query *query =
-        db_query(store->db, "SELECT id, told FROM resident WHERE own_op = ?1", "i", op);
-    if (!query_next(query)) {
-        return;
-    }
-    str_copy(id, sizeof id, query_text(query, 0));
-    buf_puts(&told, query_text(query, 1));
-    query_end(query);
-    json_t *row = told.len > 0 ? json_loads(told.data, 0, NULL) : NULL;
-    resident_merge(store, id, told.data, row);
-    json_decref(row);
-    buf_fini(&told);
-}
-
-static void residents_drop(struct store *store, const char *own)
-{
-    (void)own;
-    db_run(store->db,
-           "DELETE FROM resident WHERE id NOT IN (SELECT key FROM stage WHERE tbl = 'resident')"
-           " AND coalesce(own_op, 0) NOT IN (SELECT n FROM op WHERE acked = 0)",
-           "");
 }
 
 static bool resident_is_over(struct store *store, const char *id, instant before)
@@ -379,12 +393,10 @@ static bool resident_is_over(struct store *store, const char *id, instant before
            (person_has_ended(&person) && person.state_at < before);
 }
 
-static void residents_forget(struct store *store, instant before)
+static instant resident_over_at(const json_t *row)
 {
-    db_run(store->db,
-           "DELETE FROM resident WHERE state IN ('moved', 'died') AND state_at < ?1"
-           " AND own_op IS NULL",
-           "i", before);
+    int state = person_state_parse(row_text(row, "state"));
+    return state == PERSON_MOVED || state == PERSON_DIED ? row_int(row, "state_at") : 0;
 }
 
 static void building_merge(struct store *store, const char *key, const char *text,
@@ -412,8 +424,7 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct replica_row rows[] = {
-    {"resident", PHASE_TICKET, resident_put, resident_merge, residents_drop, resident_is_over,
-     residents_forget},
+    {"resident", PHASE_TICKET, resident_put, resident_merge, NULL, resident_is_over, NULL},
     {"building", PHASE_TICKET, NULL, building_merge, buildings_drop, NULL, NULL},
     {0},
 };
@@ -422,6 +433,12 @@ static const struct derived_row derived[] = {
     {"building", "estate, number, station, lift, floors, households"},
     {0},
 };
+static const enum op_kind vault_ops[] = {OP_RESIDENT, OP_RESIDENT_STATE, OP_KIND_COUNT};
+static const struct vault_table vault_tables[] = {
+    {"resident", {"resident"}, "SELECT id FROM resident", resident_over_at},
+    {0},
+};
+static const struct vault_part vault = {vault_ops, vault_tables, NULL};
 static const struct sheet_kind *const sheets[] = {&sheet_of_people, &sheet_of_buildings, NULL};
 const struct mechanism mechanism_people = {.schema = &residents_schema,
                                            .catalogue = &residents_catalogue,
@@ -430,4 +447,5 @@ const struct mechanism mechanism_people = {.schema = &residents_schema,
                                            .rows = rows,
                                            .derived = derived,
                                            .ledger = &people_ledger,
-                                           .follow = people_follow};
+                                           .vault = &vault,
+                                           .attend = follow_erasure};

@@ -1,7 +1,8 @@
 /* 居民名册: the register of people, households and buildings. Where somebody lives, down to the
- * building, and how they stand is known to the terminals of the station; who it is, and behind
- * which door, stands in the envelope of the op that entered or last corrected them. That is erased
- * when another takes its place, and PEOPLE_ERASE_DAYS after they moved away or died.
+ * building, and how they stand is stored at the station's kiosks, encrypted for its staff
+ * (core/store/vault.h). Who it is, and behind which door, is in the envelope of the op that entered
+ * or last corrected them. That is erased when another takes its place, and PEOPLE_ERASE_DAYS after
+ * they moved away or died.
  *
  * Ops, all of staff who may see the grid (people_may), or of the hub's operator:
  *   resident        station estate building [household] [person version]
@@ -128,8 +129,10 @@ void people_set_state(struct application *a, const char *id, enum person_state s
 /* From an effect: the state was this since then, whatever was known of a later time. */
 void people_restore_state(struct application *a, const struct person *person,
                           enum person_state state, instant since);
-/* For the `follow` of a mechanism that sets states: takes back what a refused op did here. */
-void people_follow(struct store *store, int64_t op, const struct verdict *verdict);
+/* For an `attend`: the resident whose details this op erases. False for every other op. */
+bool people_find_erased(struct application *a, struct person *out);
+/* Always false at a kiosk. */
+bool people_is_erased(struct store *store, const struct person *person);
 
 /* ---- for undoing an import, from an effect at the hub ---- */
 

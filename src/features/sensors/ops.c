@@ -10,9 +10,12 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/reference.h"
+#include "core/store/vault.h"
 #include "features/care/file.h"
+#include "features/emergency/alarm.h"
 #include "features/sensors/danger.h"
 #include "features/sensors/pages.h"
 #include "features/sensors/receive.h"
@@ -191,6 +194,26 @@ static void notice_late_sign(struct application *a)
     }
 }
 
+/* An erased resident's devices stay with the building, so that a smoke alarm still rings. */
+static void follow_erasure(struct application *a)
+{
+    struct person person;
+    if (!people_find_erased(a, &person)) {
+        return;
+    }
+    db_run(a->store->db,
+           "UPDATE sensor_seen SET life_at = 0"
+           " WHERE device IN (SELECT id FROM sensor_device WHERE person = ?1)",
+           "s", person.id);
+    db_run(a->store->db,
+           "UPDATE sensor_device SET person = '', estate = ?2, building = ?3 WHERE person = ?1",
+           "ssi", person.id, person.estate, (int64_t)person.building);
+    if (find_silence(a->store, person.id) != 0) {
+        set_silence(a->store, person.id, 0);
+        feed_mark(a->store, "silence", person.id);
+    }
+}
+
 /* A care file that is opened again does not begin with an old alert. */
 static void attend(struct application *a)
 {
@@ -201,6 +224,7 @@ static void attend(struct application *a)
     }
     notice_late_sign(a);
     link_to_device(a);
+    follow_erasure(a);
 }
 
 /* ---- replication ---- */
@@ -223,10 +247,25 @@ static void merge_silence(struct store *store, const char *person, const char *t
     set_silence(store, person, body != NULL ? row_int(body, "at") : 0);
 }
 
-static void drop_silences(struct store *store, const char *own)
+#define OF_DEVICES "raised_by LIKE '% (IoT)'"
+#define NO_PLACE "—"
+
+/* Follows the alarm's own merge. A kiosk needs the building only while the alarm is open, and a
+ * restored hub may open one again. */
+static void merge_alarm_place(struct store *store, const char *key, const char *text,
+                              const struct json_t *body)
 {
-    (void)own;
-    db_run(store->db, "DELETE FROM care_silence", "");
+    char id[ALARM_ID_SIZE];
+    (void)text;
+    snprintf(id, sizeof id, "%.*s", ALARM_ID_SIZE - 1, key);
+    db_run(store->db,
+           "UPDATE alarm SET where_zh = CASE WHEN closed_at = 0 THEN ?2 ELSE '" NO_PLACE "' END,"
+           " where_en = CASE WHEN closed_at = 0 THEN ?3 ELSE '" NO_PLACE "' END"
+           " WHERE id = ?1 AND ?2 <> '' AND " OF_DEVICES,
+           "sss", id, row_text(body, "where_zh"), row_text(body, "where_en"));
+    if (db_changes(store->db) > 0 && row_int(body, "closed_at") != 0) {
+        erasure_plan_to_empty_log(store);
+    }
 }
 
 static const char *find_type(const struct reference_target *target)
@@ -248,9 +287,19 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct replica_row rows[] = {
-    {"silence", PHASE_LAST, put_silence, merge_silence, drop_silences, NULL, NULL},
+    {"silence", PHASE_LAST, put_silence, merge_silence, NULL, NULL, NULL},
+    {"alarm", PHASE_LAST, NULL, merge_alarm_place, NULL, NULL, NULL},
     {0},
 };
+static const enum op_kind vault_ops[] = {OP_SENSOR_ATTACH, OP_SENSOR_DETACH, OP_KIND_COUNT};
+static const struct vault_table vault_tables[] = {
+    {"silence", {"care_silence"}, "SELECT person FROM care_silence", NULL},
+    {0},
+};
+static const struct vault_part vault = {vault_ops, vault_tables,
+                                        "UPDATE alarm SET where_zh = '" NO_PLACE
+                                        "', where_en = '" NO_PLACE "'"
+                                        " WHERE closed_at <> 0 AND " OF_DEVICES};
 static const struct derived_row derived[] = {
     {"sensor_device", "id, source, code, type, station, person, estate, building, attached_at,"
                       " detached_at"},
@@ -268,6 +317,7 @@ const struct mechanism mechanism_sensors = {.schema = &sensor_schema,
                                             .ops = ops,
                                             .rows = rows,
                                             .derived = derived,
+                                            .vault = &vault,
                                             .due = due,
                                             .references = references,
                                             .ledger = &sensor_ledger,

@@ -18,6 +18,7 @@
 #include "core/store/query.h"
 #include "core/store/submit.h"
 #include "core/store/typed.h"
+#include "core/store/vault.h"
 #include "features/riders/rules.h"
 #include "service/intent/body.h"
 #include "service/intent/stricter.h"
@@ -413,6 +414,10 @@ void intent_submit(struct op_maker *maker, const struct intent *intent,
     answer->id = intent->id;
     answer->kind = intent->kind;
     answer->at = now_of(maker);
+    if (intent->is_signed && (intent->kind == OP_HAND_OVER ||
+                              vault_has_kind(maker->store, op_kind_word(intent->kind)))) {
+        vault_open(maker->store, &intent->signer);
+    }
     answer->status = submit(maker, intent, answer);
     int64_t wait_ms = intent->link == INTENT_LINK_ONLINE ? INTENT_HUB_WAIT_MS : 0;
     answer->wait_until_ms = maker->env->mono_ms(maker->env->ctx) + wait_ms;

@@ -11,6 +11,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/vault.h"
 #include "lib/db/db.h"
 #include "service/staff_api/desk.h"
 
@@ -97,7 +98,7 @@ bool copy_ask_anew(struct store *store, struct op_id *op, struct buf *question)
                  " WHERE c.is_old = 1 AND c.for_hub IS NOT NULL ORDER BY c.op LIMIT 1",
                  "");
     if (!query_next(query)) {
-        return false;
+        return vault_ask_anew(store, op, question);
     }
     size_t len = 0, key_len = 0;
     const void *id = query_blob(query, 0, &len);
@@ -125,6 +126,7 @@ enum status copy_take_anew(struct store *store, const struct op_id *op, const js
            " WHERE op = (SELECT n FROM op WHERE id = ?1)",
            "bs", op->bytes, sizeof op->bytes, text);
     free(text);
+    vault_take_anew(store, op, answer);
     return store_commit(store);
 }
 
@@ -145,6 +147,9 @@ void copy_answer_anew(const struct desk *desk, const char *kiosk, const char *st
     unsigned char sealed[KEY_SIZE + SEAL_OVERHEAD];
     char *key = NULL;
     size_t len = 0;
+    if (vault_answer_anew(desk->store, desk->keys, station, question, out)) {
+        return;
+    }
     buf_puts(out, "{\"keys\":");
     if (desk->keys != NULL && hex_decode(row_text(question, "op"), op.bytes, sizeof op.bytes) &&
         hex_decode(row_text(question, "key"), sealed, sizeof sealed) &&

@@ -5,7 +5,7 @@
  *
  * It has a key of its own, which is sealed to the members. Where one of them gets a new badge, is
  * new or ended, the terminal shows it to the hub, to which it is sealed, too, and gets it back
- * sealed to all who are entitled by now. */
+ * sealed to all who are entitled by now. The keys of core/store/vault.h take the same way. */
 #ifndef SERVICE_STAFF_API_COPY_H
 #define SERVICE_STAFF_API_COPY_H
 

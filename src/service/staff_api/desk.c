@@ -17,6 +17,7 @@
 #include "core/store/mechanism.h"
 #include "core/store/query.h"
 #include "core/store/submit.h"
+#include "core/store/vault.h"
 #include "features/health/health.h"
 #include "features/help_calls/call.h"
 #include "features/help_calls/rules.h"
@@ -358,6 +359,9 @@ void desk_answer_own(struct desk *desk, const char *question, instant now, struc
     if (is_there && str_equal(row_text(json, "ask"), "day")) {
         day_put_for_kiosk(desk->store, desk->env, kiosk, now, out);
     } else if (is_there && desk_prove(desk->store, kiosk, question, now, &desk->member)) {
+        if (desk->member_keys != NULL) {
+            vault_open(desk->store, desk->member_keys);
+        }
         desk_answer(desk, json, out);
         if (desk->keys != NULL && str_equal(row_text(json, "what"), "list")) {
             struct buf noted = {0};

@@ -52,10 +52,11 @@ enum { QUESTION_AGE_S = 5 * MINUTE_S };
 struct desk {
     struct store *store;
     const struct env *env;
-    instant now;                       /* by the hub's clock, as far as it is known here */
-    const struct hub_keys *keys;       /* NULL: nothing that is sealed can be opened here */
-    struct member member;              /* who asks */
-    const struct kiosk_keys *own_keys; /* of the terminal that answers; NULL: the hub does */
+    instant now;                           /* by the hub's clock, as far as it is known here */
+    const struct hub_keys *keys;           /* NULL: nothing that is sealed can be opened here */
+    struct member member;                  /* who asks */
+    const struct kiosk_keys *own_keys;     /* of the terminal that answers; NULL: the hub does */
+    const struct member_keys *member_keys; /* open a kiosk's sealed rows; may be NULL */
     /* With a read-only store: where desk_answer describes an access, which the caller must record
      * before it sends the answer. NULL: desk_answer records it. */
     struct access *access;

@@ -10,6 +10,7 @@
 #include "core/store/fleet.h"
 #include "core/store/query.h"
 #include "core/store/repair_report.h"
+#include "core/store/vault.h"
 #include "features/booking/advice.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
@@ -143,6 +144,15 @@ static bool take_vitals(struct handling *h)
            vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK;
 }
 
+static void note_release(struct handling *h)
+{
+    if (!h->session->is_noted) {
+        vault_note_kiosk(h->server->store, h->session->kiosk,
+                         json_is_true(json_object_get(h->body, "seals")));
+        h->session->is_noted = true;
+    }
+}
+
 /* The request is held instead if the kiosk wants to wait and there is nothing to tell. */
 static void answer_with_feed(struct handling *h, const struct buf *verdicts, int64_t wait_ms)
 {
@@ -197,6 +207,7 @@ static void handle_sync(struct handling *h)
     }
     if (!h->call->is_resumed && !h->call->is_disk_full) {
         server_take_part(h);
+        note_release(h);
         repair_report_take(server->store, h->session->kiosk, json_object_get(h->body, "repair"),
                            server_now(h));
     }

@@ -7,6 +7,7 @@
 #include "core/store/body.h"
 #include "core/store/fleet.h"
 #include "core/store/parts.h"
+#include "core/store/vault.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
@@ -129,6 +130,14 @@ static enum op_answer handle_op(struct handling *h, const struct proved_op *prov
         return OP_MALFORMED;
     }
     enum op_place place = place_of(h, &op->op);
+    struct wire_op unboxed = *op;
+    unboxed.op.body =
+        proved->form == WIRE_OP_BAD ? NULL : vault_unbox(h->server->keys, &op->op, h->arena);
+    if (unboxed.op.body != NULL) {
+        /* The chain covers the body in clear, unless the kiosk has had to make it again. */
+        op = &unboxed;
+        place = place == PLACE_FORGED ? place_of(h, &op->op) : place;
+    }
     if (place == PLACE_GAP) {
         return OP_GAP;
     }

@@ -25,6 +25,7 @@ struct link_session {
     instant written_at; /* which of these the database has */
     instant ask_window_at;
     int asks, booking_asks;
+    bool is_noted; /* whether the kiosk seals its rows */
 };
 
 struct sync_server {

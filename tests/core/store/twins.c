@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "features/care/standing.h"
+#include "lib/sqlite/db.h"
 #include "support/check.h"
 
 enum { STRIDE_HOURS = 2, SEED_STEP = 1000003, LINES_MAX = 2000 };
@@ -15,7 +16,8 @@ static const char always_allowed[] =
     /* The log, its places, and the records of who has made how many ops. */
     "op audit account_use counted_change ticket_event.turn care_entry.turn care_event.turn"
     /* The means of replication, whose result is compared at the kiosk. */
-    " feed meta run resident.told kiosk.incarnation kiosk.last_seq kiosk.chain kiosk.last_contact"
+    " feed meta run vault_row vault_key vault_reader"
+    " kiosk.incarnation kiosk.last_seq kiosk.chain kiosk.last_contact"
     /* Timed jobs are compared by what they do. */
     " due"
     /* test_erasure.c follows every envelope. Those of other ops must stay as they were. */
@@ -58,7 +60,11 @@ static struct twins_node open_node(const struct script *script, struct store *st
     struct twins_node node = {.store = store};
     sqlite3_stmt *sql = NULL;
     (void)snprintf(path, sizeof path, "%s/%s.db", script->world.folder, name);
-    CHECK_INT(sqlite3_open_v2(path, &node.reader, SQLITE_OPEN_READONLY, NULL), SQLITE_OK);
+    if (str_equal(name, "hub")) {
+        CHECK_INT(sqlite3_open_v2(path, &node.reader, SQLITE_OPEN_READONLY, NULL), SQLITE_OK);
+    } else {
+        node.reader = db_handle(store_db(store)); /* Only this one has opened the sealed rows. */
+    }
     sqlite3_prepare_v2(node.reader,
                        "SELECT group_concat(format('SELECT %Q WHERE EXISTS (SELECT 1 FROM %s)',"
                        " name, name), ' UNION ALL ') FROM sqlite_master WHERE type = 'table'",
@@ -69,10 +75,10 @@ static struct twins_node open_node(const struct script *script, struct store *st
     return node;
 }
 
-static void close_node(struct twins_node *node)
+static void close_node(struct twins_node *node, bool is_hub)
 {
     sqlite3_finalize(node->tables);
-    CHECK_INT(sqlite3_close(node->reader), SQLITE_OK);
+    CHECK_INT(is_hub ? sqlite3_close(node->reader) : SQLITE_OK, SQLITE_OK);
 }
 
 void twins_start(struct twins *twins, int kiosks)
@@ -93,8 +99,8 @@ void twins_start(struct twins *twins, int kiosks)
 void twins_stop(struct twins *twins)
 {
     for (size_t n = 0; n < twins->nodes_len; n++) {
-        close_node(&twins->nodes[n][0]);
-        close_node(&twins->nodes[n][1]);
+        close_node(&twins->nodes[n][0], n == 0);
+        close_node(&twins->nodes[n][1], n == 0);
     }
     CHECK(world_agrees(&twins->real.world, 0));
     world_stop(&twins->real.world);

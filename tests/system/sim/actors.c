@@ -9,6 +9,7 @@
 #include "core/staff/member.h"
 #include "core/store/query.h"
 #include "core/store/submit.h"
+#include "core/store/vault.h"
 #include "features/help_calls/call.h"
 #include "lib/sqlite/db.h"
 
@@ -95,6 +96,7 @@ static enum status commit_signed(struct act *act, struct op_id *id, struct verdi
                             &act->body);
     }
     member_sign(&act->colleague->keys, id, act->kiosk_id, op_kind_word(act->kind), &act->body);
+    vault_open(act->kiosk->app, &act->colleague->keys);
     return store_submit_as(act->kiosk->app, act->kind, act->body.data, id,
                            act->has_envelope ? &act->envelope : NULL, &context, verdict);
 }

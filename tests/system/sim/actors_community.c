@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
@@ -35,6 +36,9 @@ static int pick(struct scene *scene, const char *sql)
         return 0;
     }
     struct db *db = store_db(scene->kiosk != NULL ? scene->kiosk->app : scene->world->hub.ctl);
+    if (scene->kiosk != NULL) {
+        vault_open(scene->kiosk->app, &scene->by->keys);
+    }
     /* Both engines must give the same order. Other runs keep the histories of their known seeds. */
     char ordered[256];
     snprintf(ordered, sizeof ordered, "%s ORDER BY 1, 2", sql);

@@ -8,6 +8,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "core/store/query.h"
+#include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 
 #include "trace.h"
@@ -19,6 +20,13 @@ struct subject {
     bool
         is_own; /* a kiosk that was set back lacks some of it, and keeps its pools more carefully */
 };
+
+/* A kiosk must have these bodies boxed, and no others. */
+#define IS_OF_HOUSEHOLD "(kind LIKE 'care%' OR kind IN('resident', 'resident_state'))"
+#define OPS_WITH(body)                                                                             \
+    "SELECT hex(id) || ' ' || seq || ' ' || kind || ' ' || " body                                  \
+    " || ' ' || code || ' ' || reason"                                                             \
+    " FROM op WHERE kiosk = ?1 ORDER BY 1"
 
 #define HERE "(SELECT h.station FROM kiosk h WHERE h.id = ?1)"
 /* Rows of the kiosk's station, which has no others. */
@@ -96,12 +104,8 @@ static const struct subject subjects[] = {
      "SELECT session || ' ' || granted || ' ' || returned || ' ' || drawn || ' ' || recall"
      " FROM pool WHERE owner = ?1 ORDER BY 1",
      true},
-    {"its ops",
-     "SELECT hex(id) || ' ' || seq || ' ' || kind || ' ' || body || ' ' || code || ' ' || reason"
-     " FROM op WHERE kiosk = ?1 ORDER BY 1",
-     "SELECT hex(id) || ' ' || seq || ' ' || kind || ' ' || body || ' ' || code || ' ' || reason"
-     " FROM op WHERE kiosk = ?1 ORDER BY 1",
-     true},
+    {"its ops", OPS_WITH("CASE WHEN " IS_OF_HOUSEHOLD " THEN '' ELSE body END"),
+     OPS_WITH("CASE WHEN body LIKE '{\"boxed\":%' THEN '' ELSE body END"), true},
     {"its bookings",
      "SELECT ticket || ' ' || session || ' ' || seats || ' ' || state FROM booking"
      " WHERE kiosk = ?1 ORDER BY 1",
@@ -304,6 +308,11 @@ void checker_agree(struct world *world)
         if (unsent != 0) {
             violation(world, kiosk->label, "has %lld ops without an answer", (long long)unsent);
         }
+        vault_close(kiosk->app);
+        if (db_int(store_db(kiosk->app), 0, "SELECT count(*) FROM main.resident", "") != 0) {
+            violation(world, kiosk->label, "stores residents in clear");
+        }
+        vault_open(kiosk->app, &world->staff[0].keys);
         for (size_t s = 0; s < sizeof subjects / sizeof subjects[0]; s++) {
             if (!kiosk->was_set_back || !subjects[s].is_own) {
                 compare(world, kiosk, id, subject_for(world, &subjects[s]));

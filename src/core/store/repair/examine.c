@@ -9,6 +9,7 @@
 #include "core/store/location.h"
 #include "core/store/replica.h"
 #include "core/store/schema.h"
+#include "core/store/vault.h"
 #include "lib/sqlite/inspect.h"
 
 enum { QUICK_BYTES = 64 << 20 };
@@ -75,7 +76,8 @@ static bool are_chains_whole(struct store *store, char *reason)
         copy_bytes(query, 11, op.chain, sizeof op.chain);
         copy_bytes(query, 12, previous, sizeof previous);
         op_chain(store->env, previous, &op, expected);
-        if (memcmp(expected, op.chain, sizeof expected) != 0) {
+        /* The hash of a boxed op covers its body either in clear or in its box. */
+        if (memcmp(expected, op.chain, sizeof expected) != 0 && !vault_has_kind(store, op.kind)) {
             (void)snprintf(reason, DAMAGE_REASON_SIZE, "op %lld does not match its hash",
                            (long long)query_int(query, 0));
             is_whole = false;

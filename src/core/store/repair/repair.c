@@ -13,6 +13,7 @@
 #include "core/store/repair/rescue.h"
 #include "core/store/repair/verify.h"
 #include "core/store/repair_report.h"
+#include "core/store/vault_private.h"
 #include "lib/sqlite/db.h"
 #include "lib/sqlite/inspect.h"
 
@@ -242,6 +243,7 @@ static void add_checksums(struct store *store, const char *path)
 {
     struct name building = name_of(path, BUILDING);
     remove_database(building.text);
+    (void)vault_unhide_tables(store);
     enum status status = db_copy_with_checksums(store->db, building.text);
     store_close(store);
     if (status == OK) {
@@ -308,6 +310,7 @@ enum status repair_open_store(const struct store_options *options,
         remove_database(undone.text);
     }
     if (status == OK) {
+        vault_take_over(store);
         *spare_out = spare_open(store);
         *out = store;
     }

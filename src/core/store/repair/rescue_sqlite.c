@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/repair_report.h"
 #include "core/store/replica.h"
+#include "core/store/vault.h"
 #include "lib/sqlite/db.h"
 
 #define LOG_MODULE "repair"
@@ -138,7 +139,8 @@ static void drop_altered_ops(struct rescue *rescue)
         unsigned char expected[HASH_SIZE];
         struct op op = rescue->ops[i].op;
         op_chain(rescue->fresh->env, previous.chain, &op, expected);
-        if (op.seq == previous.seq + 1 && memcmp(expected, op.chain, sizeof expected) != 0) {
+        if (op.seq == previous.seq + 1 && !vault_is_boxed(op.body) &&
+            memcmp(expected, op.chain, sizeof expected) != 0) {
             rescue->has_all_old_ops = false;
         } else {
             rescue->ops[kept++] = rescue->ops[i];
@@ -228,11 +230,12 @@ static bool store_op(struct store *store, const struct found_op *found, int64_t 
                             .has_clock = found->op.has_offset,
                             .verdict = found->verdict};
     if (kind < 0 || body_parse(op_row_of(store, a.kind)->members, a.op->body, &a.body) != OK) {
-        /* A later version has made it before a rollback. The hub may understand it. */
-        if (found->is_from_spare) {
+        /* It is boxed, or a later version has made it before a rollback. The hub may read it. */
+        bool is_kept = found->is_from_spare || vault_is_boxed(a.op->body);
+        if (is_kept) {
             insert_op(&a, found);
         }
-        return found->is_from_spare;
+        return is_kept;
     }
     insert_op(&a, found);
     bool makes_ticket = op_makes_ticket(a.kind) && a.body.ticket[0] != '\0';

@@ -1,5 +1,6 @@
 /* 交接班: whoever leaves gives what they have taken to somebody else, all at once; that one says
  * yes with badge and PIN (sign_in.c). */
+#include "core/store/vault.h"
 #include "kiosk/screens/staff/work.h"
 
 #include <stdlib.h>
@@ -32,9 +33,14 @@ void work_load_colleagues(struct app *app)
 
 static void load(struct app *app)
 {
-    const char *member = app->visit.staff.clerk.member.id;
+    const struct clerk *clerk = &app->visit.staff.clerk;
     work_load_colleagues(app);
-    app->model.charges = app->setup.store ? owner_count_charges(app->setup.store, member) : 0;
+    app->model.charges = 0;
+    if (app->setup.store) {
+        vault_open(app->setup.store, &clerk->keys);
+        app->model.charges = owner_count_charges(app->setup.store, clerk->member.id);
+        vault_close(app->setup.store);
+    }
 }
 
 static int own_matters(const struct app *app)

@@ -1,0 +1,85 @@
+/* The tables in memory that hide a kiosk's sealed tables. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/vault_private.h"
+
+const struct vault_table *vault_find_table(const struct store *store, const char *feed)
+{
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        const struct vault_table *table = (*one)->vault != NULL ? (*one)->vault->tables : NULL;
+        for (; table != NULL && table->feed != NULL; table++) {
+            if (str_equal(table->feed, feed)) {
+                return table;
+            }
+        }
+    }
+    return NULL;
+}
+
+static void visit_sql_tables(struct store *store, void (*visit)(struct db *db, const char *name))
+{
+    for (const struct mechanism *const *one = store->mechanisms; *one != NULL; one++) {
+        const struct vault_table *table = (*one)->vault != NULL ? (*one)->vault->tables : NULL;
+        for (; table != NULL && table->feed != NULL; table++) {
+            for (const char *const *name = table->sql_tables; *name != NULL; name++) {
+                visit(store->db, *name);
+            }
+        }
+    }
+}
+
+/* SQLite looks for a name among the temporary tables first, also that of an index's table. */
+static void hide_table(struct db *db, const char *name)
+{
+    struct buf script = {0};
+    struct query *query =
+        db_query(db,
+                 "SELECT replace(sql, 'CREATE TABLE', 'CREATE TEMP TABLE') FROM main.sqlite_schema"
+                 " WHERE tbl_name = ?1 AND type IN('table', 'index') AND sql IS NOT NULL"
+                 " AND ?1 NOT IN (SELECT name FROM temp.sqlite_schema) ORDER BY type DESC",
+                 "s", name);
+    while (query_next(query)) {
+        buf_printf(&script, "%s;", query_text(query, 0));
+    }
+    if (script.len > 0) {
+        db_script(db, script.data);
+    }
+    buf_fini(&script);
+}
+
+void vault_hide_tables(struct store *store)
+{
+    visit_sql_tables(store, hide_table);
+}
+
+static void drop_table(struct db *db, const char *name)
+{
+    char sql[64];
+    (void)snprintf(sql, sizeof sql, "DROP TABLE IF EXISTS temp.%s", name);
+    db_script(db, sql);
+}
+
+bool vault_unhide_tables(struct store *store)
+{
+    if (store->role == STORE_HUB ||
+        db_int(store->db, 0, "SELECT count(*) FROM temp.sqlite_schema", "") == 0) {
+        return false;
+    }
+    visit_sql_tables(store, drop_table);
+    store->vault->is_open = false;
+    return true;
+}
+
+static void empty_table(struct db *db, const char *name)
+{
+    char sql[64];
+    (void)snprintf(sql, sizeof sql, "DELETE FROM temp.%s", name);
+    db_script(db, sql);
+}
+
+void vault_empty_tables(struct store *store)
+{
+    visit_sql_tables(store, empty_table);
+}

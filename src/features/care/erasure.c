@@ -1,0 +1,59 @@
+/* The findings about a resident go with the resident's erasure. That a visit or a call reached them
+ * stays, because the figures count those. */
+#include <stdio.h>
+
+#include "core/store/internal.h"
+#include "features/care/file.h"
+
+#define FINDINGS "care_entry WHERE person = ?1 AND result NOT IN('seen', 'phoned')"
+
+/* A wish that is still open is a request like any other, and goes when that is closed. */
+static void erase_envelopes(struct application *a, const struct care_file *file)
+{
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = ?3 WHERE box IS NOT NULL AND op IN"
+           " (SELECT op FROM care_entry WHERE person = ?1 UNION SELECT CAST(?2 AS INTEGER))",
+           "sii", file->person.id, file->sealed, a->judged_at);
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = ?2 WHERE erase_at > ?2 AND op IN (SELECT t.op"
+           " FROM care_event e JOIN ticket t ON t.number = e.ref"
+           " WHERE e.person = ?1 AND e.kind = 'care_wish')",
+           "si", file->person.id, a->judged_at);
+}
+
+static void recall_from_kiosks(struct store *store, const struct person *person)
+{
+    char scope[sizeof "station:" + KIOSK_ID_SIZE];
+    (void)snprintf(scope, sizeof scope, "station:%s", person->station);
+    struct query *query = db_query(store->db,
+                                   "SELECT id FROM " FINDINGS " AND EXISTS (SELECT 1 FROM feed f"
+                                   " WHERE f.tbl = 'care_entry' AND f.key = care_entry.id)"
+                                   " ORDER BY turn",
+                                   "s", person->id);
+    while (query_next(query)) {
+        feed_put(store, "care_entry", query_text(query, 0), scope, NULL);
+    }
+    feed_mark(store, "care_file", person->id);
+}
+
+void care_erase_findings(struct application *a)
+{
+    struct db *db = a->store->db;
+    struct person person;
+    struct care_file file;
+    if (!people_find_erased(a, &person) || !care_file_find(a->store, person.id, &file)) {
+        return;
+    }
+    if (!a->store->is_rebuilding) {
+        erase_envelopes(a, &file);
+        recall_from_kiosks(a->store, &person);
+    }
+    db_run(db, "DELETE FROM " FINDINGS, "s", person.id);
+    db_run(db, "DELETE FROM care_rhythm WHERE person = ?1", "s", person.id);
+    db_run(db,
+           "DELETE FROM care_event WHERE person = ?1"
+           " AND kind IN('care_assess', 'care_begin', 'care_stop')",
+           "s", person.id);
+    db_run(db, "UPDATE care_file SET is_carried = 0, sealed = 0, closed_at = ?2 WHERE person = ?1",
+           "si", person.id, file.is_over ? file.closed_at : a->judged_at);
+}
