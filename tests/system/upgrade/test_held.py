@@ -5,6 +5,7 @@ import base64
 import fcntl
 import hashlib
 import json
+import pathlib
 import re
 import urllib.error
 
@@ -107,6 +108,23 @@ class LinksTest(HeldTest):
                 kiosk.end_visit()
                 return words in shown
             wait_until(visit, words)
+
+
+class RegisterTest(KeptTest):
+    def test_the_kiosk_encrypts_its_register_without_a_hub(self):
+        kiosk = self.bring_kiosk(self.bring_hub())
+
+        def find_files_with_households():
+            return [path.name for path in pathlib.Path(kiosk.data).rglob("*")
+                    if path.is_file() and b'"household":' in path.read_bytes()]
+
+        self.assertTrue(find_files_with_households())
+        kiosk.start()
+        self.assertEqual(find_files_with_households(), [])
+        self.sign_in(kiosk, *FACTS["manager"])
+        kiosk.wait(lambda tree: tree.has("care.alerts"), "a care alert")
+        self.assertRegex(kiosk.tap("care.alerts").text(), r"居民 \d+")
+        self.assertEqual(find_files_with_households(), [])
 
 
 class MessagesTest(HeldTest):
