@@ -1,15 +1,5 @@
 # 通用文字 Texts shown at every station. To change one, edit the text and keep its id.
 texts:
-  - id: consent
-    text:
-      zh: |
-        只为这件事联系您，只有办这件事的人和您那一片的网格员能看到。
-        办完 90 天后删掉；没办完先留着。
-        屏幕、小票和二维码上都不出现您的名字和电话。
-      en: |
-        Used only for this request, and seen only by the staff who handle it.
-        Deleted 90 days after it is closed.
-        Never shown on screens, slips or QR codes.
   - id: doorstep
     text:
       zh: 上门的人不推销，除了商店小票上的钱，不收现金。不放心，请先打电话或发短信问驿站。

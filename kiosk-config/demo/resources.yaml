@@ -225,7 +225,7 @@ requests:
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Only staff can see your name and phone, and we keep them only while your offer is listed"}
+    not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}
     fields:
       - id: what
         kind: choices
@@ -253,7 +253,7 @@ requests:
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 记入清单后，姓名电话只有工作人员能看，留到您不再提供为止, en: "Only staff can see your name and phone, and we keep them only while your offer is listed"}
+    not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}
     fields:
       - id: skill
         kind: choices

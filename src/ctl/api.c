@@ -126,6 +126,12 @@ static int add(struct command *command)
         fprintf(stderr, "Key %s of %s is shown only this once:\n", key.id, key.name);
         printf("%s\n", text);
     }
+    if (status == OK && api_key_has_right(&key, API_RIGHT_PERSONAL)) {
+        fprintf(stderr,
+                "Residents are asked whether “%s” may read their details, and it gets only those "
+                "of residents who agree.\n",
+                key.name);
+    }
     keys_wipe(text, sizeof text);
     return status == OK ? EXIT_SUCCESS
                         : ctl_fail(&program, "the key cannot be added: %s", status_text(status));

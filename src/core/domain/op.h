@@ -236,7 +236,8 @@
     X(REMOTE_STATE, "remote_state")                                                                \
     X(CONCERN_WORDS, "concern_words")                                                              \
     X(STRIKE, "strike")                                                                            \
-    X(PHOTO_REMOVE, "photo_remove")
+    X(PHOTO_REMOVE, "photo_remove")                                                                \
+    X(CONSENT, "consent")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -70,6 +70,7 @@ extern const char format_24_drills[];
 extern const char format_25_early_steps[];
 /* The parts of format 26. */
 extern const char format_26_texts[];
+extern const char format_26_consent[];
 /* The parts of format 27. */
 extern const char format_26_concern_words[];
 /* The parts of format 28. */

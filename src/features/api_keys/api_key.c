@@ -3,11 +3,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/administration.h"
 #include "core/store/internal.h"
+
+#define READER_SOURCE "api."
 
 enum {
     ID_BYTES = (API_KEY_ID_SIZE - 1) / 2,
@@ -60,7 +63,7 @@ bool api_key_has_station(const struct api_key *key, const char *station)
 
 /* ---- reading ---- */
 
-#define KEY_COLUMNS "SELECT id, name, stations, rights, added_at, revoked_at FROM api_key"
+#define KEY_COLUMNS "SELECT id, name, stations, rights, added_at, revoked_at, reader FROM api_key"
 
 static bool read_next(struct query *query, struct api_key *out)
 {
@@ -73,6 +76,11 @@ static bool read_next(struct query *query, struct api_key *out)
     (void)str_copy(out->stations, sizeof out->stations, query_text(query, 2));
     (void)str_copy(out->rights, sizeof out->rights, query_text(query, 3));
     (void)snprintf(out->actor, sizeof out->actor, "%s (API)", out->name);
+    (void)str_copy(out->reader, sizeof out->reader, query_text(query, 6));
+    if (out->reader[0] == '\0') {
+        (void)snprintf(out->reader, sizeof out->reader, READER_SOURCE "%016" PRIx64,
+                       hash_text(HASH_BEGIN, out->name));
+    }
     return true;
 }
 
@@ -138,6 +146,18 @@ size_t api_key_list_handlers(struct store *store, const char *station, struct ar
     return n;
 }
 
+bool api_key_is_reader_of(struct store *store, const char *reader, const char *actor)
+{
+    struct api_key key;
+    bool is_found = false;
+    struct query *query = db_query(store->db, KEY_COLUMNS, "");
+    while (!is_found && read_next(query, &key)) {
+        is_found = str_equal(key.reader, reader) && str_equal(key.actor, actor);
+    }
+    query_end(query);
+    return is_found;
+}
+
 int64_t api_key_count_open(struct store *store, const struct api_key *key)
 {
     return db_int(store->db, 0, "SELECT count(*) FROM request r WHERE " REQUEST_IS_WITH("?1"), "s",
@@ -160,12 +180,20 @@ enum status api_key_add(struct store *store, struct api_key *key, char text[API_
 {
     char id[API_KEY_ID_SIZE], hash[HASH_TEXT_SIZE];
     struct buf body = {0};
+    struct api_key sibling;
     make_text(store->env, id, text);
+    if (!read_one(db_query(store->db,
+                           KEY_COLUMNS " WHERE name = ?1 AND revoked_at = 0 ORDER BY id LIMIT 1",
+                           "s", key->name),
+                  &sibling)) {
+        (void)snprintf(sibling.reader, sizeof sibling.reader, READER_SOURCE "%s", id);
+    }
     hash_key(store->env, text, hash);
     buf_printf(&body, "{\"id\":\"%s\",\"hash\":\"%s\"", id, hash);
     put_text(&body, "name", key->name);
     put_text(&body, "stations", key->stations);
     put_text(&body, "rights", key->rights);
+    put_text(&body, "reader", sibling.reader);
     enum status status = admin_submit(store, NULL, OP_API_KEY_ADD, &body);
     return status == OK && !api_key_find(store, id, key) ? ERR_DB : status;
 }

@@ -1,12 +1,16 @@
 /* The keys with which other systems use the hub's API (service/api/api.h). Only the hub's operator
  * makes and revokes them, and no kiosk receives them. The hub keeps a key's hash, never the key.
  *
- *   api_key_add     id name rights hash [stations]   Both lists have a space between their words.
- *   api_key_revoke  id
+ *   api_key_add     id name rights hash [stations reader]   Both lists have a space between their
+ * words. api_key_revoke  id
  *
  * Keys with the same name belong to one system, so a system can get a new key and keep its
  * requests. In ops a system is an office outside, under the name `actor`. No staff account can have
- * that id, and every kiosk and page shows it as it is. */
+ * that id, and every kiosk and page shows it as it is.
+ *
+ * Residents agree to a `reader` (features/consent/outsiders.h). A new key takes that id over only
+ * from a key of its system that is still in force. So a name that is used again later inherits no
+ * consent. The keys of earlier releases have an id that is made from their name. */
 #ifndef FEATURES_API_KEYS_API_KEY_H
 #define FEATURES_API_KEYS_API_KEY_H
 
@@ -39,7 +43,8 @@ enum {
 struct api_key {
     char id[API_KEY_ID_SIZE];
     char name[API_KEY_NAME_SIZE];
-    char actor[CONTENT_ID_SIZE];          /* "NAME (API)" */
+    char actor[CONTENT_ID_SIZE]; /* "NAME (API)" */
+    char reader[CONTENT_ID_SIZE];
     char stations[API_KEY_STATIONS_SIZE]; /* "": all stations, also future ones */
     char rights[API_KEY_RIGHTS_SIZE];
     instant added_at, revoked_at; /* revoked_at 0: it is in force */
@@ -60,6 +65,8 @@ size_t api_key_list(struct store *store, struct arena *arena, struct api_key **o
 /* Lists the `actor` of each system that can settle this station's requests, in the arena. */
 size_t api_key_list_handlers(struct store *store, const char *station, struct arena *arena,
                              const char ***out);
+/* Whether a key has this `reader` and this `actor`. */
+bool api_key_is_reader_of(struct store *store, const char *reader, const char *actor);
 /* Counts the open requests that the key's system has. */
 int64_t api_key_count_open(struct store *store, const struct api_key *key);
 

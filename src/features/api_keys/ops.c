@@ -10,6 +10,7 @@ static bool is_well_formed(const struct json_t *body)
            take_text(body, "hash", hash, sizeof hash) &&
            take_text(body, "name", key.name, sizeof key.name) && key.name[0] != '\0' &&
            take_text(body, "stations", key.stations, sizeof key.stations) &&
+           take_text(body, "reader", key.reader, sizeof key.reader) &&
            take_text(body, "rights", key.rights, sizeof key.rights);
 }
 
@@ -26,10 +27,11 @@ static void apply_add(struct application *a)
 {
     const struct json_t *body = a->body.json;
     db_run(a->store->db,
-           "INSERT INTO api_key(id, hash, name, stations, rights, added_at, revoked_at)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0)",
-           "sssssi", row_text(body, "id"), row_text(body, "hash"), row_text(body, "name"),
-           row_text(body, "stations"), row_text(body, "rights"), a->judged_at);
+           "INSERT INTO api_key(id, hash, name, stations, rights, added_at, revoked_at, reader)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, 0, ?7)",
+           "sssssis", row_text(body, "id"), row_text(body, "hash"), row_text(body, "name"),
+           row_text(body, "stations"), row_text(body, "rights"), a->judged_at,
+           row_text(body, "reader"));
 }
 
 static void decide_revoke(struct application *a)
@@ -52,7 +54,7 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct derived_row derived[] = {
-    {"api_key", "id, hash, name, stations, rights, added_at, revoked_at"},
+    {"api_key", "id, hash, name, stations, rights, added_at, revoked_at, reader"},
     {0},
 };
 const struct mechanism mechanism_api_keys = {.ops = ops, .derived = derived};

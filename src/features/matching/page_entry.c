@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
+#include "core/i18n/consent.h"
 #include "features/matching/pages.h"
 
 enum { STEP = 7, NAME_MOST = 12, PHONE_MOST = 12 };
@@ -218,6 +219,12 @@ static void add_person(struct ledger_call *call, struct entry *entry)
     } else {
         add_typed(call, entry, NAME);
         add_typed(call, entry, PHONE);
+        if (is_typed) {
+            struct consent_facts consent = {.subject = CONSENT_OFFER,
+                                            .erase_days = OFFER_ERASE_DAYS};
+            ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_ASK_ALOUD),
+                        consent_word_paragraph(&consent, call->lang, call->arena));
+        }
         if (entry->phone[0] != '\0' && !phone_is_whole(entry->phone)) {
             entry->is_whole = false;
             ledger_note(call, OUTLINE_WRONG, LT(call, MSG_PEOPLE_BAD_PHONE), NULL);

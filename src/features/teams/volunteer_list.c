@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/consent.h"
 #include "core/store/internal.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
@@ -169,8 +170,10 @@ bool volunteer_put_kinds(struct ledger_call *call, const char *id, const char *t
 {
     struct volunteer one = {.id = id, .name = ledger_typed(call, "name")};
     ledger_fact(call, LT(call, MSG_VOLUNTEER_NAME), one.name);
+    struct consent_facts consent = {.subject = CONSENT_VOLUNTEER,
+                                    .erase_days = VOLUNTEER_KEPT_DAYS};
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_TELL),
-                LT(call, MSG_VOLUNTEER_TELL_LINE));
+                consent_word_paragraph(&consent, call->lang, call->arena));
     for (int i = 0; i < 2; i++) {
         one.is_student = i == 1;
         ledger_add(call, (struct outline_part){

@@ -42,6 +42,13 @@ void intake_put_choice(struct intake *intake, const char *name, const char *valu
                        const char *label, const char *line);
 void intake_put_name(struct intake *intake, const struct contact_policy *policy);
 
+/* ---- consent.c ---- */
+
+/* Says who reads the form's personal data, how long it is kept, and how to withdraw. */
+const char *intake_say_consent(const struct intake *intake);
+/* Asks yes or no for each outside reader, if there is any. */
+void intake_put_readers(struct intake *intake);
+
 /* ---- sessions.c ---- */
 
 bool intake_is_full(const struct session_offer *one);

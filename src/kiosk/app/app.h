@@ -73,6 +73,7 @@
     X(CONTACT, contact)                                                                            \
     X(NAME, name)                                                                                  \
     X(NOTIFY, notify)                                                                              \
+    X(SHARING, sharing)                                                                            \
     X(REVIEW, review)                                                                              \
     X(RESULT, result)                                                                              \
     X(TICKETS, tickets)                                                                            \
@@ -450,6 +451,7 @@ struct model {
     struct alert alert;
     const struct alarm *evacuation; /* why people must leave (evacuation.h); else NULL */
     bool can_reach_staff;           /* promise.h */
+    struct outsiders outsiders;     /* on the steps of a form */
     int64_t charges; /* of who is signed in, for the hand-over (core/staff/owner.h) */
     const struct posting *postings;
     size_t postings_n;

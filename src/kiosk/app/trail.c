@@ -30,6 +30,11 @@ void app_load(struct app *app)
         evacuation_load(app);
         promise_load(app);
     }
+    app->model.outsiders = (struct outsiders){.providers = 0};
+    if (app->setup.store != NULL && app_is_step_of_form(app_location(app)->screen)) {
+        app->model.outsiders =
+            outsiders_read(app->setup.store, app->setup.station, &app->model.arena);
+    }
     app->model.lending = (struct lending){0};
     app->model.boards = (struct boards){0};
     wipe_memory(app->model.unpublished, sizeof app->model.unpublished);
@@ -51,7 +56,7 @@ bool app_is_step_of_form(enum screen_id screen)
     return screen == SCREEN_FORM || screen == SCREEN_NOTE || screen == SCREEN_CONTACT ||
            screen == SCREEN_CHILDREN || screen == SCREEN_NAME || screen == SCREEN_NOTIFY ||
            screen == SCREEN_REVIEW || screen == SCREEN_SPOT || screen == SCREEN_SIGHTING_SEND ||
-           screen == SCREEN_SUPPLY_PHONE;
+           screen == SCREEN_SUPPLY_PHONE || screen == SCREEN_SHARING;
 }
 
 void app_go(struct app *app, enum screen_id screen, const char *ref)

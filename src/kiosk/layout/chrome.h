@@ -221,7 +221,8 @@ void column_words(struct column *column, const struct word_key *words, size_t n,
 /* A whole page for visit.rider.phone (phone.c): its view; its keys, true when the number is whole
  * and is to be sent; and its taps, which become the screen's keys. */
 struct phone_page {
-    enum msg title, hint, consent, go;
+    enum msg title, hint, go;
+    struct consent_facts consent;
 };
 void chrome_phone_page(struct canvas *canvas, const struct phone_page *page);
 bool chrome_phone_key(struct app *app, uint32_t key);

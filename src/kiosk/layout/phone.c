@@ -9,7 +9,7 @@ static int digits_left(const struct app *app)
     return DRAFT_PHONE_DIGITS - (int)strlen(app->visit.rider.phone);
 }
 
-/* The number, and the one sentence that whoever goes on agrees to; returns how high they are. */
+/* The number, and the words that whoever goes on agrees to; returns how high they are. */
 static int put_field(const struct canvas *canvas, struct box box, const struct phone_page *page)
 {
     const struct app *app = canvas->app;
@@ -28,9 +28,9 @@ static int put_field(const struct canvas *canvas, struct box box, const struct p
     };
     struct box natural = {box.x, box.y, box.w, 0};
     natural.y += input_field(&canvas->ui, natural, &input) + app->style.gap_px;
+    const char *consent = consent_word_paragraph(&page->consent, canvas->lang, canvas->arena);
     natural.y +=
-        widget_banner(&canvas->ui, natural,
-                      &(struct banner){TONE_BLUE, "shield", T(canvas, page->consent), NULL}) +
+        widget_banner(&canvas->ui, natural, &(struct banner){TONE_BLUE, "shield", NULL, consent}) +
         app->style.gap_px;
     return natural.y - top;
 }

@@ -31,7 +31,8 @@ static bool take_cursor(struct api_call *call, struct api_cursor *out)
 
 enum { AT_TURN, AT_TICKET, AT_STATION, AT_KIND, AT_OWNER };
 
-/* Every change of a request adds an event. A request without one is as it was filed. */
+/* Every change of a request adds an event, or a row of `consent`. A request without either is as it
+ * was filed. */
 static struct query *find_changes(struct store *store, const struct api_cursor *after,
                                   int64_t before_op)
 {
@@ -42,10 +43,18 @@ static struct query *find_changes(struct store *store, const struct api_cursor *
         " WHERE v.turn >= ?1 AND v.turn < ?3 * 1024 AND (v.turn > ?1 OR v.ticket > ?2)"
         " AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event w WHERE w.ticket = v.ticket AND w.turn > v.turn)"
+        " AND NOT EXISTS (SELECT 1 FROM consent d WHERE d.ticket = v.ticket AND d.op * 1024 > v.turn)"
+        " UNION ALL SELECT c.op * 1024, c.ticket, k.station, r.kind, r.owner FROM consent c"
+        " CROSS JOIN request r ON r.ticket = c.ticket CROSS JOIN kiosk k ON k.id = r.kiosk"
+        " WHERE c.op >= (?1 + 1023) / 1024 AND c.op < ?3 AND (c.op * 1024 > ?1 OR c.ticket > ?2)"
+        " AND NOT EXISTS"
+        "  (SELECT 1 FROM ticket_event w WHERE w.ticket = c.ticket AND w.turn >= c.op * 1024)"
+        " AND NOT EXISTS (SELECT 1 FROM consent d WHERE d.ticket = c.ticket AND d.op > c.op)"
         " UNION ALL SELECT r.op * 1024, r.ticket, k.station, r.kind, r.owner FROM request r"
         " CROSS JOIN kiosk k ON k.id = r.kiosk WHERE r.op >= (?1 + 1023) / 1024 AND r.op < ?3"
         " AND (r.op * 1024 > ?1 OR r.ticket > ?2)"
         " AND NOT EXISTS (SELECT 1 FROM ticket_event w WHERE w.ticket = r.ticket)"
+        " AND NOT EXISTS (SELECT 1 FROM consent d WHERE d.ticket = r.ticket)"
         " ORDER BY 1, 2",
         "isi", after->turn, after->ticket, before_op);
 }

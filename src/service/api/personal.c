@@ -8,11 +8,25 @@
 #include "service/api/values.h"
 #include "service/staff_api/requests/request_summary.h"
 
+/* Data that is withheld looks like none, so that earlier clients need no change. */
+static bool check_consent(struct api_call *call)
+{
+    const char *why = api_find_withheld(call, call->ticket);
+    if (why != NULL) {
+        api_answer(call, 200,
+                   json_pack("{ss s{} s[] so ss}", "state", "none", "contact", "answers", "history",
+                             api_personal_history_json(call, call->ticket), "withheld", why));
+    }
+    return why == NULL;
+}
+
+/* False: the call is answered. The resident may withdraw between two steps, so each one asks. */
 static bool find_readable(struct api_call *call, struct api_request *out)
 {
     return api_find_request(call, out) &&
            (!out->is_discreet ||
-            api_fail(call, API_CONFIDENTIAL, "Only staff can read a confidential request."));
+            api_fail(call, API_CONFIDENTIAL, "Only staff can read a confidential request.")) &&
+           check_consent(call);
 }
 
 void api_prepare_personal(struct api_call *call)

@@ -1,5 +1,6 @@
-/* GET /requests/{number}/personal shows the contact and the personal answers. Nothing is decrypted
- * before the reading is on record (core/staff/access.h). */
+/* GET /requests/{number}/personal shows the contact and the personal answers, if the resident has
+ * agreed to this system. Nothing is decrypted before the reading is on record
+ * (core/staff/access.h). */
 #ifndef SERVICE_API_PERSONAL_H
 #define SERVICE_API_PERSONAL_H
 

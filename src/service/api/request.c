@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/retired.h"
+#include "features/consent/agreement.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"
 #include "service/api/values.h"
@@ -37,6 +38,14 @@ bool api_find_request(struct api_call *call, struct api_request *out)
         api_fail(call, API_NOT_FOUND, "The stations of this key have no request with this number.");
     }
     return is_found;
+}
+
+const char *api_find_withheld(const struct api_call *call, const char *ticket)
+{
+    struct agreement agreement = agreement_find(call->store, ticket, call->key.reader);
+    return agreement.answer == CONSENT_AGREED || agreement.has_no_data ? NULL
+           : agreement.answer == CONSENT_DECLINED                      ? "declined"
+                                                                       : "not_asked";
 }
 
 json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)
@@ -105,7 +114,9 @@ json_t *api_personal_history_json(const struct api_call *call, const char *ticke
     struct request_reader reader = {
         .store = call->store, .member = &member, .arena = call->arena, .now = call->now};
     member.role = MEMBER_HEAD; /* The key's right has been checked. */
-    return make_history(call, reader, ticket, true);
+    return make_history(call, reader, ticket,
+                        agreement_find(call->store, ticket, call->key.reader).answer ==
+                            CONSENT_AGREED);
 }
 
 static void add_filed(const struct api_call *call, const char *ticket, json_t *request)
@@ -152,6 +163,10 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
         api_set_text(request, "place", (struct text){zh.where, en.where});
         api_set_string(request, "handler", zh.handler);
         api_set_count(request, "rating", zh.rating);
+        const char *withheld = api_key_has_right(&call->key, API_RIGHT_PERSONAL)
+                                   ? api_find_withheld(call, ticket)
+                                   : NULL;
+        api_set_string(request, "personal_withheld", withheld != NULL ? withheld : "");
         add_filed(call, ticket, request);
         json_object_set_new(request, "history", make_history(call, reader, ticket, false));
     }

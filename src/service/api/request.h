@@ -20,12 +20,16 @@ struct member api_member(const struct api_key *key, const char *station);
 bool api_find_request(struct api_call *call, struct api_request *out);
 /* Returns a new object, or NULL if there is no such request. The caller has checked the station. */
 struct json_t *api_request_json(const struct api_call *call, const char *ticket);
-/* Its history with the words that staff typed, for a key that may read its personal part. */
+/* Its history for a key with the right `personal`. It has the words that staff typed only with the
+ * resident's consent, even if the request has no other personal part. */
 struct json_t *api_personal_history_json(const struct api_call *call, const char *ticket);
 /* Returns a new array of the answers in an op's body or envelope, as the visitor read them. */
 struct json_t *api_answers_json(struct store *store, const char *ticket, const struct json_t *said);
 
 /* GET /requests/{number} */
 void api_show_request(struct api_call *call);
+/* Says why the calling system does not get the request's personal part. NULL: it does, or there is
+ * none. */
+const char *api_find_withheld(const struct api_call *call, const char *ticket);
 
 #endif

@@ -11,6 +11,7 @@
 #include "core/store/location.h"
 #include "core/store/reserve.h"
 #include "core/store/typed.h"
+#include "features/consent/outsiders.h"
 #include "features/record_search/index.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
@@ -42,7 +43,7 @@ static enum status set_setting(struct store *store, const char *key, const char 
 }
 
 /* What every kiosk needs: where tickets lead, what envelopes are sealed to, the fleet's salt, which
- * ops this hub understands. */
+ * ops this hub understands, and who outside could get personal data. */
 static enum status give_settings(struct store *store, const struct hub_keys *keys,
                                  const struct env *env, const char *public_url, char *why,
                                  size_t why_size)
@@ -64,6 +65,9 @@ static enum status give_settings(struct store *store, const struct hub_keys *key
     }
     if (status == OK) {
         status = store_ops_tell(store);
+    }
+    if (status == OK) {
+        status = outsiders_tell(store);
     }
     if (status == OK && !store_setting_get(store, "salt", salt_hex, sizeof salt_hex)) {
         unsigned char salt[16];

@@ -42,6 +42,7 @@ static void put_file(const struct intent *intent, struct buf *out)
     body_add_if_there(out, "spot", intent->file.spot);
     body_add_if_there(out, "what", intent->file.what);
     body_add_if_there(out, "posting", intent->file.posting);
+    consent_answers_put(&intent->file.readers, out);
     body_put_name(out, "fields");
     buf_puts(out, intent->file.fields[0] ? intent->file.fields : "{}");
     if (intent->file.shown[0]) {

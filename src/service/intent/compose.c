@@ -206,6 +206,7 @@ static bool fill_request(const struct draft *draft, const struct request_kind *k
     str_copy(out->file.grid, sizeof out->file.grid, draft_grid(draft, kind, catalogue));
     str_copy(out->file.urgency, sizeof out->file.urgency, draft_urgency(draft, kind)->id);
     str_copy(out->file.posting, sizeof out->file.posting, draft->posting.id);
+    out->file.readers = draft->readers;
     struct draft_sighting sighting;
     if (draft_sighting(draft, kind, &sighting)) {
         place_to_spot(sighting.place, out->file.spot);

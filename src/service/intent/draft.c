@@ -372,3 +372,42 @@ const struct contact_policy *draft_asks(const struct draft *draft,
     const struct series *series = catalogue_find_bookable(catalogue, ref.bookable);
     return series ? &series->contact : &nothing;
 }
+
+struct consent_facts draft_describe_consent(const struct draft *draft,
+                                            const struct catalogue *catalogue,
+                                            const struct outsiders *outsiders)
+{
+    struct session_ref ref;
+    const struct contact_policy *policy = draft_asks(draft, catalogue);
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    const struct series *series = draft->kind == DRAFT_BOOKING && session_id_parse(draft->ref, &ref)
+                                      ? catalogue_find_bookable(catalogue, ref.bookable)
+                                      : NULL;
+    if (kind != NULL) {
+        return consent_describe_request(catalogue, outsiders, kind);
+    }
+    if (series != NULL) {
+        return consent_describe_booking(outsiders, series);
+    }
+    if (draft->kind == DRAFT_LOAN) {
+        return consent_describe_loan(outsiders, policy);
+    }
+    /* Otherwise the content has just lost the form, and nothing can be sent. */
+    return (struct consent_facts){.subject = draft->kind == DRAFT_NAMING ? CONSENT_COLLECTOR
+                                                                         : CONSENT_REQUEST,
+                                  .erase_days = policy->erase_days};
+}
+
+struct outside_readers draft_list_readers(const struct draft *draft,
+                                          const struct catalogue *catalogue,
+                                          const struct outsiders *outsiders)
+{
+    const struct draft_contact *contact = &draft->contact;
+    const struct request_kind *kind =
+        draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+    bool is_personal = contact->name[0] != '\0' || contact->choice == PHONE_CHOICE_GIVEN ||
+                       contact->way == NOTIFY_NEIGHBOUR ||
+                       (kind != NULL && draft_has_sealed(draft, kind));
+    return consent_list_readers(catalogue, outsiders, is_personal ? kind : NULL);
+}

@@ -10,6 +10,8 @@
 #include "core/domain/calendar.h"
 #include "core/domain/op.h"
 #include "core/domain/phone.h"
+#include "features/consent/answers.h"
+#include "features/consent/form.h"
 #include "features/riders/sighting.h"
 #include "features/wall/answered.h"
 
@@ -116,6 +118,7 @@ struct draft {
     bool has_declined;  /* to answer what is personal, which is not asked then */
     bool has_contact;   /* taken from the memo with the consent: its step is left out */
     struct answered_posting posting;
+    struct consent_answers readers;
     /* ---- BOOKING ---- */
     int32_t seats;
     struct booking_extras extras;
@@ -202,6 +205,14 @@ bool draft_is_for_children(const struct draft *draft, const struct catalogue *ca
 /* What the draft's series or request kind asks of the visitor; never NULL. */
 const struct contact_policy *draft_asks(const struct draft *draft,
                                         const struct catalogue *catalogue);
+/* The facts for its consent. */
+struct consent_facts draft_describe_consent(const struct draft *draft,
+                                            const struct catalogue *catalogue,
+                                            const struct outsiders *outsiders);
+/* The outside readers to ask about. There are none if nothing personal would be sent. */
+struct outside_readers draft_list_readers(const struct draft *draft,
+                                          const struct catalogue *catalogue,
+                                          const struct outsiders *outsiders);
 /* Of any kind (core/domain/phone.h). */
 bool draft_phone_is_whole(const char *phone);
 /* Whether there is a contact step at all. */

@@ -29,6 +29,7 @@
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/store.h"
+#include "features/consent/answers.h"
 #include "features/lending/intent.h"
 #include "features/riders/sighting.h"
 
@@ -92,6 +93,7 @@ struct intent {
             char shown[INTENT_SHOWN_MAX];
             char spot[SPOT_SIZE], what[CONTENT_ID_SIZE]; /* of a sighting, else "" */
             char posting[2 * OP_ID_SIZE + 1];            /* that it answers, or "" */
+            struct consent_answers readers;
         } file;
         struct { /* CANCEL, REBOOK, CHECK_IN, ACCEPT, WITHDRAW, CONFIRM, REOPEN, RATE, ENTRUST: who
                     holds the slip */

@@ -39,6 +39,7 @@
     X(member_references)                                                                           \
     X(channel)                                                                                     \
     X(api_keys)                                                                                    \
+    X(consent)                                                                                     \
     X(staff_phone)                                                                                 \
     X(uploads)                                                                                     \
     X(form_draft)                                                                                  \

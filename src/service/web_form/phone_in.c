@@ -23,11 +23,25 @@ static void raise_urgency(struct phone_in *call, const struct draft *draft, stru
     }
 }
 
+/* A question that was left open gives no consent. */
+static void read_readers(const struct phone_in *call, struct draft *draft)
+{
+    struct outside_readers readers = phone_in_list_readers(call);
+    for (size_t i = 0; i < readers.n; i++) {
+        enum consent_answer answer =
+            consent_answer_parse(call->get(call, phone_in_name_reader(call, &readers.all[i])));
+        if (answer != CONSENT_NOT_ASKED) {
+            consent_answers_set(&draft->readers, readers.all[i].id, answer == CONSENT_AGREED);
+        }
+    }
+}
+
 static void compose(struct phone_in *call, struct draft *draft, struct intent *intent)
 {
     struct phrasing as = {store_catalogue(call->store), call->arena, call->lang, call->now};
     (call->kind != NULL ? phone_in_read_request : phone_in_read_booking)(call, draft);
     phone_in_read_contact(call, draft);
+    read_readers(call, draft);
     if (call->errors != NULL) {
         return;
     }

@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "core/i18n/text.h"
+#include "features/consent/answers.h"
 #include "features/requests/jot.h"
 
 /* The names of the form's values, apart from the answers (phone_in_name). */
@@ -65,6 +66,9 @@ bool phone_in_may_book(const struct member *member, const char *station,
  *   at             a place: estate/ID, road/ID/LANDMARK or plan/POINT
  *   building, unit, room, side, words */
 const char *phone_in_name(const struct phone_in *call, const struct field *field, const char *part);
+/* The outside readers about whom the form asks, and the name of the answer for one of them. */
+struct outside_readers phone_in_list_readers(const struct phone_in *call);
+const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);
 /* Staff must say how urgent their own note is, although the content leaves that optional. */
 bool phone_in_requires(const struct phone_in *call, const struct field *field);
 /* Whether staff may choose this urgency, whatever the answers are. */

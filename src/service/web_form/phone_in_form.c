@@ -33,6 +33,17 @@ const char *phone_in_name(const struct phone_in *call, const struct field *field
     return arena_printf(call->arena, "f.a.%s%s%s", field->id, part[0] != '\0' ? "." : "", part);
 }
 
+struct outside_readers phone_in_list_readers(const struct phone_in *call)
+{
+    struct outsiders outsiders = outsiders_read(call->store, call->station, call->arena);
+    return consent_list_readers(store_catalogue(call->store), &outsiders, call->kind);
+}
+
+const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader)
+{
+    return arena_printf(call->arena, "f.reader.%s", reader->id);
+}
+
 static bool selects(const struct field *field, int32_t urgency)
 {
     for (size_t i = 0; i < field->options_len; i++) {

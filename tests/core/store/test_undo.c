@@ -296,7 +296,7 @@ static const char undo_nothing[] =
     "request_note reply call_back photo photo_show visitor_photo "
     "remote_ask remote_state "
     "concern_words strike photo_remove "
-    "api_key_add api_key_revoke "
+    "api_key_add api_key_revoke consent "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
     "import_end read reprint";

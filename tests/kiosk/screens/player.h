@@ -37,6 +37,8 @@
  *                   is in the register (features/residents/people.h)
  *   desk WORD       answer, close: what the desk does about the last call
  *   hub WORD        what the hub or staff do about an alarm (world_escalate)
+ *   hub reader NAME   a system gets a key for personal data, or loses the one that it has
+ *   hub texts       a provider begins to send texts to residents
  *   find WHAT       tap, after turning pages until it is there
  *   more [NAME]     home's second page, where it has one, as show does
  *   today           home's dates and notices come into reach, where the content is low

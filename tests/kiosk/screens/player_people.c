@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
+#include "features/api_keys/api_key.h"
+#include "features/notifications/channel.h"
 #include "features/residents/details.h"
 #include "features/residents/enter.h"
 #include "features/residents/people.h"
@@ -79,9 +81,46 @@ void player_resident(struct player *player, const char *text)
     world_event(world, (struct event){.kind = EVENT_DATA});
 }
 
+/* A system gets a key with which it reads personal data, or loses it again. */
+static bool toggle_reader(struct world *world, const char *name)
+{
+    char text[API_KEY_TEXT_SIZE];
+    struct arena arena = {0};
+    struct api_key key = {.rights = "read personal"}, *keys = NULL;
+    const char *old = NULL;
+    for (size_t i = api_key_list(world->store, &arena, &keys); i-- > 0;) {
+        old = keys[i].revoked_at == 0 && str_equal(keys[i].name, name) ? keys[i].id : old;
+    }
+    bool is_done = old != NULL ? api_key_revoke(world->store, old) == OK
+                               : str_copy(key.name, sizeof key.name, name) &&
+                                     api_key_add(world->store, &key, text) == OK;
+    arena_fini(&arena);
+    world_event(world, (struct event){.kind = EVENT_DATA});
+    return is_done;
+}
+
+static bool add_provider(struct world *world)
+{
+    struct verdict verdict;
+    struct channel_template template = {MESSAGING_TEXT, "request_done", "T1"};
+    struct channel_setup setup = {
+        .id = "texts",
+        .account = {.kind = MESSAGING_TENCENT, .url = "http://127.0.0.1/x"},
+        .templates = &template,
+        .templates_len = 1};
+    bool is_done =
+        channel_add(world->store, &setup, &verdict) == OK && verdict.code == VERDICT_ACCEPTED;
+    world_event(world, (struct event){.kind = EVENT_DATA});
+    return is_done;
+}
+
 void player_escalate(struct player *player, const char *word)
 {
-    if (!world_escalate(player->world, word)) {
+    static const char reader[] = "reader ";
+    bool is_done = str_starts(word, reader)   ? toggle_reader(player->world, word + strlen(reader))
+                   : str_equal(word, "texts") ? add_provider(player->world)
+                                              : world_escalate(player->world, word);
+    if (!is_done) {
         player_fail(player, "the hub cannot do this:", word);
     }
 }

@@ -146,10 +146,17 @@ const char *scene_file(struct scene *scene, const char *body)
 
 const char *scene_file_at_kiosk(struct scene *scene, const char *kind)
 {
+    return scene_file_answered(scene, kind, &(struct consent_answers){.n = 0});
+}
+
+const char *scene_file_answered(struct scene *scene, const char *kind,
+                                const struct consent_answers *readers)
+{
     struct op_maker maker = maker_of(&scene->world.kiosks[0]);
     struct intent *intent = arena_alloc(&scene->arena, sizeof *intent);
     struct intent_answer answer;
     intent->kind = OP_FILE;
+    intent->file.readers = *readers;
     (void)str_copy(intent->file.request, sizeof intent->file.request, kind);
     (void)str_copy(intent->file.grid, sizeof intent->file.grid, "g1");
     (void)str_copy(intent->file.urgency, sizeof intent->file.urgency, "usual");

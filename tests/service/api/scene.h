@@ -45,6 +45,9 @@ int scene_move(struct scene *scene, const char *ticket, const char *body);
 const char *scene_file(struct scene *scene, const char *body);
 /* Files a request of this kind at the kiosk, and returns its number. */
 const char *scene_file_at_kiosk(struct scene *scene, const char *kind);
+/* The same with the resident's answers about outside readers. */
+const char *scene_file_answered(struct scene *scene, const char *kind,
+                                const struct consent_answers *readers);
 
 /* Whether the last answer names this request. */
 bool scene_lists(const struct scene *scene, const char *ticket);

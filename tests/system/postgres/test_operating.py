@@ -154,6 +154,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE channel DROP COLUMN limits;"
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
+             "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words;"

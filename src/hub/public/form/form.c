@@ -100,6 +100,18 @@ static bool has_personal_answers(const struct intent *intent)
     return has_some;
 }
 
+static void check_readers(struct phone_form *form)
+{
+    struct phone_in *call = &form->intake.call;
+    struct outside_readers readers = phone_in_list_readers(call);
+    for (size_t i = 0; i < readers.n; i++) {
+        const char *name = phone_in_name_reader(call, &readers.all[i]);
+        if (consent_answer_parse(phone_form_value(form, name)) == CONSENT_NOT_ASKED) {
+            phone_in_complain(call, name, text_get(call->lang, MSG_SHARING_CHOOSE));
+        }
+    }
+}
+
 bool phone_form_compose(struct phone_form *form, struct intent *out)
 {
     struct phone_in *call = &form->intake.call;
@@ -108,6 +120,9 @@ bool phone_form_compose(struct phone_form *form, struct intent *out)
                        phone_form_value(form, PHONE_IN_NAME)[0] != '\0';
     if (is_personal && phone_form_value(form, PHONE_FORM_CONSENT)[0] == '\0') {
         phone_in_complain(call, PHONE_FORM_CONSENT, text_get(call->lang, MSG_PHONE_FORM_AGREE));
+    }
+    if (is_personal) {
+        check_readers(form);
     }
     reword_errors(call);
     form->tells_of_danger = call->tells_of_danger;
@@ -226,17 +241,13 @@ static void put_phone(struct intake *intake, const struct contact_policy *policy
     intake_end_select(intake, PHONE_IN_NOTIFY);
 }
 
-static void put_consent(struct intake *intake, const struct contact_policy *policy)
+static void put_consent(struct intake *intake)
 {
     struct html *html = &intake->html;
-    const char *hint =
-        arena_printf(html->arena, "%s %s", text_get(html->lang, MSG_CONTACT_PRIVACY_WHO),
-                     text_fmt(html->arena, html->lang, MSG_CONTACT_PRIVACY_LONG,
-                              text_number(html->arena, policy->erase_days)));
     intake_begin_group(intake,
                        (struct intake_field){.name = PHONE_FORM_CONSENT,
                                              .label = text_get(html->lang, MSG_CONTACT_PRIVACY),
-                                             .hint = hint,
+                                             .hint = intake_say_consent(intake),
                                              .classes = "choices consent"});
     intake_put_choice(intake, PHONE_FORM_CONSENT, NULL, text_get(html->lang, MSG_CONTACT_AGREE),
                       NULL);
@@ -252,6 +263,7 @@ static bool may_fold(const struct phone_form *form, const struct contact_policy 
     }
     return may && phone_form_value(form, PHONE_IN_PHONE)[0] == '\0' &&
            phone_form_value(form, PHONE_IN_NAME)[0] == '\0' &&
+           phone_form_value(form, PHONE_FORM_CONSENT)[0] == '\0' &&
            phone_in_find_error(&form->intake.call, PHONE_IN_PHONE) == NULL &&
            phone_in_find_error(&form->intake.call, PHONE_FORM_CONSENT) == NULL;
 }
@@ -274,7 +286,8 @@ void phone_form_put_contact(struct phone_form *form)
         intake_put_name(intake, policy);
     }
     if (can_be_personal(form, policy)) {
-        put_consent(intake, policy);
+        put_consent(intake);
+        intake_put_readers(intake);
     }
     html_write(html, "%s", is_folded ? MARKUP("</details>\n") : MARKUP(""));
     return_page(form);

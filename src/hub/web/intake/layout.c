@@ -123,10 +123,10 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
     if (intake->call.series != NULL) {
         put_sharer(intake);
     }
+    intake_put_readers(intake);
     html_write(html, "</div><footer>%s<p class=\"small grow text\">%s %s</p></footer></form>\n",
                markup_button(html, (struct web_button){button, .classes = "primary main"}),
-               html_say(html, MSG_STAFF_ASK_ALOUD),
-               html_say(html, MSG_CONTACT_PRIVACY_LONG, policy->erase_days));
+               html_say(html, MSG_STAFF_ASK_ALOUD), intake_say_consent(intake));
 }
 
 void intake_put_facts(struct intake *intake, const struct facts *facts)

@@ -20,7 +20,7 @@ enum { BAD_REQUEST = 400 };
 static bool is_ours(int kind)
 {
     return kind == OP_REQUEST_NOTE || kind == OP_REPLY || kind == OP_CALL_BACK ||
-           kind == OP_PHOTO_SHOW ||
+           kind == OP_PHOTO_SHOW || kind == OP_CONSENT ||
            (kind >= 0 && request_is_move_of((enum op_kind)kind, MOVER_STAFF));
 }
 
@@ -110,6 +110,9 @@ static bool sign_form(struct turn *turn, struct draft *move)
     }
     job->kind = kind;
     str_copy(job->ticket, sizeof job->ticket, move->ticket);
+    if (kind == OP_CONSENT) {
+        return request_sign_consent(turn, move->to, result);
+    }
     add_internal_note(turn, kind == OP_REPLY ? "" : text);
     if (kind == OP_CALL_BACK) {
         sign_call_back(turn, result);

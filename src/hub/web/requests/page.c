@@ -227,6 +227,7 @@ static void put_page(const struct request_view *view)
     html_write(html, "<div class=\"stack\" id=\"afterwards\" data-live>");
     request_put_rating(view);
     request_put_follow_up(view);
+    request_put_readers(view);
     request_put_notified(view);
     html_write(html, "</div></div></div>\n");
 }

@@ -12,6 +12,10 @@ void request_put_contact(const struct request_view *view);
 void request_put_rating(const struct request_view *view);
 void request_put_follow_up(const struct request_view *view);
 void request_put_notified(const struct request_view *view);
+/* readers.c: the card of the outside readers, or nothing; and the op that its form makes. False:
+ * `result` is neither yes nor no. */
+void request_put_readers(const struct request_view *view);
+bool request_sign_consent(struct turn *turn, const char *reader, const char *result);
 /* timeline.c: the field for a note or a reply, and every step. */
 void request_put_timeline(const struct request_view *view);
 /* move_page.c: the short page of a move that needs words or a time. */

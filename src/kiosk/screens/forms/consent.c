@@ -1,7 +1,7 @@
 /* What a visitor agrees to, on a card. */
 #include "kiosk/screens/forms/flow.h"
 
-enum { CONSENT_LINES = 4, CONSENT_PAD = 24, CONSENT_GAP = 12 };
+enum { CONSENT_LINES = 6, CONSENT_PAD = 24, CONSENT_GAP = 12 };
 
 /* Whether a slip that says who it is from will come out at the counter. */
 static bool is_named_at_counter(const struct app *app)
@@ -26,21 +26,37 @@ static bool is_named_at_counter(const struct app *app)
            day_of_instant(plan.starts_at) == day_of_instant(app->setup.now);
 }
 
-/* Who sees it, how long, what is never printed; n of them. */
-static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
-                            struct text_block out[CONSENT_LINES])
+struct consent_words consent_words_of(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    struct consent_facts facts =
+        draft_describe_consent(&app->visit.draft, app->setup.catalogue, &app->model.outsiders);
+    return consent_word(&facts, canvas->lang, canvas->arena);
+}
+
+bool consent_is_asked_aloud(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
+                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
+                                          : NULL;
+    return kind != NULL && kind->visitors == 0;
+}
+
+/* Returns how many lines there are. The heading gives way to a further fact. */
+static size_t consent_lines(const struct canvas *canvas, struct text_block out[CONSENT_LINES])
 {
     const struct style *style = &canvas->app->style;
-    const char *lines[] = {
-        T(canvas, MSG_CONTACT_PRIVACY_WHO),
-        TF(canvas, MSG_CONTACT_PRIVACY_LONG, TN(canvas, erase_days)),
-        T(canvas,
-          is_named_at_counter(canvas->app) ? MSG_CONTACT_PRIVACY_ORDER : MSG_CONTACT_PRIVACY_SLIP),
-    };
-    size_t n = 0;
+    struct consent_words words = consent_words_of(canvas);
     bool is_wide = style->orientation == LANDSCAPE, is_large = style->type_scale == SCALE_LARGE;
     bool is_tight = (is_wide || (canvas->has_keys && chrome_is_low(canvas))) && is_large;
-    if (!is_tight) {
+    const char *order =
+        is_named_at_counter(canvas->app) ? T(canvas, MSG_CONTACT_PRIVACY_ORDER) : NULL;
+    const char *lines[CONSENT_LINES] = {
+        words.who, words.readers, words.provider,
+        order,     words.kept,    is_large ? words.brief_withdrawal : words.withdrawal};
+    size_t n = 0;
+    if (!is_tight && words.readers == NULL && words.provider == NULL && order == NULL) {
         out[n++] = (struct text_block){.utf8 = T(canvas, MSG_CONTACT_PRIVACY),
                                        .type = TYPE_LEAD,
                                        .face = FACE_BOLD,
@@ -48,6 +64,9 @@ static size_t consent_lines(const struct canvas *canvas, int32_t erase_days,
                                        .back = style->surface};
     }
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        if (lines[i] == NULL) {
+            continue;
+        }
         out[n++] = (struct text_block){
             .utf8 = lines[i],
             .type = (is_wide || is_large) && canvas->has_keys ? TYPE_SMALL : TYPE_BODY,
@@ -100,18 +119,17 @@ static int consent_card(const struct ui *ui, struct box box, const struct canvas
 }
 
 int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
-                     int32_t erase_days, enum consent_part part)
+                     enum consent_part part)
 {
     struct text_block lines[CONSENT_LINES];
-    size_t n = part == CONSENT_WORDS ? consent_lines(canvas, erase_days, lines) : 0;
+    size_t n = part == CONSENT_WORDS ? consent_lines(canvas, lines) : 0;
     return consent_card(ui, box, canvas, &(struct consent){lines, n, part == CONSENT_TICK});
 }
 
-void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
-                 enum consent_tick tick)
+void consent_put(const struct canvas *canvas, struct column *column, enum consent_tick tick)
 {
     struct text_block lines[CONSENT_LINES];
-    size_t n = consent_lines(canvas, erase_days, lines);
+    size_t n = consent_lines(canvas, lines);
     bool has_tick = tick == CONSENT_TICKED;
     for (size_t i = 0; i < n || has_tick;) {
         /* All that is left on one card, or as many lines as a page holds. */

@@ -208,16 +208,6 @@ static enum msg title_of(const struct app *app)
     return app->visit.draft.kind == DRAFT_BOOKING ? MSG_CONTACT_TITLE_BOOKING : MSG_CONTACT_TITLE;
 }
 
-/* Noted down by a member for who rang or came. */
-static bool is_noted(const struct app *app)
-{
-    const struct draft *draft = &app->visit.draft;
-    const struct request_kind *kind = draft->kind == DRAFT_REQUEST
-                                          ? catalogue_find_request(app->setup.catalogue, draft->ref)
-                                          : NULL;
-    return kind != NULL && kind->visitors == 0;
-}
-
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct style *style = &canvas->app->style;
@@ -231,12 +221,12 @@ static void body(const struct canvas *canvas, struct column *column)
     column_space(column);
     const struct contact_policy *policy = draft_policy(canvas->app);
     bool is_asked = policy->phone != PHONE_NONE || policy->name != NAME_NONE;
-    if (is_noted(canvas->app)) {
+    if (consent_is_asked_aloud(canvas->app)) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ASK_ALOUD), NULL});
         is_asked = false;
     }
-    consent_put(canvas, column, policy->erase_days, is_asked ? CONSENT_TICKED : CONSENT_READ);
+    consent_put(canvas, column, is_asked ? CONSENT_TICKED : CONSENT_READ);
     /* In a wide window that stands under the pad. */
     if (has_ways(canvas->app) && style->orientation == PORTRAIT) {
         column_put(column, put_ways, canvas);
@@ -308,11 +298,10 @@ static struct box put_frame(const struct canvas *canvas, struct box rest, const 
 static void put_reading(const struct canvas *canvas, struct box rest)
 {
     const struct style *style = &canvas->app->style;
-    int32_t days = draft_policy(canvas->app)->erase_days;
     const char *title = T(canvas, title_of(canvas->app));
     struct ui dry = widget_dry(&canvas->ui);
     struct box room = chrome_reading_room(canvas), card = box_inset(room, style->margin_px, 0);
-    card.h = consent_put_part(&dry, card, canvas, days, CONSENT_WORDS) + style->gap_px;
+    card.h = consent_put_part(&dry, card, canvas, CONSENT_WORDS) + style->gap_px;
     if (card.h + style->steps_px <= room.h && canvas->app->visit.draft.kind != DRAFT_NAMING) {
         flow_steps(canvas, rest, FLOW_CONTACT, NULL);
         box_cut_bottom(&room, style->steps_px);
@@ -321,7 +310,7 @@ static void put_reading(const struct canvas *canvas, struct box rest)
     if (page_hero(&dry, room, &(struct page_hero){.title = title}) <= room.h) {
         chrome_title(canvas, &rest, title, NULL);
     }
-    consent_put_part(&canvas->ui, card, canvas, days, CONSENT_WORDS);
+    consent_put_part(&canvas->ui, card, canvas, CONSENT_WORDS);
 }
 
 /* Within reach there is no height for one thing below the other: tick and ways stand beside the
@@ -343,11 +332,11 @@ static void put_low(const struct canvas *canvas, struct box rest)
         box_cut_bottom(&box, style->key_gap_px);
     }
     box.h = 0;
-    if (is_noted(app)) {
+    if (consent_is_asked_aloud(app)) {
         widget_banner(&canvas->ui, box,
                       &(struct banner){TONE_BLUE, NULL, NULL, T(canvas, MSG_STAFF_ASK_ALOUD)});
     } else {
-        consent_put_part(&canvas->ui, box, canvas, 0, CONSENT_TICK);
+        consent_put_part(&canvas->ui, box, canvas, CONSENT_TICK);
     }
 }
 

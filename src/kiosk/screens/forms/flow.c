@@ -48,8 +48,11 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     return page_steps(&canvas->ui, box, names, n, at);
 }
 
-static void to_review(struct app *app)
+void flow_to_review(struct app *app)
 {
+    if (sharing_ask(app, SHARING_UNANSWERED)) {
+        return;
+    }
     if (!app_is_on_trail(app, SCREEN_REVIEW)) {
         app_go(app, SCREEN_REVIEW, app->visit.draft.ref);
         return;
@@ -66,7 +69,7 @@ void flow_next(struct app *app, enum flow_step from)
         return;
     }
     if (flow_is_edit(app_location(app)) || from == FLOW_CONTACT) {
-        to_review(app);
+        flow_to_review(app);
         return;
     }
     const struct draft *draft = &app->visit.draft;
@@ -79,7 +82,7 @@ void flow_next(struct app *app, enum flow_step from)
     if (contact_is_asked(draft_policy(app)) && !is_given) {
         app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
     } else {
-        to_review(app);
+        flow_to_review(app);
     }
 }
 

@@ -14,6 +14,8 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
 /* Leaves a step that is complete: to the next that applies, or back to the review it was opened
  * from. */
 void flow_next(struct app *app, enum flow_step from);
+/* Goes to the review, after the questions about outside readers that are still open. */
+void flow_to_review(struct app *app);
 /* Opens a step from the review: its “next” leads back there. */
 void flow_edit(struct app *app, enum flow_step step, int page);
 /* Whether this place was opened by flow_edit, and which page of the form it shows. */
@@ -21,15 +23,18 @@ bool flow_is_edit(const struct location *location);
 int flow_page(const struct location *location);
 
 /* ---- pieces several steps draw or do ---- */
-/* Who sees it, how long, what is never printed, and what says yes to that: on a card, or on one a
+/* The consent (core/i18n/consent.h), and what says yes to it: on a card, or on one a
  * page where it is higher than a page. */
 enum consent_tick { CONSENT_READ, CONSENT_TICKED };
-void consent_put(const struct canvas *canvas, struct column *column, int32_t erase_days,
-                 enum consent_tick tick);
+void consent_put(const struct canvas *canvas, struct column *column, enum consent_tick tick);
 /* Its words, or its tick, on a card of their own; returns the height. */
 enum consent_part { CONSENT_WORDS, CONSENT_TICK };
 int consent_put_part(const struct ui *ui, struct box box, const struct canvas *canvas,
-                     int32_t erase_days, enum consent_part part);
+                     enum consent_part part);
+/* The words for the draft, for a page that shows only some of them. */
+struct consent_words consent_words_of(const struct canvas *canvas);
+/* Whether a staff member fills the form in for somebody who rang or came. */
+bool consent_is_asked_aloud(const struct app *app);
 /* What was said of name and phone before in this visit, as long as nothing else is begun; false:
  * nothing that this form asks for. In words, and taken into the draft. */
 bool contact_find_memo(const struct app *app, struct draft_contact *out);
@@ -37,6 +42,13 @@ const char *contact_memo_words(const struct canvas *canvas, const struct draft_c
 void contact_take_memo(struct app *app);
 /* No phone: they look themselves. Leads on from the contact step where nothing else is missing. */
 void contact_leave_none(struct app *app);
+
+/* ---- outside readers (sharing.c) ---- */
+/* Opens the question about the first of these readers; false: there is none. */
+enum sharing_which { SHARING_ALL, SHARING_UNANSWERED };
+bool sharing_ask(struct app *app, enum sharing_which which);
+/* The answers, for the review; NULL: nothing is asked. */
+const char *sharing_words(const struct canvas *canvas);
 
 /* ---- how word gets to them (notify.c) ---- */
 /* Whether there is a choice: of bookings and requests that take a phone number. */

@@ -51,7 +51,7 @@ static void put_consent(const struct canvas *canvas, struct column *column,
                  sealed_words(canvas, kind));
     column_content(column);
     column_space(column);
-    consent_put(canvas, column, kind->contact.erase_days, CONSENT_READ);
+    consent_put(canvas, column, CONSENT_READ);
     struct row row = {.tap = {.action = {.kind = ACT_MEMO},
                               .secrecy = SECRECY_ALL,
                               .about = T(canvas, MSG_MEMO_AS_BEFORE)},

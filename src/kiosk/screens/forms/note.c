@@ -1,6 +1,7 @@
 /* A spoken note: said, heard again and kept (kiosk/app/note.h). */
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"
+#include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/riders/riders.h"
 
 enum { BAR_PX = 28, CARD_PAD_PX = 28, BUTTON_GAP_PX = 24 };
@@ -179,6 +180,14 @@ static void put_whole(const struct canvas *canvas, struct column *column)
     concerns_put_row(canvas, column, kind->id);
 }
 
+static const char *word_consent(const struct canvas *canvas)
+{
+    struct consent_words words = consent_words_of(canvas);
+    const char *const all[] = {words.who, words.kept, words.brief_withdrawal,
+                               T(canvas, MSG_NOTE_WHO)};
+    return consent_join(all, sizeof all / sizeof all[0], canvas->lang, canvas->arena);
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -205,8 +214,8 @@ static void body(const struct canvas *canvas, struct column *column)
         put_button(canvas, column, &drop);
     }
     column_gap(column, app->style.gap_px);
-    column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_NOTE_WHO),
-                                             .type = TYPE_LEAD,
+    column_text(column, &(struct text_block){.utf8 = word_consent(canvas),
+                                             .type = TYPE_BODY,
                                              .role = ROLE_TEXT,
                                              .back = app->style.bg});
     if (note_is_whole(app)) {

@@ -51,7 +51,13 @@ struct lines {
 };
 
 /* arg: a page of the form, or below 0 the contact step. */
-enum { EDIT_CONTACT = -1, EDIT_NONE = -2, EDIT_SESSION = -3, EDIT_CHILDREN = -4 };
+enum {
+    EDIT_CONTACT = -1,
+    EDIT_NONE = -2,
+    EDIT_SESSION = -3,
+    EDIT_CHILDREN = -4,
+    EDIT_SHARING = -5
+};
 
 static void add_line(const struct canvas *canvas, struct lines *lines, const char *icon,
                      const char *label, const char *value, int edit)
@@ -307,6 +313,10 @@ static void body(const struct canvas *canvas, struct column *column)
     if (contact_is_asked(draft_policy(app))) {
         add_contact(canvas, lines);
     }
+    const char *shared = sharing_words(canvas);
+    if (shared != NULL) {
+        add_line(canvas, lines, "shield", T(canvas, MSG_SHARING_REVIEW), shared, EDIT_SHARING);
+    }
     column_title(column, T(canvas, MSG_REVIEW_TITLE),
                  T(canvas, can_change(lines) ? MSG_REVIEW_HINT : MSG_REVIEW_NOT_YET));
     column_content(column);
@@ -329,8 +339,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_after(canvas, column, kind);
     if (app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN) {
         column_banner(column, &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
-                                               TF(canvas, MSG_REVIEW_SEALED_HINT,
-                                                  TN(canvas, draft_policy(app)->erase_days))});
+                                               consent_words_of(canvas).kept});
     }
 }
 
@@ -392,6 +401,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             flow_edit(app, FLOW_CONTACT, 0);
         } else if (action->arg == EDIT_CHILDREN) {
             flow_edit(app, FLOW_CHILDREN, 0);
+        } else if (action->arg == EDIT_SHARING) {
+            (void)sharing_ask(app, SHARING_ALL);
         } else if (action->arg == EDIT_SESSION) {
             while (app->visit.trail.n > 1 && app_location(app)->screen != SCREEN_SESSION &&
                    app_location(app)->screen != SCREEN_COURSE) {

@@ -185,6 +185,12 @@ static void view(const struct app *app, struct canvas *canvas)
 }
 
 /* Of a phone number only the key is kept, and that, like a card's, until the period is over. */
+static int32_t count_days_kept(const struct app *app, const struct supply *supply)
+{
+    day_number today = day_of_instant(app->setup.now);
+    return (int32_t)(supply_period(&supply->terms, supply->terms.per, today).last - today + 1);
+}
+
 static void send(struct app *app, const struct supply *supply, bool is_for_other,
                  struct effects *effects)
 {
@@ -195,9 +201,7 @@ static void send(struct app *app, const struct supply *supply, bool is_for_other
     str_copy(intent.hand_out.item, sizeof intent.hand_out.item, supply->article.id);
     str_copy(intent.hand_out.group, sizeof intent.hand_out.group, supply->article.group);
     if (supply->terms.times > 0) {
-        day_number today = day_of_instant(app->setup.now);
-        intent.person.erase_days =
-            (int32_t)(supply_period(&supply->terms, supply->terms.per, today).last - today + 1);
+        intent.person.erase_days = count_days_kept(app, supply);
         str_copy(intent.person.json, sizeof intent.person.json, "{}");
         str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
         rider_sign(app, intent.person.erase_days, &intent.person);
@@ -243,7 +247,9 @@ static void view_phone(const struct app *app, struct canvas *canvas)
     chrome_phone_page(canvas, &(struct phone_page){
                                   is_for_other ? MSG_SUPPLY_THEIR_PHONE : MSG_SUPPLY_PHONE,
                                   is_for_other ? MSG_SUPPLY_FOR_OTHER_LINE : MSG_SUPPLY_PHONE_HINT,
-                                  MSG_SUPPLY_CONSENT, MSG_SUPPLY_GO});
+                                  MSG_SUPPLY_GO,
+                                  {.subject = CONSENT_HAND_OUT,
+                                   .erase_days = count_days_kept(app, supply_of(app))}});
 }
 
 static void key_phone(struct app *app, uint32_t key, struct effects *effects)

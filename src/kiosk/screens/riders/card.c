@@ -12,8 +12,11 @@
 static void view(const struct app *app, struct canvas *canvas)
 {
     (void)app;
-    chrome_phone_page(
-        canvas, &(struct phone_page){MSG_CARD_TITLE, MSG_CARD_HINT, MSG_CARD_CONSENT, MSG_CARD_GO});
+    chrome_phone_page(canvas,
+                      &(struct phone_page){MSG_CARD_TITLE,
+                                           MSG_CARD_HINT,
+                                           MSG_CARD_GO,
+                                           {.subject = CONSENT_CARD, .erase_days = CARD_DAYS}});
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)

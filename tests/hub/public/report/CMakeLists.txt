@@ -7,3 +7,8 @@ foreach(name IN ITEMS Forms Kiosk Browser)
   yizhan_long_tests(${test})
   yizhan_test_seconds(20 ${test})
 endforeach()
+
+add_test(NAME report_consent COMMAND ${Python3_EXECUTABLE} -B test_consent.py ConsentTest
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(report_consent PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(report_consent)

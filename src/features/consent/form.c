@@ -1,0 +1,65 @@
+#include "features/consent/form.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "features/matching/content.h"
+
+struct outside_readers consent_list_readers(const struct catalogue *catalogue,
+                                            const struct outsiders *outsiders,
+                                            const struct request_kind *kind)
+{
+    if (kind == NULL || request_is_discreet(catalogue, kind)) {
+        return (struct outside_readers){.n = 0};
+    }
+    return outsiders->systems;
+}
+
+static bool can_become_offer(const struct catalogue *catalogue, const struct request_kind *kind)
+{
+    const struct matching *matchings = catalogue_matchings(catalogue);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_MATCHING); i++) {
+        for (size_t k = 0; k < matchings[i].forms_len; k++) {
+            if (str_equal(matchings[i].forms[k].request, kind->id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static struct consent_facts describe(enum consent_subject subject,
+                                     const struct outsiders *outsiders,
+                                     const struct contact_policy *policy)
+{
+    return (struct consent_facts){.subject = subject,
+                                  .erase_days = policy->erase_days,
+                                  .providers =
+                                      policy->phone != PHONE_NONE ? outsiders->providers : 0};
+}
+
+struct consent_facts consent_describe_request(const struct catalogue *catalogue,
+                                              const struct outsiders *outsiders,
+                                              const struct request_kind *kind)
+{
+    enum consent_subject subject = can_become_offer(catalogue, kind) ? CONSENT_OFFERING
+                                   : kind->is_confidential           ? CONSENT_CONFIDENTIAL_REQUEST
+                                                                     : CONSENT_REQUEST;
+    struct consent_facts facts = describe(subject, outsiders, &kind->contact);
+    facts.has_readers = consent_list_readers(catalogue, outsiders, kind).n > 0;
+    return facts;
+}
+
+struct consent_facts consent_describe_booking(const struct outsiders *outsiders,
+                                              const struct series *series)
+{
+    enum consent_subject subject = series->is_collected      ? CONSENT_CHILDREN
+                                   : series->is_confidential ? CONSENT_CONFIDENTIAL_BOOKING
+                                                             : CONSENT_BOOKING;
+    return describe(subject, outsiders, &series->contact);
+}
+
+struct consent_facts consent_describe_loan(const struct outsiders *outsiders,
+                                           const struct contact_policy *policy)
+{
+    return describe(CONSENT_LOAN, outsiders, policy);
+}
