@@ -572,9 +572,10 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_23_calls},
     {format_24_drills},
     {format_25_early_steps},
-    {format_26_texts, format_26_consent},
-    {format_26_concern_words},
-    {format_26_households},
+    {format_26_texts},
+    {format_27_concern_words},
+    {format_28_households},
+    {format_29_consent},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -70,11 +70,12 @@ extern const char format_24_drills[];
 extern const char format_25_early_steps[];
 /* The parts of format 26. */
 extern const char format_26_texts[];
-extern const char format_26_consent[];
 /* The parts of format 27. */
-extern const char format_26_concern_words[];
+extern const char format_27_concern_words[];
 /* The parts of format 28. */
-extern const char format_26_households[];
+extern const char format_28_households[];
+/* The parts of format 29. */
+extern const char format_29_consent[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -253,7 +253,7 @@ static void migrate_again(struct store *store)
 {
     db_script(store_db(store),
               "DROP TABLE vault_row; DROP TABLE vault_key; DROP TABLE vault_reader");
-    db_script(store_db(store), format_26_households);
+    db_script(store_db(store), format_28_households);
     CHECK_INT(db_status(store_db(store)), OK);
 }
 

@@ -1,6 +1,6 @@
 #include "core/migrations/migrations.h"
 
-const char format_26_consent[] =
+const char format_29_consent[] =
     /* Hub: features/consent/agreement.h. */
     "CREATE TABLE consent("
     "  op INTEGER NOT NULL PRIMARY KEY, ticket TEXT NOT NULL, reader TEXT NOT NULL,"

@@ -5,7 +5,7 @@
     " WHERE r.op > 0 AND e.box IS NULL)"
 #define FINDINGS " FROM care_entry WHERE result NOT IN('seen', 'phoned') AND person IN" ERASED
 
-const char format_26_households[] =
+const char format_28_households[] =
     /* Kiosk: core/store/vault.h. `op` is 0 except in the copy of an op's body. */
     "CREATE TABLE vault_row("
     "  tbl TEXT NOT NULL, key TEXT NOT NULL, seq INTEGER NOT NULL, op INTEGER NOT NULL,"
