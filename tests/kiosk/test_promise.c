@@ -259,12 +259,13 @@ static void test_ticket(void)
 {
     struct stage *stage = stage_open();
     struct app *app = &stage->world.app;
-    char number[TICKET_SIZE];
+    char number[TICKET_SIZE], token[TOKEN_TEXT_SIZE];
     file_hazard(stage);
     (void)str_copy(number, sizeof number, app->visit.submission.answer.ticket);
+    (void)str_copy(token, sizeof token, app->visit.submission.answer.token);
     CHECK(world_tap(&stage->world, "#result.done"));
     wait_minutes(stage, 150);
-    lookup_scan(app, number, "", &stage->world.effects);
+    lookup_scan(app, number, token, &stage->world.effects);
     CHECK_STR(app_screen_name(app), "ticket");
     CHECK(says(stage, untold) && says(stage, phone));
     /* Nor is it late while nobody could begin. */
@@ -273,7 +274,7 @@ static void test_ticket(void)
     CHECK(!says(stage, untold));
     CHECK(says(stage, "11:00"));
     set_link(stage, LINK_OFFLINE);
-    lookup_scan(app, number, "", &stage->world.effects);
+    lookup_scan(app, number, token, &stage->world.effects);
     CHECK(says(stage, "11:00") && !says(stage, untold));
     stage_close(stage);
 }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/staff/audit.h"
+#include "core/staff/bare_number.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -111,4 +112,4 @@ static const struct op_row ops[] = {
     {OP_REPRINT, BY_KIOSK, "ticket helper", accept_access, add_reprint_event},
     {0},
 };
-const struct mechanism mechanism_access = {.ops = ops, .heard = audit_hear};
+const struct mechanism mechanism_access = {.ops = ops, .vet = bare_number_vet, .heard = audit_hear};

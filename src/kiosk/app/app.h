@@ -513,6 +513,7 @@ struct app_setup {
     enum lang lang;
     const struct catalogue *catalogue; /* NULL until there is one */
     struct store *store;               /* the main thread's, for reading; may be NULL */
+    const struct hub_keys *hub_keys;   /* only where it is its own hub; else NULL */
     struct search *search;             /* the main thread's; NULL: nothing can be looked for */
     const struct text_measure *measure;
     int width_px, height_px;

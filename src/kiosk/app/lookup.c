@@ -46,6 +46,7 @@ static void take_events(const struct ticket_view *view, struct lookup_ticket *ti
         str_copy(event->kind, sizeof event->kind, view->events[i].kind);
         str_copy(event->note, sizeof event->note, view->events[i].note);
         str_copy(event->helper, sizeof event->helper, view->events[i].helper);
+        event->is_sealed = view->events[i].is_sealed;
     }
 }
 
@@ -67,7 +68,8 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
     ticket->agreed_at = view->agreed_at;
     ticket->agreed_until = view->agreed_until;
     str_copy(ticket->door_word, sizeof ticket->door_word,
-             ticket->token[0] != '\0' ? view->door_word : "");
+             ticket->token[0] != '\0' && !view->is_word_sealed ? view->door_word : "");
+    ticket->is_word_sealed = ticket->token[0] != '\0' && view->is_word_sealed;
     ticket->seats = view->seats;
     ticket->rating = view->rating;
     ticket->rank = view->rank;
@@ -90,6 +92,7 @@ static bool take_json(const char *json, const char *number, instant now,
     if (is_read) {
         take_view(&view, now, ticket);
     }
+    arena_wipe(&arena);
     arena_fini(&arena);
     return is_read;
 }
@@ -162,13 +165,13 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     promise_check_ticket(app, ticket);
 }
 
-static bool read_here(struct app *app, struct lookup_ticket *ticket)
+static bool read_here(struct app *app, const struct hub_keys *keys, struct lookup_ticket *ticket)
 {
     struct buf json = {0};
     bool is_here = app->setup.store &&
-                   query_ticket_json(app->setup.store, ticket->number, &json, NULL) &&
+                   query_ticket_opened_json(app->setup.store, keys, ticket->number, &json, NULL) &&
                    take_json(json.data, ticket->number, app->setup.now, ticket);
-    buf_fini(&json);
+    buf_wipe(&json);
     if (is_here) {
         ticket->is_latest = app->link.state == LINK_NONE;
     }
@@ -180,6 +183,18 @@ static bool read_here(struct app *app, struct lookup_ticket *ticket)
         ticket->is_unreached |= was_unreached && !ticket->is_pending;
         tell_taken_back(ticket);
         tell_called_off(app, ticket);
+    }
+    return is_here;
+}
+
+/* The ticket that is looked at, as far as the visitor may see it. */
+static bool read_for_visitor(struct app *app)
+{
+    const struct hub_keys *keys = lookup_has_code(app) ? app->setup.hub_keys : NULL;
+    lookup_take_dates(app, NULL);
+    bool is_here = read_here(app, keys, &app->visit.lookup.ticket);
+    if (is_here) {
+        lookup_restrict(app, NULL);
     }
     return is_here;
 }
@@ -198,7 +213,7 @@ bool lookup_own(struct app *app, const char *number, struct lookup_ticket *out)
 {
     memset(out, 0, sizeof *out);
     str_copy(out->number, sizeof out->number, number);
-    return read_here(app, out);
+    return read_here(app, NULL, out);
 }
 
 static enum token_proof check_token(struct app *app, const char *number, const char *token,
@@ -239,8 +254,8 @@ static void ask_hub(struct app *app, struct effects *effects)
         return;
     }
     (void)snprintf(lookup->question, sizeof lookup->question,
-                   "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"}", lookup->ticket.number,
-                   lookup->ticket.token);
+                   "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"}",
+                   lookup->ticket.number, lookup->ticket.token, lookup_staff(app));
     send_question(app, LOOKUP_BY_TICKET, effects);
 }
 
@@ -271,14 +286,13 @@ static void open_ticket(struct app *app, const char *number, const char *token,
     if (check == PROOF_GENUINE) {
         read_shown(app, ticket);
     }
-    if (read_here(app, ticket)) {
+    if (read_for_visitor(app)) {
         lookup->state = LOOKUP_FOUND;
     } else if (check == PROOF_GENUINE) {
         lookup->state = LOOKUP_PROVEN_ONLY;
     } else {
         lookup->state = token[0] != '\0' ? LOOKUP_UNVERIFIED : LOOKUP_UNKNOWN;
     }
-    lookup_take_dates(app, NULL);
     ask_hub(app, effects);
 }
 
@@ -353,11 +367,11 @@ void lookup_scan(struct app *app, const char *number, const char *token, struct 
 void lookup_refresh(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
-    if (app_location(app)->screen != SCREEN_TICKET && app_location(app)->screen != SCREEN_NAMED) {
+    enum screen_id screen = app_location(app)->screen;
+    if ((screen != SCREEN_TICKET && screen != SCREEN_NAMED) || lookup->state == LOOKUP_FORGED) {
         return;
     }
-    lookup_take_dates(app, NULL);
-    if (read_here(app, &lookup->ticket)) {
+    if (read_for_visitor(app)) {
         lookup->state = LOOKUP_FOUND;
     } else if (app->link.state != LINK_ONLINE) {
         lookup->ticket.is_latest = false;
@@ -505,28 +519,6 @@ void lookup_phone(struct app *app, struct effects *effects)
     send_question(app, LOOKUP_BY_PHONE, effects);
 }
 
-static void take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
-{
-    size_t i;
-    json_t *row;
-    json_array_foreach(tickets, i, row)
-    {
-        if (lookup->found_n == LOOKUP_FOUND_MAX) {
-            lookup->found_more++;
-            continue;
-        }
-        struct lookup_found *found = &lookup->found[lookup->found_n++];
-        const char *kind = json_string_value(json_object_get(row, "kind"));
-        const char *programme = json_string_value(json_object_get(row, "programme"));
-        found->kind = str_equal(kind ? kind : "", "request") ? TICKET_REQUEST : TICKET_BOOKING;
-        str_copy(found->programme, sizeof found->programme, programme ? programme : "");
-        lookup_take_title(json_object_get(row, "title"), &found->title);
-        found->at = json_integer_value(json_object_get(row, "at"));
-        found->was_at = json_integer_value(json_object_get(row, "was_at"));
-        found->is_called_off = is_called_off;
-    }
-}
-
 /* ---- answers ---- */
 
 static void ticket_answered(struct lookup *lookup, instant now, const json_t *answer)
@@ -542,7 +534,7 @@ static void ticket_answered(struct lookup *lookup, instant now, const json_t *an
             lookup->ticket.is_latest = true;
             lookup_take_title(json_object_get(answer, "title"), &lookup->ticket.title);
         }
-        free(json);
+        xfree_wiped(json, json ? strlen(json) : 0);
         json = json_dumps(json_object_get(answer, "shown"), JSON_COMPACT);
         if (json) {
             str_copy(lookup->ticket.shown, sizeof lookup->ticket.shown, json);
@@ -570,8 +562,8 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     if (lookup->by == LOOKUP_BY_PHONE) {
         json_t *tickets = json_object_get(answer, "tickets");
         lookup->state = json_is_array(tickets) ? LOOKUP_FOUND : LOOKUP_FAILED;
-        take_found(lookup, json_object_get(answer, "called_off"), true);
-        take_found(lookup, tickets, false);
+        lookup_take_found(lookup, json_object_get(answer, "called_off"), true);
+        lookup_take_found(lookup, tickets, false);
         wipe_memory(lookup->phone, sizeof lookup->phone);
         if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
             app_go(app, SCREEN_TICKET_LIST, "");
@@ -582,6 +574,9 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         lookup_take_dates(app, json_object_get(answer, "dates"));
         ticket_answered(lookup, app->setup.now, answer);
         promise_check_ticket(app, &lookup->ticket);
+        if (json_is_object(json_object_get(answer, "ticket"))) {
+            lookup_restrict(app, answer);
+        }
         lookup->ticket.is_unreached |=
             json_is_true(json_object_get(answer, "unreached")) && !lookup->ticket.is_taken_back;
     } else {

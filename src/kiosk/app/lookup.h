@@ -42,6 +42,7 @@ struct lookup_event {
     char kind[LOOKUP_WORD_SIZE];
     char note[LOOKUP_NOTE_SIZE];
     char helper[MEMBER_NAME_SIZE];
+    bool is_sealed; /* Its note cannot be opened here. */
 };
 
 /* What the hub calls a programme of another station. */
@@ -49,7 +50,7 @@ struct lookup_title {
     char zh[LOOKUP_TITLE_SIZE], en[LOOKUP_TITLE_SIZE];
 };
 
-/* A ticket as far as this terminal may show it; never anything personal. */
+/* A ticket as far as this terminal may show it. Only the replies to a scanned slip are personal. */
 struct lookup_ticket {
     char number[TICKET_SIZE];
     char token[TOKEN_TEXT_SIZE]; /* "": the number alone has to do */
@@ -77,6 +78,9 @@ struct lookup_ticket {
     bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
     bool is_unreached;            /* the hub has it, but no staff can learn of it in time */
     bool is_latest;               /* the hub said so just now, or that it knows no more either */
+    bool is_word_sealed;          /* the password cannot be opened here */
+    bool is_state_only;           /* it was found by a number that shows no details */
+    bool needs_code;              /* … and that allows no move (core/staff/bare_number.h) */
     char shown[INTENT_SHOWN_MAX]; /* a request's open answers, for who holds the slip; or "" */
     struct lookup_event events[LOOKUP_EVENTS_MAX];
     int events_n;
@@ -110,7 +114,7 @@ struct lookup {
     bool is_late;   /* something changed since it was asked: its answer may be of before */
     int64_t ask_id; /* of the question asked last: what answers another one is not for it */
     enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
-    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + 64];
+    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 80];
     char number[TICKET_SIZE]; /* as typed so far */
     bool is_short_unknown;    /* the short one that was typed last led nowhere */
     char phone[PHONE_SIZE];   /* as typed so far */
@@ -140,6 +144,16 @@ void lookup_take_title(const struct json_t *object, struct lookup_title *title);
  */
 void lookup_take_dates(struct app *app, const struct json_t *dates);
 void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
+void lookup_take_found(struct lookup *lookup, const struct json_t *tickets, bool is_called_off);
+
+/* lookup_bare.c */
+/* Whether the ticket that is looked at was found by the code on its slip. */
+bool lookup_has_code(const struct app *app);
+/* The id of the member who is signed in, or "". */
+const char *lookup_staff(const struct app *app);
+/* Takes from the ticket that is looked at what its bare number does not show. `answer` is the
+ * hub's, or NULL if the ticket was read here. */
+void lookup_restrict(struct app *app, const struct json_t *answer);
 
 struct catalogue;
 struct text;

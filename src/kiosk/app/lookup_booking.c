@@ -63,6 +63,28 @@ void lookup_take_advice(struct lookup *lookup, const json_t *answer)
     str_copy(advice->phone, sizeof advice->phone, row_text(answer, "phone"));
 }
 
+void lookup_take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
+{
+    size_t i;
+    json_t *row;
+    json_array_foreach(tickets, i, row)
+    {
+        if (lookup->found_n == LOOKUP_FOUND_MAX) {
+            lookup->found_more++;
+            continue;
+        }
+        struct lookup_found *found = &lookup->found[lookup->found_n++];
+        const char *kind = json_string_value(json_object_get(row, "kind"));
+        const char *programme = json_string_value(json_object_get(row, "programme"));
+        found->kind = str_equal(kind ? kind : "", "request") ? TICKET_REQUEST : TICKET_BOOKING;
+        str_copy(found->programme, sizeof found->programme, programme ? programme : "");
+        lookup_take_title(json_object_get(row, "title"), &found->title);
+        found->at = json_integer_value(json_object_get(row, "at"));
+        found->was_at = json_integer_value(json_object_get(row, "was_at"));
+        found->is_called_off = is_called_off;
+    }
+}
+
 void lookup_put_question(const struct app *app, const unsigned char contact[HASH_SIZE],
                          struct buf *out)
 {

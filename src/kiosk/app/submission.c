@@ -59,6 +59,15 @@ bool submission_warning(const struct app *app, struct draft_warning *out)
     return out->option && !text_is_empty(out->option->warning);
 }
 
+/* The kiosk then cannot print an order slip for the ticket, and the hub sends one. */
+static bool knows_only_state(struct app *app, const char *number)
+{
+    const struct lookup_ticket *shown = &app->visit.lookup.ticket;
+    struct lookup_ticket own;
+    return shown->is_state_only && str_equal(shown->number, number) &&
+           !lookup_own(app, number, &own);
+}
+
 void app_send(struct app *app, const struct intent *intent, struct effects *effects)
 {
     struct submission *submission = &app->visit.submission;
@@ -76,7 +85,8 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     }
     submission->intent = *intent;
     submission->intent.id = app_number(app);
-    submission->intent.is_on_paper = app->desk.is_in_reach;
+    submission->intent.is_on_paper =
+        app->desk.is_in_reach && !knows_only_state(app, intent_ticket(intent));
     const struct clerk *clerk = &app->visit.staff.clerk;
     (void)str_copy(submission->intent.helper, sizeof submission->intent.helper,
                    clerk_is_in(clerk) ? clerk->member.id : app->visit.helper);

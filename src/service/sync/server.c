@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/domain/number.h"
 #include "core/fleet/vitals.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
@@ -15,7 +14,6 @@
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
 #include "features/updates/offers.h"
-#include "service/public/ticket.h"
 #include "service/staff_api/day.h"
 #include "service/staff_api/rider.h"
 #include "service/sync/server_private.h"
@@ -222,58 +220,6 @@ out:
 
 /* ---- ask ---- */
 
-/* A kiosk cannot judge this for a request that came from a phone or from another station. */
-static void put_unreached(struct handling *h, const char *number, struct buf *out)
-{
-    struct public_ticket ticket;
-    public_ticket_find(h->server->store, h->arena, number, "", server_now(h), &ticket);
-    if (ticket.phone_to_call != NULL) {
-        buf_puts(out, ",\"unreached\":true");
-    }
-}
-
-static void ask_ticket(struct handling *h, struct buf *out)
-{
-    char number[TICKET_SIZE];
-    const char *text = wire_text(h->body, "ticket");
-    struct buf token = {0};
-    buf_puts(&token, "{\"ticket\":");
-    buf_put_json(&token, text);
-    buf_puts(&token, ",\"token\":");
-    buf_put_json(&token, wire_text(h->body, "token"));
-    buf_putc(&token, '}');
-    enum token_proof proof = server_prove(h, token.data);
-    buf_fini(&token);
-    buf_puts(out, "{\"ticket\":");
-    size_t start = out->len;
-    struct ticket_view view;
-    if (proof == PROOF_FORGED || !number_parse(text, number) ||
-        !query_ticket_json(h->server->store, number, out, NULL)) {
-        buf_puts(out, "null");
-    } else if (ticket_view_parse(out->data + start, h->arena, &view) != OK) {
-        out->len = start;
-        buf_puts(out, "null");
-    } else {
-        buf_puts(out, ",\"title\":");
-        query_title_json(h->server->store, view.programme, view.is_request, out);
-        if (view.is_request) {
-            put_unreached(h, number, out);
-        }
-        if (proof == PROOF_GENUINE && view.is_request) {
-            struct store *store = h->server->store;
-            buf_puts(out, ",\"shown\":");
-            if (!query_asked_json(store, store_catalogue(store), number, out)) {
-                buf_puts(out, "null");
-            }
-        }
-    }
-    if (proof != PROOF_FORGED && number_parse(text, number)) {
-        buf_puts(out, ",\"dates\":");
-        query_dates_json(h->server->store, number, out);
-    }
-    buf_printf(out, ",\"forged\":%s}", proof == PROOF_FORGED ? "true" : "false");
-}
-
 /* Those that come with bookings use up none of the others. */
 static bool ask_is_allowed(struct handling *h, bool is_of_booking)
 {
@@ -302,7 +248,7 @@ static void handle_ask(struct handling *h)
     unsigned char contact[HASH_SIZE];
     const char *ask = wire_text(h->body, "ask");
     if (str_equal(ask, "ticket")) {
-        ask_ticket(h, &out);
+        server_ask_ticket(h, &out);
         server_answer(h, 200, &out);
     } else if (h->proof->is_unreadable) {
         server_answer_error(h, 503, "store");
@@ -348,7 +294,7 @@ static void handle_ask(struct handling *h)
     } else {
         server_answer_error(h, 400, "malformed");
     }
-    buf_fini(&out);
+    buf_wipe(&out);
 }
 
 /* ---- one request ---- */

@@ -1,4 +1,5 @@
-/* The feed as an older kiosk gets it: content without the keys that it does not know. */
+/* The feed as an older kiosk gets it: content without the keys that it does not know, and requests
+ * without what it would show to anybody who types their number. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,6 +7,7 @@
 #include "core/content/diff/later_keys.h"
 #include "core/content/load/objects.h"
 #include "core/fleet/vitals.h"
+#include "core/i18n/text.h"
 #include "service/sync/server_private.h"
 
 /* Of the releases that do not count their keys, only 78d5200c takes remote commands. It says so in
@@ -54,15 +56,42 @@ static bool reduce_row(struct arena *arena, json_t *row, size_t known)
     return has_changed;
 }
 
+/* The kiosk still gets these when a slip is scanned, in the answer to the question `ticket`. */
+static bool withhold_replies(json_t *row)
+{
+    json_t *ticket = json_object_get(row, "b");
+    if (!str_equal(wire_text(row, "t"), "ticket") ||
+        !str_equal(wire_text(ticket, "kind"), "request")) {
+        return false;
+    }
+    json_object_del(ticket, "agreed_at");
+    json_object_del(ticket, "agreed_until");
+    json_object_del(ticket, "door_word");
+    json_t *events = json_object_get(ticket, "events");
+    for (size_t i = 0; i < json_array_size(events); i++) {
+        json_t *event = json_array_get(events, i);
+        if (wire_text(event, "note")[0] != '\0') {
+            bool is_hers = str_equal(wire_text(event, "kind"), op_kind_word(OP_REOPEN));
+            const char *note = is_hers ? "" : text_get(LANG_ZH, MSG_SLIP_CODE_REPLY_WAITS);
+            json_object_set_new(event, "note", json_string(note));
+        }
+    }
+    return true;
+}
+
 void server_older_reduce_rows(struct handling *h, struct buf *rows, size_t known)
 {
-    if (known >= later_keys_count() || rows->len == 0) {
+    /* No release that shows replies to a typed number counts its keys. */
+    bool shows_all = wire_int(h->body, "content_keys", -1) < 0;
+    if ((known >= later_keys_count() && !shows_all) || rows->len == 0) {
         return;
     }
     bool has_changed = false;
     json_t *list = json_loads(arena_printf(h->arena, "[%s]", rows->data), 0, NULL);
     for (size_t i = 0; i < json_array_size(list); i++) {
-        has_changed = reduce_row(h->arena, json_array_get(list, i), known) || has_changed;
+        json_t *row = json_array_get(list, i);
+        has_changed =
+            reduce_row(h->arena, row, known) || (shows_all && withhold_replies(row)) || has_changed;
     }
     if (has_changed) {
         char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);

@@ -26,6 +26,8 @@ struct link_session {
     instant ask_window_at;
     int asks, booking_asks;
     bool is_noted; /* whether the kiosk seals its rows */
+    char scanned[TICKET_SIZE]; /* the last slip whose code this kiosk has shown */
+    instant scanned_at;
 };
 
 struct sync_server {
@@ -88,6 +90,9 @@ void server_lock_release(const struct sync_server *server);
 /* server_desk.c */
 void server_ask_desk(struct handling *h, struct buf *out);
 void server_ask_copy(struct handling *h, struct buf *out);
+
+/* server_ticket.c */
+void server_ask_ticket(struct handling *h, struct buf *out);
 
 /* server_full_disk.c */
 bool server_must_defer_ops(struct handling *h);

@@ -294,7 +294,7 @@ static void set_link(struct player *player, const char *word)
         player->world->app.setup.data_state = word[0] == 'r' ? DATA_REPAIRED : DATA_NEEDS_RESTORE;
         news = (struct link_news){.is_enrolled = true, .pending = word[0] == 'r' ? 3 : 0};
     }
-    player->world->app.setup.is_alone = news.state == LINK_NONE;
+    world_set_alone(player->world, news.state == LINK_NONE);
     world_event(player->world, (struct event){.kind = EVENT_LINK, .link = news});
 }
 
@@ -501,6 +501,7 @@ static const struct {
     {"hire", hire},
     {"hub", player_escalate},
     {"resident", player_resident},
+    {"reply", player_reply},
     {"size", play_size},
     {"printer", set_printer},
     {"order", show_order},

@@ -35,6 +35,7 @@
  *   hire ROLE NAME [GRID…]   somebody of staff
  *   resident ESTATE BUILDING DOOR NAME PHONE [born=1941-03] [sex=f] [CLASS…]
  *                   is in the register (features/residents/people.h)
+ *   reply TEXT      staff at the hub type this reply to the request of the last result
  *   desk WORD       answer, close: what the desk does about the last call
  *   hub WORD        what the hub or staff do about an alarm (world_escalate)
  *   hub reader NAME   a system gets a key for personal data, or loses the one that it has

@@ -23,6 +23,7 @@ void player_note(struct player *player, const char *cause);
 
 /* Of player_people.c. */
 void player_resident(struct player *player, const char *text);
+void player_reply(struct player *player, const char *text);
 void player_escalate(struct player *player, const char *word);
 
 /* Of player.c: ends the program, with the page and the script's line. */

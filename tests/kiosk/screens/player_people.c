@@ -1,11 +1,14 @@
 /* The commands of player.h that fill the register, or act for people elsewhere. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
+#include "core/staff/envelope.h"
+#include "core/store/submit.h"
 #include "features/api_keys/api_key.h"
 #include "features/notifications/channel.h"
 #include "features/residents/details.h"
@@ -112,6 +115,28 @@ static bool add_provider(struct world *world)
         channel_add(world->store, &setup, &verdict) == OK && verdict.code == VERDICT_ACCEPTED;
     world_event(world, (struct event){.kind = EVENT_DATA});
     return is_done;
+}
+
+void player_reply(struct player *player, const char *text)
+{
+    struct world *world = player->world;
+    struct apply_context context = {.arrived_at = world->now, .by_staff = true};
+    struct envelope envelope;
+    struct verdict verdict;
+    struct buf body = {0};
+    unsigned char *box = NULL;
+    buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"operator\",\"note\":", player->number);
+    buf_put_json(&body, text);
+    buf_putc(&body, '}');
+    if (envelope_seal_texts(world->store, &world->env, OP_REPLY, &body, &box, &envelope) != OK ||
+        store_submit(world->store, OP_REPLY, body.data, box != NULL ? &envelope : NULL, &context,
+                     NULL, &verdict) != OK ||
+        verdict.code != VERDICT_ACCEPTED) {
+        player_fail(player, "the hub does not take the reply", text);
+    }
+    free(box);
+    buf_fini(&body);
+    world_event(world, (struct event){.kind = EVENT_DATA});
 }
 
 void player_escalate(struct player *player, const char *word)

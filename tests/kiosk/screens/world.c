@@ -200,6 +200,7 @@ void world_open(struct world *world, const char *content_dir, const struct text_
         .measure = measure,
         .width_px = width_px,
         .height_px = height_px,
+        .hub_keys = &world->hub_keys,
         .is_alone = true,
         .can_speak = true,
         .at_ms = world->mono_ms,

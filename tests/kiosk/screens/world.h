@@ -118,4 +118,7 @@ const char *world_focus(struct world *world);
 /* As widths are measured here: an em a wide character, half of one a narrow one. */
 extern const struct text_measure world_measure;
 
+/* Only a kiosk that is its own hub has the hub's keys. */
+void world_set_alone(struct world *world, bool is_alone);
+
 #endif

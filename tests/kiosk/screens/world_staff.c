@@ -101,3 +101,9 @@ void world_follow_content(struct world *world)
         world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = catalogue});
     }
 }
+
+void world_set_alone(struct world *world, bool is_alone)
+{
+    world->app.setup.is_alone = is_alone;
+    world->app.setup.hub_keys = is_alone ? &world->hub_keys : NULL;
+}

@@ -1,10 +1,12 @@
 /* A hub serves kiosks of every release. The messages here are written out as release 6ec1134 wrote
  * them, so that they do not follow a change of today's kiosk. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/str.h"
 #include "core/crypto/session.h"
+#include "core/domain/number.h"
 #include "core/store/fleet.h"
 #include "service/sync/wire.h"
 #include "support/check.h"
@@ -156,6 +158,38 @@ static void test_a_kiosk_gets_the_keys_that_it_knows(struct old_kiosk *kiosk)
     json_decref(answer);
 }
 
+static bool mentions(json_t *answer, const char *text)
+{
+    char *all = json_dumps(answer, JSON_COMPACT);
+    bool is_there = strstr(all, text) != NULL;
+    free(all);
+    json_decref(answer);
+    return is_there;
+}
+
+/* Those kiosks show what they hold to anybody who types the number. */
+static void test_a_release_gets_no_replies_in_its_feed(struct old_kiosk *kiosk)
+{
+    struct store *hub = kiosk->hub->store;
+    const struct env *env = &kiosk->hub->env;
+    char ticket[TICKET_SIZE], more[200];
+    number_make(NUMBER_OF_HUB, 5, ticket);
+    (void)snprintf(more, sizeof more,
+                   ",\"request\":\"hazard\",\"urgency\":\"urgent\",\"kiosk\":\"%s\"", kiosk->id);
+    CHECK_INT(world_do(hub, env, OP_FILE, ticket, more, PROOF_NONE).code, VERDICT_ACCEPTED);
+    (void)snprintf(more, sizeof more,
+                   ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"lotus\"",
+                   (long long)TEST_NOW + HOUR_S, (long long)TEST_NOW + 2 * HOUR_S);
+    world_do(hub, env, OP_TAKE, ticket, ",\"by\":\"li\",\"note\":\"police\"", PROOF_NONE);
+    world_do(hub, env, OP_AGREE, ticket, more, PROOF_NONE);
+    CHECK(mentions(sync_with(kiosk, NULL, ""), "\"state\":\"taken\""));
+    static const char *const withheld[] = {"police", "agreed_at", "door_word"};
+    for (size_t i = 0; i < sizeof withheld / sizeof withheld[0]; i++) {
+        CHECK(mentions(sync_with(kiosk, NULL, ",\"content_keys\":9999"), withheld[i]));
+        CHECK(!mentions(sync_with(kiosk, NULL, ""), withheld[i]));
+    }
+}
+
 static void test_unknown_version_is_refused(struct old_kiosk *kiosk)
 {
     json_t *answer = say_hello(kiosk, WIRE_VERSION + 1, 400);
@@ -176,6 +210,7 @@ int main(void)
               OK);
     test_first_release_is_served(&kiosk);
     test_a_kiosk_gets_the_keys_that_it_knows(&kiosk);
+    test_a_release_gets_no_replies_in_its_feed(&kiosk);
     test_unknown_version_is_refused(&kiosk);
     world_stop(&world);
     return check_done();

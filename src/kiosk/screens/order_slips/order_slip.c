@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
@@ -67,7 +68,7 @@ static void begin_request(const struct canvas *canvas, const char *id, struct or
     const struct request_kind *kind = catalogue_find_request(canvas->app->setup.catalogue, id);
     struct slip_data *out = &order->slip;
     size_t n = 0;
-    order->is_bare = !kind || kind->is_confidential;
+    order->is_bare = !kind || request_is_discreet(canvas->app->setup.catalogue, kind);
     if (order->is_bare) {
         return;
     }
@@ -203,7 +204,7 @@ static bool is_confidential(const struct catalogue *catalogue, const struct look
     const struct request_kind *kind = catalogue_find_request(catalogue, ticket->programme);
     const struct series *series = catalogue_find_bookable(catalogue, ticket->programme);
     if (ticket->kind == TICKET_REQUEST) {
-        return !kind || kind->is_confidential;
+        return !kind || request_is_discreet(catalogue, kind);
     }
     return !series || series->is_confidential;
 }
@@ -326,7 +327,7 @@ bool order_slip_finish(struct app *app, const struct kiosk_keys *keys,
     } else {
         read_ticket(app, order->ref, &ticket);
         /* A booking's word for it is the same. */
-        if (str_equal(ticket.state, request_state_word(REQUEST_REFUSED)) ||
+        if (ticket.is_state_only || str_equal(ticket.state, request_state_word(REQUEST_REFUSED)) ||
             (answer && answer->verdict.code == VERDICT_REFUSED)) {
             return false;
         }

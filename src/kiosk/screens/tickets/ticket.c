@@ -12,7 +12,7 @@
 #include "kiosk/screens/tickets/ticket_slip.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
 
-/* One ticket: its state, what happened to it, and what its holder may do now. Nothing personal. */
+/* One ticket: its state, what happened to it, and what its holder may do now. */
 
 enum { RATING_MOST = 5 };
 
@@ -24,6 +24,10 @@ static const struct lookup_ticket *ticket_of(const struct app *app)
 static struct text title_of(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
+    if (ticket->is_state_only) {
+        return (struct text){text_get(LANG_ZH, MSG_SLIP_CODE_TITLE),
+                             text_get(LANG_EN, MSG_SLIP_CODE_TITLE)};
+    }
     return lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
 }
 
@@ -73,7 +77,7 @@ static bool may_cancel(const struct app *app)
     if (is_unseen(app)) {
         return ticket->kind == TICKET_BOOKING && may_take_back_ahead(app);
     }
-    if (ticket->kind != TICKET_BOOKING || ticket->is_pending || state < 0) {
+    if (ticket->kind != TICKET_BOOKING || ticket->needs_code || ticket->is_pending || state < 0) {
         return false;
     }
     struct booking_move_facts facts = facts_of_booking(ticket, state);
@@ -99,7 +103,7 @@ static bool may_move(const struct app *app, enum op_kind kind)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
     int state = request_state_parse(ticket->state);
-    if (kind == OP_WITHDRAW && ticket->is_joined) {
+    if (ticket->needs_code || (kind == OP_WITHDRAW && ticket->is_joined)) {
         return false;
     }
     if (is_unseen(app)) {
@@ -290,6 +294,9 @@ static void body_found(const struct canvas *canvas, struct column *column)
         put_move(canvas, column);
     }
     put_changed(canvas, column);
+    if (ticket->is_state_only && sure_of(app) == SURE_NO) {
+        ticket_put_state_only(canvas, column);
+    }
     if (sure_of(app) == SURE_NO) {
         ticket_slip_put_news(canvas, column);
     }
@@ -303,7 +310,9 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (!has_moved(app)) {
         asked_put_joined(canvas, column);
     }
-    ticket_put_steps(canvas, column);
+    if (!ticket->is_state_only) {
+        ticket_put_steps(canvas, column);
+    }
     put_rating(canvas, column);
     if (sure_of(app) == SURE_NO) {
         ticket_slip_put_again(canvas, column);

@@ -28,8 +28,8 @@ static bool is_of_use(const struct app *app)
 
 static bool is_possible(const struct app *app)
 {
-    return app->visit.lookup.state == LOOKUP_FOUND && is_of_use(app) &&
-           app->printer != PRINTER_NONE;
+    return app->visit.lookup.state == LOOKUP_FOUND && !ticket_of(app)->is_state_only &&
+           is_of_use(app) && app->printer != PRINTER_NONE;
 }
 
 bool ticket_slip_is_by_staff(const struct app *app)

@@ -1,5 +1,6 @@
 /* 再打一张: another slip of the ticket that is looked at, as it stands now. Its code is the old
- * one's; who has typed the number gets the number alone, and who has neither gets one from staff.
+ * one's; who has typed a booking's number gets the number alone, and anybody else gets one from
+ * staff.
  */
 #ifndef KIOSK_SCREENS_TICKETS_TICKET_SLIP_H
 #define KIOSK_SCREENS_TICKETS_TICKET_SLIP_H

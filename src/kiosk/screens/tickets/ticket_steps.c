@@ -144,6 +144,20 @@ struct tag ticket_tag(const struct canvas *canvas)
     return tag_without_mark(canvas);
 }
 
+void ticket_put_state_only(const struct canvas *canvas, struct column *column)
+{
+    struct banner how = {
+        TONE_BLUE, "scan",
+        T(canvas, ticket_of(canvas)->needs_code ? MSG_SLIP_CODE_TO_ACT : MSG_SLIP_CODE_TO_READ),
+        T(canvas, clerk_is_in(&canvas->app->visit.staff.clerk) ? MSG_SLIP_CODE_NOT_YOURS
+                                                               : MSG_TICKETS_LOST)};
+    column_figure(column, &(struct readout){.icon = "ticket",
+                                            .label = T(canvas, MSG_REQUESTS_STATE),
+                                            .value = state_words(canvas),
+                                            .type = TYPE_TITLE});
+    column_banner(column, &how);
+}
+
 /* What the mark says, for the step that is open. */
 static const char *mark_words(const struct canvas *canvas)
 {
@@ -330,8 +344,9 @@ static void put_agreed(const struct canvas *canvas, struct column *column)
                                                                   ticket->agreed_until)),
                                   .type = TYPE_TITLE});
     if (ticket->door_word[0] == '\0') {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "key", T(canvas, MSG_TICKET_DOOR_WORD_SCAN), NULL});
+        enum msg how =
+            ticket->is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
+        column_banner(column, &(struct banner){TONE_BLUE, "key", T(canvas, how), NULL});
         return;
     }
     column_figure(column, &(struct readout){
@@ -401,6 +416,9 @@ static const char *event_words(const struct canvas *canvas, const char *kind)
 static const char *event_note(const struct canvas *canvas, const struct lookup_event *event)
 {
     instant was_at;
+    if (event->is_sealed) {
+        return T(canvas, MSG_SLIP_CODE_REPLY_WAITS);
+    }
     bool is_rebook = str_equal(event->kind, op_kind_word(OP_REBOOK));
     return (is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)
                ? TF(canvas, MSG_TICKET_WAS_AT, moment_words(canvas, was_at))

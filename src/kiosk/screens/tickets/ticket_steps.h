@@ -1,6 +1,5 @@
 /* The page of one ticket, from what is known of it: its state as a tag, what it promises, what
- * happened to it and what comes. Nothing personal; of what is confidential no more than its neutral
- * name. */
+ * happened to it and what comes. Of what is confidential it has only the neutral name. */
 #ifndef KIOSK_SCREENS_TICKETS_TICKET_STEPS_H
 #define KIOSK_SCREENS_TICKETS_TICKET_STEPS_H
 
@@ -10,6 +9,8 @@
 bool ticket_is_open(const struct lookup_ticket *ticket);
 /* Its state in a word; a request that is open carries its mark. */
 struct tag ticket_tag(const struct canvas *canvas);
+/* For a ticket that shows only its state: that state, and how to see more. */
+void ticket_put_state_only(const struct canvas *canvas, struct column *column);
 /* Until when it is promised, or when it begins; when it is done, whether that was in time. */
 void ticket_put_promise(const struct canvas *canvas, struct column *column);
 /* What happened, where it stands, and what comes next as far as that is certain. */

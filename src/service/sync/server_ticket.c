@@ -1,0 +1,155 @@
+/* The question `ticket`. The answer has only what the slip's code or the bare number allows
+ * (core/staff/bare_number.h), because an older kiosk shows all that it gets. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/i18n/text.h"
+#include "core/staff/bare_number.h"
+#include "core/store/body.h"
+#include "service/public/ticket.h"
+#include "service/staff_api/token.h"
+#include "service/sync/server_private.h"
+
+enum { SCAN_HOLDS_S = 15 * MINUTE_S };
+
+static instant now_of(const struct handling *h)
+{
+    return h->server->env->wall(h->server->env->ctx);
+}
+
+/* After a scan, a kiosk asks for the slip's other dates by their numbers, which are not printed. */
+static bool is_date_of_scanned_slip(struct handling *h, const char *number)
+{
+    const struct link_session *session = h->session;
+    struct slip_date dates[BOOKING_DATES_MAX];
+    instant age = now_of(h) - session->scanned_at;
+    bool is_recent = age >= 0 && age < SCAN_HOLDS_S && !str_equal(session->scanned, number);
+    size_t n = is_recent ? query_dates(h->server->store, session->scanned, dates) : 0;
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(dates[i].ticket, number)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A kiosk tells by `ends_at` whether a booking is over, so it gets a time on the same side of now.
+ */
+static void put_state(struct handling *h, const struct ticket_view *view, struct buf *out)
+{
+    instant now = now_of(h);
+    buf_printf(out, "{\"kind\":\"%s\"", view->is_request ? "request" : "booking");
+    put_text(out, "ticket", view->ticket);
+    put_text(out, "state", view->state);
+    put_int(out, "created_at", view->created_at);
+    put_int(out, "rating", view->rating);
+    if (!view->is_request) {
+        put_int(out, "ends_at", view->ends_at > now ? now + DAY_S : view->created_at);
+    }
+    buf_puts(out, ",\"events\":[]},\"title\":{\"zh\":");
+    buf_put_json(out, text_get(LANG_ZH, MSG_SLIP_CODE_TITLE));
+    put_text(out, "en", text_get(LANG_EN, MSG_SLIP_CODE_TITLE));
+    buf_putc(out, '}');
+}
+
+static void put_without_password(const char *ticket, struct buf *out)
+{
+    json_t *object = json_loads(ticket, 0, NULL);
+    json_object_del(object, "door_word");
+    json_object_del(object, "is_word_sealed");
+    char *text = json_dumps(object, JSON_COMPACT);
+    buf_puts(out, text != NULL ? text : "null");
+    free(text);
+    json_decref(object);
+}
+
+/* A kiosk cannot judge this for a request that came from a phone or from another station. */
+static void put_unreached(struct handling *h, const char *number, struct buf *out)
+{
+    struct public_ticket ticket;
+    public_ticket_find(h->server->store, h->arena, number, "", now_of(h), &ticket);
+    if (ticket.phone_to_call != NULL) {
+        buf_puts(out, ",\"unreached\":true");
+    }
+}
+
+static void put_ticket(struct handling *h, const char *number, bool has_code,
+                       struct number_rights rights, struct buf *out)
+{
+    struct store *store = h->server->store;
+    struct arena arena = {0};
+    struct buf json = {0};
+    struct ticket_view view;
+    if (!query_ticket_opened_json(store, has_code ? h->server->keys : NULL, number, &json, NULL) ||
+        ticket_view_parse(json.data, &arena, &view) != OK) {
+        buf_puts(out, "null");
+        goto out;
+    }
+    if (rights.shows_details) {
+        if (has_code) {
+            buf_puts(out, json.data);
+        } else {
+            put_without_password(json.data, out);
+        }
+        buf_puts(out, ",\"title\":");
+        query_title_json(store, view.programme, view.is_request, out);
+    } else {
+        put_state(h, &view, out);
+    }
+    buf_printf(out, ",\"details\":%s,\"may_move\":%s", rights.shows_details ? "true" : "false",
+               rights.may_move ? "true" : "false");
+    if (view.is_request) {
+        put_unreached(h, number, out);
+    }
+    if (has_code && view.is_request) {
+        buf_puts(out, ",\"shown\":");
+        if (!query_asked_json(store, store_catalogue(store), number, out)) {
+            buf_puts(out, "null");
+        }
+    }
+out:
+    buf_wipe(&json);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void server_ask_ticket(struct handling *h, struct buf *out)
+{
+    char number[TICKET_SIZE];
+    struct ticket said;
+    const char *token = wire_text(h->body, "token");
+    bool is_number = number_parse(wire_text(h->body, "ticket"), number);
+    enum token_proof proof = token[0] == '\0' ? PROOF_NONE
+                             : is_number      ? token_check(h->server->store, number, token, &said)
+                                              : PROOF_FORGED;
+    if (proof == PROOF_FORGED || !is_number) {
+        buf_printf(out, "{\"ticket\":null,\"forged\":%s}",
+                   proof == PROOF_FORGED ? "true" : "false");
+        return;
+    }
+    bool has_code = proof == PROOF_GENUINE;
+    struct number_rights rights = {.shows_details = true, .may_move = true};
+    if (has_code) {
+        (void)str_copy(h->session->scanned, sizeof h->session->scanned, number);
+        h->session->scanned_at = now_of(h);
+    } else if (!is_date_of_scanned_slip(h, number) &&
+               !bare_number_find_rights(h->server->store, number, wire_text(h->body, "staff"),
+                                        &rights)) {
+        /* The first date of a slip was refused, so the next one decides. */
+        struct slip_date dates[BOOKING_DATES_MAX];
+        rights.shows_details = query_dates(h->server->store, number, dates) > 0 &&
+                               bare_number_find_rights(h->server->store, dates[0].ticket,
+                                                       wire_text(h->body, "staff"), &rights) &&
+                               rights.shows_details;
+    }
+    buf_puts(out, "{\"ticket\":");
+    put_ticket(h, number, has_code, rights, out);
+    buf_puts(out, ",\"dates\":");
+    if (rights.shows_details) {
+        query_dates_json(h->server->store, number, out);
+    } else {
+        buf_puts(out, "[]");
+    }
+    buf_puts(out, ",\"forged\":false}");
+}

@@ -1,0 +1,211 @@
+/* What a hub tells and allows a kiosk that has only a ticket's number. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/badge.h"
+#include "core/crypto/member.h"
+#include "core/crypto/ticket.h"
+#include "core/domain/calendar.h"
+#include "core/staff/envelope.h"
+#include "core/staff/member.h"
+#include "core/store/submit.h"
+#include "support/check.h"
+#include "support/world.h"
+
+#define REQUEST(id, more)                                                                          \
+    "[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"contact\":{\"phone\":"      \
+    "\"optional\"},\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":"         \
+    "\"hours\",\"n\":72}}]," more "}],"
+
+static const char content[] = REQUEST("harm",
+                                      "\"name\":\"V\",\"confidential\":true,\"shown\":\"M\"")
+    REQUEST("meet", "\"name\":\"M\"") REQUEST(
+        "repair",
+        "\"name\":\"Repair\"") "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
+                               "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
+                               "\"capacity\":9,\"dates_max\":4}]";
+
+struct stage {
+    struct world world;
+    struct arena arena;
+    int phone;
+};
+
+static void hire(struct stage *s, const char *id, enum member_role role)
+{
+    struct member member = {.role = role, .station = "demo"};
+    struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
+    struct verdict verdict;
+    struct buf body = {0};
+    char badge[BADGE_CODE_SIZE];
+    str_copy(member.id, sizeof member.id, id);
+    str_copy(member.name, sizeof member.name, id);
+    badge_make(&s->world.hub.env, badge);
+    CHECK_INT(member_lock(&s->world.hub.env, badge, "190283", &contact_cost_least, &member), OK);
+    member_put_body(&member, &body);
+    CHECK_INT(
+        store_submit(s->world.hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
+    buf_fini(&body);
+}
+
+static const char *file(struct stage *s, const char *kind)
+{
+    char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
+    CHECK_INT(link_file(&s->world.kiosks[0], kind, ++s->phone, ticket).code, VERDICT_ACCEPTED);
+    world_settle(&s->world);
+    return ticket;
+}
+
+/* For the day so many days ahead, on the slip of `lead` if that is not "". */
+static const char *book(struct stage *s, int days, const char *lead)
+{
+    char date[DATE_TEXT_SIZE], *ticket = arena_alloc(&s->arena, TICKET_SIZE);
+    date_write(day_of_instant(s->world.clock.wall) + days, date);
+    link_book_with(&s->world.kiosks[0], arena_printf(&s->arena, "talk.%s", date), 1, "hub",
+                   ++s->phone, arena_printf(&s->arena, ",\"lead\":\"%s\"", lead), ticket);
+    world_settle(&s->world);
+    CHECK_STR(world_state(s->world.hub.store, ticket), "booked");
+    return ticket;
+}
+
+static const char *make_token(struct stage *s, const char *number, enum ticket_kind kind)
+{
+    char *token = arena_alloc(&s->arena, TOKEN_TEXT_SIZE);
+    struct ticket ticket = {.kind = kind, .issued_at = s->world.clock.wall};
+    str_copy(ticket.number, sizeof ticket.number, number);
+    ticket_sign(&ticket, &s->world.kiosks[0].keys, token);
+    return token;
+}
+
+static void operator_does(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct test_hub *hub = &s->world.hub;
+    struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
+    struct envelope envelope;
+    struct verdict verdict;
+    struct buf body = {0};
+    unsigned char *box = NULL;
+    buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"wang\"%s}", ticket, more);
+    CHECK_INT(envelope_seal_texts(hub->store, &hub->env, kind, &body, &box, &envelope), OK);
+    CHECK_INT(store_submit(hub->store, kind, body.data, box != NULL ? &envelope : NULL, &context,
+                           NULL, &verdict),
+              OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    free(box);
+    buf_fini(&body);
+}
+
+/* The second kiosk asks. Without `staff` this is the question of every release. */
+static const char *ask(struct stage *s, const char *ticket, const char *token, const char *staff)
+{
+    struct test_kiosk *kiosk = &s->world.kiosks[1];
+    const char *more = staff != NULL ? arena_printf(&s->arena, ",\"staff\":\"%s\"", staff) : "";
+    CHECK(sync_client_ask(kiosk->client,
+                          arena_printf(&s->arena,
+                                       "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\"%s}",
+                                       ticket, token, more)));
+    CHECK(link_exchange(kiosk, &s->world.hub, false));
+    return arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
+}
+
+static bool has(const char *answer, const char *text)
+{
+    return strstr(answer, text) != NULL;
+}
+
+/* A visitor's move at the second kiosk. Returns the ticket's state at the hub afterwards. */
+static const char *move(struct stage *s, enum op_kind kind, const char *ticket, const char *name,
+                        const char *value)
+{
+    struct test_kiosk *kiosk = &s->world.kiosks[1];
+    world_do(kiosk->store, &kiosk->env, kind, ticket,
+             arena_printf(&s->arena, ",\"%s\":\"%s\"%s", name, value,
+                          kind == OP_RATE     ? ",\"rating\":1"
+                          : kind == OP_REOPEN ? ",\"note\":\"again\""
+                                              : ""),
+             PROOF_NONE);
+    world_settle(&s->world);
+    return world_state(s->world.hub.store, ticket);
+}
+
+static void test_replies_need_the_code(struct stage *s)
+{
+    const char *ticket = file(s, "repair");
+    instant at = s->world.clock.wall + DAY_S;
+    operator_does(s, OP_TAKE, ticket, "");
+    operator_does(s, OP_REPLY, ticket, ",\"note\":\"the police will come\"");
+    operator_does(s, OP_AGREE, ticket,
+                  arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"lotus\"",
+                               (long long)at, (long long)at + HOUR_S));
+    const char *scanned = ask(s, ticket, make_token(s, ticket, TICKET_REQUEST), NULL);
+    const char *typed = ask(s, ticket, "", NULL), *by_staff = ask(s, ticket, "", "li");
+    static const char *const details[] = {"police", "lotus",  "agreed_at",
+                                          "Repair", "repair", "due_at"};
+    for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
+        CHECK(has(scanned, details[i]) && !has(typed, details[i]));
+    }
+    CHECK(has(typed, "\"state\":\"taken\"") && has(typed, "\"events\":[]"));
+    CHECK(has(typed, "\"may_move\":true"));
+    CHECK(has(by_staff, "Repair") && !has(by_staff, "police") && !has(by_staff, "door_word"));
+    CHECK_STR(ask(s, ticket, "", "nobody"), typed);
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "withdrawn");
+}
+
+static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s, const char *kind)
+{
+    const char *ticket = file(s, kind), *token = make_token(s, ticket, TICKET_REQUEST);
+    const char *typed = ask(s, ticket, "", NULL);
+    CHECK(has(typed, "\"may_move\":false") && !has(typed, kind));
+    CHECK_STR(ask(s, ticket, "", "li"), typed);
+    CHECK(has(ask(s, ticket, "", "wang"), "\"may_move\":true"));
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "filed");
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "helper", "li"), "filed");
+    operator_does(s, OP_TAKE, ticket, "");
+    operator_does(s, OP_DONE, ticket, ",\"note\":\"talked\"");
+    CHECK_STR(move(s, OP_CONFIRM, ticket, "token", ""), "done");
+    CHECK_STR(move(s, OP_REOPEN, ticket, "token", ""), "done");
+    move(s, OP_RATE, ticket, "token", "");
+    CHECK(has(ask(s, ticket, token, NULL), "\"rating\":0"));
+    CHECK_STR(move(s, OP_CONFIRM, ticket, "token", token), "confirmed");
+    CHECK_STR(move(s, OP_WITHDRAW, file(s, kind), "helper", "wang"), "withdrawn");
+}
+
+static void test_a_confidential_booking(struct stage *s)
+{
+    const char *ticket = book(s, 1, ""), *token = make_token(s, ticket, TICKET_BOOKING);
+    CHECK(has(ask(s, ticket, token, NULL), "starts_at"));
+    const char *typed = ask(s, ticket, "", NULL);
+    CHECK(has(typed, "\"state\":\"booked\"") && !has(typed, "starts_at") && !has(typed, "talk"));
+    CHECK_STR(move(s, OP_CANCEL, ticket, "token", ""), "booked");
+    CHECK_STR(move(s, OP_CANCEL, ticket, "token", token), "cancelled");
+}
+
+static void test_a_scan_opens_the_other_dates_of_its_slip(struct stage *s)
+{
+    const char *first = book(s, 2, ""), *second = book(s, 3, first);
+    CHECK(!has(ask(s, second, "", NULL), "starts_at"));
+    CHECK(has(ask(s, first, make_token(s, first, TICKET_BOOKING), NULL), second));
+    CHECK(has(ask(s, second, "", NULL), "starts_at"));
+    CHECK(!has(ask(s, first, "", NULL), second));
+    CHECK_STR(move(s, OP_CANCEL, second, "token", ""), "cancelled");
+    s->world.clock.wall += HOUR_S;
+    world_settle(&s->world);
+    CHECK(!has(ask(s, second, "", NULL), "starts_at"));
+}
+
+int main(void)
+{
+    static struct stage stage;
+    world_start_with(&stage.world, 2, content);
+    hire(&stage, "li", MEMBER_GREETER);
+    hire(&stage, "wang", MEMBER_HEAD);
+    test_replies_need_the_code(&stage);
+    test_a_discreet_request_is_moved_only_with_the_code(&stage, "harm");
+    test_a_discreet_request_is_moved_only_with_the_code(&stage, "meet");
+    test_a_confidential_booking(&stage);
+    test_a_scan_opens_the_other_dates_of_its_slip(&stage);
+    world_stop(&stage.world);
+    arena_fini(&stage.arena);
+    return check_done();
+}
