@@ -49,7 +49,7 @@ struct right_matter {
     bool is_waiting;     /* nobody has taken it yet, although it may have been passed to somebody */
     bool is_of_own_grid; /* … looks after its grid */
     bool is_of_station;  /* … works where it is settled */
-    bool is_confidential; /* as its kind is in content */
+    bool is_confidential; /* by its kind, or as a twin (core/staff/twin.h) */
     bool is_booking;      /* nobody takes those: they are everybody's at the counter */
 };
 

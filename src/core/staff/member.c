@@ -7,6 +7,7 @@
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
 #include "core/staff/standing.h"
+#include "core/staff/twin.h"
 #include "core/store/colleagues.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
@@ -253,7 +254,9 @@ bool member_matter(struct store *store, const struct member *member, const char 
     if (out->is_booking) {
         out->is_of_station = member_expects(store, ticket, programme, member->station);
     }
-    out->is_confidential = is_confidential(store, programme, out->is_booking);
+    out->is_confidential =
+        is_confidential(store, programme, out->is_booking) ||
+        (!out->is_booking && twin_is_confidential_for(store, member->role, programme, out));
     return true;
 }
 

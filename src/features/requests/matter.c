@@ -10,6 +10,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
+#include "core/staff/twin.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
@@ -121,8 +122,14 @@ static void put_row(struct store *store, const struct member *member, struct que
     matter_put_title(store, member, query_text(query, TICKET), query_text(query, KIND), out);
     put_text(out, "state", request_state_word(standing.state));
     put_int(out, "is_pending", standing.is_pending);
-    put_text(out, "urgency", query_text(query, URGENCY));
-    put_grid(store, query_text(query, GRID), query_text(query, SPOT), out);
+    bool is_open = is_told(store, member, query_text(query, TICKET));
+    const char *grid = is_open ? query_text(query, GRID) : "";
+    instant due_at = agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT));
+    if (twin_covers_due(store, member, query_text(query, KIND))) {
+        due_at = twin_cover_due(store, member, query_int(query, OP), due_at);
+    }
+    put_text(out, "urgency", is_open ? query_text(query, URGENCY) : "");
+    put_grid(store, grid, is_open ? query_text(query, SPOT) : "", out);
     put_text(out, "owner", standing.owner);
     put_text(out, "owner_name",
              is_another                  ? owner.name
@@ -130,11 +137,11 @@ static void put_row(struct store *store, const struct member *member, struct que
                                          : query_text(query, OWNER_NAME));
     put_int(out, "filed_at", query_int(query, FILED_AT));
     put_int(out, "began_at", query_int(query, BEGAN_AT));
-    put_int(out, "due_at", agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT)));
+    put_int(out, "due_at", due_at);
     put_int(out, "closed_at", query_int(query, CLOSED_AT));
-    put_int(out, "has_person", query_int(query, PERSON));
+    put_int(out, "has_person", !is_open || query_int(query, PERSON) != 0);
     put_int(out, "is_own", str_equal(standing.owner, member->id));
-    put_int(out, "is_of_own_grid", member_has_grid(member, query_text(query, GRID)));
+    put_int(out, "is_of_own_grid", member_has_grid(member, grid));
     put_agreed(store, member, query_text(query, TICKET), out);
 }
 
@@ -427,8 +434,8 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
     put_int(out, "rating", query_int(query, RATING));
     struct arena arena = {0};
     const struct request_kind *of = retired_find_request(store, kind, &arena);
-    put_int(out, "is_noted", of != NULL && of->visitors == 0); /* by staff */
-    put_int(out, "is_public", of != NULL && of->answer_hours > 0);
+    put_int(out, "is_noted", is_told_all && of != NULL && of->visitors == 0); /* by staff */
+    put_int(out, "is_public", is_told_all && of != NULL && of->answer_hours > 0);
     const struct urgency *urgency = of != NULL && !retired_is_discreet(store, true, kind)
                                         ? request_find_urgency(of, query_text(query, URGENCY))
                                         : NULL;

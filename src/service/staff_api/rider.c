@@ -11,16 +11,6 @@
 #include "features/riders/card.h"
 #include "lib/db/db.h"
 
-/* Of what content has lost nobody knows whether it was confidential. */
-static bool may_tell(struct store *store, const char *programme)
-{
-    struct arena arena = {0};
-    const struct request_kind *kind = retired_find_request(store, programme, &arena);
-    bool may = kind != NULL && !kind->is_confidential;
-    arena_fini(&arena);
-    return may;
-}
-
 struct report {
     char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[24];
     int64_t turn; /* when something happened to it last */
@@ -62,7 +52,7 @@ static void gather(struct store *store, const unsigned char key[HASH_SIZE], stru
     while (query_next(query)) {
         struct report report = {.turn = query_int(query, 2), .at = query_int(query, 4)};
         told->accepted += query_int(query, 3);
-        if (may_tell(store, query_text(query, 0))) {
+        if (!retired_is_discreet(store, true, query_text(query, 0))) {
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
             (void)str_copy(report.state, sizeof report.state, query_text(query, 1));
             (void)str_copy(report.what, sizeof report.what, query_text(query, 5));

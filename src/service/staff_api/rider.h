@@ -11,7 +11,7 @@ enum { RIDER_REPORTS_MAX = 6 };
  * {"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,"accepted":…}, or {}
  * when there is none. The request that changed last comes first, and its title, programme and state
  * are repeated at the top level for older kiosks. `more` counts those that are left out, and
- * `accepted` the sightings that staff have accepted. Confidential requests are never included.
+ * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const char *card, struct buf *out);
 

@@ -1,6 +1,6 @@
 /* A neutral title hides nothing while only confidential requests bear it. So an ordinary request
  * that is called as a confidential one is shown keeps it company: slips, tickets' pages and lists
- * tell as little of it. What staff may see and do still goes by is_confidential alone. */
+ * tell as little of it. It is closed to the same staff, too (core/staff/twin.h). */
 #ifndef CORE_CONTENT_CATALOGUE_DISCREET_H
 #define CORE_CONTENT_CATALOGUE_DISCREET_H
 

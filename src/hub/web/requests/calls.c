@@ -111,7 +111,9 @@ void request_put_notified(const struct request_view *view)
     size_t staff =
         notification_list(html->store, NOTIFICATION_TOPIC_REQUEST, ticket, html->arena, &to_staff);
     size_t resident = notification_list(html->store, NEWS_TOPIC, ticket, html->arena, &to_resident);
-    if (staff + resident == 0) {
+    /* Whom the hub has called depends on how urgent a request is, which would tell its kind. */
+    if (staff + resident == 0 ||
+        (view->rights.is_confidential && row_int(view->details, "may_open") == 0)) {
         return;
     }
     html_card_begin(html,

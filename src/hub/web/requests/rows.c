@@ -61,7 +61,7 @@ static bool was_late(const struct request_summary *summary)
 const char *request_row_say_kept(struct arena *arena, enum lang lang,
                                  const struct request_summary *summary)
 {
-    if (!request_is_completed(summary->state)) {
+    if (!request_is_completed(summary->state) || summary->is_due_covered) {
         return "";
     }
     return was_late(summary)

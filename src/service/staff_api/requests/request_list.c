@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
+#include "core/staff/twin.h"
 #include "core/store/retired.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"
@@ -174,7 +175,7 @@ static struct search begin_search(const struct request_reader *reader,
 /* Finding out how urgent a request is goes through the whole content, and most rows are alike. */
 struct urgency_memo {
     char kind[CONTENT_ID_SIZE], urgency[CONTENT_ID_SIZE], station[KIOSK_ID_SIZE];
-    bool is_urgent, is_lost;
+    bool is_urgent, is_lost, is_due_covered;
 };
 enum { MEMOS = 64 };
 
@@ -194,6 +195,7 @@ static const struct urgency_memo *recall_urgency(const struct search *search,
         (void)str_copy(memo->station, sizeof memo->station, station);
         const struct request_kind *of =
             retired_find_request(search->reader->store, kind, search->reader->arena);
+        memo->is_due_covered = twin_covers_due(search->reader->store, search->reader->member, kind);
         memo->is_lost = request_urgency_is_lost(of, urgency);
         memo->is_urgent =
             request_urgency_of(search->catalogue, of, urgency, station) == URGENCY_URGENT;
@@ -218,6 +220,9 @@ static struct entries find_open(const struct search *search)
             search, memos, query_text(query, 1), query_text(query, 2), query_text(query, 3));
         int64_t op = query_int(query, 0);
         instant due_at = query_int(query, 4);
+        if (memo->is_due_covered) {
+            due_at = twin_cover_due(reader->store, reader->member, op, due_at);
+        }
         unsigned tabs = TAB(OPEN) | TAB(ALL) | (query_int(query, 5) != 0 ? TAB(WAITING) : 0) |
                         (query_int(query, 6) != 0 ? TAB(MINE) : 0) |
                         (request_is_late(due_at, reader->now) ? TAB(OVERDUE) : 0);

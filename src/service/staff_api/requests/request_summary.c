@@ -11,6 +11,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
+#include "core/staff/twin.h"
 #include "core/store/body.h"
 #include "core/store/retired.h"
 #include "features/escalation/content.h"
@@ -341,6 +342,10 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     *out = take_facts(reader, row);
     out->ticket = arena_strdup(reader->arena, ticket);
     out->due_at = query_int(row, AT_DUE);
+    out->is_due_covered = twin_covers_due(reader->store, reader->member, query_text(row, AT_KIND));
+    if (out->is_due_covered) {
+        out->due_at = twin_cover_due(reader->store, reader->member, out->op, out->due_at);
+    }
     const char *urgency = query_text(row, AT_URGENCY);
     out->urgency =
         request_urgency_is_lost(kind, urgency)

@@ -44,6 +44,7 @@ struct request_summary {
     int64_t events; /* how many its history has, which tells a repeated move from a new one */
     int rating;     /* 0: none */
     bool is_own, is_reopened, is_discreet, may_take;
+    bool is_due_covered;                   /* It may really be due earlier (core/staff/twin.h). */
     bool has_new_photo;                    /* The resident has added one since the last event. */
     bool needs_call_back, was_called_back; /* after a bad rating */
 };

@@ -1,0 +1,22 @@
+/* The twin of a confidential request is the ordinary one with the same title
+ * (core/content/catalogue/discreet.h). A member who may not read the one must not be able to tell
+ * it from the other. */
+#ifndef CORE_STAFF_TWIN_H
+#define CORE_STAFF_TWIN_H
+
+#include "core/domain/member.h"
+#include "core/store/store.h"
+
+/* Whether a request of this ordinary kind counts as confidential for a member of this role. */
+bool twin_is_confidential_for(struct store *store, enum member_role role, const char *kind,
+                              const struct right_matter *request);
+
+/* Whether the kinds under this one's title have different time limits, and the member may not take
+ * such a request. A due time would then tell her the kind. */
+bool twin_covers_due(struct store *store, const struct member *member, const char *kind);
+/* For a request of such a kind, which is in this row of ops: the latest due time that any kind
+ * under its title would have, unless its own is later or the member has the request. */
+instant twin_cover_due(struct store *store, const struct member *member, int64_t op,
+                       instant due_at);
+
+#endif
