@@ -60,6 +60,8 @@ struct mechanism {
     void (*attend)(struct application *application);
     /* Hub: an op of anybody's has just had its effect; not when tables are rebuilt. */
     void (*heard)(struct application *application);
+    /* Hub: an op of anybody's was refused and is stored; not when tables are rebuilt. */
+    void (*refused)(struct application *application);
     /* Hub: a message about this record has ended, or a try of an urgent one has failed. */
     void (*notified)(struct store *store, const char *topic, const char *ref, instant now);
     /* Hub: a message to a resident is about to be sent (features/notifications/review.h). */

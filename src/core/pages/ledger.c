@@ -352,6 +352,9 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
     ledger_place_take(question, place);
     make(&call, asker, place, NULL, &arena);
     privacy_describe_reading(&call.page, asker->member, access);
+    if (asker->keys != NULL) {
+        privacy_describe_refusal(asker->store, &call.page, asker->member, place->path, access);
+    }
     privacy_move_title(&call);
     if (!ledger_asker_knows(question, OUTLINE_CELL)) {
         call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);

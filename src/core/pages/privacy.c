@@ -1,6 +1,10 @@
 #include "core/pages/privacy.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#include "base/str.h"
+#include "lib/db/db.h"
 
 enum { ID_LEN = 2 * OP_ID_SIZE };
 
@@ -34,6 +38,40 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
         }
     }
     access_describe_reading(member->id, page->station, page->path, &shown, out);
+}
+
+static bool is_closed_to(struct store *store, const struct member *member, const char *resident)
+{
+    struct query *query = db_query(
+        store_db(store), "SELECT station, estate FROM resident WHERE id = ?1", "s", resident);
+    if (!query_next(query)) {
+        return false;
+    }
+    const struct estate *estate =
+        catalogue_find_estate(store_catalogue(store), query_text(query, 1));
+    struct right_matter matter = {.is_of_station = member->station[0] == '\0' ||
+                                                   str_equal(member->station, query_text(query, 0)),
+                                  .is_of_own_grid =
+                                      estate != NULL && member_has_grid(member, estate->grid)};
+    query_end(query);
+    return !member_may(member->role, RIGHT_CARE, &matter);
+}
+
+void privacy_describe_refusal(struct store *store, const struct ledger_page *page,
+                              const struct member *member, const char *asked, struct access *out)
+{
+    char path[sizeof "resident/" + ID_LEN];
+    const char *id = path + strlen("resident/");
+    for (const char *step = asked; (step = strchr(step, '/')) != NULL;) {
+        if (strspn(++step, "0123456789abcdef") != ID_LEN) {
+            continue;
+        }
+        (void)snprintf(path, sizeof path, "resident/%.*s", ID_LEN, step);
+        if (strstr(page->path, id) == NULL && is_closed_to(store, member, id)) {
+            access_describe_refusal(member, path, out);
+            return;
+        }
+    }
 }
 
 void privacy_set_title(struct ledger_call *call, const char *title, const char *line,

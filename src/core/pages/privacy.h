@@ -10,6 +10,11 @@
 void privacy_describe_reading(const struct ledger_page *page, const struct member *member,
                               struct access *out);
 
+/* After that: a ledger shows another page in the place of one that the member may not open. This
+ * adds the refusal, if the path that was asked for names a resident. */
+void privacy_describe_refusal(struct store *store, const struct ledger_page *page,
+                              const struct member *member, const char *asked, struct access *out);
+
 /* Sets a title and a line that tell who somebody is. A browser shows them as they are. A kiosk
  * speaks its titles, so it gets `spoken` as the title, and these two as a row that is not spoken.
  */

@@ -12,7 +12,7 @@
 #include "core/store/query.h"
 #include "core/store/submit.h"
 
-enum { ACCESS_PERIOD_S = 30 * MINUTE_S };
+enum { ACCESS_PERIOD_S = 30 * MINUTE_S, DENIED_PATH_SIZE = 96 };
 
 /* ---- recording ---- */
 
@@ -40,6 +40,25 @@ void access_describe_reading(const char *member, const char *station, const char
     assert(fits);
     (void)fits;
     buf_fini(&body);
+}
+
+void access_describe_refusal(const struct member *member, const char *path, struct access *out)
+{
+    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                "0123456789/._-";
+    char denied[DENIED_PATH_SIZE];
+    (void)snprintf(denied, sizeof denied, "%.*s", (int)strspn(path, plain), path);
+    if (denied[0] == '\0' || (out->body[0] != '\0' && out->kind != OP_READ)) {
+        return;
+    }
+    if (out->body[0] == '\0') {
+        access_describe_reading(member->id, member->station[0] != '\0' ? member->station : "all",
+                                denied, &(struct access_shown){.n = 0}, out);
+    }
+    size_t end = strlen(out->body) - 1;
+    if (end + sizeof ",\"denied\":\"\"}" + strlen(denied) <= sizeof out->body) {
+        (void)snprintf(out->body + end, sizeof out->body - end, ",\"denied\":\"%s\"}", denied);
+    }
 }
 
 void access_describe_reprint(const char *member, const char *ticket, struct access *out)
@@ -89,9 +108,15 @@ enum status access_record(struct store *store, const struct access *access)
 /* ---- the ops ---- */
 
 /* The right was checked before the answer was made, and what was shown cannot be taken back. */
-static void accept_access(struct application *a)
+static void judge_access(struct application *a)
 {
-    verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    const char *denied = row_text(a->body.json, "denied");
+    if (denied[0] != '\0' && str_equal(denied, row_text(a->body.json, "path")) &&
+        row_text(a->body.json, "shown")[0] == '\0') {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    } else {
+        verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+    }
 }
 
 /* The op itself is the record. A request also lists a reprint in the history that staff see. A
@@ -108,8 +133,9 @@ static void add_reprint_event(struct application *a)
 }
 
 static const struct op_row ops[] = {
-    {OP_READ, BY_HUB, "by station path", accept_access, add_reprint_event},
-    {OP_REPRINT, BY_KIOSK, "ticket helper", accept_access, add_reprint_event},
+    {OP_READ, BY_HUB, "by station path", judge_access, add_reprint_event},
+    {OP_REPRINT, BY_KIOSK, "ticket helper", judge_access, add_reprint_event},
     {0},
 };
-const struct mechanism mechanism_access = {.ops = ops, .vet = bare_number_vet, .heard = audit_hear};
+const struct mechanism mechanism_access = {
+    .ops = ops, .vet = bare_number_vet, .heard = audit_hear, .refused = audit_hear_refusal};

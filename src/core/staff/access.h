@@ -6,6 +6,8 @@
  *   read     by station path shown     The hub showed a staff page with names on it. `shown` lists
  *                                      the ids of the first people or households on the page,
  *                                      or their tickets, with a space between them.
+ *            [denied]                  The path that the member had no right to open. If it is
+ *                                      `path` itself, nothing was shown and the op is refused.
  *   reprint  ticket helper             The helper got a new slip for a visitor. */
 #ifndef CORE_STAFF_ACCESS_H
 #define CORE_STAFF_ACCESS_H
@@ -13,6 +15,7 @@
 #include <stdbool.h>
 
 #include "base/status.h"
+#include "core/domain/member.h"
 #include "core/domain/op.h"
 #include "core/store/store.h"
 
@@ -34,6 +37,9 @@ struct access_shown {
 void access_add_shown(struct access_shown *shown, const char *id);
 void access_describe_reading(const char *member, const char *station, const char *path,
                              const struct access_shown *shown, struct access *out);
+/* The member was turned away from this path, which may be anything that somebody typed. A reading
+ * that `out` describes already, of the page that was shown instead, is kept. */
+void access_describe_refusal(const struct member *member, const char *path, struct access *out);
 void access_describe_reprint(const char *member, const char *ticket, struct access *out);
 /* Whether it still has to be recorded. The store may be read-only. */
 bool access_is_new(struct store *store, const struct access *access);

@@ -62,17 +62,35 @@ static void add_change(struct application *a)
     }
 }
 
+static bool is_look(enum op_kind kind)
+{
+    return kind == OP_OPEN || kind == OP_READ || kind == OP_REPRINT || kind == OP_CARE_LOOK ||
+           kind == OP_OFFER_LOOK || kind == OP_LOAN_LOOK;
+}
+
+/* The manager who answers for the data must learn of it, also if another station's member tried. */
+void audit_hear_refusal(struct application *a)
+{
+    if (!is_look(a->kind) || a->verdict.reason != REASON_NO_RIGHT) {
+        return;
+    }
+    const char *last = strrchr(row_text(a->body.json, "path"), '/');
+    db_run(a->store->db,
+           "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, coalesce("
+           " (SELECT k.station FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
+           " WHERE t.number IN(?4, ?6) ORDER BY t.op LIMIT 1),"
+           " (SELECT station FROM resident WHERE id IN(?5, ?6) LIMIT 1),"
+           " (SELECT station FROM member WHERE id = ?3), '')) ON CONFLICT DO NOTHING",
+           "iissss", a->n, a->judged_at, a->body.by, a->body.ticket,
+           row_text(a->body.json, "person"), last != NULL ? last + 1 : "");
+}
+
 void audit_hear(struct application *a)
 {
-    switch (a->kind) {
-    case OP_OPEN:
-    case OP_READ:
-    case OP_REPRINT:
-    case OP_CARE_LOOK:
-    case OP_OFFER_LOOK:
-    case OP_LOAN_LOOK:
+    if (is_look(a->kind)) {
         add_look(a);
-        break;
+    }
+    switch (a->kind) {
     case OP_MEMBER:
     case OP_MEMBER_END:
     case OP_ENROLL:
@@ -129,6 +147,8 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
         .about = (enum audit_about)about,
         .subject = arena_strdup(arena, row_text(body, subjects[about])),
         .note = arena_strdup(arena, row_text(body, notes[find_field(body, notes)])),
+        .denied = arena_strdup(arena, query_int(query, 7) == 0 ? row_text(body, "denied") : ""),
+        .is_refused = query_int(query, 7) != 0,
         .is_request = query_int(query, 6) != 0};
     for (shown += strspn(shown, " "); *shown != '\0'; shown += strspn(shown, " ")) {
         shown += strcspn(shown, " ");
@@ -137,26 +157,41 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
     json_decref(body);
 }
 
+static bool is_about(const struct audit_filter *filter, const char *body)
+{
+    bool is = strstr(body, filter->subject) != NULL;
+    for (size_t i = 0; !is && i < filter->tickets_len; i++) {
+        is = strstr(body, filter->tickets[i]) != NULL;
+    }
+    return is;
+}
+
 /* Each half is read backwards along the index, and the two are merged without sorting. */
 #define AUDIT_ROWS                                                                                 \
     "SELECT a.op, a.at, a.member, a.station, o.kind, o.body,"                                      \
-    " EXISTS (SELECT 1 FROM request r WHERE r.ticket = o.ticket)"                                  \
+    " EXISTS (SELECT 1 FROM request r WHERE r.ticket = o.ticket), o.code = 'refused'"              \
     " FROM audit a JOIN op o ON o.n = a.op WHERE a.at >= ?2 AND a.at <= ?3"                        \
     " AND (a.at < ?3 OR a.op < ?4) AND (?5 = '' OR a.member = ?5)"                                 \
-    " AND (?6 = '' OR instr(o.body, ?6) > 0)"
+    " AND (?6 = '' OR instr(o.body, ?6) > 0)"                                                      \
+    " AND (?8 = 0 OR o.code = 'refused' OR instr(o.body, '\"denied\":') > 0)"
 
 size_t audit_list(struct store *store, const struct audit_filter *filter, struct arena *arena,
                   struct audit_entry *out, size_t max)
 {
     size_t n = 0;
+    bool has_tickets = filter->tickets_len > 0;
     struct query *query =
-        db_query(store->db,
-                 AUDIT_ROWS " AND a.station = ?1 UNION ALL " AUDIT_ROWS
-                            " AND a.station = '' AND ?1 <> '' ORDER BY 2 DESC, 1 DESC LIMIT ?7",
-                 "siiissi", filter->station, filter->from, filter->before_at, filter->before_op,
-                 filter->member, filter->subject, (int64_t)max);
-    while (query_next(query)) {
-        read_entry(query, arena, &out[n++]);
+        db_scan(store->db,
+                AUDIT_ROWS " AND a.station = ?1 UNION ALL " AUDIT_ROWS
+                           " AND a.station = '' AND ?1 <> '' ORDER BY 2 DESC, 1 DESC LIMIT ?7",
+                "siiissii", filter->station, filter->from, filter->before_at, filter->before_op,
+                filter->member, has_tickets ? "" : filter->subject,
+                has_tickets ? INT32_MAX : (int64_t)max, (int64_t)filter->is_refused_only);
+    while (n < max && query_next(query)) {
+        if (is_about(filter, query_text(query, 5))) {
+            read_entry(query, arena, &out[n++]);
+        }
     }
+    query_end(query);
     return n;
 }

@@ -1,5 +1,6 @@
-/* A manager's log: who was shown whose personal data (core/staff/access.h), and who changed an
- * account or a kiosk. It also knows when each account was last used. Only the hub has it. */
+/* A manager's log: who was shown whose personal data (core/staff/access.h), who was refused it,
+ * and who changed an account or a kiosk. It also knows when each account was last used. Only the
+ * hub has it. */
 #ifndef CORE_STAFF_AUDIT_H
 #define CORE_STAFF_AUDIT_H
 
@@ -25,10 +26,12 @@ struct audit_entry {
     const char *kind;
     enum audit_about about;
     const char *subject; /* its id; of a page, the path */
-    const char *note;    /* the reason for opening, an account's role, or a kiosk's new name */
-    int shown;           /* how many people the page listed, up to ACCESS_SHOWN_MAX */
-    bool is_request;     /* the subject is the ticket of one */
-    bool is_of_all;      /* it concerns all stations */
+    const char *note;   /* an account's role, a kiosk's new name, or a reason as in the op's body */
+    int shown;          /* how many people the page listed, up to ACCESS_SHOWN_MAX */
+    const char *denied; /* the path that was refused before this page was shown, or "" */
+    bool is_refused;    /* The member had no right, and saw nothing. */
+    bool is_request;    /* the subject is the ticket of one */
+    bool is_of_all;     /* it concerns all stations */
 };
 
 struct audit_filter {
@@ -39,6 +42,9 @@ struct audit_filter {
     /* Only entries before this time, or at this time and before this op. */
     instant before_at;
     int64_t before_op;
+    const char *const *tickets; /* Entries about one of these pass as those about `subject`. */
+    size_t tickets_len;
+    bool is_refused_only;
 };
 
 /* The newest first, at most `max`. The texts lie in the arena. */
@@ -52,7 +58,8 @@ struct account_use {
 struct account_use audit_find_use(struct store *store, const char *member);
 void audit_note_use(struct store *store, const char *member, instant at);
 
-/* The hook that hears every op (struct mechanism). */
+/* The hooks `heard` and `refused` (struct mechanism). */
 void audit_hear(struct application *a);
+void audit_hear_refusal(struct application *a);
 
 #endif

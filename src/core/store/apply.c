@@ -345,6 +345,15 @@ static void take_effect(struct application *a)
     }
 }
 
+static void tell_refusal(struct application *a)
+{
+    for (size_t m = 0; is_hub(a->store) && a->store->mechanisms[m] != NULL; m++) {
+        if (a->store->mechanisms[m]->refused != NULL) {
+            a->store->mechanisms[m]->refused(a);
+        }
+    }
+}
+
 static void apply_new(struct application *a)
 {
     judge(a);
@@ -366,6 +375,8 @@ static void apply_new(struct application *a)
     if (acts) {
         take_effect(a);
         vault_keep_op(a);
+    } else if (a->verdict.code == VERDICT_REFUSED) {
+        tell_refusal(a);
     }
     envelope_insert(a);
     typed_keep(a);

@@ -261,6 +261,14 @@ enum counter_next counter_take_move(struct turn *turn)
     return COUNTER_CHANGES;
 }
 
+void counter_note_refusal(struct turn *turn)
+{
+    const char *path = turn->request->path;
+    if (!turn->request->is_by_itself) {
+        access_describe_refusal(&turn->member, path + strspn(path, "/"), &turn->job->access);
+    }
+}
+
 enum counter_next counter_run(struct turn *turn, turn_handler *route)
 {
     struct counter *counter = turn->counter;
@@ -279,6 +287,9 @@ enum counter_next counter_run(struct turn *turn, turn_handler *route)
     job->is_secure = turn->request->is_secure;
     str_copy(job->cookie, sizeof job->cookie, turn->cookie);
     enum counter_next next = turn_run(turn, route);
+    if (is_signed_in && answer->status == 403 && turn->request->form == NULL) {
+        counter_note_refusal(turn);
+    }
     if (next != COUNTER_ANSWERS || answer->location != NULL ||
         !access_is_new(turn->store, &job->access)) {
         job->access.body[0] = '\0';

@@ -73,6 +73,8 @@ enum counter_next turn_go(struct turn *turn, const char *link);
 
 /* counter.c: finds out who asks, and lets `route` make the answer or the job. */
 enum counter_next counter_run(struct turn *turn, turn_handler *route);
+/* Records that the member has no right to this page. An answer of 403 does that by itself. */
+void counter_note_refusal(struct turn *turn);
 /* … sets the turn's author, tab and station. */
 void counter_find_place(struct turn *turn);
 /* … takes the forms. */

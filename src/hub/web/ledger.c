@@ -198,6 +198,14 @@ static void offer_files(struct turn *turn, struct ledger_page *page)
     page->outline.n = n;
 }
 
+static void note_refusal(struct turn *turn, const struct ledger_page *page)
+{
+    if (!turn->request->is_by_itself) {
+        privacy_describe_refusal(turn->store, page, &turn->member, turn->request->path,
+                                 &turn->job->access);
+    }
+}
+
 void ledger_show(struct turn *turn)
 {
     struct ledger_outcome *deed = &turn->session->deed;
@@ -213,6 +221,7 @@ void ledger_show(struct turn *turn)
     }
     if (page.path[0] == '\0' && !deed->is_there) {
         (void)frame_show_more(turn);
+        note_refusal(turn, &page);
         return;
     }
     if (navigation_find_instead(page.path) != NULL && !deed->is_there) {
@@ -221,6 +230,7 @@ void ledger_show(struct turn *turn)
     }
     offer_files(turn, &page);
     show(turn, &page, deed->is_there ? &news : NULL);
+    note_refusal(turn, &page);
     deed->is_there = deed->is_there && turn->request->is_by_itself;
 }
 

@@ -287,6 +287,9 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
                                                                 : REASON_NONE;
         if (reason == REASON_NONE && !is_void) {
             access_describe_reprint(desk->member.id, row.ticket, access);
+        } else if (reason == REASON_NO_RIGHT && desk->keys != NULL) {
+            access_describe_refusal(&desk->member, arena_printf(&arena, "slip/%s", row.ticket),
+                                    access);
         }
     }
     arena_fini(&arena);

@@ -47,7 +47,8 @@ static void end(struct stage *stage)
 
 static int64_t count_ops(const struct stage *stage)
 {
-    return world_int(stage->hub, "SELECT count(*) FROM op");
+    /* A refused look at a page is recorded as a refused op. */
+    return world_int(stage->hub, "SELECT count(*) FROM op WHERE kind <> 'read'");
 }
 
 /* The page's text from the end of `mark` to the next tag or quote; "" if it has no such mark. */
@@ -457,6 +458,50 @@ static int count_in_page(const struct browser *browser, const char *text)
     return n;
 }
 
+static void test_the_log_lists_refused_attempts(void)
+{
+    static struct stage stage;
+    struct browser *head = &stage.head, greeter = {.home = &stage.home},
+                   far = {.home = &stage.home};
+    char page[64], form[200];
+    begin(&stage);
+    hire_at(&stage.home, "other", "qian", MEMBER_HEAD, stage.badge);
+    (void)snprintf(page, sizeof page, "/matter/%s", stage.home.ticket);
+    sign_in(&far, stage.badge, pin);
+    sign_in(&greeter, stage.home.badge, pin);
+    for (int i = 0; i < 2; i++) {
+        look(&far, page);
+        look(&greeter, "/admin/log");
+        CHECK_INT(greeter.status, 403);
+    }
+    look(&greeter, page);
+    CHECK(strstr(greeter.html, "/admin/log") == NULL);
+    (void)snprintf(form, sizeof form, "ticket=%s&note=just+curious", stage.home.ticket);
+    post(&greeter, "/open", form);
+    note_reading(&stage, "li", "demo", "people");
+    look(head, page);
+    (void)snprintf(form, sizeof form, "/admin/log?about=%s", stage.home.ticket);
+    CHECK(says(head, form));
+    look(head, form);
+    CHECK(count_in_page(head, "没有权限") == 2 && says(head, "qian") && says(head, "just curious"));
+    CHECK(says(head, "看了有姓名的页面"));
+    look(head, "/admin/log?outcome=refused");
+    CHECK(count_in_page(head, "没有权限") == 3 && count_in_page(head, "看了有姓名的页面") == 0);
+    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM report_access"), 1);
+
+    /* She was shown another page with names instead. */
+    struct access access;
+    access_describe_reading("li", "demo", "guests", &(struct access_shown){.n = 0}, &access);
+    access_describe_refusal(&(struct member){.id = "li"}, "care\"<b>", &access);
+    CHECK_INT(access_record(stage.hub, &access), OK);
+    look(head, "/admin/log?outcome=refused");
+    CHECK(count_in_page(head, "tag red") == 4 && says(head, "/ledger/care\">探访关爱"));
+    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM report_access"), 2);
+    close_browser(&greeter);
+    close_browser(&far);
+    end(&stage);
+}
+
 static void test_the_log(void)
 {
     static struct stage stage;
@@ -542,6 +587,7 @@ int main(void)
     test_kiosks();
     test_a_single_failure_of_a_channel_is_shown();
     test_the_log();
+    test_the_log_lists_refused_attempts();
     test_looks_from_before_the_upgrade();
     return check_done();
 }

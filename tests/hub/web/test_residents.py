@@ -48,6 +48,7 @@ class Residents(Station):
         self.many_files_are_opened_once()
         self.a_look_into_the_file_is_recorded()
         self.sessions_have_lists()
+        self.the_log_is_filtered_by_the_resident()
         self.a_shared_number_does_not_make_a_record_hers()
         self.hub.ctl("rebuild")
         self.erased_records_leave_the_history()
@@ -148,6 +149,26 @@ class Residents(Station):
             self.assertEqual(counts(page), [5, 2, 1, 1, 1])
             self.assertRegex(text(page), "(?s)每周探访.*上次探访.*见到了")
         self.assertEqual([one["kind"] for one in self.looks("sun", self.her)], ["care_look"])
+
+    def the_log_is_filtered_by_the_resident(self):
+        def links(client):
+            return [one for one in client.get(self.address).links if "/admin/log" in one]
+
+        self.assertEqual(links(self.officer), [])
+        hers, his = (row["ticket"] for row in self.hub.rows(
+            "SELECT ticket FROM request WHERE kind = 'home-repair' ORDER BY op"))
+        for ticket in (hers, his):
+            self.manager.get("/counter/slip/" + ticket)
+        self.assertEqual(self.greeter.get("/counter/ledger/people/person/" + self.far).status, 200)
+        page = self.manager.get(links(self.manager)[0])
+        self.assertIn("只看王秀兰", text(page))
+        self.assertEqual(["/counter/matter/" + one in page.links for one in (hers, his)],
+                         [True, False])
+        refused = text(self.manager.get(links(self.manager)[0] + "&outcome=refused"))
+        self.assertEqual((refused.count("tag red"), "<b>zhao</b>" in refused), (1, True))
+        far = text(self.manager.get("/counter/admin/log?outcome=refused&about=" + self.far))
+        self.assertEqual([far.count(one) for one in ("tag red", "<b>liu</b>", "<b>zhao</b>")],
+                         [2, 1, 1])
 
     def sessions_have_lists(self):
         later = self.book(self.greeter, "calligraphy", {"phone": "13800000041", "f.name": "钱"}, -1)

@@ -94,7 +94,8 @@ static void test_bad_addresses(struct scene *s)
 static size_t count_readings(struct scene *s, const char *ticket)
 {
     struct audit_entry entries[4];
-    struct audit_filter filter = {"demo", "城运 (API)", ticket, 0, INT64_MAX, 0};
+    struct audit_filter filter = {
+        .station = "demo", .member = "城运 (API)", .subject = ticket, .before_at = INT64_MAX};
     return audit_list(s->world.hub.store, &filter, &s->arena, entries, 4);
 }
 

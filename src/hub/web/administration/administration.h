@@ -9,6 +9,11 @@
 
 /* overview.c, roles.c and log.c */
 turn_handler admin_show_overview, admin_show_roles, admin_show_log;
+/* log.c: for a manager, a menu's link to the entries about a ticket or a resident's id. `since` is
+ * when the record was made, or 0 for the usual days. */
+struct html;
+void admin_put_log_item(const struct turn *turn, struct html *html, const char *station,
+                        const char *subject, instant since);
 /* account_form.c: adds a colleague, or changes the one whose id is turn->rest. */
 turn_handler admin_show_add, admin_take_add, admin_show_account, admin_take_account;
 /* badge.c: asks before a badge is renewed or an account ends, and shows a new badge once. */

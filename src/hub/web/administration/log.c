@@ -1,5 +1,5 @@
-/* 谁看过什么: the log of core/staff/audit.h. It names no resident, so reading it is not recorded.
- */
+/* 谁看过什么: the log of core/staff/audit.h. It names a resident only when it is filtered by one,
+ * and only that is recorded. */
 #include <string.h>
 
 #include "base/str.h"
@@ -9,7 +9,9 @@
 #include "core/staff/access.h"
 #include "core/staff/audit.h"
 #include "core/staff/member.h"
+#include "core/store/typed.h"
 #include "hub/web/administration/parts.h"
+#include "service/staff_api/resident_history.h"
 
 enum { LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE };
 
@@ -19,7 +21,25 @@ struct log_view {
     const char *typed_subject;
     const char *query; /* the filters, for links */
     bool is_bad;
+    bool is_of_record;    /* the subject is an id, which nobody types */
+    const char *resident; /* the name, if that id is of a resident whom the manager may see */
+    bool lacks_tickets;   /* the resident's tickets could not be looked up */
 };
+
+void admin_put_log_item(const struct turn *turn, struct html *html, const char *station,
+                        const char *subject, instant since)
+{
+    char from[DATE_TEXT_SIZE] = "";
+    if (!admin_may(&turn->member, station)) {
+        return;
+    }
+    if (since != 0) {
+        date_write(day_of_instant(since), from);
+    }
+    const char *path = arena_printf(turn->arena, ADMIN_ROOT "/log?about=%s&from=%s", subject, from);
+    admin_put_item(html, admin_link(turn, path, station),
+                   strlen(subject) == RECORD_ID_LEN ? MSG_LOOKS_OF_RESIDENT : MSG_LOOKS_OF_TICKET);
+}
 
 /* ---- the address ---- */
 
@@ -44,7 +64,35 @@ static bool is_record_id(const char *text)
     return strspn(text, "0123456789abcdef") == RECORD_ID_LEN;
 }
 
-static void take_subject(const struct turn *turn, struct log_view *view)
+/* The resident's tickets are those that the resident's page lists. */
+static void take_resident(struct turn *turn, struct log_view *view)
+{
+    const struct env *env = turn->counter->env;
+    const struct desk desk = {.store = turn->store,
+                              .env = env,
+                              .now = env->wall(env->ctx),
+                              .keys = turn->counter->keys,
+                              .member = turn->member,
+                              .access = &turn->job->access};
+    struct resident resident;
+    struct resident_history history;
+    if (resident_open(&desk, view->filter.subject, turn->lang, turn->arena, &resident) != OK) {
+        return;
+    }
+    view->resident = resident.care.label;
+    view->lacks_tickets =
+        resident_history_read(&resident, turn->counter->costs->phone, &history) != OK;
+    const char **tickets = arena_array(turn->arena, history.n + 1, sizeof *tickets);
+    for (size_t i = 0; i < history.n; i++) {
+        if (history.all[i].ticket[0] != '\0') {
+            tickets[view->filter.tickets_len++] = history.all[i].ticket;
+        }
+    }
+    view->filter.tickets = tickets;
+    resident_describe_reading(&desk, &resident);
+}
+
+static void take_subject(struct turn *turn, struct log_view *view)
 {
     char ticket[TICKET_SIZE];
     const char *typed = view->typed_subject = query_or(turn, "about", "");
@@ -52,16 +100,19 @@ static void take_subject(const struct turn *turn, struct log_view *view)
         view->filter.subject = arena_strdup(turn->arena, ticket);
     } else if (is_record_id(typed) && typed[RECORD_ID_LEN] == '\0') {
         view->filter.subject = typed;
+        view->is_of_record = true;
+        take_resident(turn, view);
     } else {
         view->is_bad = view->is_bad || typed[0] != '\0';
     }
 }
 
-static struct log_view take_view(const struct turn *turn, instant now)
+static struct log_view take_view(struct turn *turn, instant now)
 {
     struct member who;
     int64_t at = 0, op = 0;
-    struct log_view view = {.filter = {admin_station(turn), "", "", 0, 0, 0}};
+    struct log_view view = {
+        .filter = {.station = admin_station(turn), .member = "", .subject = ""}};
     struct audit_filter *filter = &view.filter;
     day_number until = take_day(turn, "until", day_of_instant(now), &view);
     day_number from =
@@ -80,9 +131,11 @@ static struct log_view take_view(const struct turn *turn, instant now)
         filter->member = arena_strdup(turn->arena, who.id);
     }
     take_subject(turn, &view);
+    filter->is_refused_only = str_equal(query_or(turn, "outcome", ""), "refused");
     view.query = admin_link(turn,
-                            arena_printf(turn->arena, "?who=%s&from=%s&until=%s&about=%s",
-                                         filter->member, view.from, view.until, filter->subject),
+                            arena_printf(turn->arena, "?who=%s&from=%s&until=%s&about=%s%s",
+                                         filter->member, view.from, view.until, filter->subject,
+                                         filter->is_refused_only ? "&outcome=refused" : ""),
                             filter->station);
     return view;
 }
@@ -111,6 +164,28 @@ static void put_who(const struct turn *turn, struct html *html, const struct aud
     html_select_end(html, &field);
 }
 
+static void put_outcome(struct html *html, bool is_refused_only)
+{
+    const struct web_field field = {
+        html_say(html, MSG_LOOKS_OUTCOME), "outcome",
+        .more = html_attribute(html, "class", is_refused_only ? "set" : NULL)};
+    html_select_begin(html, &field);
+    html_option(html, "", html_say(html, MSG_LOOKS_ANY_OUTCOME), false);
+    html_option(html, "refused", html_say(html, MSG_LOOKS_ONLY_REFUSED), is_refused_only);
+    html_select_end(html, &field);
+}
+
+static void put_record(const struct turn *turn, struct html *html, const struct log_view *view)
+{
+    const char *only = view->resident != NULL
+                           ? html_say(html, MSG_LOOKS_ONLY_RESIDENT, view->resident)
+                           : html_say(html, MSG_LOOKS_ONLY_RECORD);
+    html_write(html, "<p class=\"body line\"><b>%s</b> %s</p>", only,
+               admin_markup_link(html, admin_link(turn, ADMIN_ROOT "/log", view->filter.station),
+                                 MSG_LOOKS_EVERYBODY));
+    html_notice(html, "warn", view->lacks_tickets ? html_say(html, MSG_LOOKS_NO_TICKETS) : NULL);
+}
+
 static void put_filters(const struct turn *turn, struct html *html, const struct log_view *view)
 {
     html_write(html, "<form class=\"filters\" action=\"" COUNTER_ROOT ADMIN_ROOT "/log\">");
@@ -126,8 +201,13 @@ static void put_filters(const struct turn *turn, struct html *html, const struct
                                         .more = date});
     html_input(html, (struct web_field){html_say(html, MSG_ADMIN_LOG_UNTIL), "until", view->until,
                                         .more = date});
-    html_input(html, (struct web_field){html_say(html, MSG_ADMIN_LOG_ABOUT), "about",
-                                        view->typed_subject, .more = about});
+    if (view->is_of_record) {
+        html_hidden(html, "about", view->filter.subject);
+    } else {
+        html_input(html, (struct web_field){html_say(html, MSG_ADMIN_LOG_ABOUT), "about",
+                                            view->typed_subject, .more = about});
+    }
+    put_outcome(html, view->filter.is_refused_only);
     html_submit(html, html_say(html, MSG_ADMIN_SHOW), "primary");
 }
 
@@ -147,9 +227,10 @@ static void put_page(struct html *html, const struct audit_entry *entry)
     char ticket[TICKET_SIZE];
     const char *path = entry->subject, *last = strrchr(path, '/');
     const char *first = arena_strndup(html->arena, path, strcspn(path, "/?"));
-    const char *label = str_equal(first, "requests.xlsx")
-                            ? text_get(html->lang, MSG_ADMIN_LOG_EXPORT)
-                            : text_word(html->lang, "admin_page", first);
+    const char *label =
+        str_equal(first, "requests.xlsx")
+            ? text_get(html->lang, MSG_ADMIN_LOG_EXPORT)
+            : text_word(html->lang, "admin_page", str_equal(first, "slip") ? "guest" : first);
     bool is_register = str_equal(first, "people") || str_equal(first, "care");
     if (!entry->is_of_all && (is_register || str_equal(first, "resident"))) {
         html_write(html, "<a href=\"" COUNTER_ROOT "%s/%s\">%s</a>",
@@ -170,7 +251,10 @@ static void put_page(struct html *html, const struct audit_entry *entry)
 static void put_subject(const struct turn *turn, struct html *html, const struct audit_entry *entry)
 {
     char ticket[TICKET_SIZE];
-    const char *note = text_said(html->lang, entry->note);
+    const char *note = entry->note[0] != '\0'
+                           ? typed_say(html->lang, typed_read_op(turn->store, turn->counter->keys,
+                                                                 entry->op, "note", turn->arena))
+                           : NULL;
     if (entry->about == AUDIT_PAGE) {
         put_page(html, entry);
     } else if (entry->about == AUDIT_TICKET && number_parse(entry->subject, ticket)) {
@@ -192,23 +276,38 @@ static void put_subject(const struct turn *turn, struct html *html, const struct
     html_write(html, "%s", html_some(html, " <small>%s</small>", note));
 }
 
+/* The member asked for a page without the right, and was shown the entry's page instead. */
+static void put_denied(struct html *html, const struct audit_entry *entry)
+{
+    if (entry->denied[0] != '\0') {
+        html_write(html, "<br><span class=\"tag red\">%s</span> ",
+                   html_say(html, MSG_LOOKS_REFUSED));
+        put_page(html,
+                 &(struct audit_entry){.subject = entry->denied, .is_of_all = entry->is_of_all});
+    }
+}
+
 static void put_entry(const struct turn *turn, struct html *html, const struct audit_entry *entry)
 {
     struct remote_command command;
     bool is_command = entry->about == AUDIT_KIOSK && remote_find(turn->store, entry->op, &command);
     const char *did =
-        is_command ? html_say(html, MSG_REMOTE_DID,
-                              html_say_word(html, "remote_kind", remote_kind_name(command.kind)))
-                   : html_say_word(html, "admin_did", entry->kind);
+        is_command          ? html_say(html, MSG_REMOTE_DID,
+                                       html_say_word(html, "remote_kind", remote_kind_name(command.kind)))
+        : entry->is_refused ? html_say(html, MSG_LOOKS_TRIED)
+                            : html_say_word(html, "admin_did", entry->kind);
+    struct markup refused = html_some(html, "<span class=\"tag red\">%s</span> ",
+                                      entry->is_refused ? html_say(html, MSG_LOOKS_REFUSED) : NULL);
     struct markup state = is_command ? admin_markup_command_state(html, &command) : MARKUP("");
     size_t mark = html_mark(html);
     put_subject(turn, html, entry);
+    put_denied(html, entry);
     struct markup subject = html_cut(html, mark);
     html_write(html,
                "<tr><td class=\"whole\">%s</td><th scope=\"row\"><b>%s</b></th>"
-               "<td>%s</td><td>%s%s</td></tr>\n",
-               markup_time(html, entry->at), admin_name_member(turn, entry->member), did, subject,
-               html_some(html, "<br>%s", state));
+               "<td>%s%s</td><td>%s%s</td></tr>\n",
+               markup_time(html, entry->at), admin_name_member(turn, entry->member), refused, did,
+               subject, html_some(html, "<br>%s", state));
 }
 
 static void put_entries(const struct turn *turn, struct html *html, const struct log_view *view)
@@ -234,8 +333,9 @@ static void put_entries(const struct turn *turn, struct html *html, const struct
                                         ENCODED(view->query), last->at, last->op);
         older = admin_markup_button(html, "older", path, MSG_ADMIN_LOG_OLDER);
     }
-    html_write(html, "<footer><small class=\"grow text\">%s</small>%s</footer>",
-               html_say(html, MSG_ADMIN_LOG_HINT), older);
+    html_write(html, "<footer><small class=\"grow text\">%s %s</small>%s</footer>",
+               html_say(html, MSG_ADMIN_LOG_HINT),
+               view->is_of_record ? "" : html_say(html, MSG_LOOKS_HOW_RESIDENT), older);
 }
 
 enum counter_next admin_show_log(struct turn *turn)
@@ -249,6 +349,9 @@ enum counter_next admin_show_log(struct turn *turn)
     admin_begin_page(turn, &html, text_get(turn->lang, MSG_ADMIN_LOG), view.filter.station, "log");
     html_write(&html, "<div class=\"card\">");
     put_filters(turn, &html, &view);
+    if (view.is_of_record) {
+        put_record(turn, &html, &view);
+    }
     if (view.is_bad) {
         html_write(&html, "<p class=\"body error\" role=\"alert\">%s</p>",
                    html_say(&html, MSG_ADMIN_LOG_BAD));

@@ -10,8 +10,10 @@
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
+#include "core/staff/administration.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "hub/web/administration/administration.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
@@ -146,7 +148,8 @@ static void put_cancel(struct html *html, const json_t *guest)
     html_write(html, "</details>\n");
 }
 
-static void put_side(struct html *html, const json_t *guest, const json_t *held)
+static void put_side(struct html *html, const struct member *member, const json_t *guest,
+                     const json_t *held)
 {
     html_card_begin(html, (struct web_card){.title = guest_say_name(html, guest)});
     html_write(html, "<div class=\"body line\">");
@@ -155,6 +158,10 @@ static void put_side(struct html *html, const json_t *guest, const json_t *held)
                    row_text(guest, "ticket"), html_say(html, MSG_COUNTER_SLIP_MATTER));
     } else {
         guest_put_end(html, guest);
+    }
+    if (admin_may(member, member->station)) {
+        html_write(html, "<a href=\"" COUNTER_ROOT ADMIN_ROOT "/log?about=%s\">%s</a>",
+                   row_text(guest, "ticket"), html_say(html, MSG_LOOKS_OF_TICKET));
     }
     html_write(html, "</div>\n");
     page_rebook(html, held, row_text(guest, "ticket"));
@@ -187,7 +194,7 @@ void page_slip(struct html *html, const struct session *session, const struct me
     }
     if (is_void(guest)) {
         begin(html, session, matter_title(guest, html->lang), NULL);
-        put_side(html, guest, answers->held);
+        put_side(html, member, guest, answers->held);
         return;
     }
     begin(html, session, text_get(html->lang, MSG_STAFF_PRINT_AGAIN),
@@ -201,6 +208,6 @@ void page_slip(struct html *html, const struct session *session, const struct me
     if (row_text(slip, "token")[0] == '\0') {
         html_notice(html, "", html_say(html, MSG_COUNTER_SLIP_NO_WORD));
     }
-    put_side(html, guest, answers->held);
+    put_side(html, member, guest, answers->held);
     html_write(html, "</div></div>\n");
 }

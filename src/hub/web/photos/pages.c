@@ -168,8 +168,15 @@ enum counter_next photos_show(struct turn *turn)
 {
     struct request_photo photo;
     size_t len = strcspn(turn->rest, ".");
-    if (!request_photo_find(turn->store, arena_strndup(turn->arena, turn->rest, len), &photo) ||
-        !may_see(turn, photo.ticket)) {
+    struct right_matter rights;
+    bool is_there =
+        request_photo_find(turn->store, arena_strndup(turn->arena, turn->rest, len), &photo);
+    if (is_there && member_matter(turn->store, &turn->member, photo.ticket, &rights) &&
+        !member_may(turn->member.role, RIGHT_OPEN_REQUEST, &rights)) {
+        access_describe_refusal(&turn->member, arena_printf(turn->arena, "photo/%s", photo.ticket),
+                                &turn->job->access);
+    }
+    if (!is_there || !may_see(turn, photo.ticket)) {
         counter_refuse(turn, NOT_FOUND, MSG_PHOTOS_GONE);
         return COUNTER_ANSWERS;
     }

@@ -8,6 +8,7 @@
 #include "core/i18n/door.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
+#include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -62,6 +63,7 @@ static void put_menu(const struct request_view *view)
     }
     html_write(html, "<li><a href=\"" COUNTER_ROOT "/slip/%s#matter\">%s</a></li>", ticket,
                html_say(html, MSG_STAFF_PRINT_AGAIN));
+    admin_put_log_item(view->turn, html, view->summary.station, ticket, view->summary.filed_at);
     put_move_link(view, OP_REFUSE, NULL);
     html_write(html, "</ul></details>");
 }
@@ -236,6 +238,10 @@ static enum counter_next show_missing(struct turn *turn, const char *ticket)
 {
     struct html html;
     char number[NUMBER_SHOWN_SIZE];
+    struct right_matter rights;
+    if (member_matter(turn->store, &turn->member, ticket, &rights) && !rights.is_booking) {
+        counter_note_refusal(turn); /* It is another station's. */
+    }
     number_show(ticket, number);
     frame_begin(turn, &html, NULL, "column");
     html_write(&html, "<div class=\"head\" id=\"matter\"><h1>%s</h1></div>",

@@ -3,6 +3,7 @@
 #include "features/residents/details.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
+#include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
@@ -86,6 +87,7 @@ static void put_menu(struct resident_page *page)
                 residents_markup_link(html, "", items[i].link, html_say(html, items[i].label)));
         }
     }
+    admin_put_log_item(page->turn, html, person_of(page)->station, person_of(page)->id, 0);
     html_write(html, "</ul></details>");
 }
 
