@@ -20,7 +20,7 @@ static const struct program_option options[LEN] = {
     [ID] = {"--id", "ID", "the staff member's id: a-z, 0-9 and -", OPTION_OPTIONAL},
     [NAME] = {"--name", "TEXT", "the name shown to visitors: a surname and a form of address",
               OPTION_OPTIONAL},
-    [ROLE] = {"--role", "ROLE", "greeter, officer or head", OPTION_OPTIONAL},
+    [ROLE] = {"--role", "ROLE", "greeter, officer, head or warden", OPTION_OPTIONAL},
     [STATION] = {"--station", "ID",
                  "the station where the staff member works (default: all stations)",
                  OPTION_OPTIONAL},
@@ -46,9 +46,13 @@ static const struct program program = {
 
 static int list(struct ctl *ctl, const char *station)
 {
-    size_t room = member_list(ctl->store, "", NULL, 0) + 1;
+    size_t room =
+        member_list(ctl->store, "", NULL, 0) + member_list_wardens(ctl->store, "", NULL, 0) + 1;
     struct member *members = xalloc(room * sizeof *members);
     size_t n = member_list(ctl->store, station != NULL ? station : "", members, room);
+    if (n < room) {
+        n += member_list_wardens(ctl->store, station != NULL ? station : "", members + n, room - n);
+    }
     for (size_t i = 0; i < n && i < room; i++) {
         const struct member *member = &members[i];
         printf("%s %s, %s of %s%s%s%s%s\n", member->id, member->name,
@@ -85,7 +89,7 @@ static int take_words(const char *const *values, struct member *out)
     if (values[ROLE] != NULL) {
         int role = member_role_parse(values[ROLE]);
         if (role < 0) {
-            return options_complain(&program, "“%s”: expected greeter, officer or head",
+            return options_complain(&program, "“%s”: expected greeter, officer, head or warden",
                                     values[ROLE]);
         }
         out->role = (enum member_role)role;
@@ -106,11 +110,17 @@ static int explain(struct ctl *ctl, const struct account_change *change, enum ad
     char grid[CONTENT_ID_SIZE];
     struct member known;
     const struct member *wanted = change->wanted;
-    if (refusal == ADMIN_EXISTS && member_find(ctl->store, wanted->id, &known)) {
+    if (refusal == ADMIN_EXISTS && member_find_any(ctl->store, wanted->id, &known)) {
         return ctl_fail(&program,
                         "the account %s already exists, for %s; to replace a lost badge, use "
                         "yizhanctl staff renew",
                         wanted->id, known.name);
+    }
+    if (refusal == ADMIN_WARDEN_APART) {
+        return ctl_fail(&program, "a warden cannot become staff, nor the reverse; use a new id");
+    }
+    if (refusal == ADMIN_WARDEN_STATION) {
+        return ctl_fail(&program, "a warden belongs to one station; give --station");
     }
     if (refusal == ADMIN_UNKNOWN_STATION) {
         return ctl_fail(&program, "the current content has no station “%s”", wanted->station);
@@ -165,7 +175,7 @@ static int add(struct ctl *ctl, const char *const *values)
 static int change_or_renew(struct ctl *ctl, const char *const *values, enum account_action action)
 {
     struct member member, before;
-    if (!member_find(ctl->store, values[ID], &member)) {
+    if (!member_find_any(ctl->store, values[ID], &member)) {
         return ctl_fail(&program, "there is no staff account %s", values[ID]);
     }
     before = member;
@@ -195,7 +205,7 @@ static int change_or_renew(struct ctl *ctl, const char *const *values, enum acco
 static int end(struct ctl *ctl, const char *id)
 {
     struct member member;
-    if (!member_find(ctl->store, id, &member) || !member.is_active) {
+    if (!member_find_any(ctl->store, id, &member) || !member.is_active) {
         return ctl_fail(&program, "there is no active staff account %s", id);
     }
     int exit_status = submit(ctl, ACCOUNT_END, &member);
@@ -212,7 +222,7 @@ static int set_phone(struct ctl *ctl, const char *id, const char *phone)
     struct member member;
     struct verdict verdict;
     bool removes = str_equal(phone, "none");
-    if (!member_find(ctl->store, id, &member) || !member.is_active) {
+    if (!member_find_any(ctl->store, id, &member) || !member.is_active) {
         return ctl_fail(&program, "there is no active staff account %s", id);
     }
     enum status status = staff_phone_set(ctl->store, id, removes ? "" : phone, &verdict);

@@ -118,7 +118,7 @@ static void test_doors(void)
         enum right right;
     } doors[] = {{"staff.jot", RIGHT_JOT}, {"staff.machine", RIGHT_MACHINE}};
     const struct right_matter here = {.is_of_station = true};
-    for (int role = 0; role < MEMBER_COUNT; role++) {
+    for (int role = 0; role < MEMBER_STAFF_ROLES; role++) {
         struct world *world = begin((enum member_role)role);
         type_pin(world);
         for (size_t i = 0; i < sizeof doors / sizeof doors[0]; i++) {

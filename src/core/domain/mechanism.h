@@ -55,6 +55,9 @@ struct mechanism {
     /* An op of anybody's was judged and would have an effect: this may set a worse verdict, as
      * where a request names something of this mechanism. Writes nothing. */
     void (*vet)(struct application *application);
+    /* Hub: judges an op that a warden has signed, in place of the op's own rule. The op is refused
+     * unless this sets another verdict. */
+    void (*judge_warden)(struct application *application);
     /* Hub: an op of anybody's has just had its effect, and this adds its own; also when tables are
      * rebuilt. */
     void (*attend)(struct application *application);

@@ -13,11 +13,14 @@
 #define MEMBER_ROLE_LIST(X)                                                                        \
     X(GREETER, "greeter") /* 迎宾: stands at the counter */                                      \
     X(OFFICER, "officer") /* 网格员: looks after grids */                                       \
-    X(HEAD, "head")       /* 站长: answers for the station */
+    X(HEAD, "head")       /* 站长: answers for the station */                                    \
+    X(WARDEN, "warden")   /* 楼栋长 or volunteer: no staff, and has none of the rights below */
 
 #define MEMBER_ROLE_ENUM(name, word) MEMBER_##name,
 enum member_role { MEMBER_ROLE_LIST(MEMBER_ROLE_ENUM) MEMBER_COUNT };
 #undef MEMBER_ROLE_ENUM
+/* The roles before this number are those of staff. */
+enum { MEMBER_STAFF_ROLES = MEMBER_WARDEN };
 
 enum right {
     RIGHT_LIST,              /* which matters there are, without anything personal */
@@ -57,6 +60,9 @@ struct right_matter {
 bool member_may(enum member_role role, enum right right, const struct right_matter *matter);
 /* The right that staff need for a move of a request. */
 enum right right_of_move(enum op_kind kind);
+
+/* A warden never becomes staff, nor the reverse, because kiosks know only the accounts of staff. */
+bool member_may_become(enum member_role from, enum member_role to);
 
 const char *member_role_word(enum member_role role);
 /* -1 when word is none of them. */

@@ -237,7 +237,9 @@
     X(CONCERN_WORDS, "concern_words")                                                              \
     X(STRIKE, "strike")                                                                            \
     X(PHOTO_REMOVE, "photo_remove")                                                                \
-    X(CONSENT, "consent")
+    X(CONSENT, "consent")                                                                          \
+    X(WARDEN_ASSIGN, "warden_assign")                                                              \
+    X(WARDEN_REPORT, "warden_report")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -576,6 +576,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_27_concern_words},
     {format_28_households},
     {format_29_consent},
+    {format_30_wardens},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -76,6 +76,8 @@ extern const char format_27_concern_words[];
 extern const char format_28_households[];
 /* The parts of format 29. */
 extern const char format_29_consent[];
+/* The parts of format 30. */
+extern const char format_30_wardens[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

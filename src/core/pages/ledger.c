@@ -185,7 +185,7 @@ bool ledger_may(const struct ledger_call *call, enum right right, const char *gr
 const char *ledger_member_name(struct ledger_call *call, const char *id)
 {
     struct member member;
-    return arena_strdup(call->arena, member_find(call->store, id, &member) ? member.name : id);
+    return arena_strdup(call->arena, member_find_any(call->store, id, &member) ? member.name : id);
 }
 
 /* ---- making pages ---- */

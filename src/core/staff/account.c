@@ -56,7 +56,7 @@ bool account_find_bad_grid(struct store *store, const struct account_change *cha
     struct member before;
     const struct member *wanted = change->wanted;
     bool stays =
-        member_find(store, wanted->id, &before) && str_equal(before.station, wanted->station);
+        member_find_any(store, wanted->id, &before) && str_equal(before.station, wanted->station);
     const struct catalogue *catalogue = store_catalogue(store);
     if (catalogue == NULL || catalogue->stations_len == 0) {
         return false;
@@ -95,6 +95,9 @@ static enum admin_refusal check_details(struct store *store, const struct accoun
         is_name_taken(store, wanted)) {
         return ADMIN_NAME_TAKEN;
     }
+    if (wanted->role == MEMBER_WARDEN && wanted->station[0] == '\0') {
+        return ADMIN_WARDEN_STATION;
+    }
     if (moves && wanted->station[0] != '\0' && admin_station_is_unknown(store, wanted->station)) {
         return ADMIN_UNKNOWN_STATION;
     }
@@ -105,10 +108,13 @@ enum admin_refusal account_check(struct store *store, const struct account_chang
 {
     struct member before;
     const struct member *by = change->by, *wanted = change->wanted;
-    bool is_known = member_find(store, wanted->id, &before);
+    bool is_known = member_find_any(store, wanted->id, &before);
     if (!admin_may_now(store, by, wanted->station) ||
         (is_known && !admin_may_now(store, by, before.station))) {
         return ADMIN_NO_RIGHT;
+    }
+    if (is_known && !member_may_become(before.role, wanted->role)) {
+        return ADMIN_WARDEN_APART;
     }
     if (change->action == ACCOUNT_ADD) {
         return is_known && before.is_active ? ADMIN_EXISTS : check_details(store, change, NULL);
@@ -135,7 +141,7 @@ static enum status submit_allowed(struct store *store, const struct account_chan
         buf_put_json(&body, wanted.id);
         return admin_submit(store, change->by, OP_MEMBER_END, &body);
     }
-    if (change->action == ACCOUNT_CHANGE && member_find(store, wanted.id, &before)) {
+    if (change->action == ACCOUNT_CHANGE && member_find_any(store, wanted.id, &before)) {
         account_copy_badge(&wanted, &before);
     }
     member_put_body(&wanted, &body);

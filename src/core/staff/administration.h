@@ -20,6 +20,9 @@
     X(BAD_NAME, "bad_name")                                                                        \
     X(NAME_TAKEN, "name_taken")                                                                    \
     X(NO_ROLE, "no_role")                                                                          \
+    X(WARDEN_APART, "warden_apart")                                                                \
+    X(WARDEN_STATION, "warden_station")                                                            \
+    X(WARDEN_CHARGE, "warden_charge")                                                              \
     X(UNKNOWN_STATION, "unknown_station")                                                          \
     X(UNKNOWN_GRID, "unknown_grid")                                                                \
     X(TOO_MANY_GRIDS, "too_many_grids")                                                            \

@@ -65,7 +65,7 @@ bool linked_phone_unlink(struct store *store, const struct member *by, const cha
 {
     struct linked_phone phone;
     struct member owner;
-    if (!linked_phone_find(store, id, &phone) || !member_find(store, phone.member, &owner) ||
+    if (!linked_phone_find(store, id, &phone) || !member_find_any(store, phone.member, &owner) ||
         !linked_phone_may_manage(by, &owner)) {
         return false;
     }

@@ -90,7 +90,7 @@ static void update_catalogue(struct store *store, bool was_ended)
 static void write_row(struct store *store, const struct member *member)
 {
     struct member before;
-    bool is_known = member_find(store, member->id, &before);
+    bool is_known = member_find_any(store, member->id, &before);
     db_run(store->db,
            "INSERT INTO member(id, station, name, role, grids, badge, sign_key, box_key, salt,"
            " secret, is_active) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)"
@@ -148,23 +148,38 @@ static bool read_one(struct query *query, struct member *out)
     return true;
 }
 
-bool member_find(struct store *store, const char *id, struct member *out)
+bool member_find_any(struct store *store, const char *id, struct member *out)
 {
     return read_one(db_query(store->db, MEMBER_COLUMNS " WHERE id = ?1", "s", id), out);
 }
 
-bool member_find_badge(struct store *store, const char *hash, struct member *out)
+bool member_find_any_badge(struct store *store, const char *hash, struct member *out)
 {
     return read_one(db_query(store->db, MEMBER_COLUMNS " WHERE badge = ?1", "s", hash), out);
 }
 
-size_t member_list(struct store *store, const char *station, struct member *out, size_t max)
+bool member_find(struct store *store, const char *id, struct member *out)
+{
+    return read_one(
+        db_query(store->db, MEMBER_COLUMNS " WHERE id = ?1 AND role <> 'warden'", "s", id), out);
+}
+
+bool member_find_badge(struct store *store, const char *hash, struct member *out)
+{
+    return read_one(
+        db_query(store->db, MEMBER_COLUMNS " WHERE badge = ?1 AND role <> 'warden'", "s", hash),
+        out);
+}
+
+static size_t list_accounts(struct store *store, const char *station, bool of_wardens,
+                            struct member *out, size_t max)
 {
     size_t n = 0;
     struct query *query = db_query(store->db,
-                                   MEMBER_COLUMNS " WHERE ?1 = '' OR station IN('', ?1)"
+                                   MEMBER_COLUMNS " WHERE (?1 = '' OR station IN('', ?1))"
+                                                  " AND CAST(role = 'warden' AS INTEGER) = ?2"
                                                   " ORDER BY is_active DESC, name, id",
-                                   "s", station);
+                                   "si", station, (int64_t)of_wardens);
     while (query_next(query)) {
         if (n < max) {
             read_row(query, &out[n]);
@@ -172,6 +187,16 @@ size_t member_list(struct store *store, const char *station, struct member *out,
         n++;
     }
     return n;
+}
+
+size_t member_list(struct store *store, const char *station, struct member *out, size_t max)
+{
+    return list_accounts(store, station, false, out, max);
+}
+
+size_t member_list_wardens(struct store *store, const char *station, struct member *out, size_t max)
+{
+    return list_accounts(store, station, true, out, max);
 }
 
 /* If no version of the object is kept, nobody knows whether it was confidential. */
@@ -299,12 +324,17 @@ static void keep_key(struct application *a, const struct member *member, bool is
 
 static void member_judge(struct application *a)
 {
-    struct member member;
+    struct member member, before;
     bool is_good = take_member(a->body.json, &member);
     /* Two with one badge would be one to whoever scans it. */
     bool is_taken =
         is_good && db_int(a->store->db, 0, "SELECT 1 FROM member WHERE badge = ?1 AND id <> ?2",
                           "ss", member.badge, a->body.member) != 0;
+    if (is_good && member_find_any(a->store, a->body.member, &before) &&
+        !member_may_become(before.role, member.role)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+        return;
+    }
     verdict_set(a, is_good && !is_taken ? VERDICT_ACCEPTED : VERDICT_REFUSED,
                 !is_good   ? REASON_BAD_BODY
                 : is_taken ? REASON_TAKEN
@@ -334,7 +364,7 @@ static void member_effect(struct application *a)
     struct member before;
     if (take_member(a->body.json, &member)) {
         str_copy(member.id, sizeof member.id, a->body.member);
-        bool is_known = member_find(a->store, member.id, &before);
+        bool is_known = member_find_any(a->store, member.id, &before);
         bool moves = is_known && !str_equal(before.station, member.station);
         if (is_known && memcmp(before.sign_public, member.sign_public, HASH_SIZE) != 0) {
             keep_key(a, &before, false); /* of one who was ended it is there already */
@@ -354,7 +384,7 @@ static void member_effect(struct application *a)
 static void end_judge(struct application *a)
 {
     struct member member;
-    bool is_there = member_find(a->store, a->body.member, &member) && member.is_active;
+    bool is_there = member_find_any(a->store, a->body.member, &member) && member.is_active;
     verdict_set(a, is_there ? VERDICT_ACCEPTED : VERDICT_REFUSED,
                 is_there ? REASON_NONE : REASON_NOT_ALLOWED_NOW);
 }
@@ -363,7 +393,7 @@ static void end_effect(struct application *a)
 {
     static const unsigned char none[MEMBER_SECRET_SIZE];
     struct member member;
-    if (member_find(a->store, a->body.member, &member)) {
+    if (member_find_any(a->store, a->body.member, &member)) {
         keep_key(a, &member, true);
         forget_phones(a);
     }

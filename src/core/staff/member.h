@@ -1,5 +1,9 @@
 /* Members: staff who sign in (core/domain/member.h). The hub's operator or a station's head makes
- * them; the terminals of their station know them, so that they can sign in without a network. */
+ * them; the terminals of their station know them, so that they can sign in without a network.
+ *
+ * The accounts of wardens (features/wardens/warden.h) are in the same table, but only the functions
+ * that say so find them. So every rule, list and picker takes a warden for a stranger, and no kiosk
+ * gets the account. */
 #ifndef CORE_STAFF_MEMBER_H
 #define CORE_STAFF_MEMBER_H
 
@@ -16,6 +20,13 @@ bool member_find_badge(struct store *store, const char *hash, struct member *out
 /* Of one station and of all; "" everybody. By name, those last who sign in no more, so that they
  * take nobody's place. Returns how many there are. */
 size_t member_list(struct store *store, const char *station, struct member *out, size_t max);
+
+/* These three also find a warden, or list only wardens. They are for signing in on the web page,
+ * for administering accounts, and for showing a name. */
+bool member_find_any(struct store *store, const char *id, struct member *out);
+bool member_find_any_badge(struct store *store, const char *hash, struct member *out);
+size_t member_list_wardens(struct store *store, const char *station, struct member *out,
+                           size_t max);
 
 /* A terminal without a network goes on with a badge that was renewed until it hears of that, and
  * what is signed there meanwhile counts. Eight days: the longest public holidays, in which nobody

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/store/colleagues.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
@@ -229,9 +230,24 @@ static void park(struct application *a, enum reason reason)
     verdict_set(a, VERDICT_PARKED, is_known ? recorded->reason : reason);
 }
 
+/* No op's own rule is asked, so a new kind of op is closed to wardens. */
+static void judge_warden(struct application *a)
+{
+    verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    for (size_t m = 0; a->store->mechanisms[m] != NULL; m++) {
+        if (a->store->mechanisms[m]->judge_warden != NULL) {
+            a->store->mechanisms[m]->judge_warden(a);
+        }
+    }
+}
+
 static void judge_anew(struct application *a)
 {
-    op_row_of(a->store, a->kind)->judge(a);
+    if (colleagues_is_warden(a->store, a->context->member)) {
+        judge_warden(a);
+    } else {
+        op_row_of(a->store, a->kind)->judge(a);
+    }
     for (size_t m = 0; a->store->mechanisms[m] != NULL && has_effect(&a->verdict); m++) {
         if (a->store->mechanisms[m]->vet != NULL) {
             a->store->mechanisms[m]->vet(a);
@@ -259,6 +275,10 @@ static void judge(struct application *a)
         !op_is_of_kiosks(a->store, a->kind) && !is_signed) {
         /* Content, enrolment, what time does and what staff do are not a kiosk's to say. */
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_PROVEN);
+        return;
+    }
+    if (!str_equal(a->op->kiosk, "hub") && colleagues_is_warden(a->store, a->context->member)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT); /* No kiosk signs a warden in. */
         return;
     }
     /* What was provisional is judged now; anything else was said for good. */

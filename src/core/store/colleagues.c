@@ -8,7 +8,9 @@ struct colleagues colleagues_read(struct store *store, struct arena *arena)
     size_t most = (size_t)db_int(store->db, 0, "SELECT count(*) FROM member", ""), n = 0;
     struct member *all = arena_array(arena, most + 1, sizeof *all);
     struct query *query = db_query(
-        store->db, "SELECT id, station, name, grids, is_active FROM member ORDER BY id", "");
+        store->db,
+        "SELECT id, station, name, grids, is_active FROM member WHERE role <> 'warden' ORDER BY id",
+        "");
     for (; n < most && query_next(query); n++) {
         str_copy(all[n].id, sizeof all[n].id, query_text(query, 0));
         str_copy(all[n].station, sizeof all[n].station, query_text(query, 1));
@@ -26,4 +28,11 @@ void colleagues_apply(struct store *store, struct catalogue *catalogue)
     struct colleagues staff = colleagues_read(store, &arena);
     departed_replace(catalogue, &staff);
     arena_fini(&arena);
+}
+
+bool colleagues_is_warden(struct store *store, const char *id)
+{
+    return id != NULL && store->role == STORE_HUB &&
+           db_int(store->db, 0, "SELECT 1 FROM member WHERE id = ?1 AND role = 'warden'", "s",
+                  id) != 0;
 }

@@ -20,7 +20,8 @@ enum {
 };
 
 /* Every role sees care alerts, so every member of the station ?1 is a reader. */
-#define READERS "SELECT box_key FROM member WHERE is_active = 1 AND station IN('', ?1)"
+#define READERS                                                                                    \
+    "SELECT box_key FROM member WHERE is_active = 1 AND station IN('', ?1) AND role <> 'warden'"
 
 static void derive(const unsigned char secret[KEY_SIZE], struct copy_key *out)
 {

@@ -127,6 +127,7 @@ static void hear(struct application *a)
         break;
     case OP_FILE:
     case OP_CARE_WISH:
+    case OP_WARDEN_REPORT:
         hear_each(a, NEWS_FILED,
                   db_query(a->store->db, "SELECT ticket FROM request WHERE op = ?1", "i", a->n),
                   now);

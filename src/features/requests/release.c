@@ -86,8 +86,9 @@ static void submit(struct store *store, const char *owner, const char *ticket,
 static bool next_former_member(struct store *store, char id[CONTENT_ID_SIZE])
 {
     struct query *query = db_query(
-        store->db, "SELECT id FROM member WHERE is_active = 0 AND id > ?1 ORDER BY id LIMIT 1", "s",
-        id);
+        store->db,
+        "SELECT id FROM member WHERE is_active = 0 AND role <> 'warden' AND id > ?1 ORDER BY id LIMIT 1",
+        "s", id);
     bool is_found = query_next(query) && str_copy(id, CONTENT_ID_SIZE, query_text(query, 0));
     query_end(query);
     return is_found;

@@ -286,6 +286,18 @@ static void put_inside(const struct turn *turn, struct html *html)
     put_sections(turn, html, &navigation);
 }
 
+/* A warden's pages have no navigation, no alerts and no script. */
+static void put_warden_head(struct html *html)
+{
+    html_write(html,
+               "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
+               "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
+               "<meta name=\"robots\" content=\"noindex\"><title>%s</title>"
+               "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/web.css\"></head>\n"
+               "<body class=\"warden\">",
+               html->lang == LANG_ZH ? "zh-CN" : "en", html_say(html, MSG_WARDEN_HOME));
+}
+
 void counter_begin_page(const struct turn *turn, struct html *html)
 {
     *html = (struct html){.arena = turn->arena,
@@ -295,6 +307,10 @@ void counter_begin_page(const struct turn *turn, struct html *html)
                           .query = turn->query,
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
+    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
+        put_warden_head(html);
+        return;
+    }
     (turn->found == SESSION_IN ? put_inside : put_outside)(turn, html);
     put_fault(html);
     alerts_put_silence(html);
@@ -324,12 +340,14 @@ enum counter_next frame_end(struct turn *turn, struct html *html)
 void counter_refuse(struct turn *turn, int status, enum msg msg)
 {
     struct html html;
+    bool is_warden = turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN;
     frame_begin(turn, &html, NULL, "refusal");
     html_write(&html,
                "<div class=\"card\"><div class=\"body stack\"><h1 class=\"why\">%s</h1>"
                "<p>%s</p></div></div></main>\n",
                html_say(&html, msg),
-               make_button(&html, MSG_COUNTER_TO_DESK, NULL, NULL, COUNTER_ROOT));
+               make_button(&html, is_warden ? MSG_WARDEN_HOME : MSG_COUNTER_TO_DESK, NULL, NULL,
+                           COUNTER_ROOT));
     counter_answer_page(turn->answer, status, html_end(&html));
 }
 

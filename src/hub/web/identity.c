@@ -48,11 +48,12 @@ bool identity_find_offer(struct counter *counter, const char *path, char member[
     pthread_mutex_lock(&counter->mutex);
     const struct session *session =
         session_find_offer(&counter->sessions, path + strlen(COUNTER_LINK "/"));
+    bool is_for_warden = session != NULL && session->offer.warden[0] != '\0';
     if (session != NULL) {
-        memcpy(member, session->member, CONTENT_ID_SIZE);
+        memcpy(member, is_for_warden ? session->offer.warden : session->member, CONTENT_ID_SIZE);
     }
     if (session != NULL && badge != NULL) {
-        memcpy(badge, session->badge, BADGE_CODE_SIZE);
+        memcpy(badge, is_for_warden ? session->offer.badge : session->badge, BADGE_CODE_SIZE);
     }
     pthread_mutex_unlock(&counter->mutex);
     return session != NULL;
@@ -88,7 +89,7 @@ static bool find_by_badge(struct store *store, const struct counter_request *req
     }
     keys_wipe(typed, sizeof typed);
     keys_wipe(code, sizeof code);
-    return is_badge && member_find_badge(store, hash, out) && out->is_active;
+    return is_badge && member_find_any_badge(store, hash, out) && out->is_active;
 }
 
 static bool find_by_watch_cookie(const struct counter *counter, struct store *store,
@@ -143,7 +144,7 @@ static enum sign_in_why check_login(struct turn *turn)
 {
     const struct session *session = turn->session;
     struct linked_phone phone;
-    if (!member_find(turn->store, session->member, &turn->member) || !turn->member.is_active ||
+    if (!member_find_any(turn->store, session->member, &turn->member) || !turn->member.is_active ||
         memcmp(turn->member.sign_public, session->sign_public, HASH_SIZE) != 0) {
         return WHY_CHANGED;
     }
@@ -209,7 +210,7 @@ void identity_take_badge(struct turn *turn)
     if (is_badge) {
         badge_hash(job->code, hash);
     }
-    identity_take_pin(turn, is_badge && member_find_badge(turn->store, hash, &job->member));
+    identity_take_pin(turn, is_badge && member_find_any_badge(turn->store, hash, &job->member));
     keys_wipe(typed, sizeof typed);
 }
 

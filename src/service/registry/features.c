@@ -62,6 +62,7 @@
     X(import)                                                                                      \
     X(care)                                                                                        \
     X(care_references)                                                                             \
+    X(wardens)                                                                                     \
     X(sensor_source)                                                                               \
     X(sensors)                                                                                     \
     X(alarm_chain)                                                                                 \

@@ -72,7 +72,7 @@ bool desk_prove_op(struct store *store, const struct op *op, instant made_at, st
         return false;
     }
     json_t *json = json_loads(op->body, 0, NULL);
-    bool is_good = member_find(store, row_text(json, "by"), out) &&
+    bool is_good = member_find_any(store, row_text(json, "by"), out) &&
                    is_by(store, out, op, made_at, member_has_signed) &&
                    is_received(store, json, op, made_at);
     json_decref(json);
@@ -342,6 +342,10 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
 {
     struct access access = {.body = ""};
     size_t start = out->len;
+    if (desk->member.role == MEMBER_WARDEN) {
+        put_refused(out, REASON_NO_RIGHT);
+        return;
+    }
     put_answer(desk, question, desk->access != NULL ? desk->access : &access, out);
     if (access_record(desk->store, &access) != OK) {
         keys_wipe(out->data + start, out->len - start);

@@ -299,6 +299,7 @@ static const char undo_nothing[] =
     "api_key_add api_key_revoke consent "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
+    "warden_assign warden_report "
     "import_end read reprint";
 
 /* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */

@@ -16,9 +16,10 @@ yizhan_test(test_counter_setup SOURCES test_setup.c browser.c LINKS store_fixtur
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_studio SOURCES test_studio.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_twins SOURCES test_twin_pages.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_warden SOURCES test_warden.c browser.c LINKS store_fixture hub)
 
 # In a real browser.
-foreach(name IN ITEMS admin alarm_chain alarm_link alerts page day drafts hall intake intake_browser ledger link officer proxy rebook records requests residents setup sheet shelf staying_up studio today trouble)
+foreach(name IN ITEMS admin alarm_chain alarm_link alerts page day drafts hall intake intake_browser ledger link officer proxy rebook records requests residents setup sheet shelf staying_up studio today trouble warden)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -30,4 +31,4 @@ endforeach()
 yizhan_test_seconds(100 counter_day counter_page)
 yizhan_long_programs(counter-visitor)
 yizhan_long_tests(test_counter_jot test_counter_logins test_counter_requests test_counter_setup
-  test_counter_stead test_counter_twins)
+  test_counter_stead test_counter_twins test_counter_warden)

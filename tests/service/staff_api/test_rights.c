@@ -69,7 +69,7 @@ struct stage {
     struct member_at { /* of one role, at this station and at another */
         struct clerk clerk;
         char cookie[128], token[33];
-    } members[MEMBER_COUNT][2];
+    } members[MEMBER_STAFF_ROLES][2];
     int phone;                  /* each booking is somebody else's */
     bool is_asked[RIGHT_COUNT]; /* at a door, with both answers possible */
     int allowed, refused;
@@ -159,7 +159,7 @@ static void begin(struct stage *stage)
     counter_init(&stage->world.hub.env, &stage->world.hub.keys, &counter_costs_least,
                  &stage->counter);
     fixture_publish_changed(stage->world.hub.store, 2, NULL, NULL, rows);
-    for (int role = 0; role < MEMBER_COUNT; role++) {
+    for (int role = 0; role < MEMBER_STAFF_ROLES; role++) {
         for (int i = 0; i < 2; i++) {
             char id[32];
             struct member_at *by = &stage->members[role][i];
@@ -456,7 +456,7 @@ static bool can_stand(const struct act *act, enum stance stance, bool is_confide
 
 static void check_act(struct stage *stage, const struct act *act)
 {
-    for (int cell = 0; cell < MEMBER_COUNT * STANCE_COUNT * 2 * DOOR_COUNT; cell++) {
+    for (int cell = 0; cell < MEMBER_STAFF_ROLES * STANCE_COUNT * 2 * DOOR_COUNT; cell++) {
         int role = cell / (STANCE_COUNT * 2 * DOOR_COUNT);
         enum stance stance = (enum stance)(cell / (2 * DOOR_COUNT) % STANCE_COUNT);
         bool is_confidential = cell / DOOR_COUNT % 2 != 0;
@@ -503,7 +503,7 @@ static void test_offline(void)
     struct verdict there;
     char ticket[TICKET_SIZE];
     begin(&stage);
-    for (int role = 0; role < MEMBER_COUNT; role++) {
+    for (int role = 0; role < MEMBER_STAFF_ROLES; role++) {
         for (int stance = 0; stance < ELSEWHERE; stance++) {
             const struct clerk *by = &stage.members[role][0].clerk;
             const struct right_matter matter = {

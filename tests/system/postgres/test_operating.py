@@ -155,6 +155,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
+             "DROP TABLE warden, warden_elder, warden_report;"
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words;"

@@ -55,6 +55,7 @@ static void hire(struct story *story, char letter, const struct contact_cost *co
     actor->member = (struct member){.id = {letter}, .name = "\"<z:s>", .is_active = true};
     actor->member.role = strchr("gG", letter)    ? MEMBER_GREETER
                          : strchr("opO", letter) ? MEMBER_OFFICER
+                         : strchr("wW", letter)  ? MEMBER_WARDEN
                                                  : MEMBER_HEAD;
     str_copy(actor->member.station, sizeof actor->member.station,
              strchr("GOH", letter) ? "riverside"
@@ -271,9 +272,10 @@ static void play_line(struct story *story, int line, char *text,
     }
     if (keep[0] == '+') {
         char id[2 * OP_ID_SIZE + 1];
-        struct verdict verdict = row.who[0] == '-'
-                                     ? submit_as_hub(story, &row)
-                                     : story_submit(story, &row, row.who[0], STORY_AT_KIOSK);
+        struct verdict verdict =
+            row.who[0] == '-' ? submit_as_hub(story, &row)
+                              : story_submit(story, &row, row.who[0],
+                                             row.who[0] == 'w' ? STORY_ON_WEB : STORY_AT_KIOSK);
         if (verdict.code > VERDICT_WAITING) {
             check_fail("ops.txt:%d: %s: %s", line, word, reason_word(verdict.reason));
         }

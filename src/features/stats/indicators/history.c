@@ -44,7 +44,7 @@ void history_record(struct application *a)
                           a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
     if (a->kind == OP_PUBLISH || (is_publication && is_hub(a->store))) {
         record_content(a);
-    } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH) {
+    } else if (a->kind == OP_FILE || a->kind == OP_CARE_WISH || a->kind == OP_WARDEN_REPORT) {
         db_run(a->store->db,
                "INSERT INTO request_promise(op, kiosk, due_at)"
                " SELECT op, kiosk, due_at FROM request WHERE op = ?1 ON CONFLICT DO NOTHING",

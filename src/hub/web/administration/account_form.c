@@ -67,7 +67,7 @@ static bool read_fields(const struct turn *turn, const char *fields, struct acco
     if (form->has_role) {
         wanted->role = (enum member_role)member_role_parse(word);
     }
-    return take_grids(turn, fields, wanted);
+    return take_grids(turn, wanted->role == MEMBER_WARDEN ? "" : fields, wanted);
 }
 
 /* A form that the hub could not store comes back, unless the account has changed since. */
@@ -94,7 +94,8 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
     for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
         const char *word = member_role_word(role);
         bool is_chosen = form->has_role && role == form->wanted.role;
-        if (is_chosen || !is_own(turn, form)) {
+        bool is_possible = form->stored == NULL || member_may_become(form->stored->role, role);
+        if (is_possible && (is_chosen || !is_own(turn, form))) {
             struct markup label = html_format(html, "<span>%s</span> <small>%s</small>",
                                               html_say_word(html, "counter_role", word),
                                               html_say_word(html, "admin_role", word));
@@ -106,7 +107,8 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
         }
     }
     enum msg hint = is_own(turn, form) ? MSG_ADMIN_REFUSAL_OWN_ACCOUNT : MSG_ADMIN_ROLE_HINT;
-    bool has_hint = form->stored != NULL && form->stored->role != MEMBER_GREETER;
+    bool has_hint = form->stored != NULL && form->stored->role != MEMBER_GREETER &&
+                    form->stored->role != MEMBER_WARDEN;
     html_write(html, "</div>%s</fieldset>\n",
                html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : NULL));
 }
@@ -166,7 +168,9 @@ static void put_form(const struct turn *turn, struct html *html, const struct ac
         put_station(turn, html, form);
     }
     put_roles(turn, html, form);
-    put_grids(turn, html, form);
+    if (form->stored == NULL || form->stored->role != MEMBER_WARDEN) {
+        put_grids(turn, html, form);
+    }
     admin_end_form(turn, html,
                    text_get(html->lang, form->stored != NULL ? MSG_ADMIN_SAVE : MSG_ADMIN_ADD_DO),
                    form->wanted.station);
@@ -280,7 +284,7 @@ enum counter_next admin_take_add(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     make_id(turn, form.wanted.id);
-    if (member_find(turn->store, form.wanted.id, &known)) {
+    if (member_find_any(turn->store, form.wanted.id, &known)) {
         return turn_go(turn, arena_printf(turn->arena, ADMIN_ROOT "/badge/%s", known.id));
     }
     (void)str_copy(form.wanted.station, sizeof form.wanted.station, admin_station(turn));

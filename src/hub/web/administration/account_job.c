@@ -68,7 +68,7 @@ static void store_account(struct counter_job *job, struct store *store)
     struct admin_job *admin = &job->admin;
     struct member now;
     char version[ADMIN_VERSION_SIZE], wanted[ADMIN_VERSION_SIZE];
-    bool is_known = member_find(store, job->member.id, &now);
+    bool is_known = member_find_any(store, job->member.id, &now);
     admin_make_version(job->counter->env, admin->action, is_known ? &now : NULL, version);
     admin_make_version(job->counter->env, admin->action, &job->member, wanted);
     if (admin->action == ACCOUNT_CHANGE && str_equal(version, wanted)) {

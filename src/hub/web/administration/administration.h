@@ -25,5 +25,7 @@ turn_handler admin_show_name, admin_take_name, admin_show_retire, admin_take_ret
 turn_handler admin_show_kiosk, admin_take_command, admin_send_screenshot;
 /* enrol.c */
 turn_handler admin_show_enrol, admin_take_enrol;
+/* wardens.c: a warden's building and elders. */
+turn_handler admin_show_warden, admin_take_warden;
 
 #endif

@@ -31,9 +31,15 @@ enum counter_next admin_show_renew(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     enum msg title = account.is_active ? MSG_ADMIN_RENEW_TITLE : MSG_ADMIN_REJOIN_TITLE;
+    title = account.role == MEMBER_WARDEN ? MSG_WARDEN_ADMIN_LINK_TITLE : title;
     admin_begin_page(turn, &html, with_name(turn, title, &account), account.station, "column");
     admin_begin_form(turn, &html);
     admin_put_version(turn, &html, badge_action(&account), &account);
+    if (account.role == MEMBER_WARDEN) {
+        admin_put_point(&html, "phone", text_get(turn->lang, MSG_WARDEN_ADMIN_RENEW));
+        admin_end_form(turn, &html, text_get(turn->lang, MSG_LINK_SHOW), account.station);
+        return frame_end(turn, &html);
+    }
     if (account.is_active) {
         enum msg effect = is_own(turn, &account) ? MSG_ADMIN_RENEW_OWN : MSG_ADMIN_RENEW_EFFECT;
         admin_put_point(&html, "key", text_get(turn->lang, MSG_ADMIN_RENEW_WHEN));
@@ -79,14 +85,18 @@ enum counter_next admin_show_end(struct turn *turn)
     html_write(&html, "<div class=\"stack\">");
     mention_card_put(&html, &account);
     admin_begin_form(turn, &html);
-    admin_put_point(&html, "lock", text_get(turn->lang, MSG_ADMIN_END_EFFECT));
+    bool is_warden = account.role == MEMBER_WARDEN;
+    admin_put_point(&html, "lock",
+                    text_get(turn->lang, is_warden ? MSG_WARDEN_ADMIN_END : MSG_ADMIN_END_EFFECT));
     if (work.requests > 0 || work.charges > 0) {
         admin_put_point(&html, "swap",
                         text_fmt(turn->arena, turn->lang, MSG_ADMIN_END_WORK,
                                  text_number(turn->arena, work.requests),
                                  text_number(turn->arena, work.charges)));
     }
-    admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+    if (!is_warden) {
+        admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+    }
     admin_end_form(turn, &html, text_get(turn->lang, MSG_ADMIN_END_DO), account.station);
     html_write(&html, "</div>\n");
     return frame_end(turn, &html);
@@ -167,11 +177,17 @@ enum counter_next admin_show_badge(struct turn *turn)
     bool is_current = account.is_active && str_equal(badge->member.badge, account.badge);
     bool has_secrets = badge->code[0] != '\0' && !turn->request->is_by_itself &&
                        (is_current || awaits_proof(turn, &account));
-    admin_begin_page(turn, &html, with_name(turn, MSG_ADMIN_BADGE_TITLE, &account), account.station,
+    enum msg title =
+        account.role == MEMBER_WARDEN ? MSG_WARDEN_ADMIN_LINK_TITLE : MSG_ADMIN_BADGE_TITLE;
+    admin_begin_page(turn, &html, with_name(turn, title, &account), account.station,
                      "column new-badge");
     html_write(&html, "<div class=\"stack\">");
     if (has_secrets) {
-        put_secrets(turn, &html, &account, badge);
+        if (account.role == MEMBER_WARDEN) {
+            admin_put_warden_link(turn, &html, &account, badge);
+        } else {
+            put_secrets(turn, &html, &account, badge);
+        }
         keys_wipe(badge->code, sizeof badge->code);
         keys_wipe(badge->pin, sizeof badge->pin);
     } else {

@@ -127,7 +127,7 @@ static struct log_view take_view(struct turn *turn, instant now)
         filter->before_at = at;
         filter->before_op = op;
     }
-    if (member_find(turn->store, query_or(turn, "who", ""), &who)) {
+    if (member_find_any(turn->store, query_or(turn, "who", ""), &who)) {
         filter->member = arena_strdup(turn->arena, who.id);
     }
     take_subject(turn, &view);

@@ -141,10 +141,10 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
     html_table_begin(html, (struct web_table){"stacks", title, columns,
                                               sizeof columns / sizeof columns[0], actions});
     /* The station's own staff come first, by role, and then those of all stations. */
-    for (size_t group = 0; group < 2 * (size_t)MEMBER_COUNT; group++) {
+    for (size_t group = 0; group < 2 * (size_t)MEMBER_STAFF_ROLES; group++) {
         for (size_t i = 0; i < n; i++) {
-            if (accounts[i].is_active && accounts[i].role == order[group % MEMBER_COUNT] &&
-                (accounts[i].station[0] == '\0') == (group >= MEMBER_COUNT)) {
+            if (accounts[i].is_active && accounts[i].role == order[group % MEMBER_STAFF_ROLES] &&
+                (accounts[i].station[0] == '\0') == (group >= MEMBER_STAFF_ROLES)) {
                 put_account(turn, html, &accounts[i]);
             }
         }
@@ -203,6 +203,7 @@ enum counter_next admin_show_overview(struct turn *turn)
     html_write(&html, "<div class=\"split wide\"><div class=\"stack\">\n");
     mention_card_put_departed(&html, station);
     put_accounts(turn, &html, accounts, n);
+    admin_put_wardens(turn, &html, station);
     admin_put_channels(turn, &html, station);
     html_write(&html, "</div>\n");
     admin_put_kiosks(turn, &html, station, kiosks, kiosks_len);

@@ -64,7 +64,7 @@ bool admin_require_account(struct turn *turn, struct member *out)
     if (!admin_require_manager(turn)) {
         return false;
     }
-    if (!member_find(turn->store, turn->rest, out) || !admin_may(&turn->member, out->station)) {
+    if (!member_find_any(turn->store, turn->rest, out) || !admin_may(&turn->member, out->station)) {
         counter_refuse(turn, 403, MSG_ADMIN_REFUSAL_NO_RIGHT);
         return false;
     }
@@ -89,10 +89,10 @@ bool admin_require_kiosk(struct turn *turn, struct kiosk_row *out)
 const char *admin_name_member(const struct turn *turn, const char *id)
 {
     struct member member;
-    return member_find(turn->store, id, &member) ? arena_strdup(turn->arena, member.name)
-           : id[0] == '\0'                       ? text_get(turn->lang, MSG_ADMIN_LOG_OPERATOR)
-           : str_equal(id, "hub")                ? text_get(turn->lang, MSG_ADMIN_LOG_HUB)
-                                                 : id;
+    return member_find_any(turn->store, id, &member) ? arena_strdup(turn->arena, member.name)
+           : id[0] == '\0'                           ? text_get(turn->lang, MSG_ADMIN_LOG_OPERATOR)
+           : str_equal(id, "hub")                    ? text_get(turn->lang, MSG_ADMIN_LOG_HUB)
+                                                     : id;
 }
 
 /* ---- HTML ---- */

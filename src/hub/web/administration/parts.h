@@ -105,6 +105,13 @@ void admin_put_kiosks(const struct turn *turn, struct html *html, const char *st
                       const struct kiosk_health *kiosks, size_t n);
 void admin_put_channels(const struct turn *turn, struct html *html, const char *station);
 
+/* ---- wardens.c ---- */
+
+void admin_put_wardens(const struct turn *turn, struct html *html, const char *station);
+/* In place of a new badge, a warden gets a code that links her phone, and her PIN. */
+void admin_put_warden_link(struct turn *turn, struct html *html, const struct member *account,
+                           const struct new_badge *badge);
+
 /* ---- command_parts.c: remote help, as the card, the kiosk's page and the log show it ---- */
 
 /* A form with one button that gives the kiosk this command. */

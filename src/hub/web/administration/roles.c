@@ -40,7 +40,7 @@ enum counter_next admin_show_roles(struct turn *turn)
                      "column");
     html_write(&html, "<div class=\"card\">");
     size_t mark = html_mark(&html);
-    for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
+    for (enum member_role role = 0; (int)role < MEMBER_STAFF_ROLES; role++) {
         const char *name = html_say_word(&html, "counter_role", member_role_word(role));
         html_write(&html, "%s", markup_column(&html, NULL, name));
     }
@@ -48,7 +48,7 @@ enum counter_next admin_show_roles(struct turn *turn)
                                                html_cut(&html, mark)});
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         html_write(&html, "<tr><th scope=\"row\">%s</th>", html_say(&html, rows[i].label));
-        for (enum member_role role = 0; role < MEMBER_COUNT; role++) {
+        for (enum member_role role = 0; (int)role < MEMBER_STAFF_ROLES; role++) {
             enum msg extent = find_extent(role, rows[i].right);
             const char *tone = extent == MSG_ADMIN_EXTENT_ALL    ? "green"
                                : extent == MSG_ADMIN_EXTENT_NONE ? "muted"
@@ -59,6 +59,6 @@ enum counter_next admin_show_roles(struct turn *turn)
         html_write(&html, "</tr>\n");
     }
     html_table_end(&html);
-    html_write(&html, "</div>\n");
+    html_write(&html, "<footer>%s</footer></div>\n", html_say(&html, MSG_WARDEN_ADMIN_RIGHTS));
     return frame_end(turn, &html);
 }

@@ -24,5 +24,7 @@ turn_handler login_show_phones, login_take_offer, login_take_unlink;
  * COUNTER_ROOT. Returns how many it has written. */
 size_t login_put_phones(const struct turn *turn, struct html *html, const struct member *owner,
                         const char *onward);
+/* Returns the address at which a warden's phone is linked with this new badge, once. */
+const char *login_offer_to_warden(struct turn *turn, const char *warden, const char *badge);
 
 #endif

@@ -69,14 +69,15 @@ static void put_colleagues(const struct turn *turn, struct html *html)
 
 /* The phone is sent to the address at which this browser has found the hub. NULL: no code is on
  * offer. */
-static const char *make_address(const struct turn *turn)
+static const char *make_address(const struct turn *turn, const char *warden)
 {
     const struct counter_request *request = turn->request;
     const struct env *env = turn->counter->env;
     const char *address = NULL;
     pthread_mutex_lock(&turn->counter->mutex);
     const struct link_offer *offer = &turn->session->offer;
-    if (offer->code[0] != '\0' && env->mono_ms(env->ctx) < offer->until_ms) {
+    if (offer->code[0] != '\0' && str_equal(offer->warden, warden) &&
+        env->mono_ms(env->ctx) < offer->until_ms) {
         address = arena_printf(turn->arena, "%s://%.*s" COUNTER_ROOT COUNTER_LINK "/%s",
                                request->is_secure ? "https" : "http", HOST_MAX,
                                request->host != NULL ? request->host : "", offer->code);
@@ -87,7 +88,7 @@ static const char *make_address(const struct turn *turn)
 
 static void put_offer(const struct turn *turn, struct html *html)
 {
-    const char *address = make_address(turn);
+    const char *address = make_address(turn, "");
     html_card_begin(html, (struct web_card){.title = html_say(html, MSG_LINK_NEW)});
     html_write(html,
                "<div class=\"body link-offer\"><div class=\"stack\">"
@@ -136,22 +137,37 @@ enum counter_next login_show_phones(struct turn *turn)
     return frame_end(turn, &html);
 }
 
-/* A linked phone cannot link another one, or unlinking a stolen phone would not be enough. */
-enum counter_next login_take_offer(struct turn *turn)
+/* `warden` and `badge` are "" for the signed-in member's own phone. */
+static void make_offer(struct turn *turn, const char *warden, const char *badge)
 {
     struct counter *counter = turn->counter;
     struct link_offer *offer = &turn->session->offer;
     unsigned char secret[(LINK_CODE_SIZE - 1) / 2];
+    counter->env->random(counter->env->ctx, secret, sizeof secret);
+    pthread_mutex_lock(&counter->mutex);
+    keys_wipe(offer, sizeof *offer);
+    hex_encode(secret, sizeof secret, offer->code);
+    cookie_id(counter->keys, offer->code, offer->id);
+    offer->until_ms = counter->env->mono_ms(counter->env->ctx) + LINK_OFFER_MS;
+    str_copy(offer->warden, sizeof offer->warden, warden);
+    str_copy(offer->badge, sizeof offer->badge, badge);
+    pthread_mutex_unlock(&counter->mutex);
+    keys_wipe(secret, sizeof secret);
+}
+
+/* A linked phone cannot link another one, or unlinking a stolen phone would not be enough. */
+enum counter_next login_take_offer(struct turn *turn)
+{
     if (turn->session->phone[0] == '\0') {
-        counter->env->random(counter->env->ctx, secret, sizeof secret);
-        pthread_mutex_lock(&counter->mutex);
-        hex_encode(secret, sizeof secret, offer->code);
-        cookie_id(counter->keys, offer->code, offer->id);
-        offer->until_ms = counter->env->mono_ms(counter->env->ctx) + LINK_OFFER_MS;
-        pthread_mutex_unlock(&counter->mutex);
-        keys_wipe(secret, sizeof secret);
+        make_offer(turn, "", "");
     }
     return turn_go(turn, COUNTER_LINK);
+}
+
+const char *login_offer_to_warden(struct turn *turn, const char *warden, const char *badge)
+{
+    make_offer(turn, warden, badge);
+    return make_address(turn, warden);
 }
 
 /* A phone that is gone already needs no complaint: the list shows what is linked. */

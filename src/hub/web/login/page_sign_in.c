@@ -125,7 +125,7 @@ enum counter_next login_show_sign_in(struct turn *turn)
     }
     const char *onward = ticket[0] == '\0' && !ledger_is_file(path) ? onward_of(turn) : "";
     bool is_linked = identity_find_phone(turn->counter, turn->store, cookies, &phone) &&
-                     member_find(turn->store, phone.member, &owner);
+                     member_find_any(turn->store, phone.member, &owner);
     bool was_linked = !is_linked && identity_take_cookie(cookies, PHONE_COOKIE, cookie);
     bool asks_pin = is_linked && !query_is(turn, "by", "badge");
     enum sign_in_why why = find_reason(turn, was_linked ? WHY_UNLINKED : turn->why);
@@ -140,6 +140,9 @@ enum counter_next login_show_sign_in(struct turn *turn)
     }
     if (query_is(turn, "why", "kept")) {
         html_outcome(&html, "", html_say(&html, MSG_COUNTER_DRAFT_KEPT));
+    }
+    if (query_is(turn, "why", "unsent")) {
+        html_outcome(&html, "bad", html_say(&html, MSG_WARDEN_UNSENT));
     }
     begin_form(&html, "/in");
     html_hidden(&html, "ticket", ticket);
@@ -165,7 +168,8 @@ enum counter_next login_show_link(struct turn *turn)
     struct html html;
     char member[CONTENT_ID_SIZE];
     if (!identity_find_offer(turn->counter, turn->request->path, member, NULL)) {
-        return turn_go(turn, turn->found == SESSION_IN ? COUNTER_LINK : "?why=link_over");
+        bool is_staff = turn->found == SESSION_IN && turn->member.role != MEMBER_WARDEN;
+        return turn_go(turn, is_staff ? COUNTER_LINK : "?why=link_over");
     }
     begin_card(turn, &html, "phone", text_get(turn->lang, MSG_LINK_THIS_PHONE), MSG_LINK_CONFIRM);
     enum sign_in_why why = find_reason(turn, WHY_NOTHING);

@@ -31,7 +31,7 @@ static void take_phone(struct turn *turn)
         memcpy(login->phone, phone.id, sizeof login->phone);
     }
     identity_take_pin(turn,
-                      login->is_linked && member_find(turn->store, phone.member, &job->member));
+                      login->is_linked && member_find_any(turn->store, phone.member, &job->member));
 }
 
 static void take_language(struct turn *turn)
@@ -99,7 +99,7 @@ enum counter_next login_take_link(struct turn *turn)
     }
     take_language(turn);
     badge_hash(job->code, hash); /* by the badge, which may have been renewed meanwhile */
-    identity_take_pin(turn, member_find_badge(turn->store, hash, &job->member));
+    identity_take_pin(turn, member_find_any_badge(turn->store, hash, &job->member));
     job->steps = &sign_in_steps;
     return COUNTER_UNLOCKS;
 }
@@ -229,8 +229,8 @@ static void finish_sign_in(struct counter_job *job, bool is_stored, struct arena
                            : arena_printf(arena, COUNTER_ROOT "%s", job->onward);
     if (why == NULL) {
         begin_login(job, arena, answer);
-        counter_redirect(answer,
-                         job->login.way == LOGIN_BY_LINK ? COUNTER_ROOT COUNTER_LINK : page);
+        page = job->login.way == LOGIN_BY_LINK ? COUNTER_ROOT COUNTER_LINK : page;
+        counter_redirect(answer, job->member.role == MEMBER_WARDEN ? COUNTER_ROOT : page);
         return;
     }
     if (job->login.way == LOGIN_BY_LINK && job->status == ERR_AUTH) {

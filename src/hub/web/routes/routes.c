@@ -1,6 +1,8 @@
 /* The addresses of the staff web page. A new page is one row here and its own files. The checks of
  * login and token are made here, so a handler runs only for a signed-in member with a valid form.
  * This folder may use every folder of hub/web, and those may use only hub/web itself. */
+#include "hub/web/routes/routes.h"
+
 #include <string.h>
 
 #include "base/str.h"
@@ -28,6 +30,7 @@
 #include "hub/web/search/search.h"
 #include "hub/web/setup/setup.h"
 #include "hub/web/today/today.h"
+#include "hub/web/warden/warden.h"
 #include "service/setup/station.h"
 
 enum route_flag {
@@ -139,6 +142,7 @@ static const struct route {
     {ADMIN_ROOT "/log", admin_show_log, NULL, NAV_ADMIN, 0},
     {ADMIN_ROOT "/add", admin_show_add, admin_take_add, NAV_ADMIN, 0},
     {ADMIN_ROOT "/staff/*", admin_show_account, admin_take_account, NAV_ADMIN, 0},
+    {ADMIN_ROOT "/warden/*", admin_show_warden, admin_take_warden, NAV_ADMIN, ROUTE_NO_DRAFT},
     {ADMIN_ROOT "/renew/*", admin_show_renew, admin_take_renew, NAV_ADMIN, 0},
     {ADMIN_ROOT "/end/*", admin_show_end, admin_take_end, NAV_ADMIN, 0},
     {ADMIN_ROOT "/badge/*", admin_show_badge, admin_take_proof, NAV_ADMIN, 0},
@@ -160,12 +164,28 @@ static const struct route {
     {COUNTER_STUDIO_TRY, NULL, editing_try, NAV_CONTENT, ROUTE_PUBLIC | ROUTE_NO_DRAFT},
 };
 
+const char *routes_find_path(size_t i)
+{
+    return i < sizeof routes / sizeof routes[0] ? routes[i].path : NULL;
+}
+
+/* A signed-in warden has these addresses, and none of the others. */
+static const struct route warden_routes[] = {
+    {"", warden_show_home, NULL, NAV_NONE, 0},
+    {"/", warden_show_home, NULL, NAV_NONE, 0},
+    {WARDEN_VISIT, NULL, warden_take_visit, NAV_NONE, ROUTE_NO_DRAFT},
+    {WARDEN_REPORT, warden_show_report, warden_take_report, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/in", NULL, login_take_sign_in, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/out", NULL, login_take_sign_out, NAV_NONE, ROUTE_NO_DRAFT},
+    {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_NO_DRAFT},
+};
+
 /* Sets turn->rest. NULL: there is no such address. */
-static const struct route *find_route(struct turn *turn)
+static const struct route *find_route(struct turn *turn, const struct route *table, size_t n)
 {
     const char *path = turn->request->path;
-    for (size_t i = 0; i < sizeof routes / sizeof routes[0]; i++) {
-        const struct route *route = &routes[i];
+    for (size_t i = 0; i < n; i++) {
+        const struct route *route = &table[i];
         size_t len = strcspn(route->path, "*");
         bool fits =
             strncmp(path, route->path, len) == 0 && (route->path[len] == '*' || path[len] == '\0');
@@ -233,9 +253,26 @@ static enum counter_next show_page(struct turn *turn, const struct route *route)
     return search_go(turn, find);
 }
 
+static enum counter_next dispatch_warden(struct turn *turn)
+{
+    const struct route *route =
+        find_route(turn, warden_routes, sizeof warden_routes / sizeof warden_routes[0]);
+    if (route == NULL) {
+        counter_refuse(turn, 403, MSG_WARDEN_NOT_YOURS);
+        return COUNTER_ANSWERS;
+    }
+    return turn->request->form != NULL ? take_form(turn, route) : route->show(turn);
+}
+
 static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
+    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
+        return dispatch_warden(turn);
+    }
+    if (turn->request->form != NULL && str_starts(turn->request->path, WARDEN_ROOT "/")) {
+        return turn_go(turn, "?why=unsent"); /* The login has ended while the page was open. */
+    }
     /* No other form may come this way, because hub/serve/door.c limits sign-ins by their address.
      */
     if (turn->request->form != NULL && str_starts(turn->request->path, COUNTER_PHOTOS "/matter/")) {
@@ -249,7 +286,7 @@ static enum counter_next dispatch(struct turn *turn)
     if (turn->request->form == NULL && !str_equal(repaired, asked)) {
         return turn_go(turn, repaired + strlen(COUNTER_ROOT));
     }
-    const struct route *route = find_route(turn);
+    const struct route *route = find_route(turn, routes, sizeof routes / sizeof routes[0]);
     turn->entry = route != NULL ? route->entry : NAV_NONE;
     if (route != NULL && (route->flags & (ROUTE_PUBLIC | ROUTE_SETUP)) == 0 &&
         turn->found == SESSION_IN && setup_is_needed(turn->store)) {

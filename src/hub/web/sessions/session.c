@@ -102,7 +102,11 @@ static struct session *find_surplus_table(struct sessions *sessions)
 void sessions_tidy(struct sessions *sessions)
 {
     for (size_t i = 0; i < sessions->len; i++) {
+        struct link_offer *offer = &sessions->all[i].offer;
         end_if_over(sessions, &sessions->all[i]);
+        if (offer->warden[0] != '\0' && now_of(sessions) >= offer->until_ms) {
+            keys_wipe(offer, sizeof *offer);
+        }
     }
     for (struct session *full; (full = find_surplus_table(sessions)) != NULL;) {
         buf_wipe(&full->table);

@@ -69,6 +69,8 @@ struct session {
     struct link_offer { /* the code that is shown for linking a phone */
         char code[LINK_CODE_SIZE], id[COOKIE_ID_SIZE];
         int64_t until_ms;
+        /* If a manager shows it for a warden's phone: that account, and its badge's code. */
+        char warden[CONTENT_ID_SIZE], badge[BADGE_CODE_SIZE];
     } offer;
     struct new_badge { /* hub/web/administration: it is shown once, and then its secrets are wiped
                         */

@@ -38,7 +38,7 @@ static const char *find_name(const struct request_reader *reader, const char *id
     if (id[0] == '\0') {
         return "";
     }
-    if (member_find(reader->store, id, &member)) {
+    if (member_find_any(reader->store, id, &member)) {
         return arena_strdup(reader->arena, member.name);
     }
     const struct catalogue *catalogue = store_catalogue(reader->store);

@@ -157,7 +157,7 @@ static void submit_as_operator(struct history *history, enum op_kind kind, const
 /* The officer looks after every grid, so that whatever a visitor files can be handled by her. */
 static void hire(struct history *history, enum member_role role)
 {
-    static const char *const names[MEMBER_COUNT] = {
+    static const char *const names[MEMBER_STAFF_ROLES] = {
         [MEMBER_GREETER] = "王师傅", [MEMBER_OFFICER] = "刘姐", [MEMBER_HEAD] = "陈姐"};
     char badge[BADGE_CODE_SIZE], pin[PIN_SIZE];
     struct buf grids = {0}, body = {0};
@@ -255,7 +255,7 @@ json_t *history_make(const char *db_path, const char *content_dir, bool is_empty
     history->events.item_size = sizeof(struct event);
     handout_begin(history);
     if (set_clock(history, is_empty) && open_hub(history, db_path, content_dir)) {
-        for (int role = 0; role < MEMBER_COUNT; role++) {
+        for (int role = 0; role < MEMBER_STAFF_ROLES; role++) {
             hire(history, (enum member_role)role);
         }
         live(history);

@@ -67,7 +67,7 @@ struct history {
     struct timeline events;
     struct sender kiosk; /* visitors use it; it is retired at the end */
     struct kiosk_keys kiosk_keys;
-    struct member staff[MEMBER_COUNT];
+    struct member staff[MEMBER_STAFF_ROLES];
     struct resident residents[HISTORY_RESIDENTS_MAX];
     size_t residents_n;
     struct rider riders[HISTORY_RIDERS];

@@ -1,0 +1,181 @@
+#include "features/wardens/view.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/crypto/personal.h"
+#include "core/domain/request_sql.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+
+enum { CLOSED_SHOWN_S = 7 * DAY_S };
+
+/* NULL: it is erased. */
+static json_t *open_envelope(const struct warden_reader *reader, int64_t op)
+{
+    json_t *opened = NULL;
+    struct query *query = db_query(
+        reader->store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
+    if (query_next(query)) {
+        size_t box_len = 0, len = 0;
+        char *plain = NULL;
+        const unsigned char *box = query_blob(query, 0, &box_len);
+        if (personal_open(reader->keys, reader->arena, box, box_len, &plain, &len) == OK) {
+            opened = json_loadb(plain, len, 0, NULL);
+        }
+        query_end(query);
+    }
+    return opened;
+}
+
+/* ---- elders ---- */
+
+struct warden_elder warden_open_elder(const struct warden_reader *reader,
+                                      const struct care_file *file, struct access_shown *shown)
+{
+    const struct person *person = &file->person;
+    json_t *sealed = open_envelope(reader, person->op);
+    struct person_details details = person_details_take(sealed, reader->arena);
+    json_decref(sealed);
+    access_add_shown(shown, person->id);
+    return (struct warden_elder){
+        .file = file,
+        .name = details.name[0] != '\0' ? details.name
+                                        : people_number_words(person, reader->lang, reader->arena),
+        .building = people_building_words(store_catalogue(reader->store), reader->lang,
+                                          person->estate, person->building, reader->arena),
+        .door = people_door_words(&details, reader->lang, reader->arena),
+        .phone = details.phone};
+}
+
+struct warden_visits warden_find_visits(const struct warden_reader *reader, const char *warden,
+                                        const struct care_file *file)
+{
+    struct care_standing standing;
+    day_number today = day_of_instant(reader->now);
+    care_stand(reader->store, file, reader->now, &standing);
+    const struct care_due *due = care_due_by(&standing, CARE_BY_VISIT);
+    struct warden_visits visits = {.has_alert = standing.alert != CARE_CALM,
+                                   .next_on = due != NULL ? due->day : 0};
+    struct query *last = db_query(
+        reader->store->db,
+        "SELECT id, result, at, day, member FROM care_entry WHERE person = ?1"
+        " AND undone = '' AND result NOT IN('open', 'shut', 'unseen', 'unanswered', 'later')"
+        " ORDER BY day DESC, at DESC, turn DESC LIMIT 1",
+        "s", file->person.id);
+    if (query_next(last)) {
+        int result = care_result_parse(query_text(last, 1));
+        if (result == CARE_NO_ANSWER) {
+            visits.knocked_at = instant_of_day((day_number)query_int(last, 3), 0);
+        } else if (result == CARE_SEEN && query_int(last, 3) == today && !visits.has_alert) {
+            visits.seen_at = query_int(last, 2);
+            str_copy(visits.own_entry, sizeof visits.own_entry,
+                     str_equal(query_text(last, 4), warden) ? query_text(last, 0) : "");
+        }
+        query_end(last);
+    }
+    visits.is_due =
+        visits.has_alert || (visits.seen_at == 0 && file->person.state == PERSON_HERE &&
+                             (visits.knocked_at != 0 || (due != NULL && due->day <= today)));
+    return visits;
+}
+
+/* ---- requests ---- */
+
+#define MATTER_COLUMNS "SELECT r.state, r.filed_at, r.due_at, r.op, r.kind, "
+#define IS_RECENT "(" REQUEST_IS_OPEN " OR r.closed_at > ?2) AND r.state <> 'withdrawn'"
+#define MATTER_ORDER " ORDER BY r.closed_at DESC NULLS FIRST, r.op DESC"
+enum { AT_STATE, AT_FILED, AT_DUE, AT_OP, AT_KIND, AT_MORE };
+
+static void add_matter(struct query *row, const char *title, const char *person,
+                       struct warden_matters *out)
+{
+    out->all[out->n++] =
+        (struct warden_matter){title, person, request_state_of(query_text(row, AT_STATE)),
+                               query_int(row, AT_FILED), query_int(row, AT_DUE)};
+}
+
+void warden_list_reports(const struct warden_reader *reader, const char *warden,
+                         struct warden_matters *out)
+{
+    struct query *row =
+        db_query(reader->store->db,
+                 MATTER_COLUMNS "w.person FROM warden_report w JOIN request r ON r.op = w.op"
+                                " WHERE w.member = ?1 AND " IS_RECENT MATTER_ORDER " LIMIT ?3",
+                 "sii", warden, reader->now - CLOSED_SHOWN_S, (int64_t)WARDEN_MATTERS_MAX);
+    out->n = 0;
+    while (query_next(row)) {
+        json_t *sealed = open_envelope(reader, query_int(row, AT_OP));
+        const char *finding =
+            text_word(reader->lang, "warden_finding", row_text(sealed, "finding"));
+        json_decref(sealed);
+        add_matter(row,
+                   finding != NULL ? finding : text_get(reader->lang, MSG_WARDEN_FINDING_OTHER),
+                   arena_strdup(reader->arena, query_text(row, AT_MORE)), out);
+    }
+}
+
+/* NULL: the request is not about this building, or is not public. */
+static const char *find_public_title(const struct warden_reader *reader,
+                                     const struct warden_charge *charge,
+                                     const struct request_kind *kind, const json_t *fields)
+{
+    const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
+    const struct field *what = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    const json_t *place = where != NULL ? json_object_get(fields, where->id) : NULL;
+    if (!str_equal(row_text(place, "estate"), charge->estate->id) ||
+        row_int(place, "building") != charge->building || row_text(place, "room")[0] != '\0') {
+        return NULL;
+    }
+    const char *answer = what != NULL ? row_text(fields, what->id) : "";
+    const struct option *option =
+        what != NULL
+            ? field_find_option(what, arena_strndup(reader->arena, answer, strcspn(answer, ".")))
+            : NULL;
+    const char *name = text_in(kind->name, reader->lang);
+    return option != NULL
+               ? arena_printf(reader->arena, "%s · %s", name, text_in(option->name, reader->lang))
+               : name;
+}
+
+void warden_list_public(const struct warden_reader *reader, const struct warden_charge *charge,
+                        struct warden_matters *out)
+{
+    const struct catalogue *catalogue = store_catalogue(reader->store);
+    out->n = 0;
+    if (charge->estate == NULL) {
+        return;
+    }
+    struct query *row =
+        db_query(reader->store->db,
+                 MATTER_COLUMNS "o.body FROM request r JOIN op o ON o.n = r.op"
+                                " WHERE " IS_RECENT " AND instr(o.body, ?1) > 0" MATTER_ORDER,
+                 "si", charge->estate->id, reader->now - CLOSED_SHOWN_S);
+    while (out->n < WARDEN_MATTERS_MAX && query_next(row)) {
+        const struct request_kind *kind =
+            catalogue_find_request(catalogue, query_text(row, AT_KIND));
+        json_t *body = json_loads(query_text(row, AT_MORE), 0, NULL);
+        const char *title =
+            kind == NULL || request_is_discreet(catalogue, kind)
+                ? NULL
+                : find_public_title(reader, charge, kind, json_object_get(body, "fields"));
+        json_decref(body);
+        if (title != NULL) {
+            add_matter(row, title, "", out);
+        }
+    }
+    query_end(row);
+}
+
+bool warden_has_reported_door(const struct warden_reader *reader, const char *warden,
+                              const char *person)
+{
+    return db_int(reader->store->db, 0,
+                  "SELECT 1 FROM warden_report w JOIN request r ON r.op = w.op WHERE w.member = ?1"
+                  " AND w.person = ?2 AND w.is_door = 1 AND r.filed_at >= ?3 AND " REQUEST_IS_OPEN
+                  " LIMIT 1",
+                  "ssi", warden, person, instant_of_day(day_of_instant(reader->now), 0)) != 0;
+}

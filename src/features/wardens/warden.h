@@ -1,0 +1,43 @@
+/* Wardens: building heads (楼栋长) and volunteers. A warden has one building and a few elders, and
+ * works on a linked phone. Only the hub knows of them.
+ *
+ * Ops:
+ *   warden_assign  member estate building people   The hub makes it for a manager (`by`). `people`
+ *                  is a list of ids, and replaces the one before.
+ *   warden_report  by request urgency kiosk [person] [soon] [door]   A finding about one of the
+ *                  warden's elders, or else about the building. It files a request as care_wish
+ *                  does, with the same envelope and its `finding`, and passes it to the elder's
+ *                  steward or the grid's officer. `door`: nobody answered the door.
+ *
+ * A warden may also enter today's visit to one of her elders with the result `seen` or `no_answer`
+ * (care_enter), and take back her own `seen` of today (care_undo). Every other op is refused. */
+#ifndef FEATURES_WARDENS_WARDEN_H
+#define FEATURES_WARDENS_WARDEN_H
+
+#include "core/staff/administration.h"
+#include "features/care/standing.h"
+
+enum {
+    WARDEN_ELDERS_MAX = 12,
+    /* A finding that is marked `soon` is due after this long at the latest. */
+    WARDEN_SOON_S = 2 * HOUR_S,
+};
+
+struct warden_charge {
+    /* Of the store's catalogue. NULL: none was given, or the warden's station has it no more. */
+    const struct estate *estate;
+    int32_t building;
+    struct care_file elders[WARDEN_ELDERS_MAX]; /* only those whose files are open */
+    size_t elders_len;
+};
+
+void warden_find_charge(struct store *store, const struct member *warden,
+                        struct warden_charge *out);
+/* NULL: this is none of the warden's elders. */
+const struct care_file *warden_find_elder(const struct warden_charge *charge, const char *person);
+
+/* Makes warden_assign. `wanted` is a JSON object with estate, building and people. */
+enum status warden_assign(struct store *store, const struct member *by, const char *warden,
+                          const char *wanted, enum admin_refusal *refusal) MUST_CHECK;
+
+#endif

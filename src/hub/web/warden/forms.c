@@ -1,0 +1,205 @@
+/* A warden's forms become a care entry, a report, or both. The entry is signed into job->heard and
+ * the report into job->said, whose envelope is job->personal. */
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/staff/envelope.h"
+#include "core/staff/stead.h"
+#include "features/requests/jot.h"
+#include "hub/form/form.h"
+#include "hub/web/warden/warden.h"
+#include "service/staff_api/desk.h"
+
+/* What job->form says. */
+enum { ENTRY_IS_IN = 1, REPORT_IS_IN = 2, NEEDS_REPORT = 4 };
+
+static const char *take(const struct turn *turn, const char *name)
+{
+    return form_take_pasted(turn->request->form, name, false, turn->arena);
+}
+
+/* ---- signing ---- */
+
+/* The report's id differs from the entry's in one bit. */
+static struct op_id id_of_report(struct op_id id)
+{
+    id.bytes[OP_ID_SIZE - 1] ^= 1;
+    return id;
+}
+
+static void put_json(json_t *json, struct buf *out)
+{
+    char *text = json_dumps(json, JSON_COMPACT);
+    buf_puts(out, text);
+    keys_wipe(text, out->len);
+    free(text);
+    json_decref(json);
+}
+
+static void sign(struct turn *turn, enum op_kind kind, json_t *body)
+{
+    struct counter_job *job = turn->job;
+    bool is_report = kind == OP_WARDEN_REPORT;
+    struct buf *out = is_report ? &job->said : &job->heard;
+    const char *seed =
+        arena_printf(turn->arena, "yizhan warden 1 %s %s", turn->cookie, turn->request->form);
+    stead_make_ids(turn->store, turn->counter->env, OP_WARDEN_REPORT, seed, &job->op, NULL);
+    struct op_id id = is_report ? id_of_report(job->op) : job->op;
+    json_object_set_new(body, "by", json_string(turn->member.id));
+    put_json(body, out);
+    member_sign(&turn->session->keys, &id, COUNTER_ASKS_AS, op_kind_word(kind), out);
+    job->kind = is_report ? job->kind : kind;
+}
+
+static void sign_entry(struct turn *turn, const struct warden_page *page, const char *person,
+                       enum care_result result)
+{
+    sign(turn, OP_CARE_ENTER,
+         json_pack("{sssssssi}", "person", person, "way", care_way_word(CARE_BY_VISIT), "result",
+                   care_result_word(result), "day", (int)day_of_instant(page->reader.now)));
+}
+
+static const char *describe(const struct turn *turn, const struct warden_page *page,
+                            const struct warden_elder *elder, const struct warden_answers *answers)
+{
+    const char *by = text_fmt(turn->arena, LANG_ZH, MSG_WARDEN_REPORTED_BY, turn->member.name);
+    return arena_printf(turn->arena, "%s%s%s · %s%s%s · %s",
+                        text_word(LANG_ZH, "warden_finding", answers->finding),
+                        answers->words[0] != '\0' ? " · " : "", answers->words,
+                        elder != NULL ? elder->building : page->building, elder != NULL ? " " : "",
+                        elder != NULL ? elder->door : "", by);
+}
+
+/* `elder` NULL: it is about the building. False: the station has no form for it, or no kiosk. */
+static bool sign_report(struct turn *turn, const struct warden_page *page,
+                        const struct warden_elder *elder, const struct warden_answers *answers)
+{
+    char kiosk[KIOSK_ID_SIZE];
+    const struct request_kind *kind =
+        catalogue_find_jot(store_catalogue(turn->store), turn->member.station);
+    const struct field *line = kind != NULL ? jot_find_line(kind) : NULL;
+    if (line == NULL || !jot_find_kiosk(turn->store, turn->member.station, kiosk)) {
+        return false;
+    }
+    bool is_soon = str_equal(answers->when, "soon");
+    const struct urgency *urgency =
+        is_soon ? &kind->urgencies[0] : request_pick_urgency(kind, NULL, 0);
+    put_json(json_pack("{sssssss{ss}s{s[s]}}", "name", elder != NULL ? elder->name : "", "phone",
+                       elder != NULL ? elder->phone : "", "finding", answers->finding, "fields",
+                       line->id, describe(turn, page, elder, answers), "shown", line->id,
+                       text_in(line->label, LANG_ZH)),
+             &turn->job->personal);
+    turn->job->erase_days = kind->contact.erase_days;
+    sign(turn, OP_WARDEN_REPORT,
+         json_pack("{ss*sssssssisis{}s{}}", "person", elder != NULL ? elder->file->person.id : NULL,
+                   "request", kind->id, "urgency", urgency->id, "kiosk", kiosk, "soon",
+                   (int)is_soon, "door", (int)str_equal(answers->finding, "door"), "fields",
+                   "shown"));
+    return true;
+}
+
+/* ---- the job ---- */
+
+static void store_ops(struct counter_job *job, struct store *store)
+{
+    const struct counter *counter = job->counter;
+    struct op_id report = id_of_report(job->op);
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    if (job->heard.len > 0) {
+        job->status = desk_submit(store, counter->env, job->kind, &job->op, job->heard.data, NULL,
+                                  &job->verdict);
+        job->form |= job->status == OK && job->verdict.code == VERDICT_ACCEPTED ? ENTRY_IS_IN : 0;
+    }
+    if (job->said.len > 0 && job->status == OK) {
+        job->status = envelope_seal(store, counter->env, counter->costs->phone, &job->personal, "",
+                                    &box, &envelope);
+        envelope.erase_days = job->erase_days;
+    }
+    if (job->said.len > 0 && job->status == OK) {
+        job->status = desk_submit(store, counter->env, OP_WARDEN_REPORT, &report, job->said.data,
+                                  &envelope, &job->verdict);
+        job->form |= job->status == OK && job->verdict.code == VERDICT_ACCEPTED ? REPORT_IS_IN : 0;
+    }
+    free(box);
+}
+
+static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    uint64_t state = is_stored ? job->form : 0;
+    const char *query = (state & REPORT_IS_IN) != 0   ? "done=reported"
+                        : (state & ENTRY_IS_IN) == 0  ? "why=failed"
+                        : (state & NEEDS_REPORT) != 0 ? "why=untold"
+                        : job->kind == OP_CARE_UNDO   ? "done=undone"
+                                                      : "done=noted";
+    counter_redirect(answer, counter_add_query(arena, COUNTER_ROOT, query));
+}
+
+static enum counter_next start_job(struct turn *turn, bool needs_report)
+{
+    static const struct job_steps steps = {.change = store_ops, .finish = finish};
+    turn->job->steps = &steps;
+    turn->job->form = needs_report ? NEEDS_REPORT : 0;
+    return COUNTER_CHANGES;
+}
+
+/* ---- the forms ---- */
+
+static const struct warden_elder *find_elder(const struct warden_page *page, const char *person)
+{
+    const struct care_file *file = warden_find_elder(&page->charge, person);
+    return file != NULL ? &page->elders[file - page->charge.elders] : NULL;
+}
+
+/* An unanswered door is also a report, unless today's report of it is still open. */
+enum counter_next warden_take_visit(struct turn *turn)
+{
+    const struct warden_page *page = warden_open_page(turn, LANG_ZH);
+    const char *person = take(turn, "person"), *undo = take(turn, "undo");
+    const struct warden_elder *elder = find_elder(page, person);
+    int result = care_result_parse(take(turn, "result"));
+    struct op_id entry;
+    if (elder != NULL && hex_decode(undo, entry.bytes, sizeof entry.bytes)) {
+        sign(turn, OP_CARE_UNDO,
+             json_pack("{sssssi}", "person", person, "op", undo, "restores", 1));
+        return start_job(turn, false);
+    }
+    if (elder == NULL || (result != CARE_SEEN && result != CARE_NO_ANSWER)) {
+        return turn_go(turn, "?why=failed");
+    }
+    sign_entry(turn, page, person, (enum care_result)result);
+    bool needs_report = result == CARE_NO_ANSWER &&
+                        !warden_has_reported_door(&page->reader, turn->member.id, person);
+    if (needs_report) {
+        (void)sign_report(turn, page, elder,
+                          &(struct warden_answers){person, "door", "soon", "", false});
+    }
+    return start_job(turn, needs_report);
+}
+
+enum counter_next warden_take_report(struct turn *turn)
+{
+    const struct warden_page *page = warden_open_page(turn, LANG_ZH);
+    struct warden_answers answers = {take(turn, "about"), take(turn, "finding"), take(turn, "when"),
+                                     take(turn, "words"), take(turn, "met")[0] != '\0'};
+    const struct warden_elder *elder = find_elder(page, answers.about);
+    bool is_of_building =
+        str_equal(answers.about, WARDEN_ABOUT_BUILDING) && page->charge.estate != NULL;
+    if ((elder == NULL && !is_of_building) ||
+        text_word(LANG_ZH, "warden_finding", answers.finding) == NULL ||
+        !(str_equal(answers.when, "soon") || str_equal(answers.when, "later")) ||
+        utf8_count(answers.words) > LEDGER_TEXT_MOST) {
+        return warden_show_answers(turn, &answers, text_get(turn->lang, MSG_WARDEN_INCOMPLETE));
+    }
+    if (!sign_report(turn, page, elder, &answers)) {
+        return warden_show_answers(turn, &answers, text_get(turn->lang, MSG_WARDEN_NO_FORM));
+    }
+    if (elder != NULL && answers.has_met) {
+        sign_entry(turn, page, answers.about, CARE_SEEN);
+    }
+    return start_job(turn, true);
+}
