@@ -37,9 +37,9 @@ endfunction()
 # What long tests take from YIZHAN_OPTIMISED and YIZHAN_JOURNEYS. The launcher builds this target
 # without sanitizers.
 add_custom_target(optimised-for-tests)
-add_dependencies(optimised-for-tests counter-visitor run_screens soak-clocks test_names test_rates
-  test_sim_plants test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub yizhan-kiosk
-  yizhan-life yizhan-sim yizhanctl)
+add_dependencies(optimised-for-tests counter-visitor marked-hub run_screens soak-clocks test_names
+  test_rates test_sim_plants test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub
+  yizhan-kiosk yizhan-life yizhan-sim yizhanctl)
 
 # Each folder with tests has a CMakeLists.txt of its own.
 file(GLOB_RECURSE subjects RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)

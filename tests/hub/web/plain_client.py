@@ -82,6 +82,8 @@ class Page(html.parser.HTMLParser):
 
 
 class Client:
+    page_class = Page
+
     def __init__(self, port):
         self.port, self.cookies, self.sent = port, {}, 0
 
@@ -96,8 +98,8 @@ class Client:
             answer = connection.getresponse()
             for name, value in re.findall(r"^(\w+)=(\w*)", answer.getheader("Set-Cookie", "")):
                 self.cookies[name] = value
-            return Page(answer.status, answer.getheader("Location"), answer.read(),
-                        "text/html" in answer.getheader("Content-Type", ""))
+            return self.page_class(answer.status, answer.getheader("Location"), answer.read(),
+                                   "text/html" in answer.getheader("Content-Type", ""))
         finally:
             connection.close()
 

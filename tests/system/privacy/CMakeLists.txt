@@ -1,0 +1,5 @@
+add_test(NAME privacy_markers COMMAND ${Python3_EXECUTABLE} -B test_markers.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(privacy_markers PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(50 privacy_markers)
+yizhan_long_tests(privacy_markers)

@@ -1,0 +1,41 @@
+"""The exceptions. Whatever is not named here is personal, and is for the manager alone."""
+
+# Texts that are meant for everybody, as the members of each kind of op that hold them.
+PUBLISHED = {
+    "edit": "edits",
+    "post": "zh en",
+    "posting_change": "zh en",
+    "posting_step": "zh en",
+    "concern_words": "zh en",
+    "offer_enter": "what what_en employer place pay",
+    "recap": "words",
+    "session_off": "note en",
+    # The names of staff, kiosks, devices and a provider's templates.
+    "member": "name",
+    "kiosk_name": "name",
+    "sensor_attach": "code",
+    "channel_templates": "text call",
+}
+# The kiosk's text boxes for the studio, and for the notice that it is out of use.
+PUBLISHED_BOXES = {"field.zh", "field.en", "field.pause"}
+
+# Who else may read what, as patterns for "KIND FIELD". Nothing confidential is among it.
+AT_THE_DESK = ("book *", "entrust *", "lend *")
+TOLD = ("reply text", "reply note", "done note", "refuse note", "delay note", "transfer note",
+        "redo note", "take note", "work note", "posting_remove words")
+MAY_READ = {
+    "a visitor": (),
+    "the slip's holder": TOLD,
+    "another station's manager": (),
+    "a greeter": AT_THE_DESK,
+    "an officer of no grid": AT_THE_DESK + ("offer_enter *", "volunteer *", "roster_* *",
+                                            "supplement *", "search_miss *"),
+    "a system without the right personal": (),
+}
+
+# Not even a manager is shown these: a provider's account, and numbers that are only compared.
+NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")
+
+# Fields that make no op, as patterns for "PAGE FIELD": searches, and a robot's address, which must
+# be on its provider's host.
+NOT_STORED = ("* find", "* who", "/counter/rights* *", "/counter/ledger/messages/* url")

@@ -1,0 +1,80 @@
+"""A hub with one record of every kind, which ops.txt gives it."""
+
+import http.client
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+
+from markers import Markers
+from op_log import OpLog
+from stage import BIN, PATIENCE_S, ROOT
+
+
+def copy_content(folder):
+    """With the staff's web page. A power bank asks who borrows it, since staff read that only of
+    an overdue loan, and it is overdue within hours."""
+    shutil.copytree(os.path.join(ROOT, "kiosk-config"), folder)
+    contact = "    contact: {phone: required, name: none}"
+    for pattern, after, line in (("*/station.yaml", "station:", "  counter_page: true"),
+                                 ("demo/lendables.yaml", "    group: powr", contact)):
+        for file in pathlib.Path(folder).glob(pattern):
+            text = re.sub("(?m)^%s$" % after, after + "\n" + line, file.read_text("utf-8"))
+            file.write_text(text, "utf-8")
+    return folder
+
+
+class Station:
+    def __init__(self, stage):
+        self.stage, self.markers, self.calls, self.subjects = stage, Markers(), 0, {}
+        db = os.path.join(stage.folder, "hub1.db")
+        made = subprocess.run([os.path.join(BIN, "marked-hub"), db], cwd=ROOT, capture_output=True,
+                              text=True, timeout=PATIENCE_S, check=False)
+        assert made.returncode == 0, made.stderr
+        self.badge, self.pin = made.stdout.split()
+        stage.clocks.set(stage.clocks.now().replace(hour=16, minute=21))
+        self.content = copy_content(os.path.join(stage.folder, "content"))
+        stage.ctl("load", self.content, "--replace", "--db", db)
+        self.hub = stage.start_hub(content=self.content, public_url="https://hub.example",
+                                   options=["--phones", "on"])
+        self.hub.ctl("sensors", "add", "telecom", "--format", "aep", "--station", "demo")
+        self.log = OpLog(self.hub, self.markers)
+        rows = self.hub.rows("SELECT kind, id, body FROM content")
+        # A nested id of one word, such as "phone", may also be the name of a field.
+        self.content_ids = {row["id"] for row in rows} | set(
+            re.findall(r'"id": ?"(\w+-[^"]*)"', "".join(row["body"] for row in rows)))
+        self.confidential = {row["id"] for row in rows
+                             if json.loads(row["body"]).get("confidential")}
+
+    def hire(self, role, station="demo"):
+        return self.hub.ctl("staff", "add", "--id", role + "-" + station, "--name", role,
+                            "--role", role, "--station", station)
+
+    def add_key(self, name, rights):
+        return re.search(r"yzk_\S+", self.hub.ctl("api", "add", "--name", name, "--station", "demo",
+                                                  "--rights", rights))[0]
+
+    def is_confidential(self, name):
+        """Of a kind of request, an activity, a session or a ticket."""
+        if name not in self.subjects:
+            rows = self.hub.rows("SELECT kind FROM request WHERE ticket = ?"
+                                 " UNION SELECT session FROM booking WHERE ticket = ?", name, name)
+            self.subjects[name] = rows[0]["kind"] if rows else name or ""
+        return self.subjects[name].partition(".")[0] in self.confidential
+
+    def call(self, key, path, body=None):
+        """(status, bytes) from the API."""
+        self.calls += 1
+        self.stage.clocks.pass_s(0.1)  # A key has ten calls a second.
+        connection = http.client.HTTPConnection("127.0.0.1", self.hub.port, timeout=PATIENCE_S)
+        try:
+            connection.request(
+                "POST" if body else "GET", "/api/v1" + path, body and json.dumps(body),
+                {"Authorization": "Bearer " + key, "Content-Type": "application/json",
+                 "Idempotency-Key": str(self.calls)})
+            answer = connection.getresponse()
+            return answer.status, answer.read()
+        finally:
+            connection.close()

@@ -1,0 +1,315 @@
+"""Every text that anybody types is personal, unless rules.py says that it is published.
+
+The test types a marker into each text field of the real hub's pages, of its API and of a real
+kiosk. It finds the fields by itself. It then looks for the markers in all files, as each reader who
+must not see them, and again after their records were erased. Each finding is one line:
+
+    RULE: KIND FIELD (the op's member), typed at PLACE: where it was found
+
+KIND is the kind of op, and FIELD is the name of the field in the form. The rules are:
+
+    not covered   A form, a text box or a kind of op got no marker. Give it a row in ops.txt that
+                  makes its form reachable, or a way in kiosk_forms.py.
+    plain         The marker is in a file of the hub or the kiosk.
+    shown         A role that may not read it got it.
+    unread        The manager could not read it, so its absence elsewhere proves nothing.
+    kept          It is still there after its record has ended and two years have passed.
+"""
+
+import base64
+import collections
+import fnmatch
+import json
+import os
+import pathlib
+import re
+import sys
+import unittest
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.append(str(HERE.parents[1] / "hub/web"))
+sys.path.append(str(HERE.parent / "e2e"))
+
+import ending  # noqa: E402
+import markers  # noqa: E402
+import rules  # noqa: E402
+from api_forms import System  # noqa: E402
+from kiosk_forms import Typist, list_text_boxes, type_at_kiosk  # noqa: E402
+from op_log import list_kinds, read_examples  # noqa: E402
+from reader import Reader  # noqa: E402
+from stage import StageTest, wait_until  # noqa: E402
+from station import Station  # noqa: E402
+from writer import Writer  # noqa: E402
+
+DAY_S = 86400
+OPEN = "coalesce(closed_at, 0) = 0"
+# Longer than any record is kept after its end.
+LATER_DAYS = 800
+# A row of ops.txt with a free text or a phone number. The mark ~i stands for an id.
+HAS_TEXT = re.compile(r"~[^i]|'phone'")
+# The hub gets accounts at message providers, so it runs where there is nothing but loopback.
+ISOLATED = ["unshare", "--map-root-user", "--net", "--mount", "sh", "-c",
+            "mkdir -p /tmp/.X11-unix && mount -t tmpfs none /tmp/.X11-unix && ip link set lo up &&"
+            ' YIZHAN_ISOLATED=1 exec "$@"', "-"]
+
+
+def is_published(marker):
+    members = rules.PUBLISHED.get(marker.op["kind"], "").split() if marker.op else ()
+    return not marker.is_sealed and marker.member.partition(".")[0] in members
+
+
+def matches(name, patterns):
+    return any(fnmatch.fnmatchcase(name, pattern) for pattern in patterns)
+
+
+def name_page(reader, paths):
+    return "%s at %s" % (reader.role, min(paths, key=len))
+
+
+class FindingTest(unittest.TestCase):
+    def test_every_way_to_write_a_marker(self):
+        made = markers.Markers()
+        for text in (made.new("name", ""), made.new("phone", "", is_phone=True)):
+            ways = [text.upper().encode(), "".join("\\u%04X" % ord(c) for c in text).encode()]
+            for before in ("", "王", "王a", "王ab"):
+                data = json.dumps(before + text + "。").encode()
+                ways += [data, data.hex().encode(), data.hex().upper().encode(),
+                         base64.b64encode(data), base64.urlsafe_b64encode(data[:-7]).rstrip(b"=")]
+            for way in ways:
+                self.assertEqual(markers.find(b"\xff\0" + way + b"\0"), {text}, way)
+        self.assertEqual(markers.find(b"199 5507 0001"), {"19955070001"})
+
+
+class MarkerTest(StageTest):
+    def setUp(self):
+        self.station = station = Station(self.stage)
+        self.hub, self.log, self.markers = station.hub, station.log, station.markers
+        self.manager = Reader(station, "manager")
+        self.writer = Writer(self.manager)
+        self.resident = Writer(Reader(station, "the slip's holder"))
+        self.system = System(station, "manager", station.add_key("city", "read,personal,file,move"))
+        self.typist = Typist(station)
+        self.findings = collections.defaultdict(set)
+
+    def report(self, rule, marker, where):
+        if not is_published(marker):
+            self.findings[rule, marker.name, marker.member].add((marker.place, where))
+
+    def list_tickets(self, where="1"):
+        return [row["ticket"] for row in self.hub.rows(
+            "SELECT ticket FROM request WHERE %s ORDER BY op" % where)]
+
+    # ---- typing ----
+
+    def type_on_phones(self):
+        """Returns the pages of the new tickets, whose addresses have the signed code."""
+        poster = self.hub.rows("SELECT id FROM poster WHERE revoked_at = 0")[0]["id"]
+        sheet = self.manager.get("/counter/ledger/posters/sheet/" + poster)
+        link = next(one["href"] for one in sheet.anchors if one.get("id") == "poster-link")
+        self.public = ["/S/demo", "/R/" + re.split("(?i)/R/", link)[1]]
+        self.resident.crawl(*self.public)
+        slips = [path.partition("?")[0] for path in self.resident.reader.visited if "new=1" in path]
+        return ["/T/" + code.partition("/T/")[2] for code in self.typist.slips] + sorted(slips)
+
+    def answer_settled_requests(self):
+        """Two residents read the result on the phone and at the kiosk, and are not satisfied. Only
+        then do staff get some of their forms."""
+        resident = self.resident.reader
+        answers = ({"move": "confirm", "rating": "1"}, {"move": "reopen", "why": "1"})
+        for path, code, answer in zip(self.slips, self.typist.slips, answers):
+            ticket = path[3:13]
+            self.assertTrue(self.writer.settle(ticket, "done"))
+            page = resident.get(path)
+            results = [one.text for one in page.markers if one.name == "done note"]
+            self.assertTrue(results, "the slip's page does not show the result")
+            self.typist.read_slip(code, results)
+            resident.press(page, next(form for form in page.forms if form.buttons), **answer)
+            self.writer.work_on(ticket)
+
+    def remove_a_proposal(self):
+        """The reason can be read only where the posting came from a request."""
+        wall = "/counter/ledger/walls/works-wall"
+        self.writer.fill("/counter/new/request/small-works")
+        ticket = self.list_tickets()[-1]
+        self.writer.make_moves(self.manager.get("/counter/matter/" + ticket), "take")
+        proposal = next(link for link, _ in self.manager.get(wall).leads if link.endswith(ticket))
+        self.writer.fill(proposal + "/words/write")
+        posting = [op["id"] for op in self.log.ops if op["kind"] == "post"][-1]
+        for entry in ("words", "remove"):
+            self.writer.fill("%s/%s/%s/write" % (wall, posting, entry))
+
+    def type_everywhere(self):
+        type_at_kiosk(self.typist)
+        self.stage.clocks.pass_s(DAY_S)  # The class that was booked is about to begin.
+        self.manager.sign_in(self.station.badge + "\n " + self.station.pin)
+        self.slips = self.type_on_phones()
+        self.system.write()
+        for row in self.hub.rows("SELECT id FROM content WHERE kind = 'request'"):
+            self.writer.visit("/counter/new/request/" + row["id"])
+        self.answer_settled_requests()
+        for ticket in self.list_tickets(OPEN)[::-1]:
+            self.writer.work_on(ticket)
+        self.remove_a_proposal()
+        # The names of those who may collect a child are shown once the child is there.
+        self.writer.make_moves(self.manager.get("/counter/guests"), "check_in")
+        self.writer.crawl(*self.manager.list_starts())
+        self.typist.sync()
+        self.log.catch_up()
+
+    def check_coverage(self):
+        def miss(what, why):
+            self.findings["not covered", what, ""].add(("", why))
+
+        for (_, field), typed in {**self.writer.fields, **self.resident.fields}.items():
+            is_exempt = matches(typed[0].place + " " + field, rules.NOT_STORED)
+            if not is_exempt and not any(one.is_stored for one in typed):
+                miss("the field " + field, "no op came of the form at " + typed[0].place)
+        for marker in self.markers.values():
+            if marker.place.startswith("the kiosk") and not marker.is_stored:
+                miss("the text box " + marker.field, "no op came of " + marker.place)
+        for box in list_text_boxes() - rules.PUBLISHED_BOXES:
+            if not any(one == box or box.endswith(".") and one.startswith(box)
+                       for one in self.typist.boxes):
+                miss("the text box " + box, "type_at_kiosk does not reach it")
+        # A kind that was made here has had a marker in every field that its form has.
+        made, examples = {op["kind"] for op in self.log.ops if op["is_accepted"]}, read_examples()
+        kinds = list_kinds()
+        self.assertLessEqual(made, set(kinds))
+        for kind in set(kinds) - made:
+            has_text = kind not in examples or HAS_TEXT.search("\n".join(examples[kind]))
+            if has_text and kind != "edit":  # The studio is left out, since it edits the content.
+                miss("the op " + kind, "it was never made, and ops.txt has a text for it or no row")
+        marked = {one.op["kind"] for one in self.markers.values() if one.op}
+        print("%d markers in %d kinds of op; %d more kinds were made without a text field, and %d"
+              " were judged by ops.txt" % (len(self.markers), len(marked), len(made - marked),
+                                           len(set(kinds) - made)))
+
+    # ---- looking ----
+
+    def search_files(self, rule):
+        backup = os.path.join(self.stage.folder, "backup-%d.db" % self.log.last)
+        self.hub.ctl("backup", backup)
+        names = []
+        for name, data in markers.read_files(self.stage.folder):
+            names.append(name)
+            # The printer's file stands for paper, which the visitor takes along.
+            for marker in self.markers.found_in(data) if not name.endswith(".slips") else ():
+                self.report(rule, marker, name)
+        os.remove(backup)
+        self.assertLessEqual({"hub1.db", "hub1.db.journal", "kiosk1/kiosk.db"}, set(names))
+
+    def read_as_manager(self, reader):
+        loans = ["/counter/ledger/loans/" + ticket for ticket in self.log.list_tickets("lend")]
+        requests = ["/counter/matter/" + ticket for ticket in self.list_tickets()]
+        return reader.survey(*requests, *loans, *self.list_telling())
+
+    def list_telling(self):
+        """For each field, some pages that have shown it to the manager."""
+        paths = collections.defaultdict(set)
+        for text, where in self.manager.saw.items():
+            marker = self.markers[text]
+            paths[marker.name, self.is_confidential(marker)] |= {
+                path for path in where if path in self.manager.visited and "tab=" not in path}
+        return sorted({path for some in paths.values() for path in sorted(some, key=len)[:4]})
+
+    def is_confidential(self, marker):
+        return bool(marker.op) and self.station.is_confidential(marker.op["ticket"])
+
+    def read_as_outsiders(self):
+        visitor = Reader(self.station, "a visitor")
+        holder = Reader(self.station, "the slip's holder")
+        visitor.survey(*self.public, *("/T/" + row["number"] for row in self.hub.rows(
+            "SELECT number FROM ticket")))
+        for path in self.slips:
+            holder.get(path)
+        return [visitor, holder]
+
+    def check_readers(self):
+        station = self.station
+        self.read_as_manager(self.manager)
+        read = {*self.manager.saw, *self.system.read().saw}
+        by_name = collections.defaultdict(list)
+        for marker in self.markers.values():
+            if marker.is_stored and not matches(marker.name, rules.NEVER_SHOWN):
+                by_name[marker.name].append(marker)
+        for some in by_name.values():
+            if not any(marker.text in read for marker in some):
+                self.report("unread", some[0], "no page")
+        readers = self.read_as_outsiders()
+        readers.append(System(station, "a system without the right personal",
+                              station.add_key("estate", "read,sessions")).read())
+        for role, hired in (("a greeter", station.hire("greeter")),
+                            ("an officer of no grid", station.hire("officer")),
+                            ("another station's manager", station.hire("head", "riverside"))):
+            readers.append(Reader(station, role, hired).survey(*self.list_telling()))
+        for reader in readers:
+            for text, paths in reader.saw.items():
+                marker = self.markers[text]
+                may_read = matches(marker.name, rules.MAY_READ[reader.role])
+                if self.is_confidential(marker) or not may_read:
+                    self.report("shown", marker, name_page(reader, paths))
+
+    # ---- erasing ----
+
+    def end_records(self):
+        self.typist.return_thing()
+        self.writer.press_buttons()
+        self.writer.end_records()
+        for ticket in self.list_tickets(OPEN):
+            self.writer.settle(ticket, "refuse")
+        self.typist.sync()
+        self.log.catch_up()
+
+    def let_years_pass(self):
+        self.typist.kiosk.stop()
+        for days in (LATER_DAYS, 2):  # The hub believes a leap of its clock only after a day.
+            self.hub.stop()
+            self.stage.clocks.pass_s(days * DAY_S)
+            self.hub.start()
+            wait_until(lambda days=days: days == 2 or self.hub.rows(
+                "SELECT 1 FROM meta WHERE key = 'leapt'"), "the hub's doubt")
+        wait_until(lambda: not self.hub.rows(
+            "SELECT 1 FROM envelope WHERE box IS NOT NULL AND erase_at < ?",
+            int(self.stage.clocks.now().timestamp())), "the erasure")
+        self.typist.kiosk.token = None
+        self.typist.kiosk.start().wait_handed_over()
+
+    def check_erasure(self):
+        self.assertTrue(self.log.list_kept())
+        self.let_years_pass()
+        for marker in self.log.list_kept():
+            self.report("kept", marker, "an envelope")
+        manager = Reader(self.station, "the manager", self.manager.hired)
+        for reader in (self.read_as_manager(manager), *self.read_as_outsiders(),
+                       System(self.station, "a system", self.system.key).read()):
+            for text, paths in reader.saw.items():
+                self.report("kept", self.markers[text], name_page(reader, paths))
+        self.search_files("kept")
+
+    def describe_findings(self):
+        for (rule, name, member), found in sorted(self.findings.items()):
+            places = sorted({where for _, where in found}, key=len)
+            typed_at = min(found)[0].partition("?")[0]
+            yield "%s: %s%s%s: %s%s" % (
+                rule, name, member and " (%s)" % member, typed_at and ", typed at " + typed_at,
+                "; ".join(places[:4]), " and %d more" % (len(places) - 4) if places[4:] else "")
+
+    def test_typed_texts_are_personal(self):
+        self.type_everywhere()
+        self.search_files("plain")
+        self.check_readers()
+        self.end_records()
+        self.check_coverage()
+        self.search_files("plain")
+        self.check_erasure()
+        # A page whose query has failed shows no marker either.
+        logged = pathlib.Path(self.hub.log).read_text("utf-8")
+        self.assertEqual(set(re.findall(r"Z (error db: .*)", logged)), set())
+        if self.findings:
+            self.fail("\n".join(["%d findings" % len(self.findings), *self.describe_findings()]))
+
+
+if __name__ == "__main__":
+    if "YIZHAN_ISOLATED" not in os.environ:
+        os.execvp(ISOLATED[0], [*ISOLATED, sys.executable, "-B", *sys.argv])
+    ending.main()
