@@ -26,6 +26,7 @@ int ctl_revisions(int argc, char **argv);
 int ctl_back(int argc, char **argv);
 int ctl_export(int argc, char **argv);
 int ctl_import(int argc, char **argv);
+int ctl_person(int argc, char **argv);
 int ctl_report(int argc, char **argv);
 int ctl_address(int argc, char **argv);
 int ctl_enroll(int argc, char **argv);

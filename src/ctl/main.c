@@ -78,6 +78,8 @@ static const struct command {
      MSG_CTL_COMMAND_REPORT, ctl_report},
     {MSG_CTL_GROUP_WORK, "import", "FILE --db PATH --station ID", MSG_CTL_COMMAND_IMPORT,
      ctl_import},
+    {MSG_CTL_GROUP_WORK, "person", "WHO --db PATH --by STAFF [--copy MARKS] [--erase MARKS]",
+     MSG_CTL_COMMAND_PERSON, ctl_person},
 
     {MSG_CTL_GROUP_SYSTEMS, "channel", "list|add|set|test|remove [ID] --db PATH",
      MSG_CTL_COMMAND_CHANNEL, ctl_channel},

@@ -239,7 +239,8 @@
     X(PHOTO_REMOVE, "photo_remove")                                                                \
     X(CONSENT, "consent")                                                                          \
     X(WARDEN_ASSIGN, "warden_assign")                                                              \
-    X(WARDEN_REPORT, "warden_report")
+    X(WARDEN_REPORT, "warden_report")                                                              \
+    X(PERSON_ERASE, "person_erase")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "core/store/colleagues.h"
 #include "core/store/early_move.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 #include "core/store/vault_private.h"
@@ -400,6 +401,7 @@ static void apply_new(struct application *a)
     }
     envelope_insert(a);
     typed_keep(a);
+    erasure_drop_barred(a);
     if (memcmp(&judged, &a->verdict, sizeof judged) != 0) {
         op_settle(a, waits); /* its effects added something */
     }

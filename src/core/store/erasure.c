@@ -7,6 +7,9 @@
 #include "core/store/search_block.h"
 
 #define META_LOG_DUE "empty_log_at"
+/* Keys of meta, before the id of an op or a resident whose envelopes may not come any more. */
+#define META_BARRED_OP "erased_op."
+#define META_BARRED_PERSON "erased_person."
 
 /* A kiosk deletes an op by itself sooner than this after its subject is over. */
 enum { KIOSK_KEEPS_DAYS = 60 };
@@ -24,20 +27,56 @@ void erasure_reach_copies(struct store *store, const struct op_id *op)
     char id[2 * OP_ID_SIZE + 1], scope[48];
     erasure_plan_to_empty_log(store);
     search_block_drop(store, op);
-    /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. */
+    hex_encode(op->bytes, sizeof op->bytes, id);
+    /* A journal with a gap can hold the erasure of an op that its kiosk has yet to send again. */
+    db_run(store->db,
+           "INSERT INTO meta(key, value) SELECT '" META_BARRED_OP "' || ?1, '1'"
+           " WHERE NOT EXISTS (SELECT 1 FROM op WHERE id = ?2) ON CONFLICT DO NOTHING",
+           "sb", id, op->bytes, sizeof op->bytes);
+    /* A check-in holds only a contact key, which the kiosk has dropped with the verdict. A kiosk
+     * keeps a ticket of any age while it is open, so an early erasure must always reach it. */
     struct query *query =
         db_query(store->db,
                  "SELECT o.kiosk FROM op o JOIN envelope e ON e.op = o.n WHERE o.id = ?1"
                  " AND o.kiosk <> 'hub' AND o.kind <> 'present' AND (o.arrived_at > ?2 - ?3 * 86400"
-                 "  OR (o.ticket IS NOT NULL AND e.erase_days < ?3))",
+                 "  OR (o.ticket IS NOT NULL AND (e.erase_days < ?3"
+                 "   OR e.erase_at IS NULL OR e.erase_at > ?2)))",
                  "bii", op->bytes, sizeof op->bytes, store->env->wall(store->env->ctx),
                  (int64_t)KIOSK_KEEPS_DAYS);
     if (query_next(query)) {
         snprintf(scope, sizeof scope, "kiosk:%s", query_text(query, 0));
         query_end(query);
-        hex_encode(op->bytes, sizeof op->bytes, id);
         feed_put(store, "erased", id, scope, "{}");
     }
+}
+
+void erasure_bar_person(struct store *store, const char *person)
+{
+    db_run(store->db,
+           "INSERT INTO meta(key, value) VALUES('" META_BARRED_PERSON "' || ?1, '1')"
+           " ON CONFLICT DO NOTHING",
+           "s", person);
+}
+
+bool erasure_bars_person(struct store *store, const char *person)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM meta WHERE key = '" META_BARRED_PERSON "' || ?1",
+                  "s", person) != 0;
+}
+
+/* The envelope is also made due, because the op `erase` tells its kiosk. */
+void erasure_drop_barred(struct application *a)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    if (a->envelope == NULL || !is_hub(a->store)) {
+        return;
+    }
+    hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
+    db_run(a->store->db,
+           "UPDATE envelope SET box = NULL, contact = NULL, erase_at = ?2 WHERE op = ?1 AND EXISTS"
+           " (SELECT 1 FROM meta WHERE key IN('" META_BARRED_OP "' || ?3,"
+           " '" META_BARRED_PERSON "' || ?4))",
+           "iiss", a->n, a->context->arrived_at, id, row_text(a->body.json, "person"));
 }
 
 void erasure_empty_log(struct store *store, instant *next_at)

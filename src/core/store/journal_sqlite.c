@@ -248,12 +248,13 @@ static void read_op(struct query *query, struct op *op)
 static void read_envelope(struct query *query, struct envelope *out)
 {
     str_copy(out->key_id, sizeof out->key_id, query_text(query, 12));
-    out->box = query_blob(query, 13, &out->box_len);
+    bool is_erased = query_is_null(query, 13);
+    out->box = is_erased ? NULL : query_blob(query, 13, &out->box_len);
     out->has_contact = !query_is_null(query, 14);
     take_bytes(query, 14, out->contact, sizeof out->contact);
     out->erase_days = (int32_t)query_int(query, 15);
     /* The terminal is asked for all of it again. */
-    out->later_len = (size_t)query_int(query, 16);
+    out->later_len = is_erased ? 0 : (size_t)query_int(query, 16);
     out->box_len = out->later_len > 0 ? 0 : out->box_len;
 }
 
@@ -304,11 +305,12 @@ static enum status replay_one(struct store *store, struct query *query,
         op.seq = store_meta_int(store, "hub_seq", 0) + 1;
         store_meta_int_set(store, "hub_seq", op.seq);
     }
-    bool has_box = !query_is_null(query, 13); /* else there was none, or it is erased */
-    if (has_box) {
+    /* An erased envelope gets its row without a box, so that its erasure has the same effects. */
+    bool has_envelope = !query_is_null(query, 12);
+    if (has_envelope) {
         read_envelope(query, &envelope);
     }
-    const struct envelope *sealed = has_box ? &envelope : NULL;
+    const struct envelope *sealed = has_envelope ? &envelope : NULL;
     enum status status = store_apply(store, &op, sealed, &context, &verdict);
     if (status == ERR_DB) {
         recorded = (struct verdict){.code = VERDICT_PARKED,

@@ -55,7 +55,8 @@ static bool may_administer(const struct turn *turn)
 }
 
 /* The hand-written pages. Within an entry they come before the ledgers, in this order. Those of
- * NAV_EMERGENCY come after them, because that entry must lead to the alarms. */
+ * NAV_EMERGENCY and NAV_RESIDENTS come after them, because these must lead to the alarms and to the
+ * register. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
@@ -67,6 +68,7 @@ static const struct {
     {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL},
     {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
+    {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer},
     {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL},
     {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/participants", NULL},
     {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
@@ -162,7 +164,8 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
 {
     for (size_t i = 0; i < WRITTEN_PAGES; i++) {
         const char *path = written_pages[i].path;
-        if ((written_pages[i].entry == NAV_EMERGENCY) == is_after_ledgers &&
+        enum nav_entry entry = written_pages[i].entry;
+        if ((entry == NAV_EMERGENCY || entry == NAV_RESIDENTS) == is_after_ledgers &&
             (written_pages[i].may_open == NULL || written_pages[i].may_open(turn))) {
             navigation->pages[navigation->n++] =
                 (struct nav_page){.entry = written_pages[i].entry,

@@ -88,6 +88,7 @@
     X(missed_words)                                                                                \
     X(concern_words)                                                                               \
     X(strike)                                                                                      \
+    X(data_rights)                                                                                 \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \

@@ -297,6 +297,7 @@ static const char undo_nothing[] =
     "remote_ask remote_state "
     "concern_words strike photo_remove "
     "api_key_add api_key_revoke consent "
+    "person_erase "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
     "warden_assign warden_report "

@@ -1,5 +1,7 @@
 /* One resident: who they are and who lives with them. history.c has the other half of the page. */
 #include "base/str.h"
+#include "core/staff/administration.h"
+#include "core/store/erasure.h"
 #include "features/residents/details.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
@@ -77,7 +79,9 @@ static void put_menu(struct resident_page *page)
         {has_file,
          arena_printf(html->arena, COUNTER_LEDGER "/care/history/%s/readers%s", person_of(page)->id,
                       page->query),
-         MSG_RESIDENT_READERS}};
+         MSG_RESIDENT_READERS},
+        {admin_may(&page->turn->member, person_of(page)->station),
+         arena_printf(html->arena, "/rights/%s", person_of(page)->id), MSG_RIGHTS_MENU}};
     html_write(html, "<details class=\"menu\"><summary class=\"btn\">%s%s</summary><ul>",
                html_say(html, MSG_WEB_MORE), markup_icon_as(html, "down", "i caret"));
     for (size_t i = 0; i < sizeof items / sizeof items[0]; i++) {
@@ -163,8 +167,10 @@ static void put_basics(struct resident_page *page)
         html_fact_markup(html, html_say(html, MSG_PEOPLE_PHONE),
                          residents_markup_phone(html, "tel", care->details->phone));
     } else {
+        enum msg gone = erasure_bars_person(html->store, person->id) ? MSG_RIGHTS_WAS_ERASED
+                                                                     : MSG_PEOPLE_ERASED;
         html_fact(html, html_say(html, MSG_PEOPLE_PHONE),
-                  html_say(html, care->details != NULL ? MSG_PEOPLE_UNKNOWN : MSG_PEOPLE_ERASED));
+                  html_say(html, care->details != NULL ? MSG_PEOPLE_UNKNOWN : gone));
     }
     html_fact_markup(
         html, html_say(html, MSG_PEOPLE_ADDRESS),

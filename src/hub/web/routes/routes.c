@@ -13,6 +13,7 @@
 #include "hub/web/administration/administration.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/data_rights/data_rights.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/figures/figures.h"
 #include "hub/web/frame.h"
@@ -110,6 +111,8 @@ static const struct route {
 
     /* Residents */
     {"/resident/*", residents_show_one, NULL, NAV_RESIDENTS, 0},
+    {"/rights", rights_show, rights_take, NAV_RESIDENTS, ROUTE_NO_DRAFT},
+    {"/rights/*", rights_show, rights_take, NAV_RESIDENTS, ROUTE_NO_DRAFT},
     {"/care_files", residents_show_new_files, residents_take_new_files, NAV_CARE, 0},
     {"/participants", residents_show_sessions, NULL, NAV_ACTIVITIES, 0},
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},

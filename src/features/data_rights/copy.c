@@ -1,0 +1,433 @@
+#include "features/data_rights/copy.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/base64.h"
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/access.h"
+#include "core/store/early_move.h"
+#include "core/store/internal.h"
+#include "core/store/typed.h"
+#include "features/care/page.h"
+#include "features/requests/matter.h"
+#include "features/residents/details.h"
+#include "features/sensors/device.h"
+
+struct copying {
+    struct ledger_call *call;
+    const struct rights_record *record;
+    const struct care_plan *plan; /* of a resident's station, or NULL */
+    bool *is_shown;               /* for each of the record's envelopes */
+    struct buf lines;
+};
+
+static void add_medium(struct copying *copying, enum rights_medium medium, const char *label,
+                       const char *text)
+{
+    struct arena *arena = copying->call->arena;
+    if (text != NULL && text[0] != '\0') {
+        struct rights_line line = {medium, arena_strdup(arena, label), arena_strdup(arena, text)};
+        buf_append(&copying->lines, &line, sizeof line);
+    }
+}
+
+static void add(struct copying *copying, const char *label, const char *text)
+{
+    add_medium(copying, MEDIUM_TEXT, label, text);
+}
+
+static const char *say_time(struct ledger_call *call, instant at)
+{
+    return LP(call, "%s %s", text_date_year(call->arena, call->lang, at),
+              text_clock(call->arena, at));
+}
+
+static const char *say_word(const struct copying *copying, const char *group, const char *word)
+{
+    const char *words = text_word(copying->call->lang, group, word);
+    return words != NULL ? words : word;
+}
+
+/* ---- envelopes ---- */
+
+static const char *say_text(const struct copying *copying, const char *key, const char *text)
+{
+    const struct care_plan *plan = copying->plan;
+    enum lang lang = copying->call->lang;
+    for (size_t i = 0; plan != NULL && str_equal(key, "ability") && i < plan->abilities_len; i++) {
+        text =
+            str_equal(plan->abilities[i].id, text) ? text_in(plan->abilities[i].name, lang) : text;
+    }
+    for (size_t i = 0; plan != NULL && str_equal(key, "needs") && i < plan->needs_len; i++) {
+        text = str_equal(plan->needs[i].id, text) ? text_in(plan->needs[i].name, lang) : text;
+    }
+    return str_equal(key, "notify") ? say_word(copying, "notify_staff", text) : text;
+}
+
+/* jansson bounds the depth. */
+// NOLINTNEXTLINE(misc-no-recursion)
+static void add_member(struct copying *copying, const char *key, json_t *value)
+{
+    struct ledger_call *call = copying->call;
+    const char *label = say_word(copying, "rights_field", key), *name = NULL;
+    json_t *inner = NULL;
+    if (json_is_string(value)) {
+        add(copying, label, say_text(copying, key, json_string_value(value)));
+    } else if (json_is_integer(value)) {
+        add(copying, label, LN(call, json_integer_value(value)));
+    } else if (json_is_boolean(value)) {
+        add(copying, label, json_is_true(value) ? "✓" : "✗");
+    } else if (json_object_get(value, "zh") != NULL) {
+        bool has_english = call->lang == LANG_EN && row_text(value, "en")[0] != '\0';
+        add(copying, label, row_text(value, has_english ? "en" : "zh"));
+    } else {
+        for (size_t i = 0; i < json_array_size(value); i++) {
+            add_member(copying, key, json_array_get(value, i));
+        }
+        json_object_foreach(value, name, inner)
+        {
+            add_member(copying, str_equal(key, "texts") ? "words" : name, inner);
+        }
+    }
+}
+
+static void add_answers(struct copying *copying, const json_t *said)
+{
+    struct ledger_call *call = copying->call;
+    struct buf text = {0};
+    buf_puts(&text, "{\"_\":0");
+    matter_put_answers(call->store, copying->record->ticket, said, &text);
+    buf_putc(&text, '}');
+    json_t *parsed = json_loadb(text.data, text.len, 0, NULL);
+    const json_t *pairs = json_object_get(parsed, "answers");
+    for (size_t i = 0; i < json_array_size(pairs); i++) {
+        const json_t *pair = json_array_get(pairs, i), *answer = json_array_get(pair, 1);
+        add(copying, json_string_value(json_array_get(pair, 0)),
+            json_is_string(answer)
+                ? json_string_value(answer)
+                : LF(call, MSG_COUNTER_SPOKEN, LN(call, row_int(answer, "note_s"))));
+    }
+    json_decref(parsed);
+    buf_wipe(&text);
+}
+
+/* Adds the details, and takes them out of the envelope. */
+static void add_details(struct copying *copying, json_t *opened)
+{
+    struct ledger_call *call = copying->call;
+    struct person_details details = person_details_take(opened, call->arena);
+    for (int i = 0; i < DETAILS; i++) {
+        add(copying, detail_label((enum detail)i, call->lang),
+            detail_words(&details, (enum detail)i, call->catalogue, call->lang, call->arena));
+        json_object_del(opened, detail_word((enum detail)i));
+    }
+}
+
+static void add_members(struct copying *copying, json_t *opened, const char *kind)
+{
+    static const char base64[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
+    const char *key = NULL;
+    json_t *value = NULL;
+    if (str_equal(kind, op_kind_word(OP_RESIDENT))) {
+        add_details(copying, opened);
+    }
+    json_object_foreach(opened, key, value)
+    {
+        const char *text = json_is_string(value) ? json_string_value(value) : "";
+        /* Every Ogg file begins like this in base64. */
+        if (str_starts(text, "T2dnU") && text[strspn(text, base64)] == '\0') {
+            add_medium(copying, MEDIUM_OGG, LT(copying->call, MSG_RIGHTS_VOICE), text);
+        } else if (!str_equal(key, "fields") && !str_equal(key, "shown")) {
+            add_member(copying, key, value);
+        }
+    }
+    add_answers(copying, opened);
+}
+
+static const char *say_kind(const struct copying *copying, const char *kind)
+{
+    enum lang lang = copying->call->lang;
+    const char *words = text_word(lang, "rights_kind",
+                                  str_equal(kind, op_kind_word(OP_RESIDENT)) ? "former" : kind);
+    words = words != NULL ? words : text_word(lang, "requests_step", kind);
+    return words != NULL ? words : text_get(lang, MSG_RIGHTS_KIND_OTHER);
+}
+
+static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
+{
+    struct ledger_call *call = copying->call;
+    struct query *query = db_query(store_db(call->store),
+                                   "SELECT e.box, o.kind, o.judged_at FROM envelope e"
+                                   " JOIN op o ON o.n = e.op WHERE e.op = ?1 AND e.box IS NOT NULL",
+                                   "i", op);
+    if (!query_next(query)) {
+        return;
+    }
+    char *plain = NULL;
+    size_t box_len = 0, len = 0;
+    const unsigned char *box = query_blob(query, 0, &box_len);
+    bool is_open = personal_open(call->keys, call->arena, box, box_len, &plain, &len) == OK;
+    const char *kind = LP(call, "%s", query_text(query, 1));
+    if (has_heading) {
+        add(copying, say_time(call, query_int(query, 2)), say_kind(copying, kind));
+    }
+    query_end(query);
+    json_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+    if (opened != NULL) {
+        add_members(copying, opened, kind);
+    } else if (is_open && len > 2 && memcmp(plain, "\xff\xd8", 2) == 0) {
+        struct buf text = {0};
+        buf_reserve(&text, base64_len(len));
+        base64_put(plain, len, &text);
+        add_medium(copying, MEDIUM_JPEG, LT(call, MSG_RIGHTS_KIND_PHOTO), text.data);
+        buf_wipe(&text);
+    } else {
+        add(copying, say_kind(copying, kind), LT(call, MSG_RIGHTS_UNREADABLE));
+    }
+    json_decref(opened);
+}
+
+/* Adds the op's envelope if it is one of the record's and has not been added. */
+static void add_envelope_of(struct copying *copying, int64_t op, bool has_heading)
+{
+    for (size_t i = 0; i < copying->record->envelopes_len; i++) {
+        if (copying->record->envelopes[i] == op && !copying->is_shown[i]) {
+            copying->is_shown[i] = true;
+            add_envelope(copying, op, has_heading);
+        }
+    }
+}
+
+/* ---- what is stored beside the envelopes ---- */
+
+static void add_ticket(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    const struct rights_record *record = copying->record;
+    char shown[NUMBER_SHOWN_SIZE];
+    number_show(record->ticket, shown);
+    add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
+    struct query *query = db_query(
+        store_db(call->store),
+        "SELECT 'request_state', r.state, o.body FROM request r JOIN op o ON o.n = r.op"
+        " WHERE r.op = ?1 UNION ALL SELECT 'booking_state', state, '' FROM booking"
+        " WHERE op = ?1 UNION ALL SELECT 'resident_loan', CASE WHEN is_lost <> 0 THEN 'lost'"
+        " WHEN returned_at IS NULL THEN 'out' ELSE 'back' END, '' FROM loan WHERE op = ?1",
+        "i", record->op);
+    while (query_next(query)) {
+        json_t *body = json_loads(query_text(query, 2), 0, NULL);
+        add(copying, LT(call, MSG_RIGHTS_STATE),
+            say_word(copying, query_text(query, 0), query_text(query, 1)));
+        add_answers(copying, body);
+        json_decref(body);
+    }
+}
+
+static void add_events(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct query *query =
+        db_query(store_db(call->store),
+                 "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1 ORDER BY turn",
+                 "s", copying->record->ticket);
+    while (query_next(query)) {
+        const char *step = text_word(call->lang, "event", query_text(query, 1));
+        /* An encrypted text follows with its envelope. */
+        struct typed_text plain = typed_read(call->store, NULL, query_text(query, 2), call->arena);
+        add(copying, say_time(call, query_int(query, 0)),
+            care_join(call, step != NULL ? step : say_kind(copying, query_text(query, 1)),
+                      text_said(call->lang, plain.text)));
+        add_envelope_of(copying, query_int(query, 3) / TURN_STEP, false);
+    }
+    query = db_query(store_db(call->store),
+                     "SELECT created_at, template, state FROM notification WHERE envelope_op = ?1"
+                     " ORDER BY id",
+                     "i", copying->record->op);
+    while (query_next(query)) {
+        add(copying, say_time(call, query_int(query, 0)),
+            LP(call, "%s · %s · %s", LT(call, MSG_RIGHTS_MESSAGE),
+               say_word(copying, "message_template", query_text(query, 1)),
+               say_word(copying, "message_state", query_text(query, 2))));
+    }
+}
+
+static void add_entries_of_lists(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct db *db = store_db(call->store);
+    struct query *query =
+        db_query(db, "SELECT what, employer, place, pay FROM offer WHERE contact = ?1 ORDER BY id",
+                 "i", copying->record->op);
+    while (query_next(query)) {
+        const char *words = "";
+        for (int i = 0; i < 4; i++) {
+            words = care_join(call, words, query_text(query, i));
+        }
+        add(copying, LT(call, MSG_RIGHTS_KIND_OFFER_ENTER), words);
+    }
+    query =
+        db_query(db, "SELECT day, minutes FROM volunteer_hours WHERE volunteer = ?1 ORDER BY 1, 2",
+                 "s", copying->record->id);
+    while (query_next(query)) {
+        instant day = instant_of_day((day_number)query_int(query, 0), 0);
+        add(copying, text_date_year(call->arena, call->lang, day),
+            LF(call, MSG_RIGHTS_MINUTES, LN(call, query_int(query, 1))));
+    }
+}
+
+static void add_care(struct copying *copying, const struct care_file *file)
+{
+    struct ledger_call *call = copying->call;
+    struct db *db = store_db(call->store);
+    add(copying, LT(call, MSG_CARE_FILES), say_time(call, file->opened_at));
+    add(copying, LT(call, MSG_CARE_ESCAPE),
+        LT(call, file->is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED));
+    add_envelope_of(copying, file->sealed, false);
+    struct query *query = db_query(
+        db, "SELECT kind FROM care_rhythm WHERE person = ?1 ORDER BY kind", "s", file->person.id);
+    while (query_next(query)) {
+        const struct care_kind *kind = care_find_kind(copying->plan, query_text(query, 0));
+        add(copying, LT(call, MSG_ADMIN_PAGE_CARE),
+            kind != NULL ? text_in(kind->name, call->lang) : query_text(query, 0));
+    }
+    query = db_query(db,
+                     "SELECT day, way, result, undone, op FROM care_entry WHERE person = ?1"
+                     " ORDER BY day, at, turn",
+                     "s", file->person.id);
+    while (query_next(query)) {
+        instant day = instant_of_day((day_number)query_int(query, 0), 0);
+        add(copying, text_date_year(call->arena, call->lang, day),
+            LP(call, "%s · %s %s", say_word(copying, "care_way", query_text(query, 1)),
+               say_word(copying, "care_result", query_text(query, 2)),
+               query_text(query, 3)[0] != '\0' ? LT(call, MSG_RIGHTS_UNDONE) : ""));
+        add_envelope_of(copying, query_int(query, 4), false);
+    }
+}
+
+static void add_sensors(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct sensor_device device;
+    struct query *query =
+        db_query(store_db(call->store),
+                 "SELECT id, 0 FROM sensor_device WHERE person = ?1 UNION ALL SELECT d.id, s.at"
+                 " FROM sensor_alarm s JOIN sensor_device d ON d.id = s.device WHERE d.person = ?1"
+                 " ORDER BY 1, 2",
+                 "s", copying->record->id);
+    while (query_next(query)) {
+        if (query_int(query, 1) != 0) {
+            add(copying, say_time(call, query_int(query, 1)), LT(call, MSG_RIGHTS_SENSOR_ALARM));
+        } else if (sensor_device_find(call->store, query_text(query, 0), &device)) {
+            add(copying, LT(call, MSG_RIGHTS_SENSOR),
+                LP(call, "%s · %s · %s – %s",
+                   sensor_device_type_name(call->catalogue, &device, call->lang), device.code,
+                   say_time(call, device.attached_at),
+                   device.detached_at != 0 ? say_time(call, device.detached_at) : ""));
+            add(copying, LT(call, MSG_RIGHTS_SIGN_OF_LIFE),
+                device.life_at != 0 ? say_time(call, device.life_at) : "");
+        }
+    }
+}
+
+static void add_resident(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct care_file file;
+    bool has_file = care_file_find(call->store, copying->record->id, &file);
+    const struct person *person = &file.person;
+    copying->plan = catalogue_find_care(call->catalogue, person->station);
+    add(copying, LT(call, MSG_PEOPLE_ADDRESS),
+        people_building_words(call->catalogue, call->lang, person->estate, person->building,
+                              call->arena));
+    add(copying, LT(call, MSG_RESIDENT_NUMBER), LN(call, person->number));
+    add(copying, LT(call, MSG_RIGHTS_STATE), people_state_words(person->state, call->lang));
+    if (has_file) {
+        add_care(copying, &file);
+    }
+    add_sensors(copying);
+}
+
+size_t rights_copy_record(struct ledger_call *call, const struct rights_record *record,
+                          struct rights_line **out)
+{
+    struct copying copying = {call, record,
+                              .is_shown = arena_array(call->arena, record->envelopes_len, 1)};
+    bool is_resident = str_equal(record->kind, "resident");
+    if (!is_resident) {
+        add(&copying, LT(call, MSG_RESIDENT_DATE), say_time(call, record->at));
+    }
+    add_envelope_of(&copying, record->op, false);
+    if (is_resident) {
+        add_resident(&copying);
+    } else if (record->op != 0) {
+        add_entries_of_lists(&copying);
+    }
+    if (record->ticket[0] != '\0') {
+        add_ticket(&copying);
+        add_events(&copying);
+    }
+    for (size_t i = 0; i < record->envelopes_len; i++) {
+        add_envelope_of(&copying, record->envelopes[i], true);
+    }
+    size_t n = copying.lines.len / sizeof **out;
+    *out = arena_array(call->arena, n, sizeof **out);
+    if (n > 0) {
+        memcpy(*out, copying.lines.data, copying.lines.len);
+    }
+    buf_fini(&copying.lines);
+    return n;
+}
+
+const char *rights_copy_heading(struct ledger_call *call)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    return LF(call, MSG_RIGHTS_COPY_LINE,
+              station != NULL ? text_in(station->name, call->lang) : call->station,
+              say_time(call, call->now));
+}
+
+/* ---- the record of a copy ---- */
+
+static void put_reading(const struct ledger_call *call, const char *path,
+                        struct access_shown *shown, struct buf *out)
+{
+    struct access access;
+    access_describe_reading(call->member->id, call->station, path, shown, &access);
+    buf_append(out, access.body, strlen(access.body) + 1);
+    *shown = (struct access_shown){.n = 0};
+}
+
+void rights_put_readings(const struct ledger_call *call, const struct rights_found *found,
+                         struct buf *out)
+{
+    struct access_shown shown = {.n = 0};
+    for (const struct rights_record *one = found->records; one < found->records + found->n; one++) {
+        if (!one->is_chosen) {
+            continue;
+        }
+        access_add_shown(&shown, one->ticket[0] != '\0' ? one->ticket : one->id);
+        if (str_equal(one->kind, "resident")) {
+            put_reading(call, LP(call, "copy/%s", one->id), &shown, out);
+        } else if (shown.n == ACCESS_SHOWN_MAX) {
+            put_reading(call, "copy", &shown, out);
+        }
+    }
+    if (shown.n > 0) {
+        put_reading(call, "copy", &shown, out);
+    }
+}
+
+enum status rights_record_readings(struct store *store, const struct buf *readings)
+{
+    enum status status = OK;
+    for (size_t at = 0; at < readings->len && status == OK; at += strlen(readings->data + at) + 1) {
+        struct access access = {.kind = OP_READ};
+        (void)str_copy(access.body, sizeof access.body, readings->data + at);
+        status = access_record(store, &access);
+    }
+    return status;
+}

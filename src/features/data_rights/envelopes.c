@@ -1,0 +1,226 @@
+/* Finds a person's envelopes, and sorts them into records. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/phone.h"
+#include "core/staff/envelope.h"
+#include "core/store/body.h"
+#include "features/data_rights/search.h"
+#include "features/residents/people.h"
+#include "features/riders/card.h"
+#include "lib/db/db.h"
+
+enum key_match { KEY_NONE, KEY_OWN, KEY_RELATIVE, KEY_OTHER };
+
+struct keys {
+    struct holder own;
+    bool has_relative;
+    unsigned char relative[HASH_SIZE];
+};
+
+/* An envelope that may be the person's. */
+struct held {
+    int64_t op, typed_for; /* typed_for: the row of the record of its typed texts, or 0 */
+    char id[PERSON_ID_SIZE], about[PERSON_ID_SIZE], ticket[TICKET_SIZE];
+    enum key_match key;
+    bool makes_ticket;
+    int64_t record; /* -1: none yet */
+};
+
+static enum key_match match_key(const struct keys *keys, const void *key, size_t len)
+{
+    if (len != HASH_SIZE) {
+        return KEY_NONE;
+    }
+    for (size_t i = 0; i < keys->own.n; i++) {
+        if (memcmp(keys->own.keys[i], key, len) == 0) {
+            return KEY_OWN;
+        }
+    }
+    return keys->has_relative && memcmp(keys->relative, key, len) == 0 ? KEY_RELATIVE : KEY_OTHER;
+}
+
+/* The body of a parked op need not be JSON, so SQL cannot read it. */
+static void read_about(const char *text, char out[PERSON_ID_SIZE])
+{
+    static const char *const names[] = {"person", "ref", "op"};
+    json_t *body = json_loads(text, 0, NULL);
+    for (size_t i = 0; i < sizeof names / sizeof names[0] && out[0] == '\0'; i++) {
+        (void)str_copy(out, PERSON_ID_SIZE, row_text(body, names[i]));
+    }
+    json_decref(body);
+}
+
+static bool may_be_asked(const struct rights_search *search, const struct held *one,
+                         const char *body)
+{
+    const char *person = search->subject->person;
+    return person[0] != '\0'
+               ? str_equal(one->id, person) || strstr(body, person) != NULL
+               : one->ticket[0] != '\0' && str_equal(one->ticket, search->subject->ticket);
+}
+
+/* It leaves out the other residents' details, and the envelopes that are about no visitor. */
+static void scan(const struct rights_search *search, const struct keys *keys, struct buf *out)
+{
+    struct query *query = db_scan(
+        store_db(search->call->store),
+        "SELECT e.op, o.id, e.contact, coalesce(t.number, o.ticket, ''), t.op, o.body, o.kind,"
+        " coalesce(x.record, 0) FROM envelope e JOIN op o ON o.n = e.op"
+        " LEFT JOIN ticket t ON t.op = e.op LEFT JOIN typed_text x ON x.op = e.op"
+        " WHERE e.box IS NOT NULL"
+        " AND o.kind NOT IN('search_miss', 'search_dismiss', 'channel_add', 'staff_phone')"
+        " AND NOT EXISTS (SELECT 1 FROM resident r WHERE r.op > 0 AND r.op = e.op AND r.id <> ?1)"
+        " ORDER BY e.op",
+        "s", search->subject->person);
+    while (query_next(query)) {
+        size_t len = 0;
+        const void *key = query_blob(query, 2, &len);
+        struct held one = {.op = query_int(query, 0),
+                           .typed_for = query_int(query, 7),
+                           .key = match_key(keys, key, len),
+                           .makes_ticket = !query_is_null(query, 4),
+                           .record = -1};
+        (void)str_copy(one.ticket, sizeof one.ticket, query_text(query, 3));
+        const unsigned char *id = query_blob(query, 1, &len);
+        hex_encode(id, len < OP_ID_SIZE ? len : OP_ID_SIZE, one.id);
+        /* Whoever joins a report has the same ticket, but is somebody else. */
+        bool is_join = str_equal(query_text(query, 6), op_kind_word(OP_JOIN));
+        if (is_join ? one.key != KEY_OWN
+                    : one.key == KEY_OTHER && !may_be_asked(search, &one, query_text(query, 5))) {
+            continue;
+        }
+        read_about(query_text(query, 5), one.about);
+        buf_append(out, &one, sizeof one);
+    }
+}
+
+static bool find_owner(const struct rights_search *search, struct held *one)
+{
+    const char *const names[] = {one->ticket, one->id, one->about};
+    for (size_t i = 0; i < sizeof names / sizeof names[0] && one->record < 0; i++) {
+        const json_t *owner = json_object_get(search->owners, names[i]);
+        one->record = owner != NULL ? json_integer_value(owner) : -1;
+    }
+    for (size_t i = 0; one->record < 0 && one->typed_for != 0 && i < rights_count(search); i++) {
+        one->record = rights_at(search, i)->op == one->typed_for ? (int64_t)i : -1;
+    }
+    return one->record >= 0;
+}
+
+static bool is_of_resident(const struct rights_search *search, const struct held *one)
+{
+    struct person person;
+    return people_find(search->call->store, one->about[0] != '\0' ? one->about : one->id, &person);
+}
+
+struct likeness {
+    bool has_phone, has_name, is_child;
+};
+
+static struct likeness compare(const struct rights_search *search, int64_t op)
+{
+    struct arena scratch = {0};
+    struct ledger_call call = {
+        .store = search->call->store, .keys = search->call->keys, .arena = &scratch};
+    const char *name = search->found->name;
+    char phone[PHONE_SIZE];
+    json_t *opened = ledger_open(&call, op);
+    struct likeness likeness = {
+        .has_phone =
+            phone_dial(row_text(opened, "phone"), phone) && str_equal(phone, search->found->phone),
+        .has_name = name[0] != '\0' && str_equal(row_text(opened, "name"), name),
+        .is_child = name[0] != '\0' && strstr(row_text(opened, "children"), name) != NULL};
+    json_decref(opened);
+    arena_wipe(&scratch);
+    arena_fini(&scratch);
+    return likeness;
+}
+
+/* Begins a record with the envelope if that speaks of the person. */
+static void try_record(struct rights_search *search, struct held *one)
+{
+    bool is_wish = one->about[0] != '\0' && str_equal(one->about, search->subject->person);
+    struct likeness likeness = {.has_phone = one->key == KEY_OWN};
+    if (!is_wish && one->key != KEY_OWN) {
+        if (search->subject->ticket[0] != '\0' || is_of_resident(search, one)) {
+            return;
+        }
+        likeness = compare(search, one->op);
+    }
+    if (!is_wish && !likeness.has_phone && !likeness.has_name && !likeness.is_child) {
+        return;
+    }
+    bool is_correction = !one->makes_ticket && one->about[0] != '\0';
+    struct rights_record *record =
+        rights_add_op(search, one->op, is_correction ? one->about : NULL);
+    record->is_by_phone = likeness.has_phone && !is_wish;
+    record->whose =
+        is_wish || (likeness.has_name && one->key == KEY_RELATIVE) ? WHOSE_THEIRS : WHOSE_UNSURE;
+    one->record = (int64_t)rights_count(search) - 1;
+}
+
+static void hand_over(struct rights_search *search, struct held *all, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (find_owner(search, &all[i])) {
+            rights_at(search, (size_t)all[i].record)->envelopes_len++;
+        }
+    }
+    for (size_t i = 0; i < rights_count(search); i++) {
+        struct rights_record *record = rights_at(search, i);
+        record->envelopes =
+            arena_array(search->call->arena, record->envelopes_len, sizeof *record->envelopes);
+        record->envelopes_len = 0;
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (all[i].record >= 0) {
+            struct rights_record *record = rights_at(search, (size_t)all[i].record);
+            record->envelopes[record->envelopes_len++] = all[i].op;
+        }
+    }
+}
+
+static enum status make_keys(const struct rights_search *search, const struct contact_cost *cost,
+                             const char *relative, struct keys *out)
+{
+    struct store *store = search->call->store;
+    unsigned char key[HASH_SIZE];
+    if (search->found->phone[0] != '\0') {
+        enum status status = envelope_contact(store, cost, search->found->phone, key);
+        if (status != OK) {
+            return status;
+        }
+        card_find_holder(store, key, &out->own);
+    }
+    out->has_relative = phone_is_whole(relative);
+    return out->has_relative ? envelope_contact(store, cost, relative, out->relative) : OK;
+}
+
+enum status rights_find_envelopes(struct rights_search *search, const struct contact_cost *cost,
+                                  const char *relative)
+{
+    struct keys keys = {.has_relative = false};
+    struct buf held = {0};
+    enum status status = make_keys(search, cost, relative, &keys);
+    scan(search, &keys, &held);
+    struct held *all = (struct held *)(void *)held.data;
+    size_t n = held.len / sizeof *all;
+    for (size_t i = 0; i < n; i++) {
+        if (all[i].makes_ticket && json_object_get(search->owners, all[i].ticket) == NULL) {
+            try_record(search, &all[i]);
+        }
+    }
+    /* Backwards, so that the latest correction of an entry speaks for it. */
+    for (size_t i = n; i-- > 0;) {
+        bool may_begin = all[i].key == KEY_OWN || all[i].ticket[0] == '\0';
+        if (!all[i].makes_ticket && !find_owner(search, &all[i]) && may_begin) {
+            try_record(search, &all[i]);
+        }
+    }
+    hand_over(search, all, n);
+    buf_fini(&held);
+    return status;
+}

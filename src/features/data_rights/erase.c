@@ -1,0 +1,219 @@
+#include "features/data_rights/erase.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/erasure.h"
+#include "core/store/internal.h"
+#include "features/notifications/notification.h"
+#include "features/residents/enter.h"
+#include "features/residents/people.h"
+
+/* ---- erasing ---- */
+
+void rights_put_plan(const struct rights_found *found, struct buf *out)
+{
+    json_t *plan = json_array();
+    for (const struct rights_record *one = found->records; one < found->records + found->n; one++) {
+        if (!one->is_chosen) {
+            continue;
+        }
+        json_t *envelopes = json_array();
+        for (size_t i = 0; i < one->envelopes_len; i++) {
+            json_array_append_new(envelopes, json_integer(one->envelopes[i]));
+        }
+        json_array_append_new(plan,
+                              json_pack("{sI si ss ss ss so}", "op", (json_int_t)one->op, "fate",
+                                        (int)one->fate, "person",
+                                        str_equal(one->kind, "resident") ? one->id : "", "author",
+                                        one->author, "form", one->form, "envelopes", envelopes));
+    }
+    char *text = json_dumps(plan, JSON_COMPACT);
+    buf_puts(out, text);
+    free(text);
+    json_decref(plan);
+}
+
+/* Adds the ops that end it to the record. False: it is no longer as the manager saw it. */
+static bool prepare(struct store *store, json_t *record, instant now)
+{
+    struct person person;
+    const char *id = row_text(record, "person");
+    json_t *endings = json_array();
+    json_object_set_new(record, "endings", endings);
+    enum rights_fate fate = rights_fate_find(store, row_int(record, "op"), id, now, endings);
+    return (int64_t)fate == row_int(record, "fate") && !rights_fate_holds(fate) &&
+           (id[0] == '\0' ||
+            (people_find(store, id, &person) && person.op == row_int(record, "op") &&
+             !erasure_bars_person(store, id)));
+}
+
+static enum status end_record(struct store *store, const char *by, const json_t *record,
+                              struct rights_erased *done)
+{
+    const json_t *endings = json_object_get(record, "endings");
+    enum status status = OK;
+    bool is_ended = true;
+    for (size_t i = 0; i < json_array_size(endings) && status == OK; i++) {
+        const json_t *ending = json_array_get(endings, i);
+        enum op_kind kind =
+            (enum op_kind)op_kind_parse(json_string_value(json_array_get(ending, 0)));
+        json_t *body = json_incref(json_array_get(ending, 1));
+        struct verdict verdict;
+        json_object_set_new(body, op_is_of_kiosks(store, kind) ? "helper" : "by", json_string(by));
+        status = people_enter(store, NULL, kind, body, NULL, NULL, &verdict);
+        is_ended = is_ended && status == OK && verdict.code == VERDICT_ACCEPTED;
+    }
+    done->unended += !is_ended;
+    return status;
+}
+
+/* An envelope may have gone already, as a consequence of an earlier one. */
+static enum status erase_envelope(struct store *store, int64_t op)
+{
+    struct verdict verdict;
+    struct query *query = db_query(store->db,
+                                   "SELECT lower(hex(o.id)) FROM op o"
+                                   " LEFT JOIN envelope e ON e.op = o.n"
+                                   " WHERE o.n = ?1 AND (e.box IS NOT NULL OR ?2 <> 0)",
+                                   "ii", op, (int64_t)rights_has_texts(store, op));
+    if (!query_next(query)) {
+        return db_status(store->db);
+    }
+    json_t *body = json_pack("{ss}", "op", query_text(query, 0));
+    query_end(query);
+    return people_enter(store, NULL, OP_ERASE, body, NULL, NULL, &verdict);
+}
+
+/* The record's own envelope goes last. It would take its parts along without ops of their own, and
+ * a hub that is restored with a gap in its journal could then get them again from a kiosk. */
+static enum status erase_record(struct store *store, const json_t *record)
+{
+    const json_t *envelopes = json_object_get(record, "envelopes");
+    enum status status = OK;
+    for (size_t i = 0; i < json_array_size(envelopes) && status == OK; i++) {
+        int64_t op = json_integer_value(json_array_get(envelopes, i));
+        status = op != row_int(record, "op") ? erase_envelope(store, op) : OK;
+    }
+    return status == OK ? erase_envelope(store, row_int(record, "op")) : status;
+}
+
+static json_t *make_body(const char *by, const char *station, const json_t *plan)
+{
+    json_t *drafts = json_array();
+    json_t *body = json_pack("{ss ss ss sI so}", "by", by, "station", station, "path", "rights",
+                             "records", (json_int_t)json_array_size(plan), "drafts", drafts);
+    for (size_t i = 0; i < json_array_size(plan); i++) {
+        const json_t *record = json_array_get(plan, i);
+        if (row_text(record, "person")[0] != '\0') {
+            json_object_set(body, "person", json_object_get(record, "person"));
+        }
+        if (row_text(record, "form")[0] != '\0') {
+            json_array_append_new(
+                drafts, json_pack("[ss]", row_text(record, "author"), row_text(record, "form")));
+        }
+    }
+    return body;
+}
+
+enum status rights_erase(struct store *store, const char *by, const char *station, const char *plan,
+                         struct rights_erased *out)
+{
+    json_t *records = json_loads(plan, 0, NULL);
+    instant now = store->env->wall(store->env->ctx);
+    size_t n = json_array_size(records);
+    enum status status = n > 0 ? OK : ERR_CONFLICT;
+    struct verdict verdict;
+    *out = (struct rights_erased){.records = n};
+    for (size_t i = 0; i < n && status == OK; i++) {
+        status = prepare(store, json_array_get(records, i), now) ? OK : ERR_CONFLICT;
+    }
+    for (size_t i = 0; i < n && status == OK; i++) {
+        status = end_record(store, by, json_array_get(records, i), out);
+    }
+    for (size_t i = 0; i < n && status == OK; i++) {
+        status = erase_record(store, json_array_get(records, i));
+    }
+    if (status == OK) {
+        status = people_enter(store, NULL, OP_PERSON_ERASE, make_body(by, station, records), NULL,
+                              NULL, &verdict);
+    }
+    json_decref(records);
+    return status;
+}
+
+/* ---- the op ---- */
+
+static void accept_erasure(struct application *a)
+{
+    verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
+}
+
+/* They could not be sent any more, and staff would be asked to ring instead. */
+static void withdraw_messages(struct store *store)
+{
+    struct arena arena = {0};
+    struct buf names = {0};
+    struct query *query = db_query(
+        store->db,
+        "SELECT DISTINCT n.topic, n.ref FROM notification n JOIN envelope e ON e.op = n.envelope_op"
+        " WHERE n.state = 'queued' AND e.box IS NULL",
+        "");
+    while (query_next(query)) {
+        const char *pair[] = {arena_strdup(&arena, query_text(query, 0)),
+                              arena_strdup(&arena, query_text(query, 1))};
+        buf_append(&names, pair, sizeof pair);
+    }
+    const char *const *all = (const char *const *)(void *)names.data;
+    for (size_t i = 0; i < names.len / sizeof *all; i += 2) {
+        notification_withdraw(store, all[i], all[i + 1]);
+    }
+    buf_fini(&names);
+    arena_fini(&arena);
+}
+
+static void apply_erasure(struct application *a)
+{
+    struct db *db = a->store->db;
+    const char *person = row_text(a->body.json, "person");
+    const json_t *drafts = json_object_get(a->body.json, "drafts");
+    if (person[0] != '\0') {
+        /* An undo that met the erased details would take itself for late, and keep other rows. */
+        db_run(db, "UPDATE import_row SET state = 'kept' WHERE subject = ?1 AND state = 'in'", "s",
+               person);
+        erasure_bar_person(a->store, person);
+    }
+    if (a->store->is_rebuilding) {
+        return;
+    }
+    for (size_t i = 0; i < json_array_size(drafts); i++) {
+        const json_t *draft = json_array_get(drafts, i);
+        db_run(db, "DELETE FROM form_draft WHERE member = ?1 AND form = ?2", "ss",
+               json_string_value(json_array_get(draft, 0)),
+               json_string_value(json_array_get(draft, 1)));
+    }
+    erasure_plan_to_empty_log(a->store);
+    withdraw_messages(a->store);
+    db_run(db,
+           "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, ?4)"
+           " ON CONFLICT DO NOTHING",
+           "iiss", a->n, a->judged_at, a->body.by, a->body.station);
+}
+
+/* A kiosk that was offline, or a page that was open, must not bring the resident back. */
+static void refuse_erased(struct application *a)
+{
+    const char *person = row_text(a->body.json, "person");
+    if (person[0] != '\0' && is_hub(a->store) && a->kind != OP_CARE_LOOK &&
+        erasure_bars_person(a->store, person)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_UNKNOWN_RESIDENT);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_PERSON_ERASE, BY_HUB, "by station", accept_erasure, apply_erasure},
+    {0},
+};
+const struct mechanism mechanism_data_rights = {.ops = ops, .vet = refuse_erased};

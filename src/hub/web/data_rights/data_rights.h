@@ -1,0 +1,11 @@
+/* 查阅和删除: a manager copies or erases what is held about one person (features/data_rights). */
+#ifndef HUB_WEB_DATA_RIGHTS_DATA_RIGHTS_H
+#define HUB_WEB_DATA_RIGHTS_DATA_RIGHTS_H
+
+#include "hub/web/counter_private.h"
+
+/* turn->rest is a resident's id. Without one, `q` in the address or the form has the encrypted
+ * phone number, ticket number or name. */
+turn_handler rights_show, rights_take;
+
+#endif

@@ -1,0 +1,272 @@
+/* The page that lists a person's records, and says what erasing them does. */
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/store/erasure.h"
+#include "hub/web/data_rights/parts.h"
+#include "hub/web/frame.h"
+#include "hub/web/residents/parts.h"
+
+enum group { GROUP_PLAIN, GROUP_OPEN, GROUP_SECRET };
+
+const char *rights_name_tick(const struct rights_page *page, const struct rights_record *record)
+{
+    return arena_printf(page->turn->arena, "r.%.12s", record->id);
+}
+
+static enum group find_group(const struct rights_record *record)
+{
+    return record->is_confidential      ? GROUP_SECRET
+           : record->fate > FATE_LEAVES ? GROUP_OPEN
+                                        : GROUP_PLAIN;
+}
+
+static size_t count_group(const struct rights_page *page, enum group group)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < page->found.n; i++) {
+        n += find_group(&page->found.records[i]) == group;
+    }
+    return n;
+}
+
+/* ---- the records ---- */
+
+static struct markup format_facts(struct html *html, const struct rights_record *record)
+{
+    char shown[NUMBER_SHOWN_SIZE] = "";
+    const char *parts[3];
+    size_t n = 0;
+    if (record->at != 0) {
+        parts[n++] = text_date_year(html->arena, html->lang, record->at);
+    }
+    if (record->name[0] != '\0' && !record->is_confidential) {
+        parts[n++] = arena_printf(html->arena, "%s%s", record->name, record->salutation);
+    }
+    if (record->ticket[0] != '\0') {
+        number_show(record->ticket, shown);
+        parts[n++] = shown;
+    }
+    return html_some(html, "<small>%s</small>", text_join(html->arena, html->lang, parts, n));
+}
+
+static void put_record(struct rights_page *page, struct html *html,
+                       const struct rights_record *record)
+{
+    const char *word = rights_fate_word(record->fate);
+    const char *doubt = record->whose == WHOSE_THEIRS   ? NULL
+                        : record->whose == WHOSE_UNSURE ? html_say(html, MSG_RIGHTS_UNSURE)
+                                                        : html_say(html, MSG_RIGHTS_OTHERS);
+    const char *fate = text_word(html->lang, "rights_fate", word);
+    const char *tone = rights_fate_holds(record->fate) ? "red" : "yellow";
+    html_write(
+        html,
+        "<li><label class=\"check grow\"><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
+        "<span class=\"grow\"><b>%s</b>%s%s%s%s</span></label></li>\n",
+        rights_name_tick(page, record), word, html_flag(record->is_chosen, "checked"),
+        rights_record_label(&page->call, record),
+        html_some(html, " <span class=\"tag yellow\">%s</span>", doubt), format_facts(html, record),
+        fate != NULL ? html_format(html, "<small class=\"%s\">%s</small>", tone, fate) : MARKUP(""),
+        html_some(html, "<small class=\"yellow\">%s</small>",
+                  record->is_posted ? html_say(html, MSG_RIGHTS_POSTED) : NULL));
+}
+
+static void put_group(struct rights_page *page, struct html *html, enum group group)
+{
+    html_write(html, "<ul class=\"rows\">");
+    for (size_t i = 0; i < page->found.n; i++) {
+        if (find_group(&page->found.records[i]) == group) {
+            put_record(page, html, &page->found.records[i]);
+        }
+    }
+    html_write(html, "</ul>");
+}
+
+/* Whoever looks at the screen sees the same whether there are any or not. */
+static void put_secrets(struct rights_page *page, struct html *html)
+{
+    bool has_any = count_group(page, GROUP_SECRET) > 0;
+    html_card_begin(html, (struct web_card){.id = "secret"});
+    html_write(html, "<details class=\"fold\"><summary>%s%s%s</summary><p class=\"small\">%s</p>",
+               markup_icon(html, "lock"), html_say(html, MSG_RIGHTS_SECRET),
+               markup_icon_as(html, "down", "i caret"),
+               html_say(html, has_any ? MSG_RIGHTS_SECRET_HELP : MSG_RIGHTS_SECRET_NONE));
+    if (has_any) {
+        put_group(page, html, GROUP_SECRET);
+    }
+    html_write(html, "</details>");
+    html_card_end(html);
+}
+
+static void put_records(struct rights_page *page, struct html *html)
+{
+    bool has_open = count_group(page, GROUP_OPEN) > 0,
+         has_plain = count_group(page, GROUP_PLAIN) > 0;
+    html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_RECORDS), .id = "records"});
+    html_write(html, "<p class=\"body muted\">%s</p>",
+               html_say(html, has_open || has_plain ? MSG_RIGHTS_RECORDS_HELP : MSG_RIGHTS_NONE));
+    if (has_plain) {
+        put_group(page, html, GROUP_PLAIN);
+    }
+    if (has_open) {
+        html_write(html, "<h3>%s</h3>", html_say(html, MSG_RIGHTS_OPEN));
+        put_group(page, html, GROUP_OPEN);
+    }
+    html_card_end(html);
+    put_secrets(page, html);
+}
+
+/* ---- around them ---- */
+
+static void put_residents(struct rights_page *page, struct html *html, bool is_as_contact)
+{
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < page->found.residents_len; i++) {
+        const struct rights_resident *one = &page->found.residents[i];
+        if (one->is_as_contact == is_as_contact) {
+            html_write(html, " <a href=\"" COUNTER_ROOT "/%s/%s\">%s</a>",
+                       is_as_contact ? "resident" : "rights", one->id, one->name);
+        }
+    }
+    struct markup links = html_cut(html, mark);
+    if (!markup_is_empty(links)) {
+        enum msg words = is_as_contact ? MSG_RIGHTS_AS_CONTACT : MSG_RIGHTS_IN_REGISTER;
+        html_notice_box(html,
+                        (struct web_notice){.content = html_format(html, "<span>%s%s</span>",
+                                                                   html_say(html, words), links)});
+    }
+}
+
+static void put_stays(struct html *html)
+{
+    static const enum msg stays[] = {MSG_RIGHTS_STAYS_LOG,     MSG_RIGHTS_STAYS_AUDIT,
+                                     MSG_RIGHTS_STAYS_MARKS,   MSG_RIGHTS_STAYS_BACKUPS,
+                                     MSG_RIGHTS_STAYS_OUTSIDE, MSG_RIGHTS_STAYS_KIOSKS};
+    html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_STAYS), .id = "stays"});
+    html_write(html, "<ul class=\"body\">");
+    for (size_t i = 0; i < sizeof stays / sizeof stays[0]; i++) {
+        html_write(html, "<li>%s</li>", html_say(html, stays[i]));
+    }
+    html_write(html, "</ul>");
+    html_card_end(html);
+}
+
+static struct markup format_deed(struct html *html, enum msg label, const char *icon,
+                                 const char *classes, const char *deed)
+{
+    return markup_button(html, (struct web_button){html_say(html, label), icon, classes,
+                                                   .name = "do", .value = deed});
+}
+
+/* The copy's button comes first, so the Enter key never erases. */
+static void put_deeds(struct html *html)
+{
+    html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_COPY), .id = "copy"});
+    html_write(html,
+               "<div class=\"body stack close\"><p class=\"muted\">%s</p>"
+               "<div class=\"line\">%s%s</div></div>",
+               html_say(html, MSG_RIGHTS_COPY_HELP),
+               format_deed(html, MSG_RIGHTS_PRINT, "print", "primary", "print"),
+               format_deed(html, MSG_RIGHTS_DOWNLOAD, "doc", "", "file"));
+    html_card_end(html);
+    put_stays(html);
+    html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_ERASE), .id = "erase"});
+    html_write(html,
+               "<div class=\"body stack close\"><label class=\"check\">"
+               "<input type=\"checkbox\" name=\"sure\" value=\"1\">%s</label>"
+               "<div class=\"line\">%s</div></div>",
+               html_say(html, MSG_RIGHTS_SURE),
+               format_deed(html, MSG_RIGHTS_ERASE_NOW, "trash", "erases wraps", "erase"));
+    html_card_end(html);
+}
+
+static void put_search(struct html *html)
+{
+    html_write(html, "<p class=\"muted\">%s</p>", html_say(html, MSG_RIGHTS_HELP));
+    html_form(html, "/rights", "line asks");
+    html_input(html, (struct web_field){html_say(html, MSG_RIGHTS_FIND), "find", .classes = "grow",
+                                        .more = ATTRIBUTES(" maxlength=\"60\" required")});
+    html_submit(html, html_say(html, MSG_FIND_DO), "");
+}
+
+/* The records that an erasure has left are there on purpose, so none of them is ticked. */
+static void put_outcome(struct rights_page *page, struct html *html, const char *why)
+{
+    const char *done = turn_query(page->turn, "done"), *unended = turn_query(page->turn, "unended");
+    int64_t n = 0;
+    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "rights_why", why) : NULL);
+    if (done != NULL && str_to_int(done, 1, INT32_MAX, &n)) {
+        html_outcome(html, "good", html_say(html, MSG_RIGHTS_DONE, n));
+        for (size_t i = 0; i < page->found.n; i++) {
+            page->found.records[i].is_chosen = false;
+        }
+    }
+    if (unended != NULL && str_to_int(unended, 1, INT32_MAX, &n)) {
+        html_notice(html, "warn", html_say(html, MSG_RIGHTS_UNENDED, n));
+    }
+    if (page->subject.person != NULL && erasure_bars_person(html->store, page->subject.person)) {
+        html_notice(html, "", html_say(html, MSG_RIGHTS_WAS_ERASED));
+    }
+}
+
+/* The log would link a confidential ticket to the person for good, so it gets none. */
+static void describe_reading(const struct rights_page *page)
+{
+    struct access_shown shown = {.n = 0};
+    const struct rights_found *found = &page->found;
+    for (size_t i = 0; i < found->n; i++) {
+        const struct rights_record *record = &found->records[i];
+        if (!record->is_confidential) {
+            access_add_shown(&shown, record->ticket[0] != '\0' ? record->ticket : record->id);
+        }
+    }
+    for (size_t i = 0; i < found->residents_len; i++) {
+        access_add_shown(&shown, found->residents[i].id);
+    }
+    access_describe_reading(page->turn->member.id, page->call.station, page->path + 1, &shown,
+                            &page->turn->job->access);
+}
+
+static void put_found(struct rights_page *page, struct html *html)
+{
+    const struct rights_found *found = &page->found;
+    html_notice(html, "warn", found->is_shared ? html_say(html, MSG_RIGHTS_SHARED) : NULL);
+    put_residents(page, html, false);
+    put_residents(page, html, true);
+    if (found->elsewhere[0] != '\0') {
+        html_notice(html, "", html_say(html, MSG_RIGHTS_ELSEWHERE, found->elsewhere));
+    }
+    html_form(html, page->path, "stack");
+    html_hidden(html, "q", page->encrypted);
+    put_records(page, html);
+    put_deeds(html);
+    html_write(html, "</form>");
+    describe_reading(page);
+}
+
+enum counter_next rights_put_page(struct rights_page *page, const char *why)
+{
+    struct html html;
+    struct turn *turn = page->turn;
+    const char *who = page->typed == NULL ? ""
+                      : page->subject.phone[0] != '\0'
+                          ? text_phone(turn->arena, page->subject.phone)
+                      : page->typed[0] != '\0' ? page->typed
+                                               : page->found.name;
+    if (page->typed != NULL && page->encrypted[0] != '\0') {
+        turn->query = arena_printf(turn->arena, "?q=%s", page->encrypted);
+    }
+    frame_begin(turn, &html, text_get(turn->lang, MSG_RIGHTS_TITLE), "column rights");
+    html_write(&html, "<div class=\"head\"><h1>%s</h1></div>\n<div class=\"stack\">",
+               who[0] != '\0' ? html_say(&html, MSG_RIGHTS_OF, who)
+                              : html_say(&html, MSG_RIGHTS_TITLE));
+    put_outcome(page, &html, why);
+    if (page->typed != NULL) {
+        put_found(page, &html);
+    } else {
+        html_notice(&html, "warn",
+                    page->encrypted[0] != '\0' ? html_say(&html, MSG_FIND_EXPIRED) : NULL);
+        put_search(&html);
+    }
+    html_write(&html, "</div>\n");
+    return frame_end(turn, &html);
+}

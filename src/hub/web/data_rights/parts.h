@@ -1,0 +1,25 @@
+/* Shared by the files of this folder. */
+#ifndef HUB_WEB_DATA_RIGHTS_PARTS_H
+#define HUB_WEB_DATA_RIGHTS_PARTS_H
+
+#include "features/data_rights/records.h"
+#include "hub/web/counter_private.h"
+
+struct rights_page {
+    struct turn *turn;
+    struct ledger_call call;
+    struct rights_subject subject;
+    const char *path;      /* after COUNTER_ROOT */
+    const char *encrypted; /* `q`, or "" */
+    const char *typed;     /* NULL: nobody is asked for yet */
+    struct rights_found found;
+};
+
+/* The name of a record's tick in the form. Its value is the record's fate. */
+const char *rights_name_tick(const struct rights_page *page, const struct rights_record *record);
+/* `why` is the last word of a message `rights_why.`, or NULL. */
+enum counter_next rights_put_page(struct rights_page *page, const char *why);
+/* Returns the whole copy of the chosen records, as a staff page or as a file of its own. */
+const char *rights_make_copy(struct rights_page *page, bool is_file);
+
+#endif

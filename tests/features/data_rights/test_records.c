@@ -1,0 +1,225 @@
+/* The story of tests/system/rights has every kind of op, and gives all envelopes one phone number.
+ * So a new feature's envelope is tested here without being named. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+#include "features/data_rights/copy.h"
+#include "features/data_rights/erase.h"
+#include "features/notifications/notification.h"
+#include "lib/db/db.h"
+#include "support/check.h"
+#include "system/rights/story.h"
+
+#define KEPT                                                                                       \
+    " FROM envelope e JOIN op o ON o.n = e.op WHERE e.box IS NOT NULL"                             \
+    " AND o.kind NOT IN('search_miss', 'search_dismiss', 'channel_add', 'staff_phone')"
+
+static struct ledger_call begin_call(struct story *story, char actor)
+{
+    return (struct ledger_call){.store = story->data.store,
+                                .keys = &story->data.keys,
+                                .member = &story_actor(story, actor)->member,
+                                .now = story->clock.wall,
+                                .arena = &story->arena,
+                                .catalogue = store_catalogue(story->data.store),
+                                .station = "demo"};
+}
+
+static struct rights_found find(struct story *story, char actor, bool is_resident)
+{
+    struct ledger_call call = begin_call(story, actor);
+    struct rights_subject subject = {is_resident ? row_text(story->names, "her") : "",
+                                     is_resident ? "" : "13800000000", "", ""};
+    struct rights_found found;
+    CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
+    return found;
+}
+
+static int64_t count(struct story *story, const char *sql)
+{
+    return db_int(store_db(story->data.store), -1, sql, "");
+}
+
+static void check_copy(struct ledger_call *call, const struct rights_record *record)
+{
+    struct rights_line *lines = NULL;
+    struct buf copy = {0};
+    for (size_t i = 0, n = rights_copy_record(call, record, &lines); i < n; i++) {
+        buf_printf(&copy, "%s: %s\n", lines[i].label, lines[i].text);
+    }
+    for (size_t i = 0; i < record->envelopes_len; i++) {
+        json_t *opened = ledger_open(call, record->envelopes[i]);
+        char *text = json_dumps(opened, JSON_COMPACT);
+        for (const char *at = text; (at = strstr(at, "<z:")) != NULL; at++) {
+            if (strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == NULL) {
+                check_fail("the copy of a %s lacks a part of %s", record->kind, text);
+            }
+        }
+        free(text);
+        json_decref(opened);
+    }
+    buf_fini(&copy);
+}
+
+static void test_all_is_found_and_copied(struct story *story)
+{
+    struct ledger_call call = begin_call(story, 'a');
+    json_t *seen = json_object();
+    for (int is_resident = 0; is_resident <= 1; is_resident++) {
+        struct rights_found found = find(story, 'a', is_resident);
+        for (const struct rights_record *one = found.records; one < found.records + found.n;
+             one++) {
+            check_copy(&call, one);
+            CHECK(!one->is_confidential || !one->is_chosen);
+            for (size_t i = 0; i < one->envelopes_len; i++) {
+                json_object_set_new(seen, text_number(&story->arena, one->envelopes[i]),
+                                    json_true());
+            }
+        }
+    }
+    CHECK(json_object_size(seen) > 20);
+    CHECK_INT((int64_t)json_object_size(seen), count(story, "SELECT count(*)" KEPT));
+    json_decref(seen);
+}
+
+static void test_other_stations(struct story *story)
+{
+    struct rights_found found = find(story, 'F', false);
+    CHECK(found.elsewhere[0] != '\0');
+    CHECK_INT((int64_t)found.residents_len, 0);
+    for (size_t i = 0; i < found.n; i++) {
+        CHECK_STR(found.records[i].ticket, "");
+    }
+}
+
+/* Chooses all records, or only those that can be erased. */
+static enum status erase(struct story *story, struct rights_found found, bool is_all)
+{
+    struct buf plan = {0};
+    struct rights_erased erased;
+    for (size_t i = 0; i < found.n; i++) {
+        found.records[i].is_chosen = is_all || !rights_fate_holds(found.records[i].fate);
+    }
+    rights_put_plan(&found, &plan);
+    enum status status = rights_erase(story->data.store, "h", "demo", plan.data, &erased);
+    CHECK_INT((int64_t)erased.unended, 0);
+    buf_fini(&plan);
+    return status;
+}
+
+static enum reason submit(struct story *story, enum op_kind kind, const char *fields,
+                          const char *sealed)
+{
+    struct story_row row = {.kind = kind, .fields = fields, .sealed = sealed};
+    return story_submit(story, &row, 'h', STORY_AT_KIOSK).reason;
+}
+
+static void test_an_alert_holds(struct story *story)
+{
+    struct rights_found before = find(story, 'h', true);
+    CHECK_INT(before.records[0].fate, FATE_UNWATCHED);
+    story_mark(story);
+    CHECK_INT(
+        submit(story, OP_CARE_BEGIN, "'person':'$her','care':'daily-call','consent':'self'", NULL),
+        REASON_NONE);
+    story->clock.wall++;
+    CHECK_INT(submit(story, OP_CARE_ENTER,
+                     "'person':'$her','way':'call','result':'unanswered','day':20830", NULL),
+              REASON_NONE);
+    CHECK_INT(find(story, 'h', true).records[0].fate, FATE_ALERT);
+    CHECK_INT(erase(story, before, true), ERR_CONFLICT);
+    story_undo(story);
+}
+
+static void test_the_resident_stays_erased(struct story *story)
+{
+    CHECK_INT(erase(story, find(story, 'h', true), true), OK);
+    CHECK_INT(count(story, "SELECT count(*) FROM care_file WHERE closed_at = 0"), 0);
+    CHECK_INT(count(story, "SELECT count(*) FROM sensor_device WHERE detached_at = 0"), 0);
+    CHECK_INT(submit(story, OP_RESIDENT,
+                     "'station':'demo','estate':'fangji','building':3,'person':'$her','version':1",
+                     "'name':'~N'"),
+              REASON_UNKNOWN_RESIDENT);
+    CHECK_INT(submit(story, OP_RESIDENT_STATE, "'person':'$her','state':'here'", NULL),
+              REASON_UNKNOWN_RESIDENT);
+    (void)submit(story, OP_CARE_ENTER, "'person':'$her','way':'visit','result':'seen','day':20830",
+                 "'words':'~W'");
+    CHECK_INT(
+        count(story, "SELECT count(*)" KEPT " AND (o.kind = 'resident' OR o.kind LIKE 'care%')"),
+        0);
+    CHECK_INT((int64_t)find(story, 'h', true).n, 0);
+}
+
+static void test_a_text_is_in_the_copy(struct story *story)
+{
+    struct ledger_call call = begin_call(story, 'h');
+    struct rights_found found = find(story, 'h', false);
+    const struct rights_record *request = found.records;
+    while (!str_equal(request->kind, "request")) {
+        request++;
+    }
+    struct notification text = {.key = "copied",
+                                .station = "demo",
+                                .topic = "ticket",
+                                .ref = request->ticket,
+                                .priority = NOTIFICATION_RESIDENT,
+                                .way = MESSAGING_TEXT,
+                                .envelope_op = request->op,
+                                .template_name = "request_done"};
+    struct rights_line *lines = NULL;
+    size_t before = rights_copy_record(&call, request, &lines);
+    CHECK_INT(notification_add(story->data.store, &text, story->clock.wall), 1);
+    CHECK_INT((int64_t)rights_copy_record(&call, request, &lines), (int64_t)before + 1);
+}
+
+static void test_all_is_erased(struct story *story)
+{
+    int64_t kept = count(story, "SELECT count(*)" KEPT), held = 0;
+    CHECK_INT(erase(story, find(story, 'a', false), true), ERR_CONFLICT);
+    CHECK_INT(count(story, "SELECT count(*)" KEPT), kept);
+    CHECK_INT(erase(story, find(story, 'a', false), false), OK);
+    struct rights_found left = find(story, 'a', false);
+    CHECK_INT((int64_t)left.n, 2);
+    for (size_t i = 0; i < left.n; i++) {
+        bool is_loan = str_equal(left.records[i].kind, "loan");
+        CHECK_INT(left.records[i].fate, is_loan ? FATE_LENT : FATE_PRESENT);
+        held += (int64_t)left.records[i].envelopes_len;
+    }
+    CHECK_INT(count(story, "SELECT count(*)" KEPT), held);
+    CHECK_INT(count(story, "SELECT count(*) FROM notification"
+                           " WHERE key = 'copied' AND state = 'withdrawn'"),
+              1);
+    CHECK_INT(count(story, "SELECT count(*) FROM offer WHERE is_ended = 0"), 0);
+    CHECK_INT(count(story, "SELECT count(*) FROM volunteer WHERE op <> 0"), 0);
+    CHECK_INT(count(story, "SELECT count(*) FROM roster_card WHERE sealed <> 0 AND ended_at = 0"),
+              0);
+    CHECK_INT(count(story, "SELECT count(*) FROM audit a JOIN op o ON o.n = a.op"
+                           " WHERE o.kind = 'person_erase'"),
+              2);
+}
+
+int main(void)
+{
+    static struct story story;
+    char folder[FOLDER_SIZE], path[FOLDER_SIZE + 8], difference[200] = "";
+    bool is_same = false;
+    folder_make(folder);
+    (void)snprintf(path, sizeof path, "%s/hub.db", folder);
+    story_begin(&story, path, &contact_cost_least);
+    story_play(&story, NULL);
+    test_all_is_found_and_copied(&story);
+    test_other_stations(&story);
+    test_an_alert_holds(&story);
+    test_the_resident_stays_erased(&story);
+    test_a_text_is_in_the_copy(&story);
+    test_all_is_erased(&story);
+    CHECK_INT(store_commit(story.data.store), OK);
+    CHECK_INT(store_rebuild(story.data.store, &is_same, difference, sizeof difference), OK);
+    CHECK_STR(difference, "");
+    CHECK_INT(store_begin(story.data.store), OK);
+    story_end(&story);
+    fixture_remove(folder);
+    return check_done();
+}
