@@ -96,6 +96,7 @@
     X(JOINED, joined)                                                                              \
     X(CONCERNS, concerns)                                                                          \
     X(SEARCH, search)                                                                              \
+    X(MY_DATA, my_data)                                                                            \
     X(NOTE, note)                                                                                  \
     X(LENDING, lending)                                                                            \
     X(THING, thing)                                                                                \

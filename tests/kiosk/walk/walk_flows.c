@@ -168,6 +168,9 @@ static void look_at_presses(struct walk *walk, enum screen_id screen, const char
 static void look_at_search(struct walk *walk)
 {
     struct app *app = &walk->world->app;
+    walk_start(walk);
+    app_go(app, SCREEN_MY_DATA, ""); /* Only typed words lead there. */
+    walk_look_through(walk);
     for (int i = 1;; i++) {
         char word[24];
         (void)snprintf(word, sizeof word, "#word.%d", i);

@@ -62,6 +62,7 @@ static const struct action function_actions[FUNCTION_COUNT] = {
     [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
     [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
     [FUNCTION_SUPPLIES] = {ACT_GO, SCREEN_SUPPLIES, ""},
+    [FUNCTION_MY_DATA] = {ACT_GO, SCREEN_MY_DATA, ""},
 };
 
 bool found_is_opened_by(const struct app *app, const struct action *action)
