@@ -277,27 +277,12 @@ static enum reason of(const struct verdict *verdict)
     return verdict->code == VERDICT_ACCEPTED ? REASON_NONE : verdict->reason;
 }
 
-/* A question that the hub answers a terminal; what is opened comes back sealed, so the op that
- * stands for it tells whether it was. */
+/* A question that the hub answers a terminal; the op that records an opening tells whether it
+ * was allowed. */
 static enum reason ask_there(struct stage *stage, const struct clerk *by, const char *what,
                              const char *ticket)
 {
-    struct test_kiosk *kiosk = &stage->world.kiosks[0];
-    char id[META_VALUE_MAX];
-    struct buf question = {0};
-    CHECK(store_meta_get(kiosk->store, "kiosk", id, sizeof id));
-    buf_printf(&question,
-               "{\"ask\":\"desk\",\"what\":\"%s\",\"ticket\":\"%s\",\"note\":\"N\",\"by\":\"%s\","
-               "\"at\":%lld}",
-               what, ticket, by->member.id, (long long)stage->world.clock.wall);
-    desk_sign(&by->keys, id, &question);
-    CHECK(sync_client_ask(kiosk->client, question.data));
-    buf_fini(&question);
-    for (int i = 0; i < 20 && sync_client_ask_answer(kiosk->client) == NULL; i++) {
-        link_exchange(kiosk, &stage->world.hub, false);
-    }
-    const char *text = sync_client_ask_answer(kiosk->client);
-    json_t *answer = json_loads(text != NULL ? text : "", 0, NULL);
+    json_t *answer = ask_sealed(&stage->world, by, what, ticket, "N");
     CHECK(answer != NULL);
     bool is_told = json_is_object(json_object_get(answer, "matter"));
     json_decref(answer);
