@@ -75,7 +75,7 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
         ledger_note(call, OUTLINE_CAUTION,
                     file->closed_at != 0
                         ? LF(call, MSG_CARE_CLOSED_ON, date_of(call, file->closed_at))
-                        : people_state_words(file->person.state, call->lang),
+                        : people_say_state(call->store, &file->person, call->lang),
                     NULL);
     }
     if (one->standing.alert != CARE_CALM) {

@@ -356,7 +356,8 @@ static void put_file(struct ledger_call *call, struct care_case *one, const char
         .label = one->label,
         .line = care_join(call, one->door,
                           one->file.is_over ? "" : care_steward_words(call, &one->file)),
-        .tag = person->state != PERSON_HERE ? people_state_words(person->state, call->lang) : NULL,
+        .tag =
+            person->state != PERSON_HERE ? people_say_state(call->store, person, call->lang) : NULL,
         .is_personal = true};
     care_lead_to_file(call, one, &row);
     ledger_add(call, row);

@@ -11,6 +11,7 @@
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
+#include "features/api_keys/api_key.h"
 #include "features/care/page.h"
 #include "features/requests/matter.h"
 #include "features/residents/details.h"
@@ -204,6 +205,37 @@ static void add_envelope_of(struct copying *copying, int64_t op, bool has_headin
 
 /* ---- what is stored beside the envelopes ---- */
 
+static void add_consent(struct copying *copying, instant at, const char *reader, bool is_agreed)
+{
+    struct ledger_call *call = copying->call;
+    struct api_key *keys = NULL;
+    const char *name = reader;
+    for (size_t i = 0, n = api_key_list(call->store, call->arena, &keys); i < n; i++) {
+        name = str_equal(keys[i].reader, reader) ? keys[i].name : name;
+    }
+    add(copying, say_time(call, at),
+        LP(call, "%s · %s", LT(call, MSG_SHARING_REVIEW),
+           LF(call, is_agreed ? MSG_SHARING_REVIEW_YES : MSG_SHARING_REVIEW_NO, name)));
+}
+
+/* Adds every answer about an outside reader, also one that was changed or whose reader is gone. */
+static void add_consents(struct copying *copying, json_t *filing)
+{
+    const char *reader = NULL;
+    json_t *answer = NULL;
+    json_object_foreach(json_object_get(filing, "readers"), reader, answer)
+    {
+        add_consent(copying, copying->record->at, reader, json_integer_value(answer) == 1);
+    }
+    struct query *query =
+        db_query(store_db(copying->call->store),
+                 "SELECT at, reader, is_agreed FROM consent WHERE ticket = ?1 ORDER BY op", "s",
+                 copying->record->ticket);
+    while (query_next(query)) {
+        add_consent(copying, query_int(query, 0), query_text(query, 1), query_int(query, 2) != 0);
+    }
+}
+
 static void add_ticket(struct copying *copying)
 {
     struct ledger_call *call = copying->call;
@@ -223,6 +255,7 @@ static void add_ticket(struct copying *copying)
         add(copying, LT(call, MSG_RIGHTS_STATE),
             say_word(copying, query_text(query, 0), query_text(query, 1)));
         add_answers(copying, body);
+        add_consents(copying, body);
         json_decref(body);
     }
 }
@@ -344,7 +377,7 @@ static void add_resident(struct copying *copying)
         people_building_words(call->catalogue, call->lang, person->estate, person->building,
                               call->arena));
     add(copying, LT(call, MSG_RESIDENT_NUMBER), LN(call, person->number));
-    add(copying, LT(call, MSG_RIGHTS_STATE), people_state_words(person->state, call->lang));
+    add(copying, LT(call, MSG_RIGHTS_STATE), people_say_state(call->store, person, call->lang));
     if (has_file) {
         add_care(copying, &file);
     }

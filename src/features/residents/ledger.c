@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/store/erasure.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import.h"
@@ -74,7 +75,7 @@ static void add_ended(struct ledger_call *call, struct people_filter filter)
     struct people all = people_list(call->store, &filter, call->arena);
     for (size_t i = 0, n = 0; i < all.n; i++) {
         const struct person *person = &all.all[i];
-        if (person_has_ended(person) &&
+        if (person_has_ended(person) && !erasure_bars_person(call->store, person->id) &&
             call->now - person->state_at < PEOPLE_ERASE_DAYS * (instant)DAY_S) {
             if (n++ == 0) {
                 ledger_heading(call, LT(call, MSG_PEOPLE_LATELY_ENDED));
@@ -213,7 +214,7 @@ static bool show_person(struct ledger_call *call)
     }
     const struct person_details *details = people_open(call, &person);
     bool has_ended = person_has_ended(&person);
-    const char *state = people_state_words(person.state, call->lang);
+    const char *state = people_say_state(call->store, &person, call->lang);
     call->page.up =
         has_ended ? building_path(call, &person) : LP(call, "people/home/%s", person.household);
     if (call->memory != NULL) {
@@ -225,7 +226,9 @@ static bool show_person(struct ledger_call *call)
             ? NULL
             : LP(call, "%s · %s", state, text_date(call->arena, call->lang, person.state_at)));
     if (details == NULL && call->keys != NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_PEOPLE_ERASED), NULL);
+        bool was_asked = erasure_bars_person(call->store, person.id);
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, was_asked ? MSG_RIGHTS_WAS_ERASED : MSG_PEOPLE_ERASED), NULL);
     } else if (person.state == PERSON_HERE) {
         add_state(call, &person, PERSON_IN_HOSPITAL, OUTLINE_TOOL,
                   LT(call, MSG_PEOPLE_TO_HOSPITAL));

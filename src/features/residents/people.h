@@ -108,6 +108,9 @@ const char *people_number_words(const struct person *person, enum lang lang, str
 const char *people_door_words(const struct person_details *details, enum lang lang,
                               struct arena *arena);
 const char *people_state_words(enum person_state state, enum lang lang);
+/* As people_state_words, but the hub does not say that a resident who was erased on request has
+ * moved away. Only the stored state is that, because kiosks of every release must drop her. */
+const char *people_say_state(struct store *store, const struct person *person, enum lang lang);
 const char *person_state_word(enum person_state state);
 /* -1 when word is none of them. */
 int person_state_parse(const char *word);

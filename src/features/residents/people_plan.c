@@ -491,7 +491,7 @@ static bool tell_if_gone(struct planner *p, const struct one *one)
         if (person_has_ended(was)) {
             import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
                         IF(import, MSG_IMPORT_ENDED, one->details.name,
-                           people_state_words(was->state, import->lang)));
+                           people_say_state(p->reader.store, was, import->lang)));
         }
         return person_has_ended(was);
     }
@@ -507,7 +507,7 @@ static bool tell_if_gone(struct planner *p, const struct one *one)
         import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
                     IF(import, MSG_IMPORT_ENDED_ERASED, one->details.name,
                        text_date_year(import->arena, import->lang, was->state_at),
-                       people_state_words(was->state, import->lang)));
+                       people_say_state(p->reader.store, was, import->lang)));
     }
     return found != NULL;
 }

@@ -196,7 +196,7 @@ void pick_row(struct ledger_call *call, const struct entry *entry, const char *t
                                       : people_number_words(person, call->lang, call->arena),
                          .line = pick_address(call, entry),
                          .tag = person->state != PERSON_HERE
-                                    ? people_state_words(person->state, call->lang)
+                                    ? people_say_state(call->store, person, call->lang)
                                     : NULL,
                          .tone = OUTLINE_CAUTION,
                          .go = LP(call, "%s/%s", then, person->id),

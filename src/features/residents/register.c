@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "core/store/erasure.h"
 #include "core/store/internal.h"
 #include "features/residents/people.h"
 #include "features/residents/quick_copy.h"
@@ -234,4 +235,11 @@ const char *people_state_words(enum person_state state, enum lang lang)
     static const enum msg words[PERSON_STATES] = {MSG_PEOPLE_HERE, MSG_PEOPLE_IN_HOSPITAL,
                                                   MSG_PEOPLE_MOVED, MSG_PEOPLE_DIED};
     return text_get(lang, words[state]);
+}
+
+const char *people_say_state(struct store *store, const struct person *person, enum lang lang)
+{
+    return person->state == PERSON_MOVED && erasure_bars_person(store, person->id)
+               ? text_get(lang, MSG_RIGHTS_STATE_ERASED)
+               : people_state_words(person->state, lang);
 }

@@ -225,8 +225,12 @@ class Rights(Station):
                         "/counter/ledger/people/at/fangji/3"):
             page = self.manager.get(address)
             self.assertEqual(page.status, 200)
-            self.assertNotRegex(text(page), "王秀兰|她女儿|/counter/photo/", address)
+            self.assertNotRegex(text(page), "王秀兰|她女儿|/counter/photo/|搬走", address)
         self.assertIn("李小寒", text(page))
+        for address in ("/counter/resident/", "/counter/ledger/people/person/"):
+            page = text(self.manager.get(address + self.her))
+            self.assertIn("已应要求删除", page)
+            self.assertNotRegex(page, "搬走|到期删除")
 
     def an_import_does_not_bring_her_back(self):
         latest = self.hub.rows("SELECT id FROM import_run ORDER BY last_op DESC")[0]["id"]

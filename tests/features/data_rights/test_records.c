@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
+#include "features/api_keys/api_key.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"
 #include "features/notifications/notification.h"
@@ -174,6 +175,38 @@ static void test_a_text_is_in_the_copy(struct story *story)
     CHECK_INT((int64_t)rights_copy_record(&call, request, &lines), (int64_t)before + 1);
 }
 
+static int64_t count_copied(struct story *story, enum msg answer)
+{
+    struct ledger_call call = begin_call(story, 'h');
+    struct rights_found found = find(story, 'a', false);
+    struct api_key key;
+    CHECK(api_key_find(call.store, "4567abcd", &key));
+    const char *words = text_fmt(call.arena, LANG_ZH, answer, key.name);
+    int64_t copied = 0;
+    for (const struct rights_record *one = found.records; one < found.records + found.n; one++) {
+        struct rights_line *lines = NULL;
+        for (size_t i = 0, n = rights_copy_record(&call, one, &lines); i < n; i++) {
+            copied += strstr(lines[i].text, words) != NULL;
+        }
+    }
+    return copied;
+}
+
+static void test_consents_are_in_the_copy(struct story *story)
+{
+    struct story_row filing = {
+        .kind = OP_FILE,
+        .fields = "'ticket':'@k','request':'home-repair','grid':'g1','urgency':'usual',"
+                  "'fields':{},'readers':{'api.4567abcd':0}",
+        .sealed = "'name':'~R'"};
+    int64_t noes = count(story, "SELECT count(*) FROM consent WHERE is_agreed = 0");
+    CHECK_INT(count_copied(story, MSG_SHARING_REVIEW_YES), 1);
+    story_mark(story);
+    CHECK_INT(story_submit(story, &filing, 'v', STORY_AT_KIOSK).reason, REASON_NONE);
+    CHECK_INT(count_copied(story, MSG_SHARING_REVIEW_NO), noes + 1);
+    story_undo(story);
+}
+
 static void test_all_is_erased(struct story *story)
 {
     int64_t kept = count(story, "SELECT count(*)" KEPT), held = 0;
@@ -214,6 +247,7 @@ int main(void)
     test_an_alert_holds(&story);
     test_the_resident_stays_erased(&story);
     test_a_text_is_in_the_copy(&story);
+    test_consents_are_in_the_copy(&story);
     test_all_is_erased(&story);
     CHECK_INT(store_commit(story.data.store), OK);
     CHECK_INT(store_rebuild(story.data.store, &is_same, difference, sizeof difference), OK);

@@ -78,7 +78,7 @@ static void put_resident(const struct results_page *page, const char *id)
     }
     const char *href = html_address(html->arena, COUNTER_ROOT "/resident/%s", id);
     const char *state =
-        person.state != PERSON_HERE ? people_state_words(person.state, html->lang) : NULL;
+        person.state != PERSON_HERE ? people_say_state(html->store, &person, html->lang) : NULL;
     begin_row(html, "user", format_link(html, href, name), line);
     html_write(html, "%s</li>\n", html_some(html, "<span class=\"tag\">%s</span>", state));
 }
