@@ -143,6 +143,9 @@ void api_read(struct api_call *call, struct store *reader)
     if (find_endpoint(call) && check_right(call) && check_parameters(call)) {
         run_step(call, reader, call->endpoint->read);
     }
+    if (call->endpoint != NULL && call->endpoint->right == API_RIGHT_PERSONAL) {
+        run_step(call, reader, api_prepare_refusal);
+    }
 }
 
 /* The key may have been revoked while the call waited for the writer. */

@@ -73,6 +73,10 @@ struct api_call {
     char digest[2 * API_MAC_SIZE + 1];
     struct outside_op op;
     struct access access;
+    bool is_withheld; /* The answer says that the resident has not agreed. */
+    /* A refusal of personal data, which waits until it is recorded. */
+    int refusal_status;
+    const char *refusal_json;
 };
 
 /* A value in the body of a call that is wrong. */

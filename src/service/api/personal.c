@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/str.h"
 #include "core/store/body.h"
 #include "lib/db/db.h"
 #include "service/api/request.h"
@@ -13,6 +14,7 @@ static bool check_consent(struct api_call *call)
 {
     const char *why = api_find_withheld(call, call->ticket);
     if (why != NULL) {
+        call->is_withheld = true;
         api_answer(call, 200,
                    json_pack("{ss s{} s[] so ss}", "state", "none", "contact", "answers", "history",
                              api_personal_history_json(call, call->ticket), "withheld", why));
@@ -42,6 +44,24 @@ void api_prepare_personal(struct api_call *call)
     }
 }
 
+void api_prepare_refusal(struct api_call *call)
+{
+    struct member system = {.station = ""};
+    if ((call->status != 403 && call->status != 404 && !call->is_withheld) ||
+        !db_int(store_db(call->store), 0, "SELECT 1 FROM request WHERE ticket = ?1", "s",
+                call->ticket)) {
+        return;
+    }
+    (void)str_copy(system.id, sizeof system.id, call->key.actor);
+    access_describe_refusal(&system, arena_printf(call->arena, "matter/%s", call->ticket),
+                            &call->access);
+    if (access_is_new(call->store, &call->access)) {
+        call->refusal_status = call->status;
+        call->refusal_json = call->json;
+        call->status = 0;
+    }
+}
+
 void api_record_personal(struct api_call *call)
 {
     if (access_record(call->store, &call->access) != OK) {
@@ -65,6 +85,11 @@ void api_show_personal(struct api_call *call)
     struct api_request request;
     struct access_shown shown = {.n = 0};
     struct request_reader reader = {.store = call->store, .keys = call->keys, .shown = &shown};
+    if (call->refusal_status != 0) {
+        call->status = call->refusal_status;
+        call->json = call->refusal_json;
+        return;
+    }
     if (!find_readable(call, &request)) {
         return;
     }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/audit.h"
 #include "features/consent/agreement.h"
 #include "features/consent/form.h"
 #include "features/notifications/channel.h"
@@ -71,7 +72,44 @@ static const char *read_personal(struct scene *s, const char *ticket)
 
 static int64_t count_readings(struct scene *s)
 {
-    return world_int(s->world.hub.store, "SELECT count(*) FROM op WHERE kind = 'read'");
+    return world_int(s->world.hub.store,
+                     "SELECT count(*) FROM op WHERE kind = 'read' AND code = 'accepted'");
+}
+
+/* Counts the refusals of this request in the log of the station's manager. */
+static int count_refusals(struct scene *s, const char *ticket)
+{
+    struct audit_entry entries[4];
+    struct audit_filter filter = {.station = "demo",
+                                  .member = "",
+                                  .subject = ticket,
+                                  .before_at = INT64_MAX,
+                                  .is_refused_only = true};
+    size_t n = audit_list(s->world.hub.store, &filter, &s->arena, entries, 4);
+    for (size_t i = 0; i < n; i++) {
+        CHECK(entries[i].is_refused && entries[i].member[0] != '\0');
+    }
+    return (int)n;
+}
+
+static void test_refusals_are_recorded(struct scene *s)
+{
+    const char *city = find_reader(s, "城运"), *secret = scene_file_at_kiosk(s, "legal");
+    const char *yes = file(s, city, true), *no = file(s, city, false);
+    for (int i = 0; i < 2; i++) {
+        CHECK_STR(read_personal(s, yes), "shown");
+        CHECK_STR(read_personal(s, no), "declined");
+        EXPECT_ERROR(s, scene_get(s, "/requests/%s/personal", secret), "confidential");
+    }
+    CHECK_INT(count_refusals(s, yes), 0);
+    CHECK_INT(count_refusals(s, no), 1);
+    CHECK_INT(count_refusals(s, secret), 1);
+    scene_add_key(s, "Reader", "demo", "read");
+    EXPECT_ERROR(s, scene_get(s, "/requests/%s/personal", yes), "no_right");
+    scene_add_key(s, "Far", "riverside", ALL_RIGHTS);
+    EXPECT_ERROR(s, scene_get(s, "/requests/%s/personal", yes), "not_found");
+    CHECK_INT(count_refusals(s, yes), 2);
+    CHECK_INT(count_readings(s), 1);
 }
 
 static void test_only_a_yes_for_this_system_counts(struct scene *s)
@@ -248,6 +286,7 @@ int main(void)
         test_only_a_yes_for_this_system_counts,
         test_a_consent_outlasts_a_new_key_but_not_the_last,
         test_staff_note_later_answers,
+        test_refusals_are_recorded,
         test_words_of_staff_need_the_consent_too,
         test_kiosks_know_the_readers_of_their_station,
         test_keys_of_an_earlier_release,
