@@ -29,6 +29,10 @@ static const char base[] =
 #define REQUEST                                                                                    \
     "requests:\n  - id: r\n    category: cr\n    icon: hand\n    name: N\n    line: L\n    cost: C\n"
 #define URGENCY "    urgencies: [{id: u, name: U, promise: P, within: {unit: hours, n: 2}}]\n"
+#define SECRET(shown, hours)                                                                            \
+    "  - {id: v, category: cr, icon: doc, name: V, line: L, cost: C, confidential: true, shown: " shown \
+    ",\n"                                                                                               \
+    "     urgencies: [{id: u, name: U, promise: P, within: {unit: hours, n: " hours "}}]}\n"
 #define SCREEN(screen)                                                                             \
     "station: {id: t, name: S, area: A, address: B, hours: H, phone: 000-1,\n"                     \
     "  desk: {opens: 08:30, closes: 17:30},\n  screen: " screen "}\n"
@@ -245,6 +249,10 @@ static const struct {
      "s/x.yaml:2:97: slots of 60 minutes do not divide 09:00 to 10:30 evenly; expected a length that does\n"
      "s/x.yaml:2:111: the room has no places; expected at least 1"},
     /* Requests. */
+    {REQUEST URGENCY SECRET("N", "2"), ""},
+    {REQUEST URGENCY SECRET("Other", "3"), ""},
+    {REQUEST URGENCY SECRET("N", "3"),
+     "s/x.yaml:10:6: warning: this is shown under the same title as r, but their time limits differ, so a due time gives a confidential request away; expected the same \"within\" in both"},
     {REQUEST "    urgencies: []\n",
      "s/x.yaml:8:16: the list has 0 entries; expected a list of 1 to 5 entries"},
     {REQUEST "    urgencies: [{id: u, name: U, promise: P, within: {unit: hours}}]\n",
@@ -350,8 +358,7 @@ static const struct {
      "s/x.yaml:4:43: the date \"5.1.\" is ambiguous; expected the year first, as in 2027-01-04\n"
      "s/x.yaml:5:20: \"hall.2026-01-05.0900\" is a room slot and cannot be moved; expected SERIES.YYYY-MM-DD, or a notice\n"
      "s/x.yaml:6:20: \"sat\" has no session on that day; expected one of its dates"},
-    {"menus: [{id: n, audience: resident, items: [{id: p, icon: cup, name: N, target: rooms}]}]\n",
-     "s/x.yaml:1:9: menu \"m\" is for the same audience; expected one menu per audience"},
+    {"menus: [{id: n, audience: resident, items: [{id: p, icon: cup, name: N, target: rooms}]}]\n", "s/x.yaml:1:9: menu \"m\" is for the same audience; expected one menu per audience"},
     {"menus:\n- id: n\n  audience: rider\n  items:\n"
      "  - {id: a, size: large, icon: cup, name: N, target: rooms}\n"
      "  - {id: b, size: large, icon: cup, name: N, target: rooms}\n"

@@ -36,6 +36,7 @@ static const struct screen_wording wordings[] = {
     WORDING(LONG, 2),
     WORDING(CARD_OLD, 1),
     WORDING(NO_HOLIDAYS, 0),
+    WORDING(TWIN_TERMS, 1),
 };
 
 const struct screen_wording *on_screen_find(enum msg in_file)

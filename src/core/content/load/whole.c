@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_rules.h"
 
 struct index {
@@ -399,6 +400,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);
     check_surprises(checker);
+    check_twin_terms(checker);
     return index.objects;
 }
 
@@ -410,4 +412,5 @@ void check_edited(struct checker *checker)
     check_features(checker, &index);
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
+    check_twin_terms(checker);
 }

@@ -370,6 +370,16 @@ static void test_a_warning_stops_the_saving_once(void)
     check_key("series", "夜校", "cost", "\"每人 20 元\"");
 }
 
+static void test_twins_need_the_same_time_limit(void)
+{
+    const char *warning = "显示同一个名称";
+    go(&head, link_to("request", "edit", "约个时间"));
+    send_form(&head, "do=save|f.urgencies.0.within.n=3");
+    CHECK(says(&head, text_get(LANG_ZH, MSG_EDITOR_WARNED)) && says(&head, warning));
+    send_form(&head, "do=save|f.urgencies.0.within.n=1");
+    CHECK(strstr(head.html, warning) == NULL);
+}
+
 static void test_an_activity_takes_place_in_its_room(void)
 {
     const char *room = NULL;
@@ -532,6 +542,7 @@ int main(void)
     test_a_copy_stays_private();
     test_a_tile_gets_its_place();
     test_a_warning_stops_the_saving_once();
+    test_twins_need_the_same_time_limit();
     test_an_activity_takes_place_in_its_room();
     test_later_changes_are_not_lost_silently();
     test_errors_do_not_speak_of_files();

@@ -1,0 +1,75 @@
+#include "core/content/load/rules_twins.h"
+
+#include "base/str.h"
+#include "core/content/load/check.h"
+
+static const char *find_title(const struct node *request)
+{
+    const struct node *title = yaml_get(request, "shown");
+    title = title != NULL ? title : yaml_get(request, "name");
+    return title != NULL && title->kind == NODE_SCALAR ? title->text : node_word(title, "zh");
+}
+
+static bool are_twins(const struct object *a, const struct object *b)
+{
+    return b->kind == CONTENT_REQUEST && a != b &&
+           (object_has(a, "shown") || object_has(b, "shown")) &&
+           (a->station[0] == '\0' || b->station[0] == '\0' || str_equal(a->station, b->station)) &&
+           str_equal(find_title(object_node(a)), find_title(object_node(b)));
+}
+
+static bool is_same_term(const struct node *a, const struct node *b)
+{
+    static const char *const keys[] = {"unit", "n", "hour", "cutoff"};
+    bool is_same = str_equal(node_word(a, "before"), node_word(b, "before"));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        is_same = is_same && str_equal(node_word(yaml_get(a, "within"), keys[i]),
+                                       node_word(yaml_get(b, "within"), keys[i]));
+    }
+    return is_same;
+}
+
+static bool has_terms_of(const struct node *request, const struct node *other)
+{
+    for (const struct node *its = yaml_first(other, "urgencies"); its != NULL; its = its->next) {
+        const struct node *own = yaml_first(request, "urgencies");
+        while (own != NULL && !is_same_term(own, its)) {
+            own = own->next;
+        }
+        if (own == NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether it was read from a file or touched by the edit. */
+static bool is_checked(const struct object *object)
+{
+    return object->node != NULL && !object->is_in_force;
+}
+
+static void check_one(struct checker *checker, const struct object *object)
+{
+    const struct node *urgencies = yaml_get(object->node, "urgencies");
+    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+        /* Of two that are both checked, the later one gets the warning. */
+        if ((!is_checked(other) || other->number < object->number) && are_twins(object, other) &&
+            !(has_terms_of(object->node, object_node(other)) &&
+              has_terms_of(object_node(other), object->node))) {
+            checker->file = object->file;
+            check_warn(checker, urgencies != NULL ? urgencies->key_at : object->node->at,
+                       MSG_FILE_TWIN_TERMS, check_name(checker, other));
+            return;
+        }
+    }
+}
+
+void check_twin_terms(struct checker *checker)
+{
+    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+        if (checker->errors == 0 && object->kind == CONTENT_REQUEST && is_checked(object)) {
+            check_one(checker, object);
+        }
+    }
+}
