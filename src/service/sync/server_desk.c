@@ -9,6 +9,8 @@
 #include "service/staff_api/noted.h"
 #include "service/sync/server_private.h"
 
+#define NOT_PROVEN "{\"refused\":\"not_proven\"}"
+
 static void put_sealed(const struct desk *desk, const struct buf *plain, struct buf *out)
 {
     size_t len = plain->len + SEAL_OVERHEAD;
@@ -31,7 +33,7 @@ static void answer_question(const struct sync_server *server, struct store *stor
                         .access = access};
     struct buf plain = {0};
     if (!desk_prove(desk.store, proof->kiosk, call->body, desk.now, &desk.member)) {
-        buf_puts(out, "{\"refused\":\"not_proven\"}");
+        buf_puts(out, NOT_PROVEN);
         return;
     }
     bool is_personal = desk_is_personal(wire_text(proof->body, "what"));
@@ -80,12 +82,18 @@ void sync_server_prepare(struct sync_server *server, struct store *reader,
 
 void server_ask_desk(struct handling *h, struct buf *out)
 {
+    size_t start = out->len;
     if (h->proof->answer.len == 0) {
         answer_question(h->server, h->server->store, h->call, h->proof, NULL, out);
     } else if (access_record(h->server->store, &h->proof->access) == OK) {
         buf_append(out, h->proof->answer.data, h->proof->answer.len);
     } else {
         buf_puts(out, "{\"refused\":\"awaiting_hub\"}");
+        return;
+    }
+    if (!str_equal(out->data + start, NOT_PROVEN)) {
+        (void)str_copy(h->session->helper, sizeof h->session->helper, wire_text(h->body, "by"));
+        h->session->helped_at = h->server->env->wall(h->server->env->ctx);
     }
 }
 

@@ -57,11 +57,9 @@ static bool reduce_row(struct arena *arena, json_t *row, size_t known)
 }
 
 /* The kiosk still gets these when a slip is scanned, in the answer to the question `ticket`. */
-static bool withhold_replies(json_t *row)
+bool server_older_withhold_replies(json_t *ticket)
 {
-    json_t *ticket = json_object_get(row, "b");
-    if (!str_equal(wire_text(row, "t"), "ticket") ||
-        !str_equal(wire_text(ticket, "kind"), "request")) {
+    if (!str_equal(wire_text(ticket, "kind"), "request")) {
         return false;
     }
     json_object_del(ticket, "agreed_at");
@@ -90,8 +88,10 @@ void server_older_reduce_rows(struct handling *h, struct buf *rows, size_t known
     json_t *list = json_loads(arena_printf(h->arena, "[%s]", rows->data), 0, NULL);
     for (size_t i = 0; i < json_array_size(list); i++) {
         json_t *row = json_array_get(list, i);
-        has_changed =
-            reduce_row(h->arena, row, known) || (shows_all && withhold_replies(row)) || has_changed;
+        bool is_reduced = shows_all && str_equal(wire_text(row, "t"), "ticket")
+                              ? server_older_withhold_replies(json_object_get(row, "b"))
+                              : reduce_row(h->arena, row, known);
+        has_changed = has_changed || is_reduced;
     }
     if (has_changed) {
         char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);

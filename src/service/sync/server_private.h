@@ -25,9 +25,11 @@ struct link_session {
     instant written_at; /* which of these the database has */
     instant ask_window_at;
     int asks, booking_asks;
-    bool is_noted; /* whether the kiosk seals its rows */
+    bool is_noted;             /* whether the kiosk seals its rows */
     char scanned[TICKET_SIZE]; /* the last slip whose code this kiosk has shown */
     instant scanned_at;
+    char helper[CONTENT_ID_SIZE]; /* the last member of staff who signed a question */
+    instant helped_at;
 };
 
 struct sync_server {
@@ -107,6 +109,8 @@ size_t server_older_known_keys(struct handling *h);
 /* Turns the id of a run into the one that such a kiosk sees, and back. A cursor is thus unknown
  * once the kiosk is due other keys than it got, and it takes a snapshot. */
 void server_older_mask_run(char *run, size_t known);
+/* Takes the replies and the agreed visit out of a request. False: the ticket is no request. */
+bool server_older_withhold_replies(json_t *ticket);
 void server_older_reduce_rows(struct handling *h, struct buf *rows, size_t known);
 
 /* server_ops.c */

@@ -7,11 +7,12 @@
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"
+#include "lib/db/db.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
 
-enum { SCAN_HOLDS_S = 15 * MINUTE_S };
+enum { SCAN_HOLDS_S = 15 * MINUTE_S, HELP_HOLDS_S = 5 * MINUTE_S };
 
 static instant now_of(const struct handling *h)
 {
@@ -34,6 +35,30 @@ static bool is_date_of_scanned_slip(struct handling *h, const char *number)
     return false;
 }
 
+/* A kiosk of an earlier release does not say whether staff are signed in. */
+static bool is_older(const struct handling *h)
+{
+    return json_object_get(h->body, "staff") == NULL;
+}
+
+/* For such a kiosk, a member who has just signed a question there counts as signed in. */
+static const char *find_staff(const struct handling *h)
+{
+    instant age = now_of(h) - h->session->helped_at;
+    return !is_older(h)                     ? wire_text(h->body, "staff")
+           : age >= 0 && age < HELP_HOLDS_S ? h->session->helper
+                                            : "";
+}
+
+/* Such a kiosk shows the title and times of its own tickets anyway, and would reprint a slip with
+ * whatever the answer put in their place. */
+static bool is_held_by_older(const struct handling *h, const char *number)
+{
+    return is_older(h) && db_int(store_db(h->server->store), 0,
+                                 "SELECT 1 FROM ticket WHERE number = ?1 AND kiosk = ?2", "ss",
+                                 number, h->session->kiosk) != 0;
+}
+
 /* A kiosk tells by `ends_at` whether a booking is over, so it gets a time on the same side of now.
  */
 static void put_state(struct handling *h, const struct ticket_view *view, struct buf *out)
@@ -53,11 +78,14 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
     buf_putc(out, '}');
 }
 
-static void put_without_password(const char *ticket, struct buf *out)
+static void put_without_password(const struct handling *h, const char *ticket, struct buf *out)
 {
     json_t *object = json_loads(ticket, 0, NULL);
     json_object_del(object, "door_word");
     json_object_del(object, "is_word_sealed");
+    if (is_older(h)) {
+        (void)server_older_withhold_replies(object);
+    }
     char *text = json_dumps(object, JSON_COMPACT);
     buf_puts(out, text != NULL ? text : "null");
     free(text);
@@ -90,7 +118,7 @@ static void put_ticket(struct handling *h, const char *number, bool has_code,
         if (has_code) {
             buf_puts(out, json.data);
         } else {
-            put_without_password(json.data, out);
+            put_without_password(h, json.data, out);
         }
         buf_puts(out, ",\"title\":");
         query_title_json(store, view.programme, view.is_request, out);
@@ -134,15 +162,15 @@ void server_ask_ticket(struct handling *h, struct buf *out)
         (void)str_copy(h->session->scanned, sizeof h->session->scanned, number);
         h->session->scanned_at = now_of(h);
     } else if (!is_date_of_scanned_slip(h, number) &&
-               !bare_number_find_rights(h->server->store, number, wire_text(h->body, "staff"),
-                                        &rights)) {
+               !bare_number_find_rights(h->server->store, number, find_staff(h), &rights)) {
         /* The first date of a slip was refused, so the next one decides. */
         struct slip_date dates[BOOKING_DATES_MAX];
-        rights.shows_details = query_dates(h->server->store, number, dates) > 0 &&
-                               bare_number_find_rights(h->server->store, dates[0].ticket,
-                                                       wire_text(h->body, "staff"), &rights) &&
-                               rights.shows_details;
+        rights.shows_details =
+            query_dates(h->server->store, number, dates) > 0 &&
+            bare_number_find_rights(h->server->store, dates[0].ticket, find_staff(h), &rights) &&
+            rights.shows_details;
     }
+    rights.shows_details = rights.shows_details || is_held_by_older(h, number);
     buf_puts(out, "{\"ticket\":");
     put_ticket(h, number, has_code, rights, out);
     buf_puts(out, ",\"dates\":");

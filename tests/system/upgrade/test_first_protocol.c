@@ -8,8 +8,10 @@
 #include "core/crypto/session.h"
 #include "core/domain/number.h"
 #include "core/store/fleet.h"
+#include "service/staff_api/desk.h"
 #include "service/sync/wire.h"
 #include "support/check.h"
+#include "support/hire.h"
 #include "support/world.h"
 
 #define VITALS_OF_78D5200C "{\"commands\":true}"
@@ -190,6 +192,82 @@ static void test_a_release_gets_no_replies_in_its_feed(struct old_kiosk *kiosk)
     }
 }
 
+struct old_session {
+    struct old_kiosk *kiosk;
+    json_t *hello;
+    struct session_keys keys;
+    uint64_t counter;
+};
+
+static json_t *ask_in(struct old_session *session, const char *question)
+{
+    char mac[MAC_HEX_SIZE], counter[24];
+    (void)snprintf(counter, sizeof counter, "%llu", (unsigned long long)++session->counter);
+    session_mac(session->keys.kiosk_to_hub, "/v1/ask", session->counter, question, strlen(question),
+                mac);
+    return send_request(session->kiosk->hub,
+                        (struct hub_request){.path = "/v1/ask",
+                                             .session = wire_text(session->hello, "session"),
+                                             .counter = counter,
+                                             .mac = mac,
+                                             .body = question},
+                        200);
+}
+
+/* Whether the answer to a typed number has what a new slip needs. It never has a reply. */
+static bool tells_details(struct old_session *session, const char *ticket, const char *more)
+{
+    char question[128];
+    (void)snprintf(question, sizeof question,
+                   "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"\"%s}", ticket, more);
+    json_t *answer = ask_in(session, question);
+    const json_t *told = json_object_get(answer, "ticket");
+    bool has_details =
+        str_equal(wire_text(told, "programme"), "hazard") && wire_int(told, "due_at", 0) != 0;
+    CHECK_STR(wire_text(told, "state"), "taken");
+    CHECK(!mentions(answer, "police"));
+    return has_details;
+}
+
+static bool signs_question(struct old_session *session, const struct clerk *signer, instant now)
+{
+    struct buf question = {0};
+    buf_printf(&question, "{\"ask\":\"desk\",\"what\":\"list\",\"by\":\"wang\",\"at\":%lld}",
+               (long long)now);
+    desk_sign(&signer->keys, session->kiosk->id, &question);
+    bool is_proven = !mentions(ask_in(session, question.data), "not_proven");
+    buf_fini(&question);
+    return is_proven;
+}
+
+/* Those kiosks print a slip again from the answer, and do not say that staff are signed in. */
+static void test_staff_reprint_by_number(struct old_kiosk *kiosk, struct world *world)
+{
+    struct store *hub = kiosk->hub->store;
+    struct clerk wang, other;
+    char foreign[TICKET_SIZE], own[TICKET_SIZE];
+    hire_alone(world, "wang", MEMBER_HEAD, "demo", &wang);
+    hire_alone(world, "zhou", MEMBER_HEAD, "demo", &other);
+    number_make(NUMBER_OF_HUB, 5, own);
+    CHECK_INT(link_file(&world->kiosks[0], "hazard", 1, foreign).code, VERDICT_ACCEPTED);
+    world_settle(world);
+    world_do(hub, &kiosk->hub->env, OP_TAKE, foreign, ",\"by\":\"li\",\"note\":\"police\"",
+             PROOF_NONE);
+
+    struct old_session session = {.kiosk = kiosk, .hello = say_hello(kiosk, 1, 200)};
+    take_hello(kiosk, session.hello, &session.keys);
+    CHECK(tells_details(&session, own, ""));
+    CHECK(!tells_details(&session, own, ",\"staff\":\"\""));
+    CHECK(!signs_question(&session, &other, world->clock.wall));
+    CHECK(!tells_details(&session, foreign, ""));
+    CHECK(signs_question(&session, &wang, world->clock.wall));
+    CHECK(tells_details(&session, foreign, ""));
+    CHECK(!tells_details(&session, foreign, ",\"staff\":\"\""));
+    world->clock.wall += 5 * (instant)MINUTE_S;
+    CHECK(!tells_details(&session, foreign, ""));
+    json_decref(session.hello);
+}
+
 static void test_unknown_version_is_refused(struct old_kiosk *kiosk)
 {
     json_t *answer = say_hello(kiosk, WIRE_VERSION + 1, 400);
@@ -211,6 +289,7 @@ int main(void)
     test_first_release_is_served(&kiosk);
     test_a_kiosk_gets_the_keys_that_it_knows(&kiosk);
     test_a_release_gets_no_replies_in_its_feed(&kiosk);
+    test_staff_reprint_by_number(&kiosk, &world);
     test_unknown_version_is_refused(&kiosk);
     world_stop(&world);
     return check_done();
