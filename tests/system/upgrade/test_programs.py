@@ -2,6 +2,7 @@
 NAME.tar.xz. Whatever the day is: sessions of that time may be over by now."""
 
 import os
+import pathlib
 import resource
 import shutil
 import subprocess
@@ -11,9 +12,12 @@ from kept import DUMP, FACTS, IS_ON_POSTGRES, KEPT, KeptTest
 
 import ending  # kept knows where these are
 import stage
+from users import expect, sign_in
 
 KIOSK = FACTS.get("kiosk", "demo-1")  # the one whose folder is kept
 ENVELOPES = "SELECT op, key_id, box, contact, erase_days, erase_at FROM envelope ORDER BY op"
+REPLIES = ("SELECT ticket, kind, note FROM ticket_event WHERE note <> ''"
+           " AND kind IN('reply', 'done', 'refuse', 'delay', 'transfer') ORDER BY 1, 2, 3")
 
 
 class ProgramsTest(KeptTest):
@@ -59,6 +63,28 @@ class ProgramsTest(KeptTest):
             if tree.screen == "ticket":
                 break
         self.assertEqual(tree.screen, "ticket", str(tree))
+
+    def switch_on_staff_page(self, hub):
+        hub.content = shutil.copytree(hub.content, os.path.join(self.stage.folder, "with-page"))
+        station = pathlib.Path(hub.content, "demo", "station.yaml")
+        station.write_text(station.read_text().replace("station:\n",
+                                                       "station:\n  counter_page: true\n", 1))
+        hub.ctl("load", hub.content)
+
+    def test_replies_are_readable(self):
+        """The release stored them unencrypted. Pages are searched only for texts of more than one
+        character, which are not there by chance."""
+        hub = self.hub = self.bring_hub()
+        replies = hub.rows(REPLIES)
+        worded = [row for row in replies if len(row["note"]) > 1]
+        self.assertTrue(worded)
+        if FACTS["commit"] == "6ec1134":
+            self.switch_on_staff_page(hub)
+        badge = self.hire("head", "chen", "陈姐")
+        manager = sign_in(hub.start(), *badge)
+        for row in worded:
+            expect(manager.get("/counter/matter/" + row["ticket"]), row["note"])
+        self.assertEqual(hub.rows(REPLIES), replies)
 
     @unittest.skipIf(IS_ON_POSTGRES, "it needs the journal")
     def test_restored(self):
