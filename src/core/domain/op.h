@@ -240,7 +240,18 @@
     X(CONSENT, "consent")                                                                          \
     X(WARDEN_ASSIGN, "warden_assign")                                                              \
     X(WARDEN_REPORT, "warden_report")                                                              \
-    X(PERSON_ERASE, "person_erase")
+    X(PERSON_ERASE, "person_erase")                                                                \
+    X(JOB_PASS, "job_pass")                                                                        \
+    X(JOB_SHOW, "job_show")                                                                        \
+    X(JOB_REMIND, "job_remind")                                                                    \
+    X(JOB_RECALL, "job_recall")                                                                    \
+    X(JOB_ACCEPT, "job_accept")                                                                    \
+    X(JOB_TIME, "job_time")                                                                        \
+    X(JOB_DECLINE, "job_decline")                                                                  \
+    X(JOB_FINISH, "job_finish")                                                                    \
+    X(JOB_PHOTO, "job_photo")                                                                      \
+    X(JOB_LOOK, "job_look")                                                                        \
+    X(JOB_STOP, "job_stop")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -577,6 +577,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_28_households},
     {format_29_consent},
     {format_30_wardens},
+    {format_31_jobs},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

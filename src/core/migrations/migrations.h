@@ -78,6 +78,8 @@ extern const char format_28_households[];
 extern const char format_29_consent[];
 /* The parts of format 30. */
 extern const char format_30_wardens[];
+/* The parts of format 31. */
+extern const char format_31_jobs[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -1,0 +1,60 @@
+/* The states of a job (features/jobs/job.h), and the steps that each allows. Pure. */
+#ifndef FEATURES_JOBS_RULES_H
+#define FEATURES_JOBS_RULES_H
+
+#include "core/domain/op.h"
+#include "core/domain/verdict.h"
+
+#define JOB_STATE_LIST(X)                                                                          \
+    X(PASSED, "passed") /* also again, after it was found not mended */                            \
+    X(ACCEPTED, "accepted")                                                                        \
+    X(FINISHED, "finished") /* The party says so, and nobody has confirmed it. */                  \
+    X(CONFIRMED, "confirmed")                                                                      \
+    X(DECLINED, "declined")                                                                        \
+    X(STOPPED, "stopped")   /* by job_stop */                                                      \
+    X(RECALLED, "recalled") /* taken back, or passed elsewhere */                                  \
+    X(ENDED, "ended")       /* The request was closed without the party's work. */
+
+enum job_state {
+#define JOB_STATE_ENUM(name, word) JOB_##name,
+    JOB_STATE_LIST(JOB_STATE_ENUM)
+#undef JOB_STATE_ENUM
+        JOB_STATE_COUNT
+};
+
+const char *job_state_word(enum job_state state);
+/* An unknown word gives JOB_STATE_COUNT. */
+enum job_state job_state_of(const char *word);
+/* Passed, accepted or finished. */
+bool job_state_is_with_party(enum job_state state);
+
+/* Whether a current job in this state takes this op.
+ *   job_accept              passed
+ *   job_time job_look       accepted
+ *   job_decline job_remind  passed accepted
+ *   job_finish              accepted; also passed, if staff enter it
+ *   job_photo               finished
+ *   job_show job_stop       passed accepted finished
+ *   job_recall              any */
+bool job_allows(enum job_state state, enum op_kind kind, bool by_staff);
+/* Whether a party may say now that it will have come by then. */
+bool job_may_promise(instant until, instant now);
+/* By when a party must accept: within a quarter of the time that is left, but in no less than 15
+ * minutes and no more than 4 hours. `answer_s` replaces that unless it is 0. */
+instant job_answer_by(instant now, instant due_at, int64_t answer_s);
+
+enum job_why {
+    JOB_WHY_NONE, /* It is not current. */
+    JOB_WHY_SILENT,
+    JOB_WHY_DECLINED,
+    JOB_WHY_STOPPED,
+    JOB_WHY_OVERDUE, /* after the party's own time, or the request's */
+    JOB_WHY_TO_CONFIRM,
+    JOB_WHY_NOT_MENDED,
+};
+struct job_return {
+    enum job_why why;
+    instant at;
+};
+
+#endif
