@@ -224,6 +224,9 @@ static const char back_to_1[] =
     "ALTER TABLE request DROP COLUMN agreed_until;"
     "ALTER TABLE request DROP COLUMN door_word; ALTER TABLE request DROP COLUMN called_back;"
     "ALTER TABLE request DROP COLUMN rings; ALTER TABLE request DROP COLUMN rung_at;"
+    "ALTER TABLE request DROP COLUMN passed; ALTER TABLE request DROP COLUMN party_name;"
+    "ALTER TABLE request DROP COLUMN party_name_en; ALTER TABLE request DROP COLUMN is_referred;"
+    "ALTER TABLE request DROP COLUMN party_comes_at;"
     "DROP INDEX request_closed; DROP INDEX booking_ends; DROP TABLE ticket; CREATE INDEX op_refused ON op(ticket)"
     " WHERE kind IN('book','file') AND code IN('refused','parked');"
     "DROP VIEW report_call; DROP TABLE call;"
@@ -253,7 +256,8 @@ void fixture_set_back(const char *path)
     }
     db_script(db,
               "DROP VIEW report_alarm; DROP VIEW report_access; DROP VIEW report_op;"
-              "DROP VIEW report_helped; DROP VIEW report_presence;"
+              "DROP VIEW report_helped; DROP VIEW report_presence; DROP VIEW report_job;"
+              "DROP VIEW report_request; CREATE VIEW report_request AS SELECT ticket FROM request;"
               "DROP VIEW report_booking; CREATE VIEW report_booking AS SELECT ticket FROM booking");
     for (int format = 10; format <= migrations_len; format++) {
         for (size_t part = 0; migrations[format - 1][part] != NULL; part++) {

@@ -2,6 +2,8 @@
 
 #include <assert.h>
 
+#include "base/str.h"
+
 static enum msg first_words(enum op_kind kind)
 {
     switch (kind) {
@@ -29,4 +31,9 @@ enum msg ready_words(enum op_kind kind, int n)
 {
     assert(ready_is_for(kind) && n >= 0 && n < READY_WORDS);
     return (enum msg)((int)first_words(kind) + n);
+}
+
+bool ready_is_referral(enum op_kind kind, const char *words)
+{
+    return kind == OP_REFUSE && str_starts(words, text_get(LANG_ZH, MSG_STAFF_WORDS_REFUSE_1));
 }

@@ -14,5 +14,7 @@ enum { READY_WORDS = 4 };
 bool ready_is_for(enum op_kind kind);
 /* The n-th for such a move, 0 … READY_WORDS - 1. */
 enum msg ready_words(enum op_kind kind, int n);
+/* Whether these words of a refusal begin with the sentence that refers the visitor elsewhere. */
+bool ready_is_referral(enum op_kind kind, const char *words);
 
 #endif

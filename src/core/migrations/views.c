@@ -44,7 +44,10 @@ static const char visitor_views[] =
     "DROP VIEW IF EXISTS report_request;"
     "CREATE VIEW report_request AS SELECT ticket, kiosk, kind AS programme, kind, grid, urgency,"
     " state, " ISO("filed_at") " AS filed_at, " ISO("due_at") " AS due_at,"
-    " " ISO("closed_at") " AS closed_at, rating, " STATION("kiosk") " AS station"
+    " " ISO("closed_at") " AS closed_at, rating, " STATION("kiosk") " AS station,"
+    " CASE WHEN closed_at IS NULL AND owner LIKE '% (API)' THEN"
+    "  CASE state WHEN 'filed' THEN 'passed' ELSE 'accepted' END"
+    " ELSE nullif(passed, '') END AS passed_on, is_referred AS referred"
     " FROM request WHERE state <> 'provisional';"
 
     "DROP VIEW IF EXISTS report_loan;"
@@ -95,6 +98,17 @@ static const char work_views[] =
     " " ISO("judged_at") " AS at, " OP_STATION
     " FROM op WHERE helper <> '' AND code <> 'refused';";
 
+/* party is a partner's content id, or NULL for an office that staff have typed. */
+static const char job_view[] =
+    "DROP VIEW IF EXISTS report_job;"
+    "CREATE VIEW report_job AS SELECT " OP_ID("job.op") " AS id, ticket,"
+    " nullif(party, '') AS party, state, " ISO("passed_at") " AS passed_at,"
+    " " ISO("nullif(accepted_at, 0)") " AS accepted_at,"
+    " " ISO("nullif(finished_at, 0)") " AS finished_at,"
+    " " ISO("nullif(ended_at, 0)") " AS ended_at, reminders, disputes,"
+    " (SELECT k.station FROM request r JOIN kiosk k ON k.id = r.kiosk"
+    " WHERE r.ticket = job.ticket) AS station FROM job;";
+
 /* What staff were shown. subject is a ticket, a person, an offer, or the path of a page. */
 static const char access_view[] =
     "DROP VIEW IF EXISTS report_access;"
@@ -103,8 +117,8 @@ static const char access_view[] =
     " coalesce(ticket, " TEXT_FIELD("person") ", " TEXT_FIELD("op") ", " TEXT_FIELD("path") ")"
     " AS subject, " TEXT_FIELD("shown") " AS shown, " ISO("judged_at") " AS at,"
     " " OP_STATION " FROM op"
-    " WHERE kind IN('open', 'read', 'reprint', 'care_look', 'offer_look', 'loan_look')"
+    " WHERE kind IN('open', 'read', 'reprint', 'care_look', 'offer_look', 'loan_look', 'job_look')"
     " AND code = 'accepted';";
 /* clang-format on */
 
-const char *const report_views[] = {visitor_views, work_views, access_view, NULL};
+const char *const report_views[] = {visitor_views, work_views, job_view, access_view, NULL};

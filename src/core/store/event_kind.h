@@ -1,7 +1,8 @@
 /* How the kind of a ticket's event is written in JSON for a kiosk.
  *
  * A kiosk shows a "kind" as it is if its release has no words for it. So for a kind that is newer
- * than some kiosks, "kind" has the Chinese words, and the kind itself is in "is". */
+ * than some kiosks, "kind" has the Chinese words, and the kind itself is in "is". Kiosks of
+ * release 78d5200c show "is" as it is too, so a kind that is newer than they are is in "step". */
 #ifndef CORE_STORE_EVENT_KIND_H
 #define CORE_STORE_EVENT_KIND_H
 

@@ -81,6 +81,15 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
     }
 }
 
+static void take_party(const json_t *object, struct arena *arena, struct ticket_view *view)
+{
+    view->passed = passed_of(member_text(object, "passed"));
+    view->party = arena_strdup(arena, member_text(object, "party"));
+    view->party_en = arena_strdup(arena, member_text(object, "party_en"));
+    view->party_comes_at = member_int(object, "party_comes_at");
+    view->is_referred = member_int(object, "is_referred") != 0;
+}
+
 /* What its history says of its session: the last word on whether it takes place, the first time on
  * when it was to be. */
 static void follow_events(struct ticket_view *view)
@@ -146,6 +155,7 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
         str_copy(view.session, sizeof view.session, member_text(object, "session")) &&
         str_copy(view.urgency, sizeof view.urgency, member_text(object, "urgency")) &&
         str_copy(view.grid, sizeof view.grid, member_text(object, "grid"))) {
+        take_party(object, arena, &view);
         take_events(object, arena, &view);
         follow_events(&view);
         *out = view;

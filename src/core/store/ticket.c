@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/passed.h"
 #include "core/i18n/text.h"
 #include "core/store/counted_changes.h"
 #include "core/store/event_kind.h"
@@ -80,7 +81,8 @@ static void put_note(struct store *store, const struct hub_keys *keys, const cha
 {
     struct arena arena = {0};
     struct typed_text note = typed_read(store, keys, stored, &arena);
-    bool is_waiting = note.state == TYPED_SEALED && !str_equal(kind, op_kind_word(OP_REOPEN));
+    bool is_waiting = note.state == TYPED_SEALED && !str_equal(kind, op_kind_word(OP_REOPEN)) &&
+                      !str_equal(kind, JOB_EVENT_NOT_MENDED);
     put_text(out, "note", is_waiting ? text_get(LANG_ZH, MSG_TYPED_WAITING) : note.text);
     if (is_waiting) {
         put_int(out, "is_sealed", 1);

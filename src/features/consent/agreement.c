@@ -1,5 +1,7 @@
 #include "features/consent/agreement.h"
 
+#include <string.h>
+
 #include <jansson.h>
 
 #include "base/log.h"
@@ -58,6 +60,24 @@ struct agreement agreement_find(struct store *store, const char *ticket, const c
     return out;
 }
 
+/* The partner that has the request's job (features/jobs/job.h). */
+static void add_party(struct store *store, const char *ticket, struct arena *arena,
+                      struct outside_readers *readers)
+{
+    struct query *row = db_query(store->db,
+                                 "SELECT 'partner.' || party, name, name_en FROM job"
+                                 " WHERE ticket = ?1 AND is_current = 1 AND party <> ''"
+                                 " AND state IN('passed', 'accepted', 'finished')",
+                                 "s", ticket);
+    if (query_next(row) && strlen(query_text(row, 0)) < CONTENT_ID_SIZE) {
+        outside_readers_add(readers,
+                            (struct outside_reader){arena_strdup(arena, query_text(row, 0)),
+                                                    {arena_strdup(arena, query_text(row, 1)),
+                                                     arena_strdup(arena, query_text(row, 2))}});
+    }
+    query_end(row);
+}
+
 struct outside_readers agreement_list_readers(struct store *store, const char *ticket,
                                               struct arena *arena)
 {
@@ -73,7 +93,12 @@ struct outside_readers agreement_list_readers(struct store *store, const char *t
     query_end(row);
     struct outsiders outsiders = outsiders_read(store, station, arena);
     const struct request_kind *found = retired_find_request(store, kind, arena);
-    return consent_list_readers(store_catalogue(store), &outsiders, found);
+    struct outside_readers readers =
+        consent_list_readers(store_catalogue(store), &outsiders, found);
+    if (!retired_is_discreet(store, true, kind)) {
+        add_party(store, ticket, arena, &readers);
+    }
+    return readers;
 }
 
 int64_t agreement_count_noted(struct store *store, const char *ticket)

@@ -34,6 +34,7 @@
 #include "base/buf.h"
 #include "core/content/catalogue/text.h"
 #include "core/domain/member.h"
+#include "core/domain/passed.h"
 #include "core/store/store.h"
 #include "features/jobs/rules.h"
 
@@ -43,13 +44,6 @@ enum { JOB_ID_SIZE = 2 * OP_ID_SIZE + 1, JOB_PHOTOS_MAX = 9 };
 
 /* A partner's id as an outside reader (features/consent/agreement.h) is this and its content id. */
 #define JOB_READER "partner."
-
-/* The kinds of a ticket's events. The note of the first three is the partner's Chinese name. */
-#define JOB_EVENT_PASSED "job_passed"
-#define JOB_EVENT_ACCEPTED "job_accepted"
-#define JOB_EVENT_BACK "job_back" /* declined, taken back or stopped */
-#define JOB_EVENT_FINISHED "job_finished"
-#define JOB_EVENT_NOT_MENDED "job_not_mended"
 
 /* Texts are never NULL, and lie in the reader's arena. Those marked * are for typed_read. */
 struct job {
@@ -91,6 +85,8 @@ bool job_has_released_photo(const struct job *job, const char *photo);
 /* Why and since when it needs its responsible member. `at` may be in the future, with `why` as it
  * will be then. JOB_BACK_AT in features/jobs/job_sql.h is the same time. */
 struct job_return job_find_return(const struct job *job);
+/* Whether the content has this partner for the station. */
+bool job_has_partner(struct store *store, const char *party, const char *station);
 /* Whether this request could be passed on now by somebody who has the right. */
 bool job_may_pass(struct store *store, const char *ticket);
 /* The right that a member needs for an op of this file. */
@@ -121,7 +117,8 @@ struct job_body {
 /* Appends the body of any op of this file, with its typed texts still plain (see typed_move). */
 void job_put_body(struct store *store, const struct job_body *body, struct buf *out);
 
-/* For an effect that closes a request in some other way than by its moves. */
+/* For an effect that closes a request in some other way than by its moves. The folders that
+ * this one uses call request_passed_end (features/requests/passed.h) instead. */
 void job_end_with_request(struct application *a, const char *ticket);
 
 #endif

@@ -13,7 +13,7 @@
     X(DECLINED, "declined")                                                                        \
     X(STOPPED, "stopped")   /* by job_stop */                                                      \
     X(RECALLED, "recalled") /* taken back, or passed elsewhere */                                  \
-    X(ENDED, "ended")       /* The request was closed without the party's work. */
+    X(ENDED, "ended")       /* The request was closed in another way. */
 
 enum job_state {
 #define JOB_STATE_ENUM(name, word) JOB_##name,
@@ -31,10 +31,10 @@ bool job_state_is_with_party(enum job_state state);
 /* Whether a current job in this state takes this op.
  *   job_accept              passed
  *   job_time job_look       accepted
- *   job_decline job_remind  passed accepted
+ *   job_decline job_remind  passed accepted, as job_stop
  *   job_finish              accepted; also passed, if staff enter it
  *   job_photo               finished
- *   job_show job_stop       passed accepted finished
+ *   job_show                passed accepted finished
  *   job_recall              any */
 bool job_allows(enum job_state state, enum op_kind kind, bool by_staff);
 /* Whether a party may say now that it will have come by then. */

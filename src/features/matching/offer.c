@@ -15,6 +15,7 @@
 #include "core/store/internal.h"
 #include "features/matching/content.h"
 #include "features/requests/attachments.h"
+#include "features/requests/passed.h"
 
 enum { ID_SIZE = 2 * OP_ID_SIZE + 1, WORDS_SIZE = 4 * OFFER_WORDS_MOST + 1, PHONE_LEAST = 7 };
 
@@ -216,6 +217,7 @@ static void close_request(struct application *a, const char *id)
            " owner = CASE owner WHEN '' THEN ?3 ELSE owner END WHERE ticket = ?1",
            "sis", a->body.ticket, a->judged_at, a->body.by);
     request_attachments_schedule(a->store, a->body.ticket);
+    request_passed_end(a, a->body.ticket, "ended");
     db_run(a->store->db,
            "UPDATE offer SET contact = coalesce((SELECT op FROM request WHERE ticket = ?2), 0)"
            " WHERE id = ?1",

@@ -125,7 +125,8 @@ static void after_apply(struct application *a)
     if (a->body.ticket[0] == '\0' || op_makes_ticket(a->kind)) {
         return;
     }
-    bool may_have_note = a->kind == OP_REQUEST_NOTE || request_is_move_of(a->kind, MOVER_STAFF);
+    bool may_have_note = a->kind == OP_REQUEST_NOTE || a->kind == OP_JOB_PASS ||
+                         request_is_move_of(a->kind, MOVER_STAFF);
     bool has_note = may_have_note && has_envelope(a) && !typed_is_all_of_envelope(a->body.json);
     if (a->kind == OP_CALL_BACK || has_note) {
         add_note(a);

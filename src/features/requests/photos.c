@@ -122,7 +122,7 @@ void request_photo_put_body(const char *ticket, const struct op_id *step, const 
 static int64_t find_step(struct application *a)
 {
     return db_int(a->store->db, 0,
-                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind = 'done'"
+                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind IN('done', 'job_finish')"
                   " AND code = 'accepted'",
                   "bs", a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
 }
@@ -132,7 +132,12 @@ static enum reason find_objection(struct application *a)
     if (!db_int(a->store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket)) {
         return REASON_UNKNOWN_TICKET;
     }
-    if (!right_holds(a, RIGHT_SETTLE, a->body.ticket)) {
+    /* Whoever has entered that a party has finished may add its photos. */
+    bool is_own_entry =
+        db_int(a->store->db, 0,
+               "SELECT 1 FROM job_step WHERE op = ?1 AND kind = 'job_finish' AND member = ?2", "is",
+               find_step(a), a->body.by) != 0;
+    if (!right_holds(a, is_own_entry ? RIGHT_JOT : RIGHT_SETTLE, a->body.ticket)) {
         return REASON_NO_RIGHT;
     }
     if (!a->op->has_envelope) {
@@ -179,7 +184,7 @@ static void decide_visitors(struct application *a)
 static int64_t find_staff_photo(struct application *a)
 {
     return db_int(a->store->db, 0,
-                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind = 'photo'"
+                  "SELECT n FROM op WHERE id = ?1 AND ticket = ?2 AND kind IN('photo', 'job_photo')"
                   " AND code = 'accepted'",
                   "bs", a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
 }

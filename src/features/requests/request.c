@@ -13,6 +13,7 @@
 #include "features/publishing/publish.h"
 #include "features/requests/agreed.h"
 #include "features/requests/attachments.h"
+#include "features/requests/passed.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
 
@@ -117,6 +118,8 @@ struct request_row {
     char kiosk[KIOSK_ID_SIZE]; /* where it was filed */
     char kind[CONTENT_ID_SIZE];
     char urgency[CONTENT_ID_SIZE];
+    instant due_at;
+    bool is_finished; /* by an outside party, and not confirmed */
     struct request_facts facts;
 };
 
@@ -124,7 +127,8 @@ static bool request_read(struct application *a, struct request_row *out)
 {
     struct query *query =
         db_query(a->store->db,
-                 "SELECT op, kind, urgency, state, rating, kiosk FROM request WHERE ticket = ?1",
+                 "SELECT op, kind, urgency, state, rating, kiosk, due_at, passed FROM request"
+                 " WHERE ticket = ?1",
                  "s", a->body.ticket);
     if (!query_next(query)) {
         return false;
@@ -141,6 +145,9 @@ static bool request_read(struct application *a, struct request_row *out)
     row.facts.state = (enum request_state)request_state_parse(query_text(query, 3));
     row.facts.is_rated = !query_is_null(query, 4);
     str_copy(row.kiosk, sizeof row.kiosk, query_text(query, 5));
+    row.due_at = query_int(query, 6);
+    enum passed passed = passed_of(query_text(query, 7));
+    row.is_finished = passed == PASSED_FINISHED;
     query_end(query);
     if (!is_hub(a->store) && a->context->by_staff) {
         /* What they did a moment ago counts, though the hub has not heard. */
@@ -149,6 +156,7 @@ static bool request_read(struct application *a, struct request_row *out)
                        &standing);
         row.facts.state = standing.state;
     }
+    row.facts.state = passed_state_for(row.facts.state, passed, a->kind);
     *out = row;
     return true;
 }
@@ -240,7 +248,7 @@ static void move_judge(struct application *a)
     a->verdict = request_judge_move(&row.facts, a->kind, a->judged_at, &to);
     a->verdict.judged_at = a->judged_at;
     if (a->verdict.code == VERDICT_ACCEPTED && (a->kind == OP_REOPEN || a->kind == OP_REDO)) {
-        a->verdict.due_at = due_anew(a, &row);
+        a->verdict.due_at = row.is_finished ? row.due_at : due_anew(a, &row);
     }
     if (a->verdict.code == VERDICT_ACCEPTED && a->kind == OP_DELAY) {
         settle_delay(a, &row);
@@ -286,6 +294,38 @@ static void set_state(struct application *a, const struct request_row *row, enum
     }
 }
 
+/* Work that a party has finished counts as done from then on, once somebody confirms it. */
+static void close_finished(struct application *a, struct request_row row, enum request_state to)
+{
+    struct application then = *a;
+    then.judged_at = request_passed_find_finish(a->store, a->body.ticket);
+    row.facts.state = REQUEST_TAKEN;
+    set_state(&then, &row, to);
+    if (a->kind == OP_DONE) {
+        ticket_event_add(&then, a->body.ticket, op_kind_word(OP_DONE), a->body.note);
+    } else {
+        request_passed_add_done(a);
+    }
+}
+
+static void write_move(struct application *a, const struct request_row *row)
+{
+    if (a->kind == OP_TAKE || a->kind == OP_TRANSFER) {
+        db_run(a->store->db, "UPDATE request SET owner = ?2 WHERE op = ?1", "is", row->op,
+               a->kind == OP_TAKE ? a->body.by : a->body.to);
+    }
+    if (a->kind == OP_DELAY) {
+        /* Nobody comes when it was agreed any more. */
+        db_run(a->store->db,
+               "UPDATE request SET due_at = ?2, agreed_at = 0, agreed_until = 0, door_word = ''"
+               " WHERE op = ?1",
+               "ii", row->op, a->verdict.due_at);
+    }
+    if (a->kind == OP_AGREE) {
+        agreed_write(a, row->op);
+    }
+}
+
 static void move_effect(struct application *a)
 {
     struct request_row row;
@@ -300,23 +340,20 @@ static void move_effect(struct application *a)
         staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
         return;
     }
-    set_state(a, &row, to);
+    if (row.is_finished && (a->kind == OP_REOPEN || a->kind == OP_REDO)) {
+        request_passed_dispute(a);
+        return;
+    }
+    bool confirms_job = row.is_finished && request_is_completed(to);
+    if (confirms_job) {
+        close_finished(a, row, to);
+    } else {
+        set_state(a, &row, to);
+    }
+    request_passed_follow(a, to);
     sighting_moved(a);
     concern_moved(a, row.op);
-    if (a->kind == OP_TAKE || a->kind == OP_TRANSFER) {
-        db_run(a->store->db, "UPDATE request SET owner = ?2 WHERE op = ?1", "is", row.op,
-               a->kind == OP_TAKE ? a->body.by : a->body.to);
-    }
-    if (a->kind == OP_DELAY) {
-        /* Nobody comes when it was agreed any more. */
-        db_run(a->store->db,
-               "UPDATE request SET due_at = ?2, agreed_at = 0, agreed_until = 0, door_word = ''"
-               " WHERE op = ?1",
-               "ii", row.op, a->verdict.due_at);
-    }
-    if (a->kind == OP_AGREE) {
-        agreed_write(a, row.op);
-    }
+    write_move(a, &row);
     if (a->kind == OP_FOLLOW_UP) {
         follow_up(a, row.op);
         return;
@@ -324,6 +361,9 @@ static void move_effect(struct application *a)
     if (a->body.rating > 0) {
         db_run(a->store->db, "UPDATE request SET rating = ?2 WHERE op = ?1", "ii", row.op,
                (int64_t)a->body.rating);
+    }
+    if (confirms_job && a->kind == OP_DONE) {
+        return;
     }
     /* Whoever said so on the phone has it opened again as with the slip in hand. */
     ticket_event_add(a, a->body.ticket, op_kind_word(a->kind == OP_REDO ? OP_REOPEN : a->kind),
@@ -386,7 +426,9 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     put_int(out, "closed_at", query_int(query, 6));
     put_int(out, "rating", query_int(query, 7));
     put_text(out, "owner", query_text(query, 8));
-    if (!retired_is_discreet(store, true, query_text(query, 0))) {
+    bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
+    request_passed_put(store, ticket, is_discreet, out);
+    if (!is_discreet) {
         agreed_read(store, ticket, &agreed);
         agreed_put(&agreed, out);
         agreed_put_word(store, keys, &agreed, MSG_TYPED_WORD_TOLD, out);
@@ -413,6 +455,7 @@ static void merge_request(struct store *store, const char *ticket, const struct 
                "ssiiis", ticket, row_text(body, "state"), row_int(body, "due_at"),
                row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"));
         agreed_merge(store, ticket, body);
+        request_passed_merge(store, ticket, body);
         forget_copy(store, ticket);
     }
 }
@@ -421,7 +464,8 @@ static void reset_request(struct store *store, int64_t op)
 {
     db_run(store->db,
            "UPDATE request SET state = 'provisional', closed_at = NULL, rating = NULL,"
-           " agreed_at = 0, agreed_until = 0, door_word = '' WHERE op = ?1",
+           " agreed_at = 0, agreed_until = 0, door_word = '', passed = '', is_referred = 0"
+           " WHERE op = ?1",
            "i", op);
 }
 
@@ -479,7 +523,8 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {
     {"request", "op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at, closed_at,"
-                " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at, called_back"},
+                " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at, called_back,"
+                " passed, party_name, party_name_en, party_comes_at, is_referred"},
     {0},
 };
 static const struct ticket_row ticket = {

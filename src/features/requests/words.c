@@ -9,7 +9,7 @@
 
 /* ---- keeping ---- */
 
-static instant find_end(struct store *store, int64_t record, instant written_at)
+instant request_words_find_end(struct store *store, int64_t record, instant written_at)
 {
     char ticket[TICKET_SIZE];
     struct query *query = db_query(
@@ -26,7 +26,7 @@ static instant find_end(struct store *store, int64_t record, instant written_at)
 
 #define NOTE(name)                                                                                 \
     {                                                                                              \
-        .kind = OP_##name, .members = "note", .kept_until = find_end                               \
+        .kind = OP_##name, .members = "note", .kept_until = request_words_find_end                 \
     }
 #define WORD(name, text) text " "
 
@@ -49,11 +49,14 @@ const struct typed_row request_words_rows[] = {
     NOTE(CHECK_IN),
     NOTE(COLLECT),
     NOTE(FORGIVE),
-    {.kind = OP_AGREE, .members = "note word", .kept_until = find_end, .forget = agreed_forget},
+    {.kind = OP_AGREE,
+     .members = "note word",
+     .kept_until = request_words_find_end,
+     .forget = agreed_forget},
     {.kind = OP_FOLLOW_UP,
      .members = "note",
      .words = "satisfied unreached",
-     .kept_until = find_end},
+     .kept_until = request_words_find_end},
     {.kind = OP_TELL, .members = "note", .words = TOLD_LIST(WORD)},
     {0},
 };

@@ -7,6 +7,8 @@
 #include "core/store/typed.h"
 
 extern const struct typed_row request_words_rows[];
+/* The hook `kept_until` of a text about a request. */
+instant request_words_find_end(struct store *store, int64_t record, instant written_at);
 
 struct request_words {
     struct typed_text text; /* It is empty if they are hidden. */

@@ -250,6 +250,13 @@ static void attend_filed(struct application *a, struct arena *arena)
     course_write(a, &posting);
 }
 
+/* The resident confirms what an outside party has finished, so no `done` comes. */
+static bool confirms_job(struct application *a)
+{
+    return a->kind == OP_CONFIRM &&
+           db_int(a->store->db, 0, "SELECT 1 FROM job_step WHERE op = ?1", "i", a->n) != 0;
+}
+
 static void attend_moved(struct application *a, struct arena *arena)
 {
     struct posting posting;
@@ -268,7 +275,7 @@ static void attend_moved(struct application *a, struct arena *arena)
         course_release(a, wall, &posting, "");
     } else if (is_given_up) {
         course_remove(a, &posting, "");
-    } else if (a->kind == OP_DONE && !is_claim) {
+    } else if (!is_claim && (a->kind == OP_DONE || confirms_job(a))) {
         /* Not the note of the desk: that was written for one reader. */
         course_step(
             a, wall, &posting,

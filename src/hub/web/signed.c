@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
+#include "core/i18n/ready.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"
 #include "core/store/submit.h"
@@ -117,6 +118,10 @@ void signed_move(struct turn *turn, const struct draft *draft, const char *call)
     add_member(said, "note", draft->note);
     add_member(said, "to", draft->to);
     add_times(turn, said);
+    if (ready_is_referral(turn->job->kind, draft->note) ||
+        (turn->job->kind == OP_REFUSE && take_number(turn, "referred", 1) == 1)) {
+        put_int(said, "referred", 1);
+    }
     sign_op(turn);
 }
 

@@ -70,6 +70,13 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
     str_copy(ticket->door_word, sizeof ticket->door_word,
              ticket->token[0] != '\0' && !view->is_word_sealed ? view->door_word : "");
     ticket->is_word_sealed = ticket->token[0] != '\0' && view->is_word_sealed;
+    ticket->passed = view->passed;
+    if (!str_copy(ticket->party.zh, sizeof ticket->party.zh, view->party) ||
+        !str_copy(ticket->party.en, sizeof ticket->party.en, view->party_en)) {
+        ticket->party = (struct lookup_title){"", ""};
+    }
+    ticket->party_comes_at = view->party_comes_at;
+    ticket->is_referred = view->is_referred;
     ticket->seats = view->seats;
     ticket->rating = view->rating;
     ticket->rank = view->rank;

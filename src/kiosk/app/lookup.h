@@ -9,8 +9,8 @@
 #include "base/instant.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
+#include "core/domain/passed.h"
 #include "core/domain/phone.h"
-#include "core/domain/request.h"
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
@@ -65,6 +65,10 @@ struct lookup_ticket {
     instant agreed_at, agreed_until; /* of a request: when somebody comes; else 0 */
     char door_word[DOOR_WORD_SIZE];  /* … and what they say, for who holds the slip */
     instant turn_at;                 /* their own time within the session; else 0 */
+    enum passed passed;              /* of a request, as in struct ticket_view */
+    struct lookup_title party;
+    instant party_comes_at;
+    bool is_referred;
     int32_t seats, rating, rank;
     int32_t guests, adults, children; /* as in struct ticket_view */
     char purpose[CONTENT_ID_SIZE];

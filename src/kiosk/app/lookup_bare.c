@@ -59,6 +59,8 @@ static void keep_state_only(struct lookup_ticket *ticket)
     *ticket = (struct lookup_ticket){.kind = all.kind,
                                      .created_at = all.created_at,
                                      .rating = all.rating,
+                                     .passed = all.passed,
+                                     .is_referred = all.is_referred,
                                      .is_pending = all.is_pending,
                                      .is_taken_back = all.is_taken_back,
                                      .is_joined = all.is_joined,

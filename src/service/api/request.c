@@ -76,6 +76,9 @@ static bool is_internal(const char *step)
 {
     return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
            str_equal(step, op_kind_word(OP_REPRINT)) ||
+           str_equal(step, op_kind_word(OP_JOB_REMIND)) ||
+           str_equal(step, op_kind_word(OP_JOB_SHOW)) ||
+           str_equal(step, op_kind_word(OP_JOB_LOOK)) ||
            str_starts(step, op_kind_word(OP_CALL_BACK));
 }
 
@@ -96,7 +99,7 @@ static json_t *make_history(const struct api_call *call, struct request_reader r
         json_t *one = json_pack("{ss}", "step", str_equal(step->kind, "jot") ? "file" : step->kind);
         api_set_time(one, "at", step->at);
         api_set_string(one, "by", step->staff[0] != '\0' ? step->staff : step->helper);
-        api_set_string(one, "to", step->to);
+        api_set_string(one, "to", step->is_to_typed && !is_personal ? "" : step->to);
         bool is_withheld = step->words.is_typed && !step->words.is_own && !is_personal;
         api_set_string(one, "note", is_withheld ? "" : step->words.text.text);
         if (is_withheld) {
@@ -157,7 +160,14 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
     api_set_text(request, "title", (struct text){zh.kind, en.kind});
     api_set_time(request, "filed_at", zh.filed_at);
     api_set_time(request, "closed_at", zh.closed_at);
+    if (zh.is_referred) {
+        json_object_set_new(request, "referred", json_true());
+    }
     if (!zh.is_discreet) {
+        api_set_string(request, "passed_on", passed_word(zh.passed));
+        if (zh.passed != PASSED_NO && zh.party[0] != '\0') {
+            api_set_text(request, "party", (struct text){zh.party, en.party});
+        }
         api_set_time(request, "due_at", zh.due_at);
         api_set_text(request, "summary", (struct text){zh.what, en.what});
         api_set_text(request, "place", (struct text){zh.where, en.where});

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/body_writer.h"
+#include "core/i18n/ready.h"
 
 static void put_book(const struct intent *intent, const char *pool, struct buf *out)
 {
@@ -81,6 +82,10 @@ static void put_work(const struct intent *intent, struct buf *out)
     }
     if (intent->work.note[0]) {
         body_add_text(out, "note", intent->work.note);
+    }
+    if (ready_is_referral(intent->kind, intent->work.note)) {
+        body_put_name(out, "referred");
+        buf_putc(out, '1');
     }
     if (intent->work.note_en[0]) {
         body_add_text(out, "en", intent->work.note_en);

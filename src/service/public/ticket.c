@@ -167,8 +167,9 @@ void public_ticket_open(struct store *store, const struct hub_keys *keys, struct
 const char *public_ticket_state(const struct public_ticket *ticket, instant now)
 {
     const struct ticket_view *view = &ticket->view;
-    const char *state =
-        view->is_request ? view->state : booking_told_word(view->state, view->ends_at, now);
+    const char *state = view->is_request
+                            ? passed_told_state(view->state, view->passed, view->is_referred)
+                            : booking_told_word(view->state, view->ends_at, now);
     return view->is_offered && str_equal(state, booking_state_word(BOOKING_BOOKED)) ? "offered"
                                                                                     : state;
 }
@@ -252,9 +253,10 @@ bool public_ticket_offers(const struct public_ticket *ticket, enum op_kind kind,
         return false;
     }
     if (view->is_request) {
-        return !(kind == OP_WITHDRAW && ticket->is_joined) &&
+        return !(kind == OP_WITHDRAW && (ticket->is_joined || view->passed == PASSED_FINISHED)) &&
                !(kind == OP_REOPEN && ticket->is_claim_over) &&
-               request_allows((enum request_state)state, view->rating > 0, kind, MOVER_VISITOR);
+               request_allows(passed_state_for((enum request_state)state, view->passed, kind),
+                              view->rating > 0, kind, MOVER_VISITOR);
     }
     struct booking_move_facts facts = make_facts(state, view->starts_at, view->ends_at);
     facts.is_offered = view->is_offered;

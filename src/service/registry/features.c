@@ -16,6 +16,7 @@
     X(request)                                                                                     \
     X(request_notes)                                                                               \
     X(request_photos)                                                                              \
+    X(jobs)                                                                                        \
     X(request_references)                                                                          \
     X(thing)                                                                                       \
     X(thing_references)                                                                            \

@@ -4,6 +4,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
 #include "core/store/retired.h"
+#include "features/jobs/job_sql.h"
 #include "lib/db/db.h"
 
 enum {
@@ -16,7 +17,8 @@ enum {
     AT_GRID,
     AT_DUE,
     AT_AGREED,
-    AT_FILED
+    AT_FILED,
+    AT_IS_BACK
 };
 
 /* The tickets of one list, by urgency. */
@@ -38,8 +40,8 @@ static enum officer_list choose_list(const struct request_reader *reader, struct
     }
     instant tonight = instant_of_day(day_of_instant(reader->now) + 1, 0);
     instant due_at = query_int(row, AT_DUE), agreed_at = query_int(row, AT_AGREED);
-    bool is_today = urgency != URGENCY_USUAL || request_is_late(due_at, tonight) ||
-                    (agreed_at != 0 && agreed_at < tonight);
+    bool is_today = urgency != URGENCY_USUAL || query_int(row, AT_IS_BACK) != 0 ||
+                    request_is_late(due_at, tonight) || (agreed_at != 0 && agreed_at < tonight);
     return is_filed ? OFFICER_WAITING : is_today ? OFFICER_TODAY : OFFICER_LATER;
 }
 
@@ -50,10 +52,11 @@ static void find_tickets(const struct request_reader *reader, struct found found
     struct query *row = db_query(
         store_db(reader->store),
         "SELECT r.ticket, r.kind, r.urgency, k.station, r.state, r.owner, r.grid, " REQUEST_NEXT_DUE
-        " AS due, r.agreed_at, r.filed_at FROM kiosk k JOIN request r ON r.kiosk = k.id"
-        " WHERE " REQUEST_IS_OPEN " AND (?1 = '' OR k.station = ?1) AND (r.owner = ?2"
-        " OR (r.owner = '' AND r.grid <> '' AND instr(?3, r.grid) > 0)) ORDER BY due, r.op",
-        "sss", reader->member->station, reader->member->id, reader->member->grids);
+        " AS due, r.agreed_at, r.filed_at, " JOB_IS_BACK(
+            "?4") " FROM kiosk k JOIN request r ON r.kiosk = k.id"
+                  " WHERE " REQUEST_IS_OPEN " AND (?1 = '' OR k.station = ?1) AND (r.owner = ?2"
+                  " OR (r.owner = '' AND r.grid <> '' AND instr(?3, r.grid) > 0)) ORDER BY due, r.op",
+        "sssi", reader->member->station, reader->member->id, reader->member->grids, reader->now);
     while (query_next(row)) {
         const struct request_kind *kind =
             retired_find_request(reader->store, query_text(row, AT_KIND), reader->arena);

@@ -69,6 +69,10 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
     put_text(out, "state", view->state);
     put_int(out, "created_at", view->created_at);
     put_int(out, "rating", view->rating);
+    if (view->passed != PASSED_NO || view->is_referred) {
+        put_text(out, "passed", passed_word(view->passed));
+        put_int(out, "is_referred", view->is_referred);
+    }
     if (!view->is_request) {
         put_int(out, "ends_at", view->ends_at > now ? now + DAY_S : view->created_at);
     }

@@ -15,7 +15,7 @@ from pathlib import Path
 
 GROWING = {"op", "ticket", "booking", "request", "envelope", "feed", "ticket_event", "pool", "session",
            "call", "loan", "thing_act", "presence", "hand_out", "sighting", "concern", "alarm", "care_entry", "offer",
-           "need_order", "resident", "typed_text"}
+           "need_order", "resident", "typed_text", "job", "job_step"}
 
 # (file, words of the text): why it may look at everything.
 MAY_SCAN = [
@@ -49,7 +49,7 @@ MAY_SCAN = [
 
 # Indexes that hold only the few rows in question.
 PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase|typed_text_look"
-                     r"|loan_of_station)\b")
+                     r"|loan_of_station|job_current)\b")
 
 # What only SQLite understands; it has its place in files named *_sqlite.c.
 OWN_WORDS = re.compile(r"\biif\s*\(|\b(INSERT|UPDATE) OR\b|\bREPLACE INTO\b"

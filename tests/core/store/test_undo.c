@@ -298,6 +298,8 @@ static const char undo_nothing[] =
     "concern_words strike photo_remove "
     "api_key_add api_key_revoke consent "
     "person_erase "
+    "job_pass job_show job_remind job_recall job_accept job_time job_decline job_finish "
+    "job_photo job_look job_stop "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
     "warden_assign warden_report "

@@ -149,6 +149,8 @@ class MarkerTest(StageTest):
         self.answer_settled_requests()
         for ticket in self.list_tickets(OPEN)[::-1]:
             self.writer.work_on(ticket)
+        self.writer.fill("/counter/new/request/small-works")
+        self.writer.follow_jobs(self.list_tickets()[-1])
         self.remove_a_proposal()
         # The names of those who may collect a child are shown once the child is there.
         self.writer.make_moves(self.manager.get("/counter/guests"), "check_in")

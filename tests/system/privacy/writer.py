@@ -20,7 +20,9 @@ PUBLISHES = re.compile(r"to\.[a-z]+\.")
 IN_STEPS = ("/counter/ledger", "/counter/import")
 STEPS_MAX = 40
 # After these a request is no longer the writer's to work on.
-LAST_MOVES = ("/done", "/refuse", "/transfer")
+LAST_MOVES = ("/done", "/refuse", "/refer", "/transfer")
+# A transfer to this value and those that begin with it makes a job instead.
+TO_OFFICE = "job:"
 TABLE = "姓名,现住址,手机号码\n%s,纺机新村3栋2单元501室,%s\n"
 
 
@@ -53,7 +55,7 @@ def choose(form):
     values, groups = {}, set()
     for one in form.controls:
         name, value, kind = one["name"], one.get("value", ""), one.get("type", one["tag"])
-        if "disabled" in one or not name:
+        if "disabled" in one or not name or value.startswith(TO_OFFICE):
             continue
         if kind == "radio" and ("checked" in one or value and name not in groups):
             values[name] = value
@@ -122,13 +124,13 @@ class Writer:
             return TABLE % (text, markers.new("table phone", page.path, True))
         return text
 
-    def send(self, page, form, attempt=0):
+    def send(self, page, form, attempt=0, **chosen):
         self.sent.add(self.key(form))
         typed = {one["name"]: self.type(page, form, one, attempt)
                  for one in form.controls if takes_text(one)}
         if "formaction" in form.controls[-1]:  # Photos go to an address of their own.
             form.action, form.has_file = form.controls[-1]["formaction"], True
-        return self.reader.press(page, form, **{**choose(form), **typed})
+        return self.reader.press(page, form, **{**choose(form), **typed, **chosen})
 
     def find_field(self, page, links, tries):
         """A page with a text field that this entry has not had yet, such as an optional one."""
@@ -230,6 +232,12 @@ class Writer:
             link = min(new, key=lambda link: link.endswith(LAST_MOVES))
             self.sent.add(self.name_move(ticket, link))
             self.visit(link)
+
+    def follow_jobs(self, ticket):
+        """Passes a request to an office that declines it, and then to one that finishes it."""
+        for move in ("transfer", "job_show", "job_decline", "transfer", "job_finish"):
+            page = self.reader.get("/counter/matter/%s/%s" % (ticket, move))
+            self.send(page, next(filter(has_text, list_forms(page))), to=TO_OFFICE)
 
     def make_moves(self, page, move):
         return [self.reader.press(page, form) for form in page.forms

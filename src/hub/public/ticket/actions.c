@@ -89,7 +89,9 @@ static void put_reopening(struct ticket_work *work)
                    "<input type=\"radio\" name=\"why\" value=\"%d\" required>%s</label>",
                    i + 1, html_say(html, MSG_REOPEN_WHY_1 + i));
     }
-    html_write(html, "</fieldset><p class=\"small\">%s</p>", html_say(html, MSG_REOPEN_ANEW));
+    html_write(html, "</fieldset><p class=\"small\">%s</p>",
+               html_say(html, work->ticket.view.passed == PASSED_FINISHED ? MSG_PASSED_DUE_STAYS
+                                                                          : MSG_REOPEN_ANEW));
     put_move_button(html, OP_REOPEN, "full primary", MSG_REOPEN_DO);
     html_write(html, "</div></details>\n");
 }
@@ -98,7 +100,9 @@ static void put_reopening(struct ticket_work *work)
 static void put_verdict_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    bool may_confirm = offers(work, OP_CONFIRM), may_rate = offers(work, OP_RATE);
+    bool may_confirm = offers(work, OP_CONFIRM),
+         may_rate =
+             offers(work, OP_RATE) || (may_confirm && work->ticket.view.passed == PASSED_FINISHED);
     public_put_form(&work->visit, ticket_path(work, "?"), "stack", false);
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");

@@ -86,6 +86,9 @@ static const char *find_news(const struct ticket_work *work)
             return text_get(html->lang, news[i].words);
         }
     }
+    if (str_equal(did, op_kind_word(OP_REOPEN)) && str_equal(last, JOB_EVENT_NOT_MENDED)) {
+        return text_get(html->lang, MSG_PASSED_TOLD_NOT_MENDED);
+    }
     if (str_equal(did, op_kind_word(OP_VISITOR_PHOTO)) && work->ticket.kind != NULL &&
         request_photos_list(html->store, view->ticket, html->arena, &photos) > 0) {
         return text_get(html->lang, MSG_PHONES_PHOTOS_ADDED);

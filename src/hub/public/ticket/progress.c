@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
+#include "core/i18n/passed_words.h"
 #include "features/requests/photos.h"
 #include "hub/public/ticket/parts.h"
 
@@ -90,7 +91,7 @@ static bool is_overdue(const struct public_ticket *ticket, instant now)
         request_limit_follow(&limit, view->events[i].kind, view->events[i].at);
     }
     bool has_come = urgency != NULL && urgency->is_arrival && limit.came_at != 0;
-    return !has_come && ticket->phone_to_call == NULL &&
+    return !has_come && view->passed != PASSED_FINISHED && ticket->phone_to_call == NULL &&
            request_is_overdue(request_state_of(view->state), view->due_at, now);
 }
 
@@ -98,7 +99,8 @@ static enum msg label_closing(const struct public_ticket *ticket)
 {
     switch (request_state_parse(ticket->view.state)) {
     case REQUEST_REFUSED:
-        return ticket->is_claim_over ? MSG_PHONES_ENDED_AT : MSG_PHONES_REFUSED_AT;
+        return ticket->is_claim_over || ticket->view.is_referred ? MSG_PHONES_ENDED_AT
+                                                                 : MSG_PHONES_REFUSED_AT;
     case REQUEST_WITHDRAWN:
         return MSG_PHONES_WITHDRAWN_AT;
     default:
@@ -219,6 +221,19 @@ static void put_photos(struct ticket_work *work, const struct request_photo *pho
     html_write(html, "%s", count > 0 ? MARKUP("</ul></div>\n") : MARKUP(""));
 }
 
+static void put_party(struct html *html, const struct ticket_view *view)
+{
+    const char *note = NULL;
+    for (size_t i = 0; view->passed == PASSED_FINISHED && i < view->events_len; i++) {
+        note = str_equal(view->events[i].kind, JOB_EVENT_FINISHED) ? view->events[i].note : note;
+    }
+    struct passed_words words = passed_say(html->arena, html->lang, view->passed,
+                                           html->lang == LANG_EN ? view->party_en : view->party,
+                                           view->party_comes_at, html->now);
+    html_write(html, "<div class=\"body\" id=\"party\"><p><b>%s</b></p>%s<p>%s</p></div>\n",
+               words.title, html_some(html, "<p class=\"lines\">%s</p>", note), words.line);
+}
+
 void ticket_put_request(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -232,6 +247,9 @@ void ticket_put_request(struct ticket_work *work)
                    ticket->posting_words);
     }
     put_steps(html, ticket);
+    if (ticket->view.passed != PASSED_NO && ticket->kind != NULL) {
+        put_party(html, &ticket->view);
+    }
     /* While the page asks for the confirmation, the steps and the form say everything. */
     if (!work->visit.is_on || !public_ticket_offers(ticket, OP_CONFIRM, html->now)) {
         html_write(html, "<div class=\"body stack close\">");
@@ -285,8 +303,9 @@ void ticket_put_history(struct ticket_work *work)
     }
     for (size_t i = first; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
-        bool has_note =
-            has_words_of_staff(event) || str_equal(event->kind, op_kind_word(OP_REOPEN));
+        bool has_note = has_words_of_staff(event) ||
+                        str_equal(event->kind, op_kind_word(OP_REOPEN)) ||
+                        str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? text_said(html->lang, event->note) : NULL;
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",
                    html_say_word(html, "event", event->kind), ticket_moment(html, event->at),

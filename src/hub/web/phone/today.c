@@ -100,6 +100,12 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
         html_say_word(html, "staff_move", op_kind_word(OP_DONE)), "check",
         is_first ? "primary" : NULL,
         .href = html_address(html->arena, COUNTER_ROOT "/matter/%s/done", summary->ticket)};
+    if (summary->passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
+        /* The request's page says what the party has done, and what to do next. */
+        done = (struct web_button){
+            request_row_say_state(html->lang, summary), "building", done.classes,
+            .href = html_address(html->arena, COUNTER_ROOT "/matter/%s", summary->ticket)};
+    }
     html_write(html, "%s</div></div></article>\n", markup_button(html, done));
     json_decref(view.person);
 }

@@ -149,7 +149,8 @@ enum counter_next photos_take_form(struct turn *turn, turn_handler *dispatch)
     } else {
         counter_refuse(turn, BAD_REQUEST, MSG_PHOTOS_TOO_MANY);
     }
-    if (next == COUNTER_CHANGES && turn->job->kind == OP_DONE && form.n > 0) {
+    if (next == COUNTER_CHANGES &&
+        (turn->job->kind == OP_DONE || turn->job->kind == OP_JOB_FINISH) && form.n > 0) {
         next = add_photos(turn, &form);
     }
     buf_wipe(&form.fields);

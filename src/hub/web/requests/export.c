@@ -95,7 +95,7 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
                                         summary->where,
                                         summary->grid,
                                         request_row_say_urgency(reader->lang, summary->urgency),
-                                        request_row_say_state(reader->lang, summary->state),
+                                        request_row_say_state(reader->lang, summary),
                                         summary->handler,
                                         say_time(arena, summary->filed_at),
                                         say_time(arena, summary->due_at),

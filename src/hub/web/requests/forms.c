@@ -4,7 +4,9 @@
  *   why      the number of a ready sentence
  *   note     the member's own words for the resident
  *   text     an internal note; with the move "reply", the reply
- *   to, result, number, day, time      as the move needs them */
+ *   to, result, number, day, time, referred      as the move needs them
+ *
+ * job_forms.c has the fields of a job. */
 #include <string.h>
 
 #include "base/str.h"
@@ -12,7 +14,7 @@
 #include "core/i18n/ready.h"
 #include "features/requests/notes.h"
 #include "hub/form/form.h"
-#include "hub/web/requests/parts.h"
+#include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/requests.h"
 
 enum { BAD_REQUEST = 400 };
@@ -24,8 +26,7 @@ static bool is_ours(int kind)
            (kind >= 0 && request_is_move_of((enum op_kind)kind, MOVER_STAFF));
 }
 
-/* Spaces and empty lines at both ends are left out. NULL: the field is too long, or no text. */
-static const char *take_words(const struct turn *turn, const char *name)
+const char *request_take_words(const struct turn *turn, const char *name)
 {
     char *words = arena_alloc(turn->arena, NOTE_MAX + 1);
     if (!form_take(turn->request->form, name, words, NOTE_MAX + 1)) {
@@ -86,13 +87,40 @@ static void sign_showing(struct turn *turn, const char *photo, const char *resul
     buf_fini(&body);
 }
 
+/* A transfer to an outside party is the op that passes the request on. OP_KIND_COUNT: the form is
+ * not about a job. */
+static enum op_kind find_job_op(const struct turn *turn, const char **party)
+{
+    const char *move = request_take_words(turn, "move"), *to = request_take_words(turn, "to");
+    int kind = move != NULL ? op_kind_parse(move) : -1;
+    *party = "";
+    if (kind == OP_TRANSFER && to != NULL && str_starts(to, REQUEST_TO_PARTY)) {
+        *party = to + strlen(REQUEST_TO_PARTY);
+        return OP_JOB_PASS;
+    }
+    return kind == OP_JOB_REMIND || kind == OP_JOB_RECALL ||
+                   (kind >= 0 && request_job_has_page((enum op_kind)kind))
+               ? (enum op_kind)kind
+               : OP_KIND_COUNT;
+}
+
+static bool sign_job_form(struct turn *turn, enum op_kind kind, const char *party)
+{
+    const char *text = request_take_words(turn, "text");
+    if (!number_parse(turn->rest, turn->job->ticket) || text == NULL) {
+        return false;
+    }
+    add_internal_note(turn, kind == OP_JOB_PASS ? text : "");
+    return request_sign_job(turn, kind, party);
+}
+
 /* False: it is no form of these pages, or its words are too long. */
 static bool sign_form(struct turn *turn, struct draft *move)
 {
     struct counter_job *job = turn->job;
     const char *form = turn->request->form;
-    const char *own = take_words(turn, "note"), *text = take_words(turn, "text");
-    const char *result = take_words(turn, "result");
+    const char *own = request_take_words(turn, "note"), *text = request_take_words(turn, "text");
+    const char *result = request_take_words(turn, "result");
     if (!number_parse(turn->rest, move->ticket) || own == NULL || text == NULL || result == NULL ||
         !form_take(form, "move", move->move, sizeof move->move) ||
         !form_take(form, "to", move->to, sizeof move->to) || !is_ours(op_kind_parse(move->move))) {
@@ -131,10 +159,12 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     struct session *session = NULL;
     bool is_judged = is_stored && job->status == OK;
     bool is_accepted = is_judged && job->verdict.code == VERDICT_ACCEPTED;
-    bool goes_back = !is_accepted && request_has_move_page(job->kind);
-    counter_redirect(answer,
-                     arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
-                                  goes_back ? "/" : "", goes_back ? op_kind_word(job->kind) : ""));
+    enum op_kind kind = job->kind == OP_JOB_PASS ? OP_TRANSFER : job->kind;
+    bool goes_back = !is_accepted && request_has_move_page(kind);
+    bool is_referral = kind == OP_REFUSE && strstr(job->said.data, ",\"referred\":1") != NULL;
+    const char *page = is_referral ? REQUEST_REFER : op_kind_word(kind);
+    counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
+                                          goes_back ? "/" : "", goes_back ? page : ""));
     if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
         session->outcome = is_accepted ? OUTCOME_DONE
                            : is_judged ? OUTCOME_REFUSED
@@ -149,7 +179,9 @@ enum counter_next requests_take_form(struct turn *turn)
     /* As for a ledger's op, the personal part is encrypted and submitted with it. */
     static const struct job_steps steps = {.change = ledger_change, .finish = finish};
     struct draft *move = arena_array(turn->arena, 1, sizeof *move);
-    if (!sign_form(turn, move)) {
+    const char *party = NULL;
+    enum op_kind of_job = find_job_op(turn, &party);
+    if (of_job != OP_KIND_COUNT ? !sign_job_form(turn, of_job, party) : !sign_form(turn, move)) {
         counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_TOO_LONG);
         return COUNTER_ANSWERS;
     }

@@ -62,9 +62,13 @@ static void put_tabs(const struct list_page *page)
         struct request_count count = page->list->counts[tab];
         const char *number = say_count(html->arena, count);
         struct markup badge = MARKUP("");
-        if (count.n > 0 && (tab == REQUEST_TAB_WAITING || tab == REQUEST_TAB_OVERDUE)) {
+        if (tab == REQUEST_TAB_BACK && count.n == 0 && tab != page->choice->tab) {
+            continue;
+        }
+        if (count.n > 0 &&
+            (tab == REQUEST_TAB_WAITING || tab == REQUEST_TAB_BACK || tab == REQUEST_TAB_OVERDUE)) {
             badge = html_format(html, " <span class=\"tag %s\">%s</span>",
-                                tab == REQUEST_TAB_WAITING ? "yellow" : "red", number);
+                                tab == REQUEST_TAB_OVERDUE ? "red" : "yellow", number);
         } else if (tab < REQUEST_TAB_SETTLED || page->choice->is_filtered) {
             badge = html_format(html, " <small>%s</small>", number);
         }
@@ -283,7 +287,7 @@ static struct markup format_ending(struct html *html, const struct request_summa
                ? request_row_format_rating(html, summary)
                : html_format(html, "<span class=\"%s\">%s</span>",
                              summary->state == REQUEST_FILED ? "tag yellow" : "small",
-                             request_row_say_state(html->lang, summary->state));
+                             request_row_say_state(html->lang, summary));
 }
 
 static void put_row(struct html *html, enum request_tab tab, const struct request_summary *summary)

@@ -6,12 +6,12 @@
 #include "features/api_keys/api_key.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
-#include "hub/web/requests/parts.h"
+#include "hub/web/requests/job_parts.h"
 #include "service/staff_api/times.h"
 
 bool request_has_move_page(enum op_kind kind)
 {
-    return kind == OP_AGREE || ready_is_for(kind);
+    return kind == OP_AGREE || ready_is_for(kind) || request_job_has_page(kind);
 }
 
 static void put_choice(struct html *html, const char *name, const char *value, bool is_chosen,
@@ -122,14 +122,17 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     struct html *html = view->html;
     bool is_public =
         row_int(view->details, "is_public") != 0 && (kind == OP_DONE || kind == OP_REFUSE);
-    int usual = kind == OP_DONE ? 1 : kind == OP_TRANSFER ? REQUEST_WHY_ASSIGNED : -1;
+    int usual = kind == OP_DONE       ? 1
+                : kind == OP_TRANSFER ? REQUEST_WHY_ASSIGNED
+                : view->is_referral   ? 0
+                                      : -1;
     html_write(html, "<fieldset><legend>%s %s</legend><div class=\"choices\">\n",
                html_say(html, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),
                request_view_format_audience(html, true));
     if (kind == OP_TRANSFER) {
         put_number(html, draft, "why", usual, usual, text_get(html->lang, MSG_REQUESTS_ASSIGNED));
     }
-    for (int i = 0; i < READY_WORDS; i++) {
+    for (int i = 0; i < (view->is_referral ? 1 : READY_WORDS); i++) {
         put_number(html, draft, "why", i + 1, usual, text_get(html->lang, ready_words(kind, i)));
     }
     put_number(html, draft, "why", 0, usual, text_get(html->lang, MSG_COUNTER_OWN_WORDS));
@@ -140,33 +143,64 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     }
 }
 
+static void put_fields(const struct request_view *view, enum op_kind kind,
+                       const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    if (request_job_has_page(kind)) {
+        request_put_job_fields(view, kind, draft);
+    } else if (kind == OP_AGREE) {
+        put_visit(html, draft);
+    } else if (kind == OP_TRANSFER) {
+        put_colleagues(view, draft);
+        request_put_parties(view, draft);
+        html_write(html, "<div class=\"stack for-colleague\">");
+        put_sentences(view, kind, draft);
+        html_write(html, "</div>");
+    } else {
+        if (kind == OP_DELAY) {
+            put_delays(view, draft);
+        } else if (view->is_referral) {
+            html_hidden(html, "referred", "1");
+            html_notice(html, "", html_say(html, MSG_PASSED_REFER_HINT));
+        }
+        put_sentences(view, kind, draft);
+    }
+}
+
 static void put_form(const struct request_view *view, enum op_kind kind,
                      const struct web_draft *draft)
 {
     struct html *html = view->html;
     request_view_begin_form(view, kind, "stack");
     draft_put_permit(html, draft);
-    if (kind == OP_DONE) {
+    if (kind == OP_DONE || kind == OP_JOB_FINISH) {
         photos_put_field(view->turn, html, view->summary.ticket);
     }
     html_write(html, "<div class=\"card\"><div class=\"body stack\">");
-    if (kind == OP_TRANSFER) {
-        put_colleagues(view, draft);
-    } else if (kind == OP_DELAY) {
-        put_delays(view, draft);
-    }
-    if (kind == OP_AGREE) {
-        put_visit(html, draft);
+    put_fields(view, kind, draft);
+    if (!request_job_has_page(kind)) {
+        html_write(html, "</div></div>\n<div class=\"card\">");
+        request_view_put_note(view, draft, MSG_REQUESTS_NOTE_OPTIONAL, "body", 1);
     } else {
-        put_sentences(view, kind, draft);
+        html_write(html, "</div>");
     }
-    html_write(html, "</div></div>\n<div class=\"card\">");
-    request_view_put_note(view, draft, MSG_REQUESTS_NOTE_OPTIONAL, "body", 1);
-    struct web_button button = {html_say_word(html, "requests_do", op_kind_word(kind)),
+    struct web_button button = {view->is_referral
+                                    ? html_say(html, MSG_PASSED_REFER_DO)
+                                    : html_say_word(html, "requests_do", op_kind_word(kind)),
                                 .classes = "primary large"};
     if (kind == OP_DONE) {
         button.more =
             photos_make_attributes(view->turn, html, view->summary.ticket, view->summary.kind);
+    } else if (kind == OP_JOB_FINISH) {
+        /* Only a form with photos goes through the outbox, which holds the shrunken files. */
+        button.more = html_attributes(
+            html,
+            " formenctype=\"multipart/form-data\" formaction=\"" COUNTER_ROOT COUNTER_PHOTOS
+            "/matter/%s\""
+            " data-entry=\"%s · %s\" data-onward=\"" COUNTER_ROOT "/matter/%s\" data-photos-only",
+            view->summary.ticket, view->summary.kind,
+            html_say_word(html, "event", JOB_EVENT_FINISHED), view->summary.ticket);
     }
     html_write(html, "</div>\n<div class=\"dock\">%s</div></form>\n", markup_button(html, button));
 }
@@ -174,7 +208,7 @@ static void put_form(const struct request_view *view, enum op_kind kind,
 void request_put_move_page(const struct request_view *view, enum op_kind kind)
 {
     struct html *html = view->html;
-    const char *move = op_kind_word(kind);
+    const char *move = view->is_referral ? REQUEST_REFER : op_kind_word(kind);
     const char *back = html_address(html->arena, COUNTER_ROOT "/matter/%s", view->summary.ticket);
     struct web_draft draft = request_view_draft(view, move, arena_printf(html->arena, "/%s", move));
     html_write(html,
@@ -182,9 +216,11 @@ void request_put_move_page(const struct request_view *view, enum op_kind kind)
                "<p class=\"crumb\"><a href=\"%s\">%s%s</a>%s</p><h1>%s</h1></div></div>\n",
                back, markup_icon(html, "back"), view->summary.what,
                html_some(html, " · %s", view->summary.where),
-               html_say_word(html, "requests_ask", move));
+               view->is_referral ? html_say(html, MSG_PASSED_REFER_ASK)
+                                 : html_say_word(html, "requests_ask", move));
     page_outcome(html, view->turn->session, view->details);
-    if (request_view_allows(view, kind)) {
+    if (request_job_has_page(kind) ? request_job_allows(view, kind)
+                                   : request_view_allows(view, kind)) {
         put_form(view, kind, &draft);
         return;
     }

@@ -14,7 +14,7 @@
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/moderation/links.h"
 #include "hub/web/photos/photos.h"
-#include "hub/web/requests/parts.h"
+#include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
 #include "service/staff_api/clerk.h"
@@ -31,8 +31,13 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
     }
     const char *href =
         html_address(html->arena, COUNTER_ROOT "/matter/%s/%s", view->summary.ticket, move);
-    const char *label = kind == OP_TRANSFER && view->summary.handler[0] == '\0'
+    const char *label = kind == OP_TRANSFER && view->summary.handler[0] == '\0' &&
+                                !request_job_allows(view, OP_JOB_PASS)
                             ? html_say(html, MSG_REQUESTS_ASSIGN)
+                        : view->summary.passed == PASSED_FINISHED && kind == OP_DONE
+                            ? html_say(html, MSG_PASSED_CONFIRM)
+                        : view->summary.passed == PASSED_FINISHED && kind == OP_REDO
+                            ? html_say(html, MSG_PASSED_NOT_MENDED)
                             : html_say_word(html, "staff_move", move);
     if (classes != NULL) {
         html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : NULL, classes,
@@ -64,18 +69,25 @@ static void put_menu(const struct request_view *view)
     html_write(html, "<li><a href=\"" COUNTER_ROOT "/slip/%s#matter\">%s</a></li>", ticket,
                html_say(html, MSG_STAFF_PRINT_AGAIN));
     admin_put_log_item(view->turn, html, view->summary.station, ticket, view->summary.filed_at);
+    if (request_view_allows(view, OP_REFUSE)) {
+        html_write(html, "<li><a href=\"" COUNTER_ROOT "/matter/%s/" REQUEST_REFER "\">%s</a></li>",
+                   ticket, html_say(html, MSG_PASSED_REFER));
+    }
     put_move_link(view, OP_REFUSE, NULL);
     html_write(html, "</ul></details>");
 }
 
 static void put_actions(const struct request_view *view)
 {
+    bool is_partys = view->summary.passed == PASSED_ON || view->summary.passed == PASSED_ACCEPTED;
     html_write(view->html, "<div class=\"line end actions\">");
-    put_move_link(view, OP_TRANSFER, "");
+    if (view->summary.passed != PASSED_FINISHED) {
+        put_move_link(view, OP_TRANSFER, "");
+    }
     put_move_link(view, OP_DELAY, "beside");
     put_move_link(view, OP_REDO, "");
     put_menu(view);
-    put_move_link(view, OP_DONE, "primary");
+    put_move_link(view, OP_DONE, is_partys ? "" : "primary");
     if (request_view_allows(view, OP_TAKE)) {
         request_view_put_button(view, OP_TAKE, "", "primary",
                                 text_get(view->html->lang, MSG_STAFF_MOVE_TAKE));
@@ -103,7 +115,7 @@ static void put_head(const struct request_view *view)
         " <span class=\"whole\">%s</span></p>"
         "<div class=\"line\"><h1>%s</h1><span class=\"tag state%s\">%s</span>%s%s</div></div>",
         html_say(html, MSG_WEB_NAV_REQUESTS), summary->kind, number, summary->what, tone,
-        request_row_say_state(html->lang, summary->state),
+        request_row_say_state(html->lang, summary),
         html_some(html, "<span class=\"tag red\">%s</span>", reopened),
         summary->needs_call_back ? request_row_format_rating(html, summary) : MARKUP(""));
     put_actions(view);
@@ -216,10 +228,17 @@ static void put_earlier_drafts(const struct request_view *view)
 static void put_page(const struct request_view *view)
 {
     struct html *html = view->html;
+    struct session *session = view->turn->session;
+    /* A job that is not mended gets no new due time, unlike a request that is reopened. */
+    if (view->job != NULL && view->job->disputes > 0 &&
+        str_equal(session->outcome_word, op_kind_word(OP_REDO))) {
+        (void)str_copy(session->outcome_word, sizeof session->outcome_word, JOB_EVENT_NOT_MENDED);
+    }
     put_head(view);
     page_outcome(html, view->turn->session, view->details);
     put_earlier_drafts(view);
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
+    request_put_job(view);
     put_facts(view);
     photos_put_card(view->turn, html, view->summary.ticket);
     moderation_put_links(view->turn, html, view->summary.ticket);
@@ -227,6 +246,7 @@ static void put_page(const struct request_view *view)
     html_write(html, "</div><div class=\"stack\">\n");
     request_put_contact(view);
     html_write(html, "<div class=\"stack\" id=\"afterwards\" data-live>");
+    request_put_job_shown(view);
     request_put_rating(view);
     request_put_follow_up(view);
     request_put_readers(view);
@@ -256,7 +276,10 @@ enum counter_next requests_show_one(struct turn *turn)
     char ticket[TICKET_SIZE];
     struct html html;
     size_t len = strcspn(turn->rest, "/");
-    int move = turn->rest[len] != '\0' ? op_kind_parse(turn->rest + len + 1) : -1;
+    bool is_referral = str_equal(turn->rest + len, "/" REQUEST_REFER);
+    int move = is_referral               ? OP_REFUSE
+               : turn->rest[len] != '\0' ? op_kind_parse(turn->rest + len + 1)
+                                         : -1;
     bool is_move = move >= 0 && request_has_move_page((enum op_kind)move);
     if (!number_parse(arena_strndup(turn->arena, turn->rest, len), ticket)) {
         return turn_go(turn, "/requests");
@@ -271,6 +294,9 @@ enum counter_next requests_show_one(struct turn *turn)
     }
     json_t *answer = counter_ask_desk(turn, "matter", ticket, "");
     view.details = json_object_get(answer, "matter");
+    struct job job;
+    view.job = job_find_current(turn->store, ticket, turn->arena, &job) ? &job : NULL;
+    view.is_referral = is_referral;
     view.steps_len = request_timeline_read(&view.reader, ticket, &view.steps);
     frame_begin(turn, &html, view.summary.kind, is_move ? "request column" : "request");
     if (is_move) {

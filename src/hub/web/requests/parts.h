@@ -21,6 +21,12 @@ void request_put_timeline(const struct request_view *view);
 /* move_page.c: the short page of a move that needs words or a time. */
 bool request_has_move_page(enum op_kind kind);
 void request_put_move_page(const struct request_view *view, enum op_kind kind);
+/* forms.c: a field without the spaces and empty lines at its ends. NULL: it is too long, or no
+ * text. */
+const char *request_take_words(const struct turn *turn, const char *name);
+
+/* The short page of a refusal that refers the resident elsewhere, in the place of a move. */
+#define REQUEST_REFER "refer"
 
 /* What the forms call `why`: 1 … READY_WORDS for the ready sentences of core/i18n/ready.h, or this
  * one for a transfer that gives no reason. */

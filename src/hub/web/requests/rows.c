@@ -36,9 +36,14 @@ const char *request_row_say_urgency(enum lang lang, enum request_urgency urgency
                                                     : MSG_REQUESTS_USUAL);
 }
 
-const char *request_row_say_state(enum lang lang, enum request_state state)
+const char *request_row_say_state(enum lang lang, const struct request_summary *summary)
 {
-    return text_word(lang, "counter_state", request_state_word(state));
+    return text_word(lang, "counter_state",
+                     passed_told_state(request_state_word(summary->state),
+                                       summary->state == REQUEST_FILED && !summary->has_system
+                                           ? PASSED_NO
+                                           : summary->passed,
+                                       summary->is_referred));
 }
 
 static const char *say_duration(struct arena *arena, enum lang lang, instant seconds)
@@ -120,9 +125,14 @@ struct markup request_row_format_link(struct html *html, const struct request_su
 {
     bool is_reopened = summary->is_reopened && request_is_open(summary->state);
     const char *reopened = is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
+    const char *back =
+        summary->back != JOB_WHY_NONE
+            ? html_say(html, MSG_PASSED_WHY_SILENT + (summary->back - JOB_WHY_SILENT))
+            : NULL;
     const char *photo = summary->has_new_photo ? html_say(html, MSG_REQUESTS_NEW_PHOTO) : NULL;
-    return html_format(html, "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s",
+    return html_format(html, "<a class=\"open\" href=\"" COUNTER_ROOT "/matter/%s\">%s</a>%s%s%s",
                        summary->ticket, summary->what,
+                       html_some(html, " <span class=\"tag yellow\">%s</span>", back),
                        html_some(html, " <span class=\"tag red\">%s</span>", reopened),
                        html_some(html, " <span class=\"tag yellow\">%s</span>", photo));
 }
@@ -140,10 +150,18 @@ struct markup request_row_format_urgency(struct html *html, const struct request
                        request_row_say_urgency(html->lang, summary->urgency));
 }
 
+/* The member of staff, and the party that does the work. */
+static const char *name_handlers(const struct html *html, const struct request_summary *summary)
+{
+    return summary->passed == PASSED_NO || summary->has_system || summary->party[0] == '\0'
+               ? summary->handler
+               : arena_printf(html->arena, "%s → %s", summary->handler, summary->party);
+}
+
 struct markup request_row_format_handler(struct html *html, const struct request_summary *summary)
 {
-    const char *state = request_row_say_state(html->lang, summary->state);
-    struct markup handler = html_some(html, "%s ", summary->handler);
+    const char *state = request_row_say_state(html->lang, summary);
+    struct markup handler = html_some(html, "%s ", name_handlers(html, summary));
     return summary->state == REQUEST_FILED
                ? html_format(html, "%s<span class=\"tag yellow\">%s</span>", handler, state)
            : summary->state != REQUEST_CONFIRMED
@@ -191,7 +209,7 @@ struct markup request_row_format_rating(struct html *html, const struct request_
 
 static struct markup format_cells(struct html *html, const struct request_summary *summary)
 {
-    const char *words = request_row_say_state(html->lang, summary->state);
+    const char *words = request_row_say_state(html->lang, summary);
     struct markup lead =
         request_is_open(summary->state)
             ? request_row_format_urgency(html, summary)
@@ -207,7 +225,7 @@ static struct markup format_cells(struct html *html, const struct request_summar
         "<span class=\"trail\">%s</span>",
         lead, request_row_format_link(html, summary),
         html_some(html, "%s · ", summary->where[0] != '\0' ? summary->where : summary->grid),
-        html_some(html, "%s ", summary->handler), state,
+        html_some(html, "%s ", name_handlers(html, summary)), state,
         html_some(html, " · %s", request_row_say_visit(html, summary)), trail);
 }
 

@@ -4,7 +4,7 @@
 #include "hub/web/requests/rows.h"
 
 /* Who takes a step when no staff member is named with it. */
-enum actor { BY_STAFF_MEMBER, BY_RESIDENT, BY_NOBODY };
+enum actor { BY_STAFF_MEMBER, BY_RESIDENT, BY_NOBODY, BY_PARTY };
 
 static const struct step_look {
     const char *kind, *icon;
@@ -34,6 +34,17 @@ static const struct step_look {
     {"reopen", "redo", BY_RESIDENT},
     {"rate", "star", BY_RESIDENT},
     {"visitor_photo", "camera", BY_RESIDENT},
+    {"job_pass", "send", BY_STAFF_MEMBER},
+    {"job_show", "eye", BY_STAFF_MEMBER},
+    {"job_remind", "bell", BY_STAFF_MEMBER},
+    {"job_recall", "undo", BY_STAFF_MEMBER},
+    {"job_accept", "user", BY_PARTY},
+    {"job_time", "clock", BY_PARTY},
+    {"job_decline", "close", BY_PARTY},
+    {"job_finish", "wrench", BY_PARTY},
+    {"job_look", "eye", BY_PARTY},
+    {"job_stop", "close", BY_PARTY},
+    {"job_not_mended", "redo", BY_RESIDENT},
     {"posting_lapse", "clock", BY_NOBODY},
 };
 
@@ -52,6 +63,9 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
     if (actor == BY_RESIDENT && step->helper[0] == '\0') {
         return text_get(lang, MSG_REQUESTS_RESIDENT);
     }
+    if (str_equal(step->kind, "job_pass") && step->staff[0] == '\0') {
+        return text_get(lang, MSG_PASSED_BY_RULE);
+    }
     const char *name = step->staff[0] != '\0' ? step->staff : step->helper;
     return name[0] != '\0' || actor == BY_NOBODY ? name : text_get(lang, MSG_REQUESTS_STAFF);
 }
@@ -60,10 +74,29 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
     bool is_given_back = str_equal(step->kind, "transfer") && step->to[0] == '\0';
-    const char *words = text_word(lang, "requests_step", is_given_back ? "give_back" : step->kind);
+    const char *words = text_word(lang, "requests_step",
+                                  is_given_back             ? "give_back"
+                                  : step->is_referral       ? "refer"
+                                  : step->confirmed_at != 0 ? "job_confirm"
+                                                            : step->kind);
     words = words != NULL ? words : text_word(lang, "counter_event", step->kind);
     words = words != NULL ? words : text_word(lang, "event", step->kind);
     return words != NULL ? words : step->kind;
+}
+
+static struct markup format_partys(struct html *html, const struct request_step *step)
+{
+    const char *until =
+        step->until != 0 ? html_say(html, MSG_PASSED_UNTIL, request_row_say_time(html, step->until))
+                         : NULL;
+    const char *clerk =
+        step->staff[0] != '\0' ? html_say(html, MSG_PASSED_ENTERED_BY, step->staff) : NULL;
+    struct markup audience =
+        request_view_format_audience(html, str_equal(step->kind, "job_finish"));
+    return html_format(html, "<b>%s</b> %s%s%s %s", step->to, say_step(html->lang, step),
+                       html_some(html, " · %s", until),
+                       html_some(html, " <small>%s</small>", clerk),
+                       step->words.text.state == TYPED_READ ? audience : MARKUP(""));
 }
 
 static struct markup format_sentence(struct html *html, const struct request_step *step,
@@ -75,10 +108,14 @@ static struct markup format_sentence(struct html *html, const struct request_ste
     if (source != NULL) {
         return html_format(html, "%s", source);
     }
+    if (actor == BY_PARTY) {
+        return format_partys(html, step);
+    }
     const char *deed = say_step(html->lang, step);
     const char *rating = text_word(html->lang, "rating", text_number(html->arena, step->rating));
     bool is_helped = actor == BY_RESIDENT && step->helper[0] != '\0';
-    bool is_told = actor == BY_STAFF_MEMBER && step->words.text.state == TYPED_READ;
+    bool is_told = actor == BY_STAFF_MEMBER && step->words.text.state == TYPED_READ &&
+                   !str_starts(step->kind, JOB_EVENT_START);
     return html_format(
         html, "%s%s%s%s%s%s%s", html_some(html, "<b>%s</b> ", name_actor(html->lang, step, actor)),
         is_helped ? html_say(html, MSG_REQUESTS_HELPED_BY, deed) : deed,
@@ -109,12 +146,13 @@ static void put_step(struct html *html, const struct request_step *step)
     const char *words = request_words_say(html->lang, step->words);
     struct markup said = step->words.text.state != TYPED_READ
                              ? html_some(html, "<p class=\"said muted\">%s</p>", words)
-                         : look.actor == BY_STAFF_MEMBER
+                         : look.actor == BY_STAFF_MEMBER && !str_starts(step->kind, JOB_EVENT_START)
                              ? html_some(html, "<p class=\"said typed\">%s</p>", words)
                              : html_some(html, "<p class=\"said theirs typed\">%s</p>", words);
     html_write(html, "<li>%s<p>%s</p><time>%s</time>%s%s</li>\n", markup_icon(html, look.icon),
-               format_sentence(html, step, look.actor), request_row_say_time(html, step->at), said,
-               format_note(html, step));
+               format_sentence(html, step, look.actor),
+               request_row_say_time(html, step->confirmed_at != 0 ? step->confirmed_at : step->at),
+               said, format_note(html, step));
 }
 
 static void put_send(struct html *html, enum op_kind kind, enum msg label, enum msg hint)
@@ -173,7 +211,9 @@ void request_put_timeline(const struct request_view *view)
     put_form(view);
     html_write(html, "<ol class=\"timeline\" id=\"timeline\" data-live>\n");
     for (size_t i = 0; i < view->steps_len; i++) {
-        put_step(html, &view->steps[i]);
+        if (!view->steps[i].is_implied) {
+            put_step(html, &view->steps[i]);
+        }
     }
     html_write(html, "</ol>");
     html_card_end(html);

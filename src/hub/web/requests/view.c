@@ -13,6 +13,9 @@ bool request_view_allows(const struct request_view *view, enum op_kind kind)
         return request_notes_may_write(view->turn->member.role, kind, &view->rights) &&
                (kind != OP_CALL_BACK || view->summary.needs_call_back);
     }
+    if (kind == OP_REDO && view->summary.passed == PASSED_FINISHED) {
+        return member_may(view->turn->member.role, right_of_move(kind), &view->rights);
+    }
     const json_t *moves = json_object_get(view->details, "moves");
     for (size_t i = 0; i < json_array_size(moves); i++) {
         if (str_equal(json_string_value(json_array_get(moves, i)), op_kind_word(kind))) {

@@ -17,6 +17,8 @@ struct request_view {
     struct json_t *person;        /* the decrypted personal part; NULL: it is not shown */
     struct request_step *steps;
     size_t steps_len;
+    const struct job *job; /* the current one, or NULL */
+    bool is_referral;      /* This is the short page that ends the request as referred. */
 };
 
 /* Whether the rules would accept this op from the member now. */

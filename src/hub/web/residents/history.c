@@ -223,8 +223,7 @@ static void put_request(struct resident_page *page, const struct history_entry *
         return;
     }
     bool is_done = request_is_completed(summary.state);
-    struct history_row row = {summary.kind,
-                              .state = request_row_say_state(html->lang, summary.state)};
+    struct history_row row = {summary.kind, .state = request_row_say_state(html->lang, &summary)};
     row.what = request_row_format_link(html, &summary);
     row.tone = request_is_open(summary.state) ? "blue" : is_done ? "green" : "";
     if (request_is_open(summary.state)) {

@@ -123,7 +123,7 @@ static void put_request(const struct results_page *page, const char *ticket, con
                "<span class=\"trail\">%s<span class=\"tag%s\">%s</span><small>%s</small></span>"
                "<span class=\"act\">%s</span></li>\n",
                html_some(html, "%s ", summary.handler), tone,
-               request_row_say_state(html->lang, summary.state),
+               request_row_say_state(html->lang, &summary),
                summary.rating != 0 ? request_row_format_rating(html, &summary)
                                    : request_row_format_due(html, &summary),
                has_slip ? markup_button(html, slip) : MARKUP(""));

@@ -43,6 +43,17 @@ static void choose(struct pressing *pressing, const struct request_list *list, s
     }
 }
 
+/* The jobs that have come back, the member's own first. */
+static void choose_jobs(struct pressing *pressing, const struct request_list *open, size_t most)
+{
+    const struct request_filter filters[] = {{.handler = pressing->reader.member->id}, {0}};
+    for (size_t i = 0; i < 2 && open->counts[REQUEST_TAB_BACK].n > 0 && pressing->n < most; i++) {
+        struct request_list back =
+            request_list_find(&pressing->reader, &filters[i], REQUEST_TAB_BACK, 0, PRESSING_MAX);
+        choose(pressing, &back, most, NULL);
+    }
+}
+
 static struct markup format_tab_link(struct html *html, const struct request_list *list,
                                      enum request_tab tab)
 {
@@ -55,9 +66,10 @@ static struct markup format_tab_link(struct html *html, const struct request_lis
 static void put_header(struct html *html, const struct request_list *open)
 {
     struct markup links = html_format(
-        html, "<p class=\"counts small\">%s%s%s</p><a href=\"" COUNTER_ROOT "/requests\">%s</a>",
+        html, "<p class=\"counts small\">%s%s%s%s</p><a href=\"" COUNTER_ROOT "/requests\">%s</a>",
         format_tab_link(html, open, REQUEST_TAB_WAITING),
         format_tab_link(html, open, REQUEST_TAB_OVERDUE),
+        format_tab_link(html, open, REQUEST_TAB_BACK),
         format_tab_link(html, open, REQUEST_TAB_MINE),
         html_say(html, MSG_WEB_PRESSING_ALL, open->counts[REQUEST_TAB_OPEN].n));
     html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_PRESSING), "pressing",
@@ -77,10 +89,12 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     /* Old requests that colleagues have taken must not push every new one off the card. */
     choose(&pressing, &waiting, PRESSING_MAX, is_urgent);
     choose(&pressing, &open, PRESSING_MAX - (waiting.n > pressing.n ? 1 : 0), is_urgent);
+    choose_jobs(&pressing, &open, PRESSING_MAX - 2);
     choose(&pressing, &open, waiting.n > 0 ? PRESSING_MAX - 2 : PRESSING_MAX,
            request_row_is_pressing);
     choose(&pressing, &waiting, PRESSING_MAX, NULL);
     choose(&pressing, &open, PRESSING_MAX, request_row_is_pressing);
+    choose_jobs(&pressing, &open, PRESSING_MAX);
     if (pressing.n < PRESSING_MAX && open.counts[REQUEST_TAB_MINE].n > 0) {
         struct request_list own =
             request_list_find(&pressing.reader, &any, REQUEST_TAB_MINE, 0, PRESSING_MAX);

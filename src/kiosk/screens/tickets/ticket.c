@@ -9,6 +9,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
+#include "kiosk/screens/tickets/ticket_party.h"
 #include "kiosk/screens/tickets/ticket_slip.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
 
@@ -110,7 +111,9 @@ static bool may_move(const struct app *app, enum op_kind kind)
         return ticket->kind == TICKET_REQUEST && kind == OP_WITHDRAW && may_take_back_ahead(app);
     }
     return ticket->kind == TICKET_REQUEST && !ticket->is_pending && state >= 0 &&
-           request_allows((enum request_state)state, ticket->rating > 0, kind, MOVER_VISITOR);
+           !(kind == OP_WITHDRAW && ticket->passed == PASSED_FINISHED) &&
+           request_allows(passed_state_for((enum request_state)state, ticket->passed, kind),
+                          ticket->rating > 0, kind, MOVER_VISITOR);
 }
 
 static bool is_awaited(const struct lookup_ticket *ticket)
@@ -211,8 +214,12 @@ static void put_move(const struct canvas *canvas, struct column *column)
                                                    dates_rest_words(canvas)});
         }
     }
-    if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
-        submission->answer.verdict.due_at != 0) {
+    if (submission->intent.kind == OP_REOPEN && (ticket_of(canvas->app)->passed != PASSED_NO ||
+                                                 ticket_was_disputed(ticket_of(canvas->app)))) {
+        column_banner(column, &(struct banner){TONE_GOOD, "check",
+                                               T(canvas, MSG_PASSED_TOLD_NOT_MENDED), NULL});
+    } else if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
+               submission->answer.verdict.due_at != 0) {
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                TF(canvas, MSG_TICKET_REOPENED,
                                                   text_moment(canvas->arena, canvas->lang,
@@ -235,7 +242,8 @@ static void put_changed(const struct canvas *canvas, struct column *column)
 
 static void put_rating(const struct canvas *canvas, struct column *column)
 {
-    if (!may_move(canvas->app, OP_RATE)) {
+    bool is_finished = ticket_of(canvas->app)->passed == PASSED_FINISHED;
+    if (!may_move(canvas->app, is_finished ? OP_CONFIRM : OP_RATE)) {
         return;
     }
     struct choice *choices = arena_array(canvas->arena, RATING_MOST, sizeof *choices);

@@ -11,6 +11,7 @@
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/screens/tickets/ticket_party.h"
 
 enum { STEPS_AHEAD_MAX = 3 };
 
@@ -57,9 +58,11 @@ static const char *state_words(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     const char *group = ticket->kind == TICKET_REQUEST ? "request_state" : "booking_state";
-    const char *state = !is_offered(ticket)  ? ticket->state
-                        : ticket->is_pending ? "provisional"
-                                             : "offered";
+    const char *state = ticket->kind == TICKET_REQUEST
+                            ? passed_told_state(ticket->state, ticket->passed, ticket->is_referred)
+                        : !is_offered(ticket) ? ticket->state
+                        : ticket->is_pending  ? "provisional"
+                                              : "offered";
     const char *words = lookup_has_event(ticket, OP_COLLECT)
                             ? T(canvas, MSG_NAMED_OUT)
                             : text_word(canvas->lang, group, state);
@@ -102,7 +105,8 @@ static enum request_mark mark_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
     int state = request_state_parse(ticket->state);
-    if (ticket->kind != TICKET_REQUEST || state < 0 || ticket->is_unreached) {
+    if (ticket->kind != TICKET_REQUEST || state < 0 || ticket->is_unreached ||
+        ticket->passed == PASSED_FINISHED) {
         return MARK_NONE;
     }
     return request_mark((enum request_state)state, limit_of(ticket).began_at,
@@ -121,7 +125,7 @@ static struct tag tag_without_mark(const struct canvas *canvas)
     if (is_one_of(ticket, good) && !is_offered(ticket)) {
         return (struct tag){.label = words, .icon = "check", .tone = TONE_GOOD};
     }
-    if (is_one_of(ticket, open) || is_offered(ticket)) {
+    if (is_one_of(ticket, open) || is_offered(ticket) || ticket->passed == PASSED_FINISHED) {
         return (struct tag){.label = words, .icon = "clock", .tone = TONE_YELLOW};
     }
     bool is_over = str_equal(ticket->state, "over");
@@ -362,8 +366,11 @@ static void put_agreed(const struct canvas *canvas, struct column *column)
 void ticket_put_promise(const struct canvas *canvas, struct column *column)
 {
     if (ticket_of(canvas)->kind == TICKET_REQUEST) {
-        put_agreed(canvas, column);
-        put_request_due(canvas, column);
+        ticket_put_party(canvas, column);
+        if (ticket_of(canvas)->passed != PASSED_FINISHED) {
+            put_agreed(canvas, column);
+            put_request_due(canvas, column);
+        }
     } else {
         put_booking_start(canvas, column);
     }
@@ -488,7 +495,7 @@ static struct moment moment_next(const char *title)
 static size_t request_ahead(const struct canvas *canvas, struct moment *out)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    if (str_equal(ticket->state, "done")) {
+    if (str_equal(ticket->state, "done") || ticket->passed == PASSED_FINISHED) {
         return 0;
     }
     size_t n = 0;
@@ -573,7 +580,10 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
     const struct urgency *urgency = urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
-    if (urgency ? !promise_holds(canvas->app, urgency) : canvas->app->link.state == LINK_OFFLINE) {
+    if (ticket_of(canvas)->passed == PASSED_FINISHED) {
+        anew.title = T(canvas, MSG_PASSED_DUE_STAYS);
+    } else if (urgency ? !promise_holds(canvas->app, urgency)
+                       : canvas->app->link.state == LINK_OFFLINE) {
         anew.title = promise_text_warning(canvas);
     } else if (due) {
         anew.title = TF(canvas, MSG_REOPEN_DUE, due);

@@ -8,6 +8,7 @@
 #include "core/staff/member.h"
 #include "core/staff/twin.h"
 #include "core/store/retired.h"
+#include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"
 
@@ -211,10 +212,11 @@ static struct entries find_open(const struct search *search)
     struct query *query = db_query(
         search->db,
         "SELECT r.op, r.kind, r.urgency, k.station, " REQUEST_NEXT_DUE ", " REQUEST_IS_UNTAKEN
-        ", r.owner = ?7, r.filed_at"
+        ", r.owner = ?7, r.filed_at, r.op IN (SELECT r.op FROM job j JOIN request r"
+        " ON r.ticket = j.ticket WHERE j.is_current = 1 AND " JOB_BACK_AT " <= ?8)"
         " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
         " WHERE" OF_STATION " AND " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN FILTERED,
-        FILTER_TYPES "s", FILTER_VALUES(search), reader->member->id);
+        FILTER_TYPES "si", FILTER_VALUES(search), reader->member->id, reader->now);
     while (query_next(query)) {
         const struct urgency_memo *memo = recall_urgency(
             search, memos, query_text(query, 1), query_text(query, 2), query_text(query, 3));
@@ -225,6 +227,7 @@ static struct entries find_open(const struct search *search)
         }
         unsigned tabs = TAB(OPEN) | TAB(ALL) | (query_int(query, 5) != 0 ? TAB(WAITING) : 0) |
                         (query_int(query, 6) != 0 ? TAB(MINE) : 0) |
+                        (query_int(query, 8) != 0 ? TAB(BACK) : 0) |
                         (request_is_late(due_at, reader->now) ? TAB(OVERDUE) : 0);
         bool is_urgent =
             memo->is_lost

@@ -12,6 +12,7 @@
     X(OPEN, "open")                                                                                \
     X(WAITING, "waiting") /* nobody has taken them */                                              \
     X(OVERDUE, "overdue")                                                                          \
+    X(BACK, "back") /* Their job needs the responsible member. */                                  \
     X(MINE, "mine")                                                                                \
     X(UNCONFIRMED, "unconfirmed") /* done, and the resident has not confirmed it */                \
     X(CALL, "call")               /* this member may ring: bad ratings first, then follow-ups */   \

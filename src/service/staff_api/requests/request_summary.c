@@ -258,7 +258,9 @@ enum {
     AT_AGREED,
     AT_AGREED_UNTIL,
     AT_EVENTS,
-    AT_HAS_NEW_PHOTO
+    AT_HAS_NEW_PHOTO,
+    AT_IS_REFERRED,
+    AT_HAS_JOB
 };
 
 static void describe(const struct request_reader *reader, const struct request_kind *kind,
@@ -295,6 +297,8 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .station = arena_strdup(reader->arena, query_text(row, AT_STATION)),
         .op = query_int(row, AT_OP),
         .where = "",
+        .party = "",
+        .is_referred = query_int(row, AT_IS_REFERRED) != 0,
         .grid = "",
         .handler = arena_strdup(reader->arena, query_text(row, AT_HANDLER)),
         .state = (enum request_state)request_state_parse(query_text(row, AT_STATE)),
@@ -309,6 +313,25 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .needs_call_back = rating > 0 && rating <= BAD_RATING_MAX && !was_called_back &&
                            query_int(row, AT_HAS_PERSON) != 0,
         .was_called_back = was_called_back};
+}
+
+/* A partner's name could tell what a discreet request is about. */
+static void read_party(const struct request_reader *reader, struct query *row,
+                       struct request_summary *out)
+{
+    struct job job;
+    size_t system_len = passed_measure_system(query_text(row, AT_OWNER));
+    if (query_int(row, AT_HAS_JOB) != 0 &&
+        job_find_current(reader->store, out->ticket, reader->arena, &job)) {
+        struct job_return back = job_find_return(&job);
+        out->passed = passed_of(job_state_word(job.state));
+        out->party = out->is_discreet ? "" : text_in(job.name, reader->lang);
+        out->back = back.at <= reader->now ? back.why : JOB_WHY_NONE;
+    } else if (system_len > 0 && request_is_open(out->state)) {
+        out->has_system = true;
+        out->passed = request_is_in_hand(out->state) ? PASSED_ACCEPTED : PASSED_ON;
+        out->party = arena_strndup(reader->arena, query_text(row, AT_OWNER), system_len);
+    }
 }
 
 bool request_summary_read(const struct request_reader *reader, const char *ticket,
@@ -329,7 +352,8 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         " (SELECT count(*) FROM ticket_event v WHERE v.ticket = r.ticket),"
         " EXISTS (SELECT 1 FROM request_photo p JOIN envelope kept ON kept.op = p.op"
         "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
-        "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket))"
+        "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
+        " r.is_referred, EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",
@@ -354,6 +378,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     out->may_take =
         out->state == REQUEST_FILED && member_may(reader->member->role, RIGHT_TAKE, &rights);
     out->is_discreet = request_kind_is_discreet(catalogue, kind);
+    read_party(reader, row, out);
     out->kind = out->what = kind != NULL ? text_in(kind->shown, reader->lang)
                                          : text_get(reader->lang, MSG_TICKET_UNLISTED);
     if (kind != NULL && !out->is_discreet) {

@@ -12,6 +12,7 @@
 #include "core/domain/request.h"
 #include "core/staff/access.h"
 #include "core/store/store.h"
+#include "features/jobs/job.h"
 
 /* The staff member who reads requests, and what the reading needs. */
 struct request_reader {
@@ -37,6 +38,10 @@ struct request_summary {
     const char *kind, *where, *grid;
     const char *handler; /* a colleague's name, or an office outside */
     enum request_state state;
+    enum passed passed;
+    const char *party; /* the partner of its current job, or the system that has it */
+    enum job_why back; /* why its job needs the responsible member now */
+    bool has_system, is_referred;
     enum request_urgency urgency;
     instant filed_at, closed_at;
     instant began_at, due_at; /* of its present time limit; due_at 0: none was promised yet */

@@ -6,8 +6,10 @@
 
 #include "base/str.h"
 #include "core/fleet/name.h"
+#include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/typed.h"
 #include "features/requests/notes.h"
 #include "lib/db/db.h"
 
@@ -28,7 +30,7 @@ struct reading {
     const struct request_reader *reader;
     const char *ticket;
     const struct right_matter *rights;
-    bool may_open, is_confidential;
+    bool may_open, is_confidential, has_jobs;
 };
 
 /* The id is kept for an office outside, and for a helper whom the content has lost. */
@@ -103,6 +105,41 @@ static struct request_words read_words(const struct reading *reading, struct que
     return words;
 }
 
+/* What the op has to do with a job, if anything. */
+static void read_job(const struct reading *reading, int64_t op, struct request_step *step)
+{
+    enum { NAME, NAME_EN, DESK, AT, UNTIL, IS_CONFIRMED };
+    const struct request_reader *reader = reading->reader;
+    struct query *row = db_query(store_db(reader->store),
+                                 "SELECT j.name, j.name_en, j.desk, s.at, s.until_at,"
+                                 " j.state = 'confirmed' FROM job_step s JOIN job j ON j.op = s.job"
+                                 " WHERE s.op = ?1",
+                                 "i", op);
+    if (!query_next(row)) {
+        return;
+    }
+    const char *name = query_text(row, reader->lang == LANG_EN ? NAME_EN : NAME);
+    if (str_equal(step->kind, op_kind_word(OP_DONE))) {
+        step->confirmed_at = query_int(row, IS_CONFIRMED) != 0 ? query_int(row, AT) : 0;
+    } else {
+        const char *desk =
+            reading->may_open
+                ? typed_read(reader->store, reader->keys, query_text(row, DESK), reader->arena).text
+                : "";
+        if (desk[0] != '\0' && reader->shown != NULL &&
+            strstr(reader->shown->ids, reading->ticket) == NULL) {
+            access_add_shown(reader->shown, reading->ticket);
+        }
+        bool is_told = name[0] != '\0' && (reading->may_open || !reading->is_confidential);
+        step->to = is_told           ? arena_strdup(reader->arena, name)
+                   : desk[0] != '\0' ? desk
+                                     : text_get(reader->lang, MSG_PASSED_SOMEBODY);
+        step->is_to_typed = desk[0] != '\0';
+        step->until = query_int(row, UNTIL);
+    }
+    query_end(row);
+}
+
 static struct request_step read_step(const struct reading *reading, struct query *row)
 {
     const struct request_reader *reader = reading->reader;
@@ -120,6 +157,12 @@ static struct request_step read_step(const struct reading *reading, struct query
     if (str_equal(step.kind, op_kind_word(OP_FILE)) && step.via[0] == '\0') {
         const char *id = arena_strdup(reader->arena, query_text(row, AT_KIOSK));
         step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);
+    }
+    step.is_referral = row_int(body, "referred") == 1;
+    if (reading->has_jobs &&
+        (str_equal(step.kind, op_kind_word(OP_DONE)) ||
+         (str_starts(step.kind, JOB_EVENT_START) && !str_equal(step.kind, JOB_EVENT_NOT_MENDED)))) {
+        read_job(reading, query_int(row, AT_OP), &step);
     }
     /* These two events keep a colleague's name where the others keep words. */
     bool is_name = str_equal(step.kind, op_kind_word(OP_HAND_OVER)) ||
@@ -141,6 +184,34 @@ static bool are_photos_of_one_form(const struct request_step *step, const struct
            str_equal(step->kind, next->kind) && next->at - step->at <= 1;
 }
 
+/* The events, the notes that came without an event, the resident's photos, the steps of jobs, and
+ * the filing. An op's turn is 1024 times its row, unless it had to wait for its ticket. */
+static struct query *find_steps(struct db *db, const char *ticket)
+{
+    return db_query(
+        db,
+        "SELECT v.at, v.kind, v.note, o.n, o.kind, o.body, n.op IS NOT NULL AND e.op IS NOT NULL,"
+        " e.box IS NOT NULL, '', v.turn AS place FROM ticket_event v"
+        " LEFT JOIN op o ON o.n = v.turn / 1024 AND o.turn = v.turn"
+        " LEFT JOIN request_note n ON n.ticket = v.ticket AND n.op = o.n AND o.kind <> 'job_pass'"
+        " LEFT JOIN envelope e ON e.op = n.op WHERE v.ticket = ?1"
+        " AND (substr(v.kind, 1, 4) <> 'job_' OR v.kind = 'job_not_mended')"
+        " UNION ALL SELECT s.at, s.kind, s.note, o.n, o.kind, o.body, n.op IS NOT NULL,"
+        " e.box IS NOT NULL, '', o.turn + CAST(s.kind = 'job_pass' AS INTEGER)"
+        " FROM job j JOIN job_step s ON s.job = j.op JOIN op o ON o.n = s.op"
+        " LEFT JOIN request_note n ON n.ticket = j.ticket AND n.op = o.n"
+        " LEFT JOIN envelope e ON e.op = n.op WHERE j.ticket = ?1 AND substr(s.kind, 1, 4) = 'job_'"
+        " UNION ALL SELECT n.at, '', '', o.n, o.kind, o.body, e.op IS NOT NULL, e.box IS NOT NULL,"
+        " '', n.turn FROM request_note n JOIN op o ON o.n = n.op LEFT JOIN envelope e ON e.op = n.op"
+        " WHERE n.ticket = ?1 AND o.kind <> 'job_pass' AND NOT EXISTS"
+        "  (SELECT 1 FROM ticket_event v WHERE v.ticket = n.ticket AND v.turn = n.turn)"
+        " UNION ALL SELECT p.at, '', '', o.n, o.kind, o.body, FALSE, FALSE, '', o.turn"
+        " FROM request_photo p JOIN op o ON o.n = p.op WHERE p.ticket = ?1 AND p.step = 0"
+        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
+        " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
+        "s", ticket);
+}
+
 size_t request_timeline_read(const struct request_reader *reader, const char *ticket,
                              struct request_step **out)
 {
@@ -150,36 +221,29 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
         !member_may(reader->member->role, RIGHT_LIST, &rights)) {
         return 0;
     }
-    struct reading reading = {reader, ticket, &rights,
+    size_t job_steps = (size_t)db_int(
+        db, 0, "SELECT count(*) FROM job j JOIN job_step s ON s.job = j.op WHERE j.ticket = ?1",
+        "s", ticket);
+    struct reading reading = {reader,
+                              ticket,
+                              &rights,
                               member_may(reader->member->role, RIGHT_OPEN_REQUEST, &rights),
-                              rights.is_confidential};
+                              rights.is_confidential,
+                              job_steps > 0};
     size_t n = 0,
-           room = (size_t)db_int(db, 0,
+           room = job_steps +
+                  (size_t)db_int(db, 0,
                                  "SELECT 1 + (SELECT count(*) FROM ticket_event WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM request_note WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM request_photo WHERE ticket = ?1)",
                                  "s", ticket);
     *out = arena_array(reader->arena, room, sizeof **out);
-    /* The events, the notes that came without an event, the resident's photos, and the filing. An
-     * op's turn is 1024 times its row, unless it had to wait for its ticket. */
-    struct query *row = db_query(
-        db,
-        "SELECT v.at, v.kind, v.note, o.n, o.kind, o.body, n.op IS NOT NULL AND e.op IS NOT NULL,"
-        " e.box IS NOT NULL, '', v.turn AS place FROM ticket_event v"
-        " LEFT JOIN op o ON o.n = v.turn / 1024 AND o.turn = v.turn"
-        " LEFT JOIN request_note n ON n.ticket = v.ticket AND n.op = o.n"
-        " LEFT JOIN envelope e ON e.op = n.op WHERE v.ticket = ?1"
-        " UNION ALL SELECT n.at, '', '', o.n, o.kind, o.body, e.op IS NOT NULL, e.box IS NOT NULL,"
-        " '', n.turn FROM request_note n JOIN op o ON o.n = n.op LEFT JOIN envelope e ON e.op = n.op"
-        " WHERE n.ticket = ?1 AND NOT EXISTS"
-        "  (SELECT 1 FROM ticket_event v WHERE v.ticket = n.ticket AND v.turn = n.turn)"
-        " UNION ALL SELECT p.at, '', '', o.n, o.kind, o.body, FALSE, FALSE, '', o.turn"
-        " FROM request_photo p JOIN op o ON o.n = p.op WHERE p.ticket = ?1 AND p.step = 0"
-        " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
-        " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
-        "s", ticket);
+    struct query *row = find_steps(db, ticket);
     while (n < room && query_next(row)) {
         struct request_step step = read_step(&reading, row);
+        /* A resident's confirmation of a job brings a `done` that no op has made. */
+        step.is_implied = job_steps > 0 && query_is_null(row, AT_OP) &&
+                          str_equal(step.kind, op_kind_word(OP_DONE));
         if (n == 0 || !are_photos_of_one_form(&step, &(*out)[n - 1])) {
             (*out)[n++] = step;
         }

@@ -9,17 +9,23 @@
 struct request_step {
     instant at;
     /* The kind of the ticket's event, or "file", "jot", "redo", "release", "request_note",
-     * "call_back", "call_back_unreachable", "visitor_photo" or "posting_lapse". */
+     * "call_back", "call_back_unreachable", "visitor_photo" or "posting_lapse". A step of a job has
+     * the kind of its op. */
     const char *kind;
     const char *staff;          /* the name of the staff member who did it */
     const char *helper;         /* the name of the staff member who did it for the resident */
-    const char *to;             /* to whom the request was passed */
+    const char *to;             /* to whom the request was passed, or the job's party */
     const char *kiosk;          /* the name of the kiosk at which the resident filed it */
     const char *via;            /* as in service/intent/outside.h, if it came from outside */
     struct request_words words; /* what the resident can read or has said */
     const char *note;           /* the internal note */
     enum step_note { NOTE_NONE, NOTE_SHOWN, NOTE_HIDDEN, NOTE_ERASED } note_state;
-    int rating; /* 0: none was given with this step */
+    instant until;        /* by when the party will have come, or 0 */
+    instant confirmed_at; /* of a `done` that confirms a job; `at` is when that was finished */
+    bool is_referral;
+    bool is_to_typed; /* `to` is an office that staff have typed, so it is personal. */
+    bool is_implied;  /* It only repeats that the job was finished. */
+    int rating;       /* 0: none was given with this step */
 };
 
 /* The latest step comes first. The words of a confidential request, typed words and internal notes

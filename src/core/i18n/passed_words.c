@@ -1,0 +1,20 @@
+#include "core/i18n/passed_words.h"
+
+struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
+                               const char *party, instant comes_at, instant now)
+{
+    enum msg title = passed == PASSED_FINISHED   ? MSG_PASSED_TOLD_FINISHED
+                     : passed == PASSED_ACCEPTED ? MSG_PASSED_TOLD_ACCEPTED
+                                                 : MSG_PASSED_TOLD_PASSED;
+    struct passed_words words = {
+        text_fmt(arena, lang, title,
+                 party[0] != '\0' ? party : text_get(lang, MSG_PASSED_SOMEBODY)),
+        text_get(lang, passed == PASSED_FINISHED ? MSG_PASSED_TOLD_TO_CONFIRM
+                                                 : MSG_PASSED_TOLD_FOLLOWED)};
+    if (passed == PASSED_ACCEPTED && comes_at != 0) {
+        words.line =
+            text_fmt(arena, lang, comes_at < now ? MSG_PASSED_TOLD_MISSED : MSG_PASSED_TOLD_COMES,
+                     text_moment(arena, lang, comes_at, now));
+    }
+    return words;
+}

@@ -1,0 +1,235 @@
+/* Reading jobs, and writing the bodies of their ops. */
+#include "features/jobs/job.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+#include "features/consent/agreement.h"
+#include "features/matching/content.h"
+#include "features/requests/passed.h"
+
+/* ---- reading ---- */
+
+#define JOB_COLUMNS                                                                                \
+    "SELECT j.op, lower(hex(o.id)), j.ticket, coalesce(k.station, ''), r.kind, r.grid, r.owner,"   \
+    " r.due_at, j.party, j.name, j.name_en, j.desk, j.state, j.is_current, j.passed_by,"           \
+    " j.passed_at, j.answer_by, j.accepted_at, j.comes_at, j.finished_at, j.ended_at,"             \
+    " j.reminded_at, j.reminders, j.disputes, j.words, j.photos, j.note, j.finish_op"              \
+    " FROM job j JOIN op o ON o.n = j.op JOIN request r ON r.ticket = j.ticket"                    \
+    " LEFT JOIN kiosk k ON k.id = r.kiosk"
+
+struct columns {
+    struct query *row;
+    struct arena *arena;
+    int next;
+};
+
+static const char *next_text(struct columns *columns)
+{
+    return arena_strdup(columns->arena, query_text(columns->row, columns->next++));
+}
+
+static int64_t next_int(struct columns *columns)
+{
+    return query_int(columns->row, columns->next++);
+}
+
+static bool take_job(struct query *row, struct arena *arena, struct job *out)
+{
+    struct columns columns = {row, arena, 0};
+    if (!query_next(row)) {
+        return false;
+    }
+    out->op = next_int(&columns);
+    (void)str_copy(out->id, sizeof out->id, next_text(&columns));
+    out->ticket = next_text(&columns);
+    out->station = next_text(&columns);
+    out->kind = next_text(&columns);
+    out->grid = next_text(&columns);
+    out->owner = next_text(&columns);
+    out->due_at = next_int(&columns);
+    out->party = next_text(&columns);
+    out->name.zh = next_text(&columns);
+    out->name.en = next_text(&columns);
+    out->desk = next_text(&columns);
+    out->state = job_state_of(next_text(&columns));
+    out->is_current = next_int(&columns) != 0;
+    out->passed_by = next_text(&columns);
+    out->passed_at = next_int(&columns);
+    out->answer_by = next_int(&columns);
+    out->accepted_at = next_int(&columns);
+    out->comes_at = next_int(&columns);
+    out->finished_at = next_int(&columns);
+    out->ended_at = next_int(&columns);
+    out->reminded_at = next_int(&columns);
+    out->reminders = (int32_t)next_int(&columns);
+    out->disputes = (int32_t)next_int(&columns);
+    out->words = next_text(&columns);
+    out->photos = next_text(&columns);
+    out->note = next_text(&columns);
+    out->finish_op = next_int(&columns);
+    query_end(row);
+    return true;
+}
+
+bool job_find(struct store *store, const char *id, struct arena *arena, struct job *out)
+{
+    struct op_id op;
+    return hex_decode(id, op.bytes, sizeof op.bytes) &&
+           take_job(
+               db_query(store->db, JOB_COLUMNS " WHERE o.id = ?1", "b", op.bytes, sizeof op.bytes),
+               arena, out);
+}
+
+bool job_find_current(struct store *store, const char *ticket, struct arena *arena, struct job *out)
+{
+    return take_job(
+        db_query(store->db, JOB_COLUMNS " WHERE j.ticket = ?1 AND j.is_current = 1", "s", ticket),
+        arena, out);
+}
+
+bool job_has_partner(struct store *store, const char *party, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct partner *partner =
+        catalogue != NULL ? catalogue_find_partner(catalogue, party) : NULL;
+    return partner != NULL && catalogue_is_for(partner->station, station);
+}
+
+bool job_is_live(struct store *store, const struct job *job)
+{
+    return job->is_current && job_state_is_with_party(job->state) &&
+           !retired_is_discreet(store, true, job->kind) &&
+           (job->party[0] == '\0' || job_has_partner(store, job->party, job->station));
+}
+
+bool job_may_see_contact(struct store *store, const struct job *job)
+{
+    char reader[sizeof JOB_READER + CONTENT_ID_SIZE];
+    if (job->state != JOB_ACCEPTED || job->party[0] == '\0' || !job_is_live(store, job)) {
+        return false;
+    }
+    (void)snprintf(reader, sizeof reader, JOB_READER "%s", job->party);
+    struct agreement agreement = agreement_find(store, job->ticket, reader);
+    return agreement.answer == CONSENT_AGREED && !agreement.has_no_data;
+}
+
+bool job_has_released_photo(const struct job *job, const char *photo)
+{
+    return strlen(photo) == JOB_ID_SIZE - 1 && strchr(photo, ' ') == NULL &&
+           strstr(job->photos, photo) != NULL;
+}
+
+struct job_return job_find_return(const struct job *job)
+{
+    bool has_own_time = job->comes_at != 0 && job->comes_at <= job->due_at;
+    switch (job->is_current ? job->state : JOB_ENDED) {
+    case JOB_PASSED:
+        return (struct job_return){job->disputes > 0 ? JOB_WHY_NOT_MENDED : JOB_WHY_SILENT,
+                                   job->answer_by};
+    case JOB_ACCEPTED:
+        return (struct job_return){JOB_WHY_OVERDUE,
+                                   (has_own_time ? job->comes_at : job->due_at) + 1};
+    case JOB_FINISHED:
+        return (struct job_return){JOB_WHY_TO_CONFIRM, job->finished_at};
+    case JOB_DECLINED:
+        return (struct job_return){JOB_WHY_DECLINED, job->ended_at};
+    case JOB_STOPPED:
+        return (struct job_return){JOB_WHY_STOPPED, job->ended_at};
+    default:
+        return (struct job_return){JOB_WHY_NONE, 0};
+    }
+}
+
+bool job_may_pass(struct store *store, const char *ticket)
+{
+    struct query *row =
+        db_query(store->db, "SELECT state, kind FROM request WHERE ticket = ?1", "s", ticket);
+    bool may =
+        query_next(row) &&
+        request_allows(request_state_of(query_text(row, 0)), false, OP_TRANSFER, MOVER_STAFF) &&
+        !retired_is_discreet(store, true, query_text(row, 1));
+    query_end(row);
+    return may;
+}
+
+/* Whoever answers the telephone may note what the party says. */
+enum right job_right(enum op_kind kind)
+{
+    return kind == OP_JOB_PASS || kind == OP_JOB_RECALL ? RIGHT_PASS
+           : kind == OP_JOB_SHOW                        ? RIGHT_OPEN_REQUEST
+                                                        : RIGHT_JOT;
+}
+
+#define STEPS_OF_TICKET " FROM job j JOIN job_step s ON s.job = j.op WHERE j.ticket = ?1"
+
+size_t job_list_steps(struct store *store, const char *ticket, struct arena *arena,
+                      struct job_step **out)
+{
+    size_t n = 0;
+    int64_t room = db_int(store->db, 0, "SELECT count(*)" STEPS_OF_TICKET, "s", ticket);
+    *out = arena_array(arena, (size_t)room + 1, sizeof **out);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT s.op, s.job, s.kind, s.at, s.until_at, s.member, s.note" STEPS_OF_TICKET
+                 " ORDER BY s.op LIMIT ?2",
+                 "si", ticket, room);
+    while (query_next(row)) {
+        struct columns columns = {row, arena, 0};
+        struct job_step *step = &(*out)[n++];
+        step->op = next_int(&columns);
+        step->job = next_int(&columns);
+        step->kind = (enum op_kind)op_kind_parse(next_text(&columns));
+        step->at = next_int(&columns);
+        step->until = next_int(&columns);
+        step->member = next_text(&columns);
+        step->note = next_text(&columns);
+    }
+    return n;
+}
+
+/* ---- writing ---- */
+
+static void put_some(struct buf *out, const char *name, const char *value)
+{
+    if (value != NULL && value[0] != '\0') {
+        put_text(out, name, value);
+    }
+}
+
+void job_put_body(struct store *store, const struct job_body *body, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct partner *partner = body->party != NULL && catalogue != NULL
+                                        ? catalogue_find_partner(catalogue, body->party)
+                                        : NULL;
+    buf_puts(out, "{\"ticket\":");
+    buf_put_json(out, body->ticket);
+    put_some(out, "op", body->job);
+    put_some(out, "by", body->by);
+    put_some(out, "party", body->party);
+    if (partner != NULL) {
+        put_text(out, "name", partner->name.zh);
+        put_text(out, "name_en", text_in(partner->name, LANG_EN));
+    }
+    put_some(out, "desk", body->desk);
+    put_some(out, "to", body->to);
+    put_some(out, "words", body->words);
+    put_some(out, "photos", body->photos);
+    put_some(out, "note", body->note);
+    if (body->answer_s != 0) {
+        put_int(out, "answer_s", body->answer_s);
+    }
+    if (body->until != 0) {
+        put_int(out, "until", body->until);
+    }
+    buf_putc(out, '}');
+}
+
+void job_end_with_request(struct application *a, const char *ticket)
+{
+    request_passed_end(a, ticket, job_state_word(JOB_ENDED));
+}

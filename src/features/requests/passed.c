@@ -1,0 +1,163 @@
+#include "features/requests/passed.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/early_move.h"
+#include "core/store/internal.h"
+
+#define WITH_PARTY "state IN('passed', 'accepted', 'finished')"
+
+static int64_t find_current(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0, "SELECT op FROM job WHERE ticket = ?1 AND is_current = 1 LIMIT 1",
+                  "s", ticket);
+}
+
+void request_passed_update(struct store *store, const char *ticket)
+{
+    db_run(store->db,
+           "UPDATE request SET passed = '', party_name = '', party_name_en = '',"
+           " party_comes_at = 0 WHERE ticket = ?1",
+           "s", ticket);
+    db_run(store->db,
+           "UPDATE request SET (passed, party_name, party_name_en, party_comes_at) ="
+           " (SELECT j.state, j.name, j.name_en, j.comes_at FROM job j"
+           "  WHERE j.ticket = ?1 AND j.is_current = 1 LIMIT 1)"
+           " WHERE ticket = ?1 AND EXISTS"
+           " (SELECT 1 FROM job j WHERE j.ticket = ?1 AND j.is_current = 1 AND j." WITH_PARTY ")",
+           "s", ticket);
+}
+
+void request_passed_add_step(struct application *a, int64_t job, instant until, const char *note)
+{
+    db_run(a->store->db,
+           "INSERT INTO job_step(op, job, kind, at, until_at, member, note)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT DO NOTHING",
+           "iisiiss", a->n, job, op_kind_word(a->kind), a->judged_at, until, a->body.by, note);
+}
+
+void request_passed_end(struct application *a, const char *ticket, const char *state)
+{
+    int64_t job = find_current(a->store, ticket);
+    if (job == 0) {
+        return;
+    }
+    db_run(a->store->db, "UPDATE job SET state = ?2, ended_at = ?3 WHERE op = ?1 AND " WITH_PARTY,
+           "isi", job, state, a->judged_at);
+    db_run(a->store->db, "UPDATE job SET is_current = 0 WHERE op = ?1", "i", job);
+    request_passed_add_step(a, job, 0, "");
+    request_passed_update(a->store, ticket);
+}
+
+instant request_passed_find_finish(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT finished_at FROM job WHERE ticket = ?1 AND is_current = 1"
+                  " AND state = 'finished' LIMIT 1",
+                  "s", ticket);
+}
+
+/* The event follows that of the finishing. No op waits behind that one, so its turns are free. */
+void request_passed_add_done(struct application *a)
+{
+    struct application then = *a;
+    then.judged_at = request_passed_find_finish(a->store, a->body.ticket);
+    then.turn = TURN_STEP / 2 + db_int(a->store->db, 0,
+                                       "SELECT max(turn) FROM ticket_event WHERE ticket = ?1"
+                                       " AND kind = ?2",
+                                       "ss", a->body.ticket, JOB_EVENT_FINISHED);
+    ticket_event_add(&then, a->body.ticket, op_kind_word(OP_DONE), "");
+}
+
+/* The party's photos no longer show the result, so the resident's page drops them. */
+void request_passed_dispute(struct application *a)
+{
+    int64_t job = find_current(a->store, a->body.ticket);
+    db_run(a->store->db,
+           "UPDATE request_photo SET is_shown = 0 WHERE ticket = ?1"
+           " AND step = (SELECT finish_op FROM job WHERE op = ?2)",
+           "si", a->body.ticket, job);
+    db_run(a->store->db,
+           "UPDATE job SET state = 'passed', disputes = disputes + 1, answer_by = ?2,"
+           " comes_at = 0, finished_at = 0, note = '' WHERE op = ?1",
+           "ii", job, a->judged_at);
+    request_passed_add_step(a, job, 0, "");
+    request_passed_update(a->store, a->body.ticket);
+    ticket_event_add(a, a->body.ticket, JOB_EVENT_NOT_MENDED, a->body.note);
+}
+
+#define IS_RESULT "ticket = ?1 AND state = 'confirmed' AND reopened_at = 0"
+
+void request_passed_follow(struct application *a, enum request_state to)
+{
+    const char *ticket = a->body.ticket;
+    const char *owner = a->kind == OP_TAKE ? a->body.by : a->kind == OP_TRANSFER ? a->body.to : "";
+    if (!request_is_open(to)) {
+        bool is_confirmed =
+            request_is_completed(to) && request_passed_find_finish(a->store, ticket) != 0;
+        request_passed_end(a, ticket, is_confirmed ? "confirmed" : "ended");
+    } else if (passed_measure_system(owner) > 0) {
+        request_passed_end(a, ticket, "recalled");
+    }
+    if (a->body.rating > 0) {
+        db_run(a->store->db, "UPDATE job SET rating = ?2 WHERE " IS_RESULT, "si", ticket,
+               (int64_t)a->body.rating);
+    }
+    if (a->kind == OP_REOPEN || a->kind == OP_REDO) {
+        db_run(a->store->db, "UPDATE job SET reopened_at = ?2 WHERE " IS_RESULT, "si", ticket,
+               a->judged_at);
+        db_run(a->store->db, "UPDATE request SET is_referred = 0 WHERE ticket = ?1", "s", ticket);
+    } else if (a->kind == OP_REFUSE && row_int(a->body.json, "referred") == 1) {
+        db_run(a->store->db, "UPDATE request SET is_referred = 1 WHERE ticket = ?1", "s", ticket);
+    }
+}
+
+/* ---- the ticket's row ---- */
+
+static void put_party(const char *passed, const char *name, const char *name_en, instant comes_at,
+                      struct buf *out)
+{
+    put_text(out, "passed", passed);
+    put_text(out, "party", name);
+    put_text(out, "party_en", name_en);
+    put_int(out, "party_comes_at", comes_at);
+}
+
+void request_passed_put(struct store *store, const char *ticket, bool is_discreet, struct buf *out)
+{
+    enum { PASSED, NAME, NAME_EN, COMES_AT, IS_REFERRED, OWNER, STATE };
+    struct query *row = db_query(store->db,
+                                 "SELECT passed, party_name, party_name_en, party_comes_at,"
+                                 " is_referred, owner, state FROM request WHERE ticket = ?1",
+                                 "s", ticket);
+    if (!query_next(row)) {
+        return;
+    }
+    enum request_state state = request_state_of(query_text(row, STATE));
+    size_t system_len = passed_measure_system(query_text(row, OWNER));
+    bool is_told = !is_discreet && request_is_open(state);
+    if (query_int(row, IS_REFERRED) != 0) {
+        put_int(out, "is_referred", 1);
+    }
+    if (is_told && system_len > 0) {
+        char name[CONTENT_ID_SIZE];
+        (void)snprintf(name, sizeof name, "%.*s", (int)system_len, query_text(row, OWNER));
+        put_party(passed_word(request_is_in_hand(state) ? PASSED_ACCEPTED : PASSED_ON), name, name,
+                  0, out);
+    } else if (is_told && query_text(row, PASSED)[0] != '\0') {
+        put_party(query_text(row, PASSED), query_text(row, NAME), query_text(row, NAME_EN),
+                  query_int(row, COMES_AT), out);
+    }
+    query_end(row);
+}
+
+void request_passed_merge(struct store *store, const char *ticket, const struct json_t *body)
+{
+    db_run(store->db,
+           "UPDATE request SET passed = ?2, party_name = ?3, party_name_en = ?4,"
+           " party_comes_at = ?5, is_referred = ?6 WHERE ticket = ?1",
+           "ssssii", ticket, row_text(body, "passed"), row_text(body, "party"),
+           row_text(body, "party_en"), row_int(body, "party_comes_at"),
+           row_int(body, "is_referred"));
+}

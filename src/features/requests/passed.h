@@ -1,0 +1,40 @@
+/* How a request's own moves settle its job (features/jobs/job.h), and what its ticket says of it.
+ */
+#ifndef FEATURES_REQUESTS_PASSED_H
+#define FEATURES_REQUESTS_PASSED_H
+
+#include "base/buf.h"
+#include "core/domain/passed.h"
+#include "core/store/store.h"
+
+struct application;
+struct json_t;
+
+/* ---- hub, in an effect ---- */
+
+/* Copies the request's current job into the columns that its resident reads. */
+void request_passed_update(struct store *store, const char *ticket);
+/* Enters the op as a step of the job in this row. */
+void request_passed_add_step(struct application *a, int64_t job, instant until, const char *note);
+/* The request's current job is over, if it has one. `state` is the job's new state, unless the
+ * party had given it up already. Call this with "ended" when a request is closed in some other way
+ * than by its moves. */
+void request_passed_end(struct application *a, const char *ticket, const char *state);
+
+/* When the party finished the request's current job, or 0. */
+instant request_passed_find_finish(struct store *store, const char *ticket);
+/* Before a resident's confirmation of a finished job: its event `done`, which has no op. */
+void request_passed_add_done(struct application *a);
+/* The finished job is not mended, so the party has it again. */
+void request_passed_dispute(struct application *a);
+/* After any other move. `to` is the request's state now. */
+void request_passed_follow(struct application *a, enum request_state to);
+
+/* ---- the ticket's row ---- */
+
+/* Appends is_referred, and passed, party, party_en and party_comes_at, where they say something. A
+ * discreet request has none of the last four. */
+void request_passed_put(struct store *store, const char *ticket, bool is_discreet, struct buf *out);
+void request_passed_merge(struct store *store, const char *ticket, const struct json_t *body);
+
+#endif

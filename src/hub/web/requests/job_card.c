@@ -1,0 +1,229 @@
+/* The cards of a request that an outside party has: who, since when, and what they can see. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/passed_words.h"
+#include "core/store/typed.h"
+#include "features/matching/content.h"
+#include "hub/web/requests/job_parts.h"
+#include "hub/web/requests/rows.h"
+
+bool request_job_allows(const struct request_view *view, enum op_kind kind)
+{
+    const struct job *job = view->job;
+    struct store *store = view->html->store;
+    if (!member_may(view->turn->member.role, job_right(kind), &view->rights)) {
+        return false;
+    }
+    return kind == OP_JOB_PASS ? job_may_pass(store, view->summary.ticket)
+                               : job != NULL && job_allows(job->state, kind, true) &&
+                                     (kind == OP_JOB_RECALL || job_is_live(store, job));
+}
+
+const char *request_job_read(const struct request_view *view, const char *stored)
+{
+    const struct request_reader *reader = &view->reader;
+    if (stored[0] == '\0' || !member_may(reader->member->role, RIGHT_OPEN_REQUEST, &view->rights)) {
+        return "";
+    }
+    if (strstr(reader->shown->ids, view->summary.ticket) == NULL) {
+        access_add_shown(reader->shown, view->summary.ticket);
+    }
+    return typed_say(reader->lang, typed_read(reader->store, reader->keys, stored, reader->arena));
+}
+
+/* ---- who has it ---- */
+
+static const char *name_party(const struct request_view *view)
+{
+    const struct job *job = view->job;
+    const char *desk = job != NULL ? request_job_read(view, job->desk) : "";
+    return desk[0] != '\0'                  ? desk
+           : view->summary.party[0] != '\0' ? view->summary.party
+                                            : text_get(view->html->lang, MSG_PASSED_SOMEBODY);
+}
+
+static void put_title(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct request_summary *summary = &view->summary;
+    const char *party = name_party(view), *line = html_say(html, MSG_PASSED_SYSTEM_HINT);
+    const char *title =
+        summary->passed == PASSED_NO
+            ? html_say(html, MSG_PASSED_HAD_IT, party)
+            : passed_say(html->arena, html->lang, summary->passed, party, 0, html->now).title;
+    if (view->job != NULL) {
+        line = arena_printf(
+            html->arena, "%s · %s",
+            html_say(html, MSG_PASSED_SINCE, request_row_say_time(html, view->job->passed_at)),
+            summary->handler[0] != '\0' ? html_say(html, MSG_PASSED_FOLLOWED_BY, summary->handler)
+                                        : html_say(html, MSG_PASSED_FOLLOWED_BY_NOBODY));
+    }
+    html_write(html,
+               "<div class=\"line\">%s<div class=\"grow\"><h2>%s</h2><p class=\"small\">%s</p>"
+               "</div>%s</div>",
+               markup_icon_as(html, "building", "i thing"), title, line,
+               request_row_is_pressing(summary, html->now) ? request_row_format_due(html, summary)
+                                                           : MARKUP(""));
+}
+
+/* How much of the request's time had gone by then. */
+static int measure_percent(const struct request_summary *summary, instant at)
+{
+    int64_t percent = 100 * (at - summary->began_at) / (summary->due_at - summary->began_at);
+    return percent < 0 ? 0 : percent > 100 ? 100 : (int)percent;
+}
+
+static void put_clock(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct request_summary *summary = &view->summary;
+    if (summary->due_at - summary->began_at < 1) {
+        return;
+    }
+    int ours = view->job != NULL ? measure_percent(summary, view->job->passed_at) : 0;
+    html_write(html,
+               "<svg class=\"job-clock\" aria-hidden=\"true\">"
+               "<rect class=\"theirs\" width=\"%s\" height=\"12\"/>"
+               "<rect class=\"ours\" width=\"%s\" height=\"12\"/></svg>",
+               arena_printf(html->arena, "%d%%", measure_percent(summary, html->now)),
+               arena_printf(html->arena, "%d%%", ours));
+    html_write(html, "<p class=\"line small times\"><span>%s</span><span>%s</span><b>%s</b></p>",
+               html_say(html, MSG_PASSED_BEGAN, request_row_say_time(html, summary->began_at)),
+               html_say(html, MSG_PASSED_CLOCK_RUNS),
+               html_say(html, MSG_PASSED_PROMISED, request_row_say_time(html, summary->due_at)));
+}
+
+static void put_news(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct job *job = view->job;
+    enum job_why why = view->summary.back;
+    if (why != JOB_WHY_NONE) {
+        html_notice(html, "warn", html_say(html, MSG_PASSED_NEXT_SILENT + (why - JOB_WHY_SILENT)));
+    }
+    html_write(html, "%s",
+               html_some(html, "<p class=\"typed\">%s</p>", request_job_read(view, job->note)));
+    if (job->state == JOB_ACCEPTED && job->comes_at != 0) {
+        html_write(html, "<p>%s</p>",
+                   html_say(html, MSG_PASSED_COMES, request_row_say_time(html, job->comes_at)));
+    }
+    if (job->reminders > 0 && job_allows(job->state, OP_JOB_REMIND, true)) {
+        html_write(html, "<p class=\"small\">%s</p>",
+                   html_say(html, MSG_PASSED_REMINDED, job->reminders,
+                            request_row_say_time(html, job->reminded_at)));
+    }
+}
+
+static void put_link(const struct request_view *view, enum op_kind kind, const char *label,
+                     const char *classes)
+{
+    struct html *html = view->html;
+    const char *href = html_address(html->arena, COUNTER_ROOT "/matter/%s/%s", view->summary.ticket,
+                                    op_kind_word(kind));
+    html_button(html, (struct web_button){label, .classes = classes, .href = href});
+}
+
+/* Staff enter the steps of a party that only answers the telephone. */
+static void put_entries(const struct request_view *view)
+{
+    static const enum op_kind kinds[] = {OP_JOB_ACCEPT, OP_JOB_TIME, OP_JOB_FINISH, OP_JOB_DECLINE};
+    struct html *html = view->html;
+    if (!request_job_allows(view, OP_JOB_DECLINE)) {
+        return;
+    }
+    html_write(html, "<p class=\"line\"><span class=\"small\">%s</span>",
+               html_say(html, MSG_PASSED_BY_PHONE));
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        if (request_job_allows(view, kinds[i])) {
+            put_link(view, kinds[i], html_say_word(html, "staff_move", op_kind_word(kinds[i])),
+                     "little");
+        }
+    }
+    html_write(html, "</p>");
+}
+
+static void put_button(const struct request_view *view, enum op_kind kind, enum msg label,
+                       const char *icon)
+{
+    if (request_job_allows(view, kind)) {
+        request_view_begin_form(view, kind, "");
+        html_hidden(view->html, "job", view->job->id);
+        html_button(view->html, (struct web_button){html_say(view->html, label), .icon = icon});
+        html_write(view->html, "</form>");
+    }
+}
+
+static void put_job_actions(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct partner *partner =
+        catalogue_find_partner(store_catalogue(html->store), view->job->party);
+    put_button(view, OP_JOB_REMIND, MSG_PASSED_REMIND, "bell");
+    if (partner != NULL && partner->phone[0] != '\0') {
+        html_button(
+            html, (struct web_button){partner->phone, "phone",
+                                      .href = html_address(html->arena, "tel:%s", partner->phone)});
+    }
+    if (request_job_allows(view, OP_JOB_PASS)) {
+        put_link(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), "end");
+    }
+    put_button(view, OP_JOB_RECALL, MSG_PASSED_RECALL, "undo");
+}
+
+/* A system learns from the transfer that it has lost the request. */
+static void put_system_actions(const struct request_view *view)
+{
+    struct html *html = view->html;
+    if (request_view_allows(view, OP_TRANSFER)) {
+        put_link(view, OP_TRANSFER, html_say(html, MSG_PASSED_ELSEWHERE), "end");
+        request_view_begin_form(view, OP_TRANSFER, "");
+        html_hidden(html, "to", view->turn->member.id);
+        html_hidden(html, "why", text_number(html->arena, REQUEST_WHY_ASSIGNED));
+        html_submit(html, html_say(html, MSG_PASSED_RECALL), "");
+    }
+}
+
+void request_put_job(const struct request_view *view)
+{
+    struct html *html = view->html;
+    if (view->job == NULL && view->summary.passed == PASSED_NO) {
+        html_write(html, "<section id=\"job\" data-live hidden></section>\n");
+        return;
+    }
+    struct attributes label = html_attribute(html, "aria-label", html_say(html, MSG_PASSED_WHO));
+    html_card_begin(html, (struct web_card){.id = "job", .is_live = true, .more = label});
+    html_write(html, "<div class=\"body stack close\">");
+    put_title(view);
+    put_clock(view);
+    if (view->job != NULL) {
+        put_news(view);
+        put_entries(view);
+    }
+    html_write(html, "</div><footer>");
+    (view->job != NULL ? put_job_actions : put_system_actions)(view);
+    html_write(html, "</footer>");
+    html_card_end(html);
+}
+
+/* ---- what they can see ---- */
+
+void request_put_job_shown(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct job *job = view->job;
+    if (job == NULL || !job_is_live(html->store, job)) {
+        return;
+    }
+    size_t photos = (strlen(job->photos) + 1) / JOB_ID_SIZE;
+    struct markup change = html_some(html, "<a href=\"" COUNTER_ROOT "/matter/%s/job_show\">%s</a>",
+                                     request_job_allows(view, OP_JOB_SHOW) ? job->ticket : NULL,
+                                     html_say(html, MSG_PASSED_CHANGE));
+    html_card_begin(html, (struct web_card){html_say(html, MSG_PASSED_SHOWN), .beside = change});
+    html_write(html, "<div class=\"body stack close\">%s%s<p class=\"small\">%s</p></div>",
+               html_some(html, "<p class=\"typed\">%s</p>", request_job_read(view, job->words)),
+               html_some(html, "<p>%s</p>",
+                         photos > 0 ? html_say(html, MSG_PASSED_SHOWN_PHOTOS, photos) : NULL),
+               html_say(html, MSG_PASSED_SHOWN_HINT));
+    html_card_end(html);
+}

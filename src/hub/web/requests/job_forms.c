@@ -1,0 +1,203 @@
+/* The forms by which staff pass a request on, and enter the steps of its job. Their fields are:
+ *
+ *   job      the id of the job that the page has shown
+ *   desk, words, release0 …, note, until      as the op needs them */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "features/matching/content.h"
+#include "features/requests/photos.h"
+#include "hub/form/form.h"
+#include "hub/web/requests/job_parts.h"
+
+enum { DESK_CHARACTERS = 40, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
+
+bool request_job_has_page(enum op_kind kind)
+{
+    return kind == OP_JOB_SHOW || kind == OP_JOB_ACCEPT || kind == OP_JOB_TIME ||
+           kind == OP_JOB_DECLINE || kind == OP_JOB_FINISH;
+}
+
+static const char *name_release(struct arena *arena, size_t i)
+{
+    return arena_printf(arena, "release%zu", i);
+}
+
+/* ---- showing ---- */
+
+/* `job` is NULL for a new job, which begins with nothing released. */
+static void put_photos(const struct request_view *view, const struct job *job)
+{
+    struct html *html = view->html;
+    struct request_photo *photos = NULL;
+    size_t n = member_may(view->turn->member.role, RIGHT_OPEN_REQUEST, &view->rights)
+                   ? request_photos_list(html->store, view->summary.ticket, html->arena, &photos)
+                   : 0;
+    if (n == 0) {
+        return;
+    }
+    html_write(html, "<fieldset><legend>%s</legend><div class=\"photos\">",
+               html_say(html, MSG_PASSED_PHOTOS));
+    for (size_t i = 0; i < n && i < JOB_PHOTOS_MAX; i++) {
+        html_write(html,
+                   "<label class=\"check\"><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
+                   "<img loading=\"lazy\" src=\"" COUNTER_ROOT
+                   "/photo/%s.jpg\" alt=\"%s\"></label>",
+                   name_release(html->arena, i), photos[i].id,
+                   html_flag(job != NULL && job_has_released_photo(job, photos[i].id), "checked"),
+                   photos[i].id, html_say(html, MSG_PHOTOS_NUMBER, i + 1));
+    }
+    html_write(html, "</div></fieldset>");
+}
+
+static void put_words(struct html *html, const char *name, const char *value,
+                      struct web_field field, bool is_required)
+{
+    field.name = name;
+    field.value = value;
+    field.more = html_attributes(html, " maxlength=\"%d\" rows=\"2\"%a", REQUEST_WORDS_CHARACTERS,
+                                 html_flag(is_required, "required"));
+    html_textarea(html, field);
+}
+
+static void put_released(const struct request_view *view, const struct job *job,
+                         const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    const char *words = draft_field(draft, "words", html->arena);
+    put_words(html, "words",
+              words[0] == '\0' && job != NULL ? request_job_read(view, job->words) : words,
+              (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)}, false);
+    put_photos(view, job);
+    html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_PASSED_SHOWN_HINT));
+}
+
+static void put_party(struct html *html, const char *id, const char *name, const char *chosen)
+{
+    const char *value = arena_printf(html->arena, REQUEST_TO_PARTY "%s", id);
+    html_choose(html, (struct web_choice){name, "to", value, .is_chosen = str_equal(value, chosen),
+                                          .is_required = true});
+}
+
+void request_put_parties(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct job *job = view->job;
+    const char *chosen = draft_field(draft, "to", html->arena);
+    const char *present = job != NULL && job_state_is_with_party(job->state) ? job->party : "";
+    if (!request_job_allows(view, OP_JOB_PASS)) {
+        return;
+    }
+    html_hidden(html, "job", job != NULL ? job->id : "");
+    html_write(html, "<fieldset class=\"parties\"><legend>%s</legend><div class=\"choices\">\n",
+               html_say(html, MSG_PASSED_OUTSIDE));
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = &catalogue_partners(catalogue)[i];
+        if (catalogue_is_for(partner->station, view->summary.station) &&
+            !str_equal(partner->id, present)) {
+            put_party(html, partner->id, text_in(partner->name, html->lang), chosen);
+        }
+    }
+    put_party(html, "", text_get(html->lang, MSG_PASSED_OTHER_OFFICE), chosen);
+    html_write(html, "</div></fieldset>\n<div class=\"stack for-party\">");
+    html_input(html, (struct web_field){
+                         html_say(html, MSG_PASSED_OTHER_NAME), "desk",
+                         draft_field(draft, "desk", html->arena), .classes = "for-desk",
+                         .more = html_attributes(html, " maxlength=\"%d\"", DESK_CHARACTERS)});
+    put_released(view, NULL, draft);
+    html_write(html, "</div>");
+}
+
+static void put_time(struct html *html, instant at, const char *label)
+{
+    html_choose(html, (struct web_choice){label, "until", text_number(html->arena, at),
+                                          .is_required = true});
+}
+
+static void put_times(struct html *html, bool may_be_unknown)
+{
+    enum { HALF_HOUR_S = 30 * MINUTE_S };
+    day_number today = day_of_instant(html->now);
+    instant soon = html->now - html->now % HALF_HOUR_S + HALF_HOUR_S, last = 0;
+    const instant times[] = {soon + HALF_HOUR_S,
+                             soon + 2 * (instant)HOUR_S,
+                             instant_of_day(today, EVENING_S),
+                             instant_of_day(today + 1, NOON_S),
+                             instant_of_day(today + 1, EVENING_S),
+                             instant_of_day(today + 2, EVENING_S),
+                             instant_of_day(today + 3, EVENING_S),
+                             instant_of_day(today + 7, EVENING_S)};
+    html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">\n",
+               html_say(html, MSG_PASSED_WHEN));
+    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
+        if (times[i] > last) {
+            last = times[i];
+            put_time(html, last, text_moment(html->arena, html->lang, last, html->now));
+        }
+    }
+    if (may_be_unknown) {
+        put_time(html, 0, text_get(html->lang, MSG_PASSED_WHEN_UNKNOWN));
+    }
+    html_write(html, "</div></fieldset>\n");
+}
+
+void request_put_job_fields(const struct request_view *view, enum op_kind kind,
+                            const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    bool is_finish = kind == OP_JOB_FINISH;
+    html_hidden(html, "job", view->job->id);
+    if (kind == OP_JOB_SHOW) {
+        put_released(view, view->job, draft);
+    } else if (kind == OP_JOB_ACCEPT || kind == OP_JOB_TIME) {
+        put_times(html, kind == OP_JOB_ACCEPT);
+    } else {
+        struct web_field field = {
+            .label = html_say(html, is_finish ? MSG_PASSED_HOW : MSG_PASSED_REASON),
+            .beside = html_format(html, " %s", request_view_format_audience(html, is_finish))};
+        put_words(html, "note", draft_field(draft, "note", html->arena), field, !is_finish);
+        html_notice(html, "", is_finish ? html_say(html, MSG_PASSED_FINISH_HINT) : NULL);
+    }
+}
+
+/* ---- taking ---- */
+
+static const char *take_photos(const struct turn *turn)
+{
+    const char *all = "";
+    for (size_t i = 0; i < JOB_PHOTOS_MAX; i++) {
+        char id[JOB_ID_SIZE];
+        if (form_take(turn->request->form, name_release(turn->arena, i), id, sizeof id) &&
+            id[0] != '\0') {
+            all = arena_printf(turn->arena, "%s%s%s", all, all[0] != '\0' ? " " : "", id);
+        }
+    }
+    return all;
+}
+
+bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
+{
+    bool releases = kind == OP_JOB_PASS || kind == OP_JOB_SHOW;
+    bool has_note = kind == OP_JOB_DECLINE || kind == OP_JOB_FINISH;
+    const char *until = request_take_words(turn, "until");
+    struct job_body body = {
+        .ticket = turn->job->ticket,
+        .job = request_take_words(turn, "job"),
+        .by = turn->member.id,
+        .party = party,
+        .desk = kind == OP_JOB_PASS && party[0] == '\0' ? request_take_words(turn, "desk") : "",
+        .words = releases ? request_take_words(turn, "words") : "",
+        .photos = releases ? take_photos(turn) : "",
+        .note = has_note ? request_take_words(turn, "note") : ""};
+    if (until == NULL || body.job == NULL || body.desk == NULL || body.words == NULL ||
+        body.note == NULL || (until[0] != '\0' && !str_to_int(until, 0, INT64_MAX, &body.until))) {
+        return false;
+    }
+    struct buf text = {0};
+    job_put_body(turn->store, &body, &text);
+    signed_whole(turn, kind, text.data);
+    buf_wipe(&text);
+    return true;
+}
