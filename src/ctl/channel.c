@@ -199,8 +199,10 @@ static int check_options(const char *const *values, enum messaging_kind kind)
             return options_complain(&program, "a channel of kind %s takes no %s", values[KIND],
                                     name);
         }
-        if (value != NULL && (!utf8_is_valid(value, strlen(value)) || strlen(value) > SECRET_MAX ||
-                              strpbrk(value, "\r\n\t") != NULL)) {
+        /* The list of templates is checked entry by entry, and may be longer. */
+        if (value != NULL && i != TEMPLATES &&
+            (!utf8_is_valid(value, strlen(value)) || strlen(value) > SECRET_MAX ||
+             strpbrk(value, "\r\n\t") != NULL)) {
             return options_complain(&program, "%s: expected one line of UTF-8, at most %d bytes",
                                     name, SECRET_MAX);
         }
