@@ -65,7 +65,7 @@ static void add_change(struct application *a)
 static bool is_look(enum op_kind kind)
 {
     return kind == OP_OPEN || kind == OP_READ || kind == OP_REPRINT || kind == OP_CARE_LOOK ||
-           kind == OP_OFFER_LOOK || kind == OP_LOAN_LOOK;
+           kind == OP_OFFER_LOOK || kind == OP_LOAN_LOOK || kind == OP_JOB_LOOK;
 }
 
 /* The manager who answers for the data must learn of it, also if another station's member tried. */

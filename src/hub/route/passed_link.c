@@ -8,6 +8,7 @@
 #include "core/crypto/alarm_link.h"
 #include "core/crypto/ticket.h"
 #include "core/pages/web_root.h"
+#include "features/jobs/link.h"
 #include "service/public/report_code.h"
 #include "service/public/station_pages.h"
 
@@ -25,6 +26,7 @@ static const struct shape {
     {"/T/", {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
     {"/t/", {NUMBER_LEN, TOKEN_TEXT_SIZE - 1}, false},
     {ALARM_LINK_PATH, {HEX_LEN, HEX_LEN}, false},
+    {JOB_LINK_PATH, {HEX_LEN, HEX_LEN}, false},
     {REPORT_PATH, {HEX_LEN, HEX_LEN}, true},
     {STATION_PAGES_PATH, {0, 0}, true},
     {COUNTER_ROOT "/matter/", {NUMBER_LEN, 0}, true},

@@ -20,7 +20,7 @@ static bool starts_with_one(const char *path, const char *const *starts)
 /* These pages have their language in their address. */
 static bool is_for_phones(const char *path)
 {
-    return starts_with_one(path, (const char *const[]){"/T/", "/S/", "/R/", "/A/", NULL});
+    return starts_with_one(path, (const char *const[]){"/T/", "/S/", "/R/", "/J/", "/A/", NULL});
 }
 
 static bool is_for_people(struct http_request *request)

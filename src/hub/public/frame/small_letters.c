@@ -9,6 +9,7 @@ static enum route_next show_not_found(struct public_visit *visit)
 static const struct public_steps steps = {.read = show_not_found, .is_shown_when_off = true};
 
 const struct route small_letters_routes[] = {
+    {.path = "/j/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},
     {.path = "/r/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},
     {.path = "/s/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},
     {0},

@@ -11,6 +11,7 @@
 #include "core/staff/member.h"
 #include "core/store/typed.h"
 #include "hub/web/administration/parts.h"
+#include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 
 enum { LOG_PAGE_ROWS = 50, LOG_USUAL_DAYS = 30, RECORD_ID_LEN = 2 * OP_ID_SIZE };
@@ -239,7 +240,9 @@ static void put_page(struct html *html, const struct audit_entry *entry)
         html_write(html, "%s", label != NULL ? label : path);
     }
     if (!entry->is_of_all && last != NULL && number_parse(last + 1, ticket)) {
-        html_write(html, " %s", markup_ticket(html, ticket, str_equal(first, "matter")));
+        html_write(html, " %s",
+                   markup_ticket(html, ticket,
+                                 str_equal(first, "matter") || str_equal(first, "job_slip")));
     }
     if (entry->shown > (last != NULL ? 1 : 0)) { /* The page of one record needs no count. */
         enum msg count =
@@ -303,11 +306,14 @@ static void put_entry(const struct turn *turn, struct html *html, const struct a
     put_subject(turn, html, entry);
     put_denied(html, entry);
     struct markup subject = html_cut(html, mark);
+    const char *who = str_equal(entry->kind, op_kind_word(OP_JOB_LOOK))
+                          ? job_sheet_name_party(turn->store, entry->op, html->lang, html->arena)
+                          : admin_name_member(turn, entry->member);
     html_write(html,
                "<tr><td class=\"whole\">%s</td><th scope=\"row\"><b>%s</b></th>"
                "<td>%s%s</td><td>%s%s</td></tr>\n",
-               markup_time(html, entry->at), admin_name_member(turn, entry->member), refused, did,
-               subject, html_some(html, "<br>%s", state));
+               markup_time(html, entry->at), who, refused, did, subject,
+               html_some(html, "<br>%s", state));
 }
 
 static void put_entries(const struct turn *turn, struct html *html, const struct log_view *view)

@@ -6,6 +6,7 @@
 #include "core/store/typed.h"
 #include "features/matching/content.h"
 #include "hub/web/requests/job_parts.h"
+#include "hub/web/requests/job_slip.h"
 #include "hub/web/requests/rows.h"
 
 bool request_job_allows(const struct request_view *view, enum op_kind kind)
@@ -198,6 +199,7 @@ void request_put_job(const struct request_view *view)
     put_clock(view);
     if (view->job != NULL) {
         put_news(view);
+        job_slip_put_offer(view);
         put_entries(view);
     }
     html_write(html, "</div><footer>");

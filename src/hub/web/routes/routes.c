@@ -26,6 +26,7 @@
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/posters/posters.h"
 #include "hub/web/preview/preview.h"
+#include "hub/web/requests/job_slip.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
@@ -124,6 +125,9 @@ static const struct route {
     /* Pictures of information pages. dispatch takes the forms at PICTURES_UPLOAD. */
     {PICTURES_UPLOAD "/*", pictures_show, NULL, NAV_CONTENT, 0},
     {PICTURES_FORM, NULL, pictures_take_form, NAV_CONTENT, 0},
+
+    /* The slip and the link of a job */
+    {JOB_SLIP_PATH "*", job_slip_show, NULL, NAV_REQUESTS, 0},
 
     /* The printed poster */
     {COUNTER_LEDGER "/posters/sheet/*", posters_show_sheet, NULL, NAV_CONTENT, 0},

@@ -16,6 +16,7 @@ static void test_paths(struct arena *arena)
         {"/T/0012345678.ABC?from=singlemessage", "/T/0012345678.ABC"},
         {"/T/0012345678.ABC&from=timeline", "/T/0012345678.ABC"},
         {"/a/" HEX "." HEX " thanks", "/A/" HEX "." HEX},
+        {"/j/" HEX "." HEX ").", "/J/" HEX "." HEX},
         {"/r/" HEX "." HEX "/ROAD/", "/R/" HEX "." HEX "/road"},
         {"/R/" HEX "\xE2\x80\x8B", "/R/" HEX},
         {"/s//DEMO//Activities/small.2027-01-13...", "/S/demo/activities/small.2027-01-13"},

@@ -1,0 +1,143 @@
+#include "hub/web/requests/job_slip.h"
+
+#include "core/domain/number.h"
+#include "core/staff/member.h"
+#include "hub/web/frame.h"
+#include "hub/web/requests/rows.h"
+#include "service/public/job_sheet.h"
+#include "service/public/switch.h"
+
+enum { NOT_FOUND = 404 };
+
+/* The link can lead to the resident's phone and door, so it is for those who may read them. */
+static bool may_hand_out(const struct turn *turn, const struct job *job)
+{
+    struct right_matter rights;
+    return job_is_live(turn->store, job) &&
+           member_matter(turn->store, &turn->member, job->ticket, &rights) &&
+           member_may(turn->member.role, RIGHT_OPEN_REQUEST, &rights);
+}
+
+static void put_hold(struct html *html, const struct job *job)
+{
+    if (job->state != JOB_FINISHED && job_sheet_is_held(html->store, job, html->now)) {
+        html_notice(html, "warn", html_say(html, MSG_JOB_PAGE_SLIP_HELD));
+    }
+}
+
+void job_slip_put_offer(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct job *job = view->job;
+    if (job_is_live(html->store, job)) {
+        put_hold(html, job);
+    }
+    if (job->state != JOB_FINISHED && may_hand_out(view->turn, job)) {
+        const char *href = html_address(html->arena, COUNTER_ROOT JOB_SLIP_PATH "%s", job->ticket);
+        html_write(html, "<p>%s</p>",
+                   markup_button(html, (struct web_button){html_say(html, MSG_JOB_PAGE_SLIP),
+                                                           "print", .href = href}));
+    }
+}
+
+/* Paper is read on another day, so it never says "today". */
+static const char *say_moment(const struct html *html, instant at)
+{
+    return arena_printf(html->arena, "%s %s", text_date(html->arena, html->lang, at),
+                        text_clock(html->arena, at));
+}
+
+static void put_facts(struct html *html, const struct job *job, const struct job_sheet *sheet,
+                      const struct station *station)
+{
+    html_write(html, "<h3>%s</h3><dl>", sheet->kind);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_PARTY), sheet->party);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE), sheet->place);
+    for (size_t i = 0; i < sheet->answers_len; i++) {
+        html_fact(html, sheet->answers[i].question, sheet->answers[i].answer);
+    }
+    html_fact(html, html_say(html, MSG_JOB_PAGE_DUE),
+              job->due_at != 0 ? html_say(html, MSG_JOB_PAGE_BY, say_moment(html, job->due_at))
+                               : NULL);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_STATION), station != NULL ? station->phone : NULL);
+    html_write(html, "</dl><hr>");
+}
+
+/* Paper cannot be taken back or erased, so it has no typed words, not even the released ones. */
+static void put_slip(struct html *html, const struct job *job, const struct job_sheet *sheet,
+                     const char *link)
+{
+    const struct station *station =
+        catalogue_find_station(store_catalogue(html->store), job->station);
+    html_write(html, "<article class=\"job-slip\"><p>%s</p><h2>%s</h2><p>%s</p><hr>",
+               station != NULL ? text_in(station->name, html->lang) : "",
+               html_say(html, MSG_JOB_PAGE_TITLE), html_say(html, MSG_JOB_PAGE_TAIL, sheet->tail));
+    put_facts(html, job, sheet, station);
+    if (link != NULL) {
+        html_write(html, "%s<p><b>%s</b></p><p>%s</p><hr><p>%s</p>",
+                   markup_code(html, link, html_say(html, MSG_JOB_PAGE_SLIP_CODE)),
+                   html_say(html, public_switch_is_on(html->store) ? MSG_JOB_PAGE_SLIP_SCAN
+                                                                   : MSG_JOB_PAGE_SLIP_SCAN_ONLY),
+                   html_say(html, MSG_JOB_PAGE_SLIP_NO_ACCOUNT),
+                   html_say(html, MSG_JOB_PAGE_SLIP_BY_HAND));
+    }
+    html_write(html,
+               "<p class=\"by-hand\">%s</p><p class=\"by-hand\">%s</p><hr><p>%s</p></article>\n",
+               html_say(html, MSG_JOB_PAGE_SLIP_TICKS), html_say(html, MSG_JOB_PAGE_SLIP_SIGN),
+               html_say(html, MSG_JOB_PAGE_SLIP_PRINTED, say_moment(html, html->now)));
+}
+
+static void put_sharing(struct html *html, const char *link)
+{
+    if (link == NULL) {
+        html_notice(html, "warn", html_say(html, MSG_JOB_PAGE_SLIP_NO_ADDRESS));
+        return;
+    }
+    if (!public_switch_is_on(html->store)) {
+        html_notice(html, "warn", html_say(html, MSG_JOB_PAGE_SLIP_READ_ONLY));
+    }
+    struct attributes copy =
+        html_attributes(html, " id=\"job-copy\" type=\"button\" data-done=\"%s\" hidden",
+                        html_say(html, MSG_JOB_PAGE_SLIP_COPIED));
+    html_card_begin(html, (struct web_card){.title = html_say(html, MSG_JOB_PAGE_SLIP_LINK)});
+    html_write(html,
+               "<div class=\"body stack close\"><p id=\"job-link\">%s</p><p>%s</p>"
+               "<p class=\"small\">%s</p></div>",
+               link,
+               markup_button(
+                   html, (struct web_button){html_say(html, MSG_JOB_PAGE_SLIP_COPY), .more = copy}),
+               html_say(html, MSG_JOB_PAGE_SLIP_LINK_HINT));
+    html_card_end(html);
+}
+
+enum counter_next job_slip_show(struct turn *turn)
+{
+    char ticket[TICKET_SIZE];
+    struct job job;
+    struct html html;
+    if (!number_parse(turn->rest, ticket) ||
+        !job_find_current(turn->store, ticket, turn->arena, &job) || !may_hand_out(turn, &job)) {
+        counter_refuse(turn, NOT_FOUND, MSG_JOB_PAGE_SLIP_GONE);
+        return COUNTER_ANSWERS;
+    }
+    struct request_reader staff = request_rows_begin(turn);
+    const struct job_reader reader = {turn->store, staff.keys, turn->arena, turn->lang, staff.now};
+    const struct job_sheet sheet = job_sheet_read(&reader, &job);
+    const char *link = job_link_make(turn->store, staff.keys, job.id, turn->arena);
+    const char *title = text_get(turn->lang, MSG_JOB_PAGE_SLIP);
+    frame_begin(turn, &html, title, "column job-slip-page");
+    html_begin_head(&html, title);
+    html_button(&html, (struct web_button){
+                           html_say(&html, MSG_JOB_PAGE_SLIP_BACK),
+                           .href = html_address(turn->arena, COUNTER_ROOT "/matter/%s", ticket)});
+    html_button(&html, (struct web_button){html_say(&html, MSG_JOB_PAGE_SLIP_PRINT),
+                                           .classes = "primary print",
+                                           .more = ATTRIBUTES(" type=\"button\" hidden")});
+    html_write(&html, "</div>");
+    put_hold(&html, &job);
+    put_sharing(&html, link);
+    put_slip(&html, &job, &sheet, link);
+    access_add_shown(staff.shown, ticket);
+    request_rows_record(turn, &staff, arena_printf(turn->arena, "job_slip/%s", ticket));
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,14 @@
+/* The slip and the link of a request's job, which staff hand to its outside party. */
+#ifndef HUB_WEB_REQUESTS_JOB_SLIP_H
+#define HUB_WEB_REQUESTS_JOB_SLIP_H
+
+#include "hub/web/requests/view.h"
+
+#define JOB_SLIP_PATH "/job_slip/"
+
+/* The ticket's number follows the path. */
+turn_handler job_slip_show;
+/* Leads there from the card of the request's current job. */
+void job_slip_put_offer(const struct request_view *view);
+
+#endif
