@@ -20,6 +20,7 @@ from panel_network import NetworkPanel  # noqa: E402
 from panel_phone import PhonePanel  # noqa: E402
 from panel_poster import PosterPanel  # noqa: E402
 from panel_printer import PrinterPanel  # noqa: E402
+from panel_repairer import RepairerPanel  # noqa: E402
 from panel_scanner import ScannerPanel  # noqa: E402
 from panel_screen import ScreenPanel  # noqa: E402
 from panel_smoke import SmokePanel  # noqa: E402
@@ -65,7 +66,8 @@ class Demo:
 
         # The page shows the panels of each column in this order.
         panels = [Panel("guide"), Panel("links"), ScreenPanel(is_in_page=bridge is not None),
-                  printer, phone, network, PosterPanel(samples, hub_port), smoke,
+                  printer, phone, network, PosterPanel(samples, hub_port),
+                  RepairerPanel(self.station, samples, hub_port), smoke,
                   ScannerPanel(samples, kiosk.pid, env)]
         site = Site(self._folders(), panels, hub_port, bridge, self.options.lang)
         serve(page, site)

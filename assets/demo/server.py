@@ -4,6 +4,7 @@
     /counter…, /T/…     passed on to the hub, which checks badge, PIN and ticket as always
     /A/…                likewise: the page behind an alarm's link
     /R/…, /S/…          likewise: a poster's report pages, and the station's pages for phones
+    /J/…                likewise: the page of a job
     anything else       the page's own files, which hold nothing private
 
 The secret follows a # in the address, so the browser sends it only where the page's script says.
@@ -29,7 +30,7 @@ from src.kiosk.remote.bridge import Bridge
 SECRET_HEADER = "Yizhan-Demo-Secret"
 # Any other name means that a foreign site has pointed its own name at this machine.
 OWN_HOST = re.compile(r"(127\.0\.0\.1|localhost|\[::1\])(:\d+)?", re.IGNORECASE)
-HUB_PATH = re.compile(r"/counter($|[/?])|/[TtARS]/")
+HUB_PATH = re.compile(r"/counter($|[/?])|/[TtARSJ]/")
 HUB_REQUEST_HEADERS = ("Accept-Encoding", "Accept-Language", "Content-Type", "Cookie", "Host",
                        "Origin", "Sec-Fetch-Site", "Yizhan-Refresh")
 HOP_HEADERS = ("connection", "content-length", "date", "keep-alive", "transfer-encoding")

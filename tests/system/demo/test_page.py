@@ -179,7 +179,7 @@ class PageTest(DemoBrowserTest):
         self.browser.use_tab(self.demo_tab)
         self.begin_visit()
         self.wait_kiosk(lambda tree: tree.has(NEW_NAME), "the renamed tile")
-        self.report_by_poster()
+        self.accept_as_the_repairer(self.report_by_poster(), staff_tab)
         self.hold_a_drill()
         self.take_an_alarm()
         self.set_off_the_smoke_detector()
@@ -209,6 +209,24 @@ class PageTest(DemoBrowserTest):
         self.assertEqual(self.request_state(path), "filed")
         self.browser.click("dialog button")
         self.assertIn("梧桐里", self.read_phone("#station-page"))
+        return path
+
+    def accept_as_the_repairer(self, code, staff_tab):
+        self.browser.use_tab(staff_tab)
+        self.browser.open("%s/counter/matter/%s/transfer"
+                          % (self.browser.value("location.origin"), ticket_of(code)))
+        self.browser.click("[value^='job:']")
+        self.browser.follow(".dock .primary")
+        self.browser.use_tab(self.demo_tab)
+        page = "document.querySelector('dialog iframe')?.contentDocument"
+        self.browser.click("#repairer-press")
+        self.browser.wait(page + "?.querySelector('.dock button')")
+        self.keep_picture("repairer")
+        self.browser.value(page + ".querySelector('.dock button').click()")
+        self.browser.wait(page + "?.querySelector('[value=job_finish]')")
+        accepted = "SELECT 1 FROM report_job WHERE ticket = ? AND state = 'accepted'"
+        self.assertEqual(len(self.rows(accepted, ticket_of(code))), 1)
+        self.browser.click("dialog button")
 
     def wait_for_messages(self, words):
         for way in ("robot", "call", "text"):
