@@ -251,7 +251,9 @@
     X(JOB_FINISH, "job_finish")                                                                    \
     X(JOB_PHOTO, "job_photo")                                                                      \
     X(JOB_LOOK, "job_look")                                                                        \
-    X(JOB_STOP, "job_stop")
+    X(JOB_STOP, "job_stop")                                                                        \
+    X(RECLASSIFY, "reclassify")                                                                    \
+    X(MERGE, "merge")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -87,7 +87,7 @@ struct request_facts {
  *            follow_up taken working done           stays      note; what was said on the phone,
  *                                                                before it is done that nobody was
  *                                                                reached
- *            redo      done                         → filed      note; the due time counts anew
+ *            redo      done confirmed               → filed      note; the due time counts anew
  *   visitor  withdraw  filed taken provisional      → withdrawn  OTHERS_WAIT once it is joined
  *            confirm   done                         → confirmed
  *            reopen    done refused                 → filed      the due time counts anew: the

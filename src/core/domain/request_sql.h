@@ -3,10 +3,19 @@
 #ifndef CORE_DOMAIN_REQUEST_SQL_H
 #define CORE_DOMAIN_REQUEST_SQL_H
 
-/* These two always agree. The partial indexes need the first, and request_listed the second. */
-#define REQUEST_IS_OPEN "r.closed_at IS NULL"
+/* A duplicate that was merged keeps its row for its resident, and that row has the state of the
+ * request that it follows. It is no work of its own, and no figure counts it. */
+#define REQUEST_IS_COUNTED "r.merged_into = ''"
+/* The kind whose form the resident filled in, and to whose terms she agreed. */
+#define REQUEST_FIRST_KIND "coalesce(nullif(r.first_kind, ''), r.kind)"
+
+/* The resident still waits, also where her request was merged. REQUEST_HAS_OPEN_STATE always agrees
+ * with it. The partial indexes need this one, and request_listed the other. */
+#define REQUEST_IS_AWAITED "r.closed_at IS NULL"
+/* It is open work for staff. */
+#define REQUEST_IS_OPEN "(" REQUEST_IS_AWAITED " AND " REQUEST_IS_COUNTED ")"
 #define REQUEST_HAS_OPEN_STATE "r.state IN('filed', 'taken', 'working', 'provisional')"
-#define REQUEST_IS_OPEN_AT(at) "(" REQUEST_IS_OPEN " OR r.closed_at > " at ")"
+#define REQUEST_IS_OPEN_AT(at) "(" REQUEST_IS_AWAITED " OR r.closed_at > " at ")"
 #define REQUEST_IS_COMPLETED "r.state IN('done', 'confirmed')"
 #define REQUEST_IS_GIVEN_UP "r.state IN('refused', 'withdrawn')"
 #define REQUEST_IS_CURRENT "(" REQUEST_HAS_OPEN_STATE " OR r.state = 'done')"

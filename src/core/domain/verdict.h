@@ -58,6 +58,11 @@ enum verdict_code {
     X(TOO_MANY_NAMES, "too_many_names")       /* `limit` are named already */                      \
     X(NOT_NAMED, "not_named")                 /* that person may not collect the child */          \
     X(OTHERS_WAIT, "others_wait")             /* others have joined the report */                  \
+    X(WITH_OUTSIDER, "with_outsider")         /* an outside party or system works on it */         \
+    X(SHOWS_MORE, "shows_more")     /* more people could read it than the resident was told */     \
+    X(NOT_ALIKE, "not_alike")       /* of another kind or station, or discreet */                  \
+    X(VISIT_AGREED, "visit_agreed") /* the resident expects somebody */                            \
+    X(OWN_COURSE, "own_course")     /* a wall, a board or a list depends on its kind */            \
     X(UNKNOWN_RESIDENT, "unknown_resident")                                                        \
     X(RESIDENT_CHANGED, "resident_changed")                                                        \
     X(UNKNOWN_BUILDING, "unknown_building")                                                        \

@@ -578,6 +578,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_29_consent},
     {format_30_wardens},
     {format_31_jobs},
+    {format_32_merged},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -80,6 +80,8 @@ extern const char format_29_consent[];
 extern const char format_30_wardens[];
 /* The parts of format 31. */
 extern const char format_31_jobs[];
+/* The parts of format 32. */
+extern const char format_32_merged[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

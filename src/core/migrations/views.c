@@ -48,6 +48,7 @@ static const char visitor_views[] =
     " CASE WHEN closed_at IS NULL AND owner LIKE '% (API)' THEN"
     "  CASE state WHEN 'filed' THEN 'passed' ELSE 'accepted' END"
     " ELSE nullif(passed, '') END AS passed_on, is_referred AS referred"
+    ", nullif(merged_into, '') AS merged_into, coalesce(nullif(first_kind, ''), kind) AS first_kind"
     " FROM request WHERE state <> 'provisional';"
 
     "DROP VIEW IF EXISTS report_loan;"

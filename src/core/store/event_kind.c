@@ -9,8 +9,9 @@
 
 void event_kind_put(const char *kind, struct buf *out)
 {
-    const char *words =
-        str_starts(kind, JOB_EVENT_START) ? text_word(LANG_ZH, "event", kind) : NULL;
+    bool is_step = str_starts(kind, JOB_EVENT_START) || str_equal(kind, op_kind_word(OP_MERGE)) ||
+                   str_equal(kind, op_kind_word(OP_RECLASSIFY)) || str_equal(kind, "carried_on");
+    const char *words = is_step ? text_word(LANG_ZH, "event", kind) : NULL;
     if (words != NULL) {
         put_text(out, "kind", words);
         put_text(out, "step", kind);

@@ -184,21 +184,24 @@ static void put_open(const struct request_kind *kind, const json_t *shown, struc
 bool query_asked_json(struct store *store, const struct catalogue *catalogue, const char *ticket,
                       struct buf *out)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT r.kind, o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
-                 "s", ticket);
+    struct query *query = db_query(store->db,
+                                   "SELECT r.kind, o.body, " REQUEST_FIRST_KIND
+                                   " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                                   "s", ticket);
     if (!query_next(query)) {
         return false;
     }
     const struct request_kind *kind =
         catalogue != NULL ? catalogue_find_request(catalogue, query_text(query, 0)) : NULL;
+    const struct request_kind *form =
+        kind != NULL ? catalogue_find_request(catalogue, query_text(query, 2)) : NULL;
     json_t *body = json_loads(query_text(query, 1), 0, NULL);
     query_end(query);
     const json_t *shown = json_object_get(body, "shown");
-    bool is_told = kind != NULL && !request_is_discreet(catalogue, kind) && json_is_object(shown);
+    bool is_told = form != NULL && !request_is_discreet(catalogue, kind) &&
+                   !request_is_discreet(catalogue, form) && json_is_object(shown);
     if (is_told) {
-        put_open(kind, shown, out);
+        put_open(form, shown, out);
     }
     json_decref(body);
     return is_told;

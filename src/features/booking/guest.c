@@ -85,7 +85,7 @@ size_t guest_room(struct store *store, instant now)
     return REQUESTS_MAX + 1 +
            (size_t)db_int(store->db, 0,
                           "SELECT (SELECT count(*) FROM booking WHERE ends_at > ?1)"
-                          " + (SELECT count(*) FROM request r WHERE " REQUEST_IS_OPEN ")"
+                          " + (SELECT count(*) FROM request r WHERE " REQUEST_IS_AWAITED ")"
                           " + (SELECT count(*) FROM request WHERE closed_at > ?2)",
                           "ii", now - DAY_S, now - REQUEST_KEPT_S);
 }
@@ -121,7 +121,7 @@ size_t guest_others(struct store *store, const char *station, instant now, struc
     n += read_guests(store,
                      db_query(store->db,
                               REQUEST_COLUMNS
-                              " WHERE " REQUEST_IS_OPEN
+                              " WHERE " REQUEST_IS_AWAITED
                               " AND (?1 = '' OR k.station = ?1) ORDER BY r.due_at, r.op",
                               "s", station),
                      station, arena, out + n, max - n);

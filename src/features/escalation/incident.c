@@ -174,8 +174,8 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
     const struct catalogue *catalogue = store_catalogue_locked(store);
     struct query *row = db_query(
         store->db,
-        "SELECT r.kind, r.urgency, r.state, r.owner, r.grid, r.filed_at, " REQUEST_NEXT_DUE
-        ", k.station,"
+        "SELECT r.kind, r.urgency, CASE WHEN " REQUEST_IS_COUNTED " THEN r.state END,"
+        " r.owner, r.grid, r.filed_at, " REQUEST_NEXT_DUE ", k.station,"
         " coalesce(s.spot, ''), coalesce(s.what, '') FROM request r JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN sighting s ON s.op = r.op WHERE r.ticket = ?1",
         "s", out->ref);

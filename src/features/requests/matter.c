@@ -305,8 +305,8 @@ void matter_put_answers(struct store *store, const char *ticket, const json_t *s
     const json_t *shown = json_object_get(said, "shown");
     const json_t *fields = json_object_get(said, "fields");
     char kind[CONTENT_ID_SIZE] = "";
-    struct query *query =
-        db_query(store->db, "SELECT kind FROM request WHERE ticket = ?1", "s", ticket);
+    struct query *query = db_query(
+        store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1", "s", ticket);
     if (query_next(query)) {
         str_copy(kind, sizeof kind, query_text(query, 0));
         query_end(query);

@@ -32,7 +32,7 @@ int32_t request_notes_erase_days(struct store *store, const char *ticket)
     int32_t days = ERASE_DAYS_USUAL;
     const struct catalogue *catalogue = store_catalogue(store);
     struct query *query = db_query(store->db,
-                                   "SELECT r.kind, e.erase_days FROM request r"
+                                   "SELECT " REQUEST_FIRST_KIND ", e.erase_days FROM request r"
                                    " LEFT JOIN envelope e ON e.op = r.op WHERE r.ticket = ?1",
                                    "s", ticket);
     if (query_next(query)) {
@@ -114,7 +114,7 @@ static void add_note(struct application *a)
            " ON CONFLICT DO NOTHING",
            "siii", a->body.ticket, a->n, a->turn, a->judged_at);
     a->stays_open =
-        db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
+        db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_AWAITED,
                "s", a->body.ticket) != 0;
     request_attachments_schedule(a->store, a->body.ticket);
 }

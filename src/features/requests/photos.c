@@ -101,7 +101,7 @@ size_t request_photos_count_room(struct store *store, const char *ticket)
     int64_t n = db_int(store->db, REQUEST_VISITOR_PHOTOS_MAX,
                        "SELECT (SELECT count(*) FROM request_photo p JOIN envelope e ON e.op = p.op"
                        " WHERE p.ticket = ?1 AND p.step = 0 AND e.box IS NOT NULL)"
-                       " FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
+                       " FROM request r WHERE ticket = ?1 AND " REQUEST_IS_AWAITED,
                        "s", ticket);
     return n < REQUEST_VISITOR_PHOTOS_MAX ? (size_t)(REQUEST_VISITOR_PHOTOS_MAX - n) : 0;
 }

@@ -37,7 +37,7 @@ static bool is_stranded(struct store *store, const char *ticket, char owner[CONT
 {
     struct member member;
     struct query *query =
-        db_query(store->db, "SELECT owner FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
+        db_query(store->db, "SELECT owner FROM request r WHERE ticket = ?1 AND " REQUEST_IS_AWAITED,
                  "s", ticket);
     str_copy(owner, CONTENT_ID_SIZE, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
@@ -135,7 +135,7 @@ static void after_live_apply(struct application *a)
         a->kind == OP_RELEASE) {
         mark_boards(a->store);
     }
-    if ((a->kind == OP_REOPEN || a->kind == OP_REDO) &&
+    if ((a->kind == OP_REOPEN || a->kind == OP_REDO || a->kind == OP_RECLASSIFY) &&
         is_stranded(a->store, a->body.ticket, owner)) {
         due_set(a->store, DUE_RELEASE, a->body.ticket, a->context->arrived_at);
     } else if (has_left(a->store, a->body.by) || has_left(a->store, a->body.to) ||
@@ -159,7 +159,7 @@ static void apply(struct application *a)
     }
     db_run(a->store->db,
            "UPDATE request AS r SET owner = '', state = CASE WHEN " REQUEST_IS_IN_HAND
-           " THEN 'filed' ELSE state END WHERE ticket = ?1 AND " REQUEST_IS_WITH("?2"),
+           " THEN 'filed' ELSE state END WHERE ticket = ?1 AND owner = ?2 AND " REQUEST_IS_AWAITED,
            "ss", a->body.ticket, a->body.member);
     ticket_event_add(a, a->body.ticket, op_kind_word(OP_TRANSFER), "");
 }

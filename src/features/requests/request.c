@@ -446,6 +446,17 @@ static void forget_copy(struct store *store, const char *ticket)
            "s", ticket);
 }
 
+/* Staff may have changed them (features/duplicates/reclassify.h). */
+static void merge_kind_and_urgency(struct store *store, const char *ticket,
+                                   const struct json_t *body)
+{
+    db_run(store->db,
+           "UPDATE request AS r SET first_kind = CASE WHEN kind = ?2 THEN first_kind"
+           " ELSE " REQUEST_FIRST_KIND " END, kind = ?2, urgency = ?3"
+           " WHERE ticket = ?1 AND ?2 <> '' AND (kind <> ?2 OR urgency <> ?3)",
+           "sss", ticket, row_text(body, "programme"), row_text(body, "urgency"));
+}
+
 static void merge_request(struct store *store, const char *ticket, const struct json_t *body)
 {
     if (request_state_parse(row_text(body, "state")) >= 0) {
@@ -454,6 +465,7 @@ static void merge_request(struct store *store, const char *ticket, const struct 
                " rating = nullif(?5, 0), owner = ?6 WHERE ticket = ?1",
                "ssiiis", ticket, row_text(body, "state"), row_int(body, "due_at"),
                row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"));
+        merge_kind_and_urgency(store, ticket, body);
         agreed_merge(store, ticket, body);
         request_passed_merge(store, ticket, body);
         forget_copy(store, ticket);
@@ -524,7 +536,8 @@ static const struct op_row ops[] = {
 static const struct derived_row derived[] = {
     {"request", "op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at, closed_at,"
                 " rating, owner, agreed_at, agreed_until, door_word, rings, rung_at, called_back,"
-                " passed, party_name, party_name_en, party_comes_at, is_referred"},
+                " passed, party_name, party_name_en, party_comes_at, is_referred,"
+                " merged_into, first_kind"},
     {0},
 };
 static const struct ticket_row ticket = {

@@ -320,6 +320,8 @@ static void gather_request(struct gathering *g, struct subject subject)
     }
     /* Providers send only registered wordings, so the text says that there is something to read. */
     instant replied_at = last_event_at(g, subject.ticket, "reply");
+    instant changed_at = last_event_at(g, subject.ticket, op_kind_word(OP_RECLASSIFY));
+    replied_at = changed_at > replied_at ? changed_at : replied_at;
     if (replied_at != 0 && (!is_done || replied_at > done_at)) {
         add_news(g, &subject,
                  (struct news){.kind = NEWS_NEUTRAL_NEWS,

@@ -4,6 +4,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
+#include "features/duplicates/merged.h"
 #include "features/notifications/notification.h"
 #include "features/notifications/review.h"
 #include "features/notifications/sealed.h"
@@ -147,7 +148,7 @@ static void wake_moved_requests(struct application *a)
                   "SELECT ticket FROM ticket_event WHERE turn = ?1 AND kind = 'refuse' ORDER BY ticket",
                   "i", a->turn)
             : db_query(a->store->db,
-                       "SELECT r.ticket FROM request r WHERE " REQUEST_IS_OPEN " AND EXISTS"
+                       "SELECT r.ticket FROM request r WHERE " REQUEST_IS_AWAITED " AND EXISTS"
                        " (SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND e.turn = ?1)",
                        "i", a->turn);
     while (query_next(query)) {
@@ -167,6 +168,9 @@ static void heard(struct application *a)
         return;
     }
     wake_slip_of(a, a->body.ticket);
+    for (struct query *merged = merged_list_moved(a); query_next(merged);) {
+        wake_slip_of(a, query_text(merged, 0));
+    }
     for (int32_t i = 0; i < a->verdict.promoted_count; i++) {
         wake_slip_of(a, a->verdict.promoted[i]);
     }

@@ -43,7 +43,7 @@ static void tell_mended(struct application *a, const struct word *word)
     struct query *query = db_query(
         a->store->db,
         "SELECT r.ticket FROM request r CROSS JOIN sighting s ON s.op = r.op"
-        " WHERE " REQUEST_IS_OPEN " AND s.station = ?1 AND s.spot = ?2 || ?3 AND s.at <= ?4"
+        " WHERE " REQUEST_IS_AWAITED " AND s.station = ?1 AND s.spot = ?2 || ?3 AND s.at <= ?4"
         " ORDER BY r.due_at, r.op",
         "sssi", word->station, AMENITY_SPOT, word->amenity, a->judged_at);
     while (query_next(query)) {
@@ -112,7 +112,7 @@ static json_t *make_board(struct store *store, const char *station)
         "SELECT s.spot, s.ticket, NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
         "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
         " FROM request r CROSS JOIN sighting s ON s.ticket = r.ticket"
-        " WHERE " REQUEST_IS_OPEN
+        " WHERE " REQUEST_IS_AWAITED
         " AND s.station = ?1 AND s.spot LIKE ?2 || '%' ORDER BY s.at, s.op",
         "ss", station, AMENITY_SPOT);
     while (query_next(query)) {

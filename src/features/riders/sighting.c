@@ -92,7 +92,7 @@ static json_t *make_board(struct store *store, const char *station)
         "SELECT r.ticket, r.kind, r.state, s.spot, s.what, s.at,"
         " (SELECT count(*) FROM sighting j WHERE j.ticket = r.ticket)"
         " FROM request r CROSS JOIN sighting s ON s.op = r.op"
-        " WHERE " REQUEST_IS_OPEN
+        " WHERE " REQUEST_IS_AWAITED
         " AND s.station = ?1 AND s.spot NOT LIKE ?2 || '%' ORDER BY s.at DESC, s.op LIMIT ?3",
         "ssi", station, AMENITY_SPOT, (int64_t)SIGHTINGS_MAX);
     while (query_next(query)) {

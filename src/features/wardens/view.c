@@ -86,7 +86,7 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
 /* ---- requests ---- */
 
 #define MATTER_COLUMNS "SELECT r.state, r.filed_at, r.due_at, r.op, r.kind, "
-#define IS_RECENT "(" REQUEST_IS_OPEN " OR r.closed_at > ?2) AND r.state <> 'withdrawn'"
+#define IS_RECENT "(" REQUEST_IS_AWAITED " OR r.closed_at > ?2) AND r.state <> 'withdrawn'"
 #define MATTER_ORDER " ORDER BY r.closed_at DESC NULLS FIRST, r.op DESC"
 enum { AT_STATE, AT_FILED, AT_DUE, AT_OP, AT_KIND, AT_MORE };
 
@@ -149,11 +149,11 @@ void warden_list_public(const struct warden_reader *reader, const struct warden_
     if (charge->estate == NULL) {
         return;
     }
-    struct query *row =
-        db_query(reader->store->db,
-                 MATTER_COLUMNS "o.body FROM request r JOIN op o ON o.n = r.op"
-                                " WHERE " IS_RECENT " AND instr(o.body, ?1) > 0" MATTER_ORDER,
-                 "si", charge->estate->id, reader->now - CLOSED_SHOWN_S);
+    struct query *row = db_query(reader->store->db,
+                                 MATTER_COLUMNS "o.body FROM request r JOIN op o ON o.n = r.op"
+                                                " WHERE " IS_RECENT " AND " REQUEST_IS_COUNTED
+                                                " AND instr(o.body, ?1) > 0" MATTER_ORDER,
+                                 "si", charge->estate->id, reader->now - CLOSED_SHOWN_S);
     while (out->n < WARDEN_MATTERS_MAX && query_next(row)) {
         const struct request_kind *kind =
             catalogue_find_request(catalogue, query_text(row, AT_KIND));
@@ -173,9 +173,10 @@ void warden_list_public(const struct warden_reader *reader, const struct warden_
 bool warden_has_reported_door(const struct warden_reader *reader, const char *warden,
                               const char *person)
 {
-    return db_int(reader->store->db, 0,
-                  "SELECT 1 FROM warden_report w JOIN request r ON r.op = w.op WHERE w.member = ?1"
-                  " AND w.person = ?2 AND w.is_door = 1 AND r.filed_at >= ?3 AND " REQUEST_IS_OPEN
-                  " LIMIT 1",
-                  "ssi", warden, person, instant_of_day(day_of_instant(reader->now), 0)) != 0;
+    return db_int(
+               reader->store->db, 0,
+               "SELECT 1 FROM warden_report w JOIN request r ON r.op = w.op WHERE w.member = ?1"
+               " AND w.person = ?2 AND w.is_door = 1 AND r.filed_at >= ?3 AND " REQUEST_IS_AWAITED
+               " LIMIT 1",
+               "ssi", warden, person, instant_of_day(day_of_instant(reader->now), 0)) != 0;
 }

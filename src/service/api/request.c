@@ -124,14 +124,21 @@ json_t *api_personal_history_json(const struct api_call *call, const char *ticke
 
 static void add_filed(const struct api_call *call, const char *ticket, json_t *request)
 {
-    struct query *row = db_query(store_db(call->store),
-                                 "SELECT r.kind, r.grid, r.urgency, o.body FROM request r"
-                                 " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
-                                 "s", ticket);
+    struct query *row = db_query(
+        store_db(call->store),
+        "SELECT r.kind, r.grid, r.urgency, o.body, r.merged_into, r.first_kind FROM request r"
+        " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+        "s", ticket);
     if (query_next(row)) {
         api_set_string(request, "kind", query_text(row, 0));
         api_set_string(request, "grid", query_text(row, 1));
         api_set_string(request, "urgency", query_text(row, 2));
+        api_set_string(request, "first_kind", query_text(row, 5));
+        if (query_text(row, 4)[0] != '\0') {
+            char number[NUMBER_SHOWN_SIZE];
+            number_show(query_text(row, 4), number);
+            api_set_string(request, "merged_into", number);
+        }
         json_t *body = json_loads(query_text(row, 3), 0, NULL);
         query_end(row);
         json_object_set_new(request, "answers", api_answers_json(call->store, ticket, body));

@@ -54,6 +54,12 @@ static enum token_proof check_token(struct store *store, const char *number, con
     return proof != PROOF_GENUINE && is_known ? PROOF_FORGED : proof;
 }
 
+static bool is_only_told(const char *event)
+{
+    int kind = op_kind_parse(event);
+    return kind == OP_REPLY || kind == OP_RECLASSIFY || kind == OP_MERGE;
+}
+
 static const char *find_phone_to_call(struct store *store, const struct ticket_view *view,
                                       instant now)
 {
@@ -64,7 +70,7 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
     /* The last event of a request that waits to be taken is what made it wait, unless that was only
      * a reply. */
     size_t n = view->events_len;
-    while (n > 0 && str_equal(view->events[n - 1].kind, op_kind_word(OP_REPLY))) {
+    while (n > 0 && is_only_told(view->events[n - 1].kind)) {
         n--;
     }
     struct untaken_request request = {.number = view->ticket,

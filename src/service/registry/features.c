@@ -82,6 +82,8 @@
     X(reports)                                                                                     \
     X(supplement)                                                                                  \
     X(census)                                                                                      \
+    X(reclassify)                                                                                  \
+    X(merged)                                                                                      \
     X(release)                                                                                     \
     X(resident_texts)                                                                              \
     X(overdue)                                                                                     \

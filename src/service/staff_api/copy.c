@@ -135,7 +135,7 @@ static bool is_open_there(struct store *store, const char *kiosk, const struct o
 {
     return db_int(store_db(store), 0,
                   "SELECT 1 FROM request r JOIN op o ON o.n = r.op WHERE o.id = ?1"
-                  " AND r.kiosk = ?2 AND " REQUEST_IS_OPEN,
+                  " AND r.kiosk = ?2 AND " REQUEST_IS_AWAITED,
                   "bs", op->bytes, sizeof op->bytes, kiosk) != 0;
 }
 

@@ -294,6 +294,7 @@ static const char undo_nothing[] =
     "channel_add channel_templates channel_test staff_phone search_miss search_dismiss "
     "volunteer roster_add roster_change census supplement loan_look release import_begin "
     "request_note reply call_back photo photo_show visitor_photo "
+    "reclassify merge "
     "remote_ask remote_state "
     "concern_words strike photo_remove "
     "api_key_add api_key_revoke consent "

@@ -314,7 +314,8 @@ static void test_views(void)
                   "ticket kiosk programme session starts_at seats state created_at station");
     check_columns(
         &world, "report_request",
-        "ticket kiosk programme kind grid urgency state filed_at due_at closed_at rating station");
+        "ticket kiosk programme kind grid urgency state filed_at due_at closed_at rating station"
+        " passed_on referred merged_into first_kind");
     check_columns(&world, "report_loan",
                   "ticket kiosk item state lent_at due_at returned_at station");
     check_columns(&world, "report_presence", "kind subject grid kiosk at station id");

@@ -163,6 +163,7 @@ class OperatingTest(StageTest):
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words;"
              "DROP TABLE vault_row, vault_key, vault_reader;"
+             "ALTER TABLE request DROP COLUMN merged_into CASCADE, DROP COLUMN first_kind CASCADE;"
              "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"
              "UPDATE database_state SET format = 20")
         self.stage.ctl("enroll", "--station", "demo", "--db", self.url)

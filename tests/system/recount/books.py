@@ -63,6 +63,7 @@ class Books:
         self.flows = collections.defaultdict(list)
         self.stocks = {}  # by the day on which they were so
         self.began = self.month_over = None
+        self.filed = 0
         for line in map(json.loads, diary):
             if "kind" in line:
                 self.content[line["kind"]][line["id"]] = line["object"]
@@ -125,12 +126,33 @@ class Books:
     def _file(self, op, body):
         kind = {**self.content["request"], **self.content["jot"]}[body["request"]]
         category = kind.get("category") if kind["id"] in self.content["request"] else None
-        within = next((one["within"] for one in kind["urgencies"] if one["id"] == body["urgency"]))
+        self.filed += 1
         self.requests[body["ticket"]] = {
             "item": Item(body["grid"], (kind["id"], category)), "state": "open",
             "promised": op["due_at"], "closed": None, "posted": math.inf, "was_delayed": False,
-            "earlier_ratings": [], "counts_working_days": within["unit"] == "working-days",
+            "earlier_ratings": [], "urgencies": kind["urgencies"], "urgency": body["urgency"],
+            "duplicates": [], "place": self.filed,
             "is_taken": False, "filed": op["at"], "due": op["due_at"], "rating": None, "ordered": None}
+
+    def _reclassify(self, op, body):
+        kind, request = self.content["request"][body["request"]], self.requests[body["ticket"]]
+        request.update(due=op["due_at"], urgencies=kind["urgencies"], urgency=body["urgency"])
+        for one in (request, *request["duplicates"]):
+            one["item"] = Item(one["item"].grid, (kind["id"], kind.get("category")))
+
+    def _merge(self, op, body):
+        duplicate, lead = self.requests.pop(body["ticket"]), self.requests[body["into"]]
+        lead["duplicates"] += [duplicate, *duplicate["duplicates"]]
+        lead["urgency"] = next(one["id"] for one in lead["urgencies"]
+                               if one["id"] in (lead["urgency"], duplicate["urgency"]))
+        lead.update({key: min(lead[key], duplicate[key]) for key in ("due", "promised")})
+
+    def _withdraw(self, op, body):
+        lead = self.requests[body["ticket"]]
+        if not lead["duplicates"]:
+            return self._refuse(op, body)
+        heir = min(lead["duplicates"], key=lambda one: one["place"])
+        lead.update({key: heir[key] for key in ("item", "filed", "was_delayed", "earlier_ratings", "ordered")})
 
     def _take(self, op, body):
         self.requests[body["ticket"]]["is_taken"] = True
@@ -140,7 +162,10 @@ class Books:
 
     def _delay(self, op, body):
         request, until = self.requests[body["ticket"]], body["number"]
-        while request["counts_working_days"] and not self._is_working_day(day_of(until)):
+        within = next(one["within"] for one in request["urgencies"] if one["id"] == request["urgency"])
+        for duplicate in request["duplicates"]:
+            duplicate["was_delayed"] = True
+        while within["unit"] == "working-days" and not self._is_working_day(day_of(until)):
             until += 86400
         request.update(due=until, was_delayed=True)
 
@@ -167,7 +192,7 @@ class Books:
     def _rate(self, op, body):
         self.requests[body["ticket"]]["rating"] = body["rating"]
 
-    _withdraw, _redo, _confirm = _refuse, _reopen, _rate
+    _redo, _confirm = _reopen, _rate
 
     def _need_order(self, op, body):
         self.requests[body["ticket"]]["ordered"] = op["at"]

@@ -25,6 +25,7 @@ static instant around_due(struct life *life, const struct story *story, int hour
 }
 
 static story_step attend, work, judge;
+static void file(struct life *life, struct story *story, const struct request_kind *kind);
 
 static instant go_to(struct story *story, story_step *step, instant at)
 {
@@ -32,9 +33,39 @@ static instant go_to(struct story *story, story_step *step, instant at)
     return at;
 }
 
+/* A neighbour reports the same. The story goes on with whichever of the two leads. */
+static void merge_duplicate(struct life *life, struct story *story)
+{
+    struct story twin = *story;
+    file(life, &twin, story->subject);
+    bool leads = story_chance(life, 50);
+    if (STORY_DO(life, story, OP_MERGE, "'ticket':'%s','into':'%s'", leads ? twin.id : story->id,
+                 leads ? story->id : twin.id)
+            .is_done &&
+        !leads) {
+        *story = twin;
+    }
+}
+
+static void reclassify(struct life *life, struct story *story)
+{
+    const struct request_kind *kind;
+    STORY_PICK(life, story, kind, requests);
+    if (STORY_DO(life, story, OP_RECLASSIFY, "'ticket':'%s','request':'%s','urgency':'%s'",
+                 story->id, kind->id, STORY_ANY(life, kind->urgencies)->id)
+            .is_done) {
+        story->subject = kind;
+    }
+}
+
 static instant attend(struct life *life, struct story *story)
 {
     int what = story_roll(life, 20);
+    if (story_chance(life, 10)) {
+        merge_duplicate(life, story);
+    } else if (story_chance(life, 10)) {
+        reclassify(life, story);
+    }
     if (what == 0 && move(life, story, OP_WITHDRAW)) {
         return 0;
     }
@@ -91,6 +122,9 @@ static instant judge(struct life *life, struct story *story)
     if (what < 9) {
         STORY_DO(life, story, what < 6 ? OP_RATE : OP_CONFIRM, "'ticket':'%s','rating':%d",
                  story->id, rating);
+    }
+    if (what == 8 && move(life, story, OP_REDO)) {
+        return go_to(story, attend, story_within(life, 48));
     }
     bool is_reopened = (what == 0 || what == 9) && move(life, story, OP_REOPEN);
     is_reopened = is_reopened || (what == 10 && move(life, story, OP_REDO));

@@ -9,6 +9,7 @@
 #include "lib/sqlite/db.h"
 
 #include "departures.h"
+#include "duplicates.h"
 #include "editors.h"
 #include "hub_node.h"
 #include "trace.h"
@@ -242,6 +243,9 @@ void actors_staff(struct world *world)
         }
         if (hub_stands(world)) {
             departures_act(world);
+        }
+        if (hub_stands(world)) {
+            duplicates_act(world);
         }
         if (hub_stands(world)) {
             editors_act(world);

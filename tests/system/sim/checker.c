@@ -11,6 +11,7 @@
 #include "checker_things.h"
 #include "community.h"
 #include "departures.h"
+#include "duplicates.h"
 #include "messages.h"
 #include "phones.h"
 #include "riders.h"
@@ -270,11 +271,13 @@ static void check_promise(struct world *world, struct db *db, const struct told 
         violation(world, "H", "op %s: %s is for %s, %lld seats", id, told->ticket, session,
                   (long long)seats);
     }
-    /* Opened again, agreed with the visitor, or put on a wall. */
+    /* Opened again, agreed with the visitor, put on a wall, merged, or of another kind. */
     bool is_due_anew =
         db_int(db, 0,
                "SELECT 1 FROM op WHERE ticket = ?1 AND kind IN('reopen', 'redo', 'agree')"
-               " AND code = 'accepted' UNION ALL SELECT 1 FROM posting WHERE source = ?1",
+               " AND code = 'accepted' UNION ALL SELECT 1 FROM posting WHERE source = ?1"
+               " UNION ALL SELECT 1 FROM ticket_event WHERE ticket = ?1"
+               " AND kind IN('merge', 'reclassify')",
                "s", told->ticket) != 0;
     if (!is_booking && !is_due_anew && due_at != told->due_at) {
         violation(world, "H", "op %s: %s is due at another time", id, told->ticket);
@@ -513,6 +516,7 @@ void checker_conclude(struct world *world)
     community_check(world, world->tally);
     sightings_check(world);
     departures_check(world);
+    duplicates_check(world);
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"
                    " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"

@@ -186,7 +186,8 @@ static void read_due(struct reading *reading)
     " CASE WHEN " REQUEST_IS_LATE("p.due_at", "r.closed_at") " THEN 0 ELSE 2 END"                  \
     " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END"                       \
     " FROM request r CROSS JOIN request_promise p ON p.op = r.op"                                  \
-    " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND " REQUEST_IS_COMPLETED
+    " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND " REQUEST_IS_COMPLETED                   \
+    " AND " REQUEST_IS_COUNTED
 #define HAS_EVENT(which)                                                                           \
     " EXISTS(SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND " which ")"
 /* A request that was put on a wall in time has had its answer, and the wall's figures count it. */
@@ -195,7 +196,7 @@ static void read_due(struct reading *reading)
     " CASE WHEN r.due_at > p.due_at AND" HAS_EVENT("e.kind IN('delay', 'agree')")                  \
     " THEN 16 ELSE 0 END FROM request_promise p CROSS JOIN request r ON r.op = p.op"               \
     " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND r.state <> 'provisional'"                     \
-    " AND " REQUEST_IS_OPEN_AT("p.due_at")                                                         \
+    " AND " REQUEST_IS_OPEN_AT("p.due_at") " AND " REQUEST_IS_COUNTED                              \
     " AND NOT" HAS_EVENT("e.kind = 'posted' AND e.at <= p.due_at")
 /* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the
  * day of the completion that it was about. The turn of an op is its row times 1024. */
@@ -205,9 +206,10 @@ static void read_due(struct reading *reading)
     " FROM (SELECT r.grid, r.kind, r.ticket, CAST(o.body ->> 'rating' AS INTEGER) AS rating," \
 "  d.at AS done_at"       \
     "  FROM reopened_completion d"                                                                 \
-    "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn AND e.kind = 'rate'"   \
+    "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn"                       \
+    "   AND e.kind IN('rate', 'confirm')"                                                          \
     "  CROSS JOIN request r ON r.ticket = d.ticket CROSS JOIN op o ON o.n = e.turn / 1024"         \
-    "  WHERE d.kiosk" KIOSKS WITHIN("d.at")                                                        \
+    "  WHERE d.kiosk" KIOSKS WITHIN("d.at") " AND " REQUEST_IS_COUNTED                             \
     "  AND EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                         \
     "   AND x.turn > e.turn AND x.kind = 'reopen')"                                                \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                     \
@@ -218,11 +220,12 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
               "as the statements have them");
 #define FILED                                                                                      \
     REQUESTS("r.filed_at")                                                                         \
-    " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"
+    " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"                   \
+                                                 " AND " REQUEST_IS_COUNTED
 #define ORDERED                                                                                                   \
     REQUESTS("o.ordered_at")                                                                                      \
     " JOIN need_order o ON o.ticket = r.ticket WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN( \
-        "o.ordered_at")
+        "o.ordered_at") " AND " REQUEST_IS_COUNTED
 
 /* An event's id begins with that of its activity or occasion. */
 static void place_event(struct count *count, struct counted *row)

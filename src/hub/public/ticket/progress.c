@@ -164,6 +164,19 @@ static void put_facts(struct html *html, const struct public_ticket *ticket)
 
 /* ---- words and photos ---- */
 
+static void put_changes(struct html *html, const struct public_ticket *ticket)
+{
+    static const enum op_kind changes[] = {OP_RECLASSIFY, OP_MERGE};
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
+        const struct ticket_event *event = public_ticket_event(ticket, changes[i]);
+        if (event != NULL) {
+            html_write(html, "<p class=\"body\">%s%s</p>\n",
+                       html_say_word(html, "event", event->kind),
+                       html_some(html, " <b>%s</b>", event->note));
+        }
+    }
+}
+
 /* The notes of these steps are written for the resident. */
 static bool has_words_of_staff(const struct ticket_event *event)
 {
@@ -260,6 +273,7 @@ void ticket_put_request(struct ticket_work *work)
     if (ticket->kind != NULL) {
         struct request_photo *photos = NULL;
         size_t n = request_photos_list(html->store, ticket->number, html->arena, &photos);
+        put_changes(html, ticket);
         put_words(html, ticket);
         put_photos(work, photos, n, false);
         put_photos(work, photos, n, true);
@@ -305,6 +319,7 @@ void ticket_put_history(struct ticket_work *work)
         const struct ticket_event *event = &view->events[i];
         bool has_note = has_words_of_staff(event) ||
                         str_equal(event->kind, op_kind_word(OP_REOPEN)) ||
+                        str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
                         str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? text_said(html->lang, event->note) : NULL;
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",

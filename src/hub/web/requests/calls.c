@@ -26,6 +26,10 @@ static void put_call_back(const struct request_view *view)
     request_view_put_note(view, &draft, MSG_REQUESTS_CALL_NOTE, NULL, 2);
     html_write(html, "<div class=\"line\">%s%s</div></form>", markup_button(html, reached),
                markup_button(html, missed));
+    if (request_view_allows(view, OP_REDO)) {
+        html_write(html, "<p><a href=\"" COUNTER_ROOT "/matter/%s/redo\">%s</a></p>",
+                   view->summary.ticket, html_say(html, MSG_REGROUP_NOT_MENDED));
+    }
 }
 
 /* Reopening a request takes its rating away, but the last one is still worth knowing. */

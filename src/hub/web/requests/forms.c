@@ -15,6 +15,7 @@
 #include "features/requests/notes.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
+#include "hub/web/requests/regroup.h"
 #include "hub/web/requests/requests.h"
 
 enum { BAD_REQUEST = 400 };
@@ -22,7 +23,7 @@ enum { BAD_REQUEST = 400 };
 static bool is_ours(int kind)
 {
     return kind == OP_REQUEST_NOTE || kind == OP_REPLY || kind == OP_CALL_BACK ||
-           kind == OP_PHOTO_SHOW || kind == OP_CONSENT ||
+           kind == OP_PHOTO_SHOW || kind == OP_CONSENT || regroup_is_move(kind) ||
            (kind >= 0 && request_is_move_of((enum op_kind)kind, MOVER_STAFF));
 }
 
@@ -140,6 +141,10 @@ static bool sign_form(struct turn *turn, struct draft *move)
     str_copy(job->ticket, sizeof job->ticket, move->ticket);
     if (kind == OP_CONSENT) {
         return request_sign_consent(turn, move->to, result);
+    }
+    if (regroup_is_move((int)kind)) {
+        regroup_sign(turn, kind, result);
+        return true;
     }
     add_internal_note(turn, kind == OP_REPLY ? "" : text);
     if (kind == OP_CALL_BACK) {

@@ -7,11 +7,13 @@
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
+#include "hub/web/requests/regroup.h"
 #include "service/staff_api/times.h"
 
 bool request_has_move_page(enum op_kind kind)
 {
-    return kind == OP_AGREE || ready_is_for(kind) || request_job_has_page(kind);
+    return kind == OP_AGREE || ready_is_for(kind) || request_job_has_page(kind) ||
+           regroup_is_move((int)kind);
 }
 
 static void put_choice(struct html *html, const char *name, const char *value, bool is_chosen,
@@ -172,6 +174,10 @@ static void put_form(const struct request_view *view, enum op_kind kind,
                      const struct web_draft *draft)
 {
     struct html *html = view->html;
+    if (regroup_is_move((int)kind)) {
+        regroup_put_form(view, kind);
+        return;
+    }
     request_view_begin_form(view, kind, "stack");
     draft_put_permit(html, draft);
     if (kind == OP_DONE || kind == OP_JOB_FINISH) {

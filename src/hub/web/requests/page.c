@@ -15,6 +15,7 @@
 #include "hub/web/moderation/links.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
+#include "hub/web/requests/regroup.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
 #include "service/staff_api/clerk.h"
@@ -69,6 +70,8 @@ static void put_menu(const struct request_view *view)
     html_write(html, "<li><a href=\"" COUNTER_ROOT "/slip/%s#matter\">%s</a></li>", ticket,
                html_say(html, MSG_STAFF_PRINT_AGAIN));
     admin_put_log_item(view->turn, html, view->summary.station, ticket, view->summary.filed_at);
+    put_move_link(view, OP_RECLASSIFY, NULL);
+    put_move_link(view, OP_MERGE, NULL);
     if (request_view_allows(view, OP_REFUSE)) {
         html_write(html, "<li><a href=\"" COUNTER_ROOT "/matter/%s/" REQUEST_REFER "\">%s</a></li>",
                    ticket, html_say(html, MSG_PASSED_REFER));
@@ -240,6 +243,7 @@ static void put_page(const struct request_view *view)
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
     request_put_job(view);
     put_facts(view);
+    regroup_put_card(view);
     photos_put_card(view->turn, html, view->summary.ticket);
     moderation_put_links(view->turn, html, view->summary.ticket);
     request_put_timeline(view);

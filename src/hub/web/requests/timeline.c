@@ -26,6 +26,8 @@ static const struct step_look {
     {"call_back", "phone", BY_STAFF_MEMBER},
     {"call_back_unreachable", "phone", BY_STAFF_MEMBER},
     {"redo", "redo", BY_STAFF_MEMBER},
+    {"reclassify", "pencil", BY_STAFF_MEMBER},
+    {"merge", "swap", BY_STAFF_MEMBER},
     {"reply", "talk", BY_STAFF_MEMBER},
     {"request_note", "lock", BY_STAFF_MEMBER},
     {"reprint", "print", BY_STAFF_MEMBER},

@@ -6,6 +6,7 @@
 #include "features/requests/matter.h"
 #include "features/requests/notes.h"
 #include "hub/web/front_desk/matter.h"
+#include "hub/web/requests/regroup.h"
 
 bool request_view_allows(const struct request_view *view, enum op_kind kind)
 {
@@ -15,6 +16,9 @@ bool request_view_allows(const struct request_view *view, enum op_kind kind)
     }
     if (kind == OP_REDO && view->summary.passed == PASSED_FINISHED) {
         return member_may(view->turn->member.role, right_of_move(kind), &view->rights);
+    }
+    if (regroup_is_move((int)kind)) {
+        return regroup_is_offered(view);
     }
     const json_t *moves = json_object_get(view->details, "moves");
     for (size_t i = 0; i < json_array_size(moves); i++) {

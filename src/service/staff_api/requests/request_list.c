@@ -473,12 +473,13 @@ struct request_overdue request_list_find_overdue(const struct request_reader *re
 struct request_news request_list_count_since(const struct request_reader *reader, instant since)
 {
     struct db *db = store_db(reader->store);
-    return (struct request_news){
-        .filed =
-            db_int(db, 0, "SELECT count(*) FROM request r WHERE" OF_STATION " AND r.filed_at >= ?2",
-                   "si", reader->member->station, since),
-        .done = db_int(db, 0,
-                       "SELECT count(*) FROM request r WHERE" OF_STATION
-                       " AND " REQUEST_IS_COMPLETED " AND r.closed_at >= ?2",
-                       "si", reader->member->station, since)};
+    return (struct request_news){.filed = db_int(db, 0,
+                                                 "SELECT count(*) FROM request r WHERE" OF_STATION
+                                                 " AND r.filed_at >= ?2 AND " REQUEST_IS_COUNTED,
+                                                 "si", reader->member->station, since),
+                                 .done = db_int(db, 0,
+                                                "SELECT count(*) FROM request r WHERE" OF_STATION
+                                                " AND " REQUEST_IS_COMPLETED
+                                                " AND r.closed_at >= ?2 AND " REQUEST_IS_COUNTED,
+                                                "si", reader->member->station, since)};
 }

@@ -164,14 +164,15 @@ static struct text name_choice(const struct answers *answers, const struct field
 }
 
 /* The first choice, and the visitor's own words. */
-static const char *say_what(struct answers *answers, const struct request_kind *kind)
+static const char *say_what(struct answers *answers, const struct request_kind *kind,
+                            const struct request_kind *form)
 {
     struct arena *arena = answers->reader->arena;
     enum lang lang = answers->reader->lang;
     struct text choice = {"", ""};
     const char *words = "";
-    for (size_t i = 0; i < kind->fields_len && words[0] == '\0'; i++) {
-        const struct field *field = &kind->fields[i];
+    for (size_t i = 0; i < form->fields_len && words[0] == '\0'; i++) {
+        const struct field *field = &form->fields[i];
         bool is_choice = field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES;
         if (is_choice && text_is_empty(choice)) {
             choice = name_choice(answers, field, find_answer(answers, field));
@@ -260,7 +261,8 @@ enum {
     AT_EVENTS,
     AT_HAS_NEW_PHOTO,
     AT_IS_REFERRED,
-    AT_HAS_JOB
+    AT_HAS_JOB,
+    AT_FIRST_KIND
 };
 
 static void describe(const struct request_reader *reader, const struct request_kind *kind,
@@ -271,12 +273,15 @@ static void describe(const struct request_reader *reader, const struct request_k
                               .ticket = out->ticket,
                               .op = query_int(row, AT_OP),
                               .open = json_loads(query_text(row, AT_BODY), 0, NULL)};
+    const struct request_kind *form =
+        retired_find_request(reader->store, query_text(row, AT_FIRST_KIND), reader->arena);
+    form = form != NULL ? form : kind;
     /* A clerk may read again what she has noted down herself. */
     bool is_author =
-        kind->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
+        form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
-    out->what = say_what(&answers, kind);
-    out->where = say_where(&answers, catalogue, kind);
+    out->what = say_what(&answers, kind, form);
+    out->where = say_where(&answers, catalogue, form);
     out->agreed_at = query_int(row, AT_AGREED);
     out->agreed_until = query_int(row, AT_AGREED_UNTIL);
     for (size_t i = 0; i < catalogue->grids_len; i++) {
@@ -354,6 +359,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
         " r.is_referred, EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
+        ", " REQUEST_FIRST_KIND
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",

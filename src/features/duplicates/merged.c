@@ -1,0 +1,412 @@
+#include "features/duplicates/merged.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/domain/request.h"
+#include "core/domain/request_sql.h"
+#include "core/staff/right.h"
+#include "core/store/counted_changes.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+#include "core/store/typed.h"
+#include "features/duplicates/ties.h"
+#include "features/escalation/ladder.h"
+#include "features/escalation/news.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/watch.h"
+#include "features/jobs/job.h"
+#include "features/requests/attachments.h"
+#include "features/riders/sighting.h"
+
+/* ---- reading a group ---- */
+
+/* The rows are copied, because their readers change them. */
+struct slip {
+    int64_t op;
+    const char *ticket, *owner;
+    const char *event, *note; /* of this op's turn, or "" */
+    enum request_state state;
+    instant due_at;
+    const struct slip *next;
+};
+
+#define SLIPS                                                                                      \
+    "SELECT r.op, r.ticket, r.owner, v.kind, v.note, r.state, r.due_at FROM request r"             \
+    " LEFT JOIN ticket_event v ON v.ticket = r.ticket AND v.turn = ?1 WHERE "
+
+/* The last row comes first. */
+static const struct slip *copy_slips(struct query *row, struct arena *arena)
+{
+    const struct slip *first = NULL;
+    while (query_next(row)) {
+        struct slip *slip = arena_alloc(arena, sizeof *slip);
+        *slip = (struct slip){.op = query_int(row, 0),
+                              .ticket = arena_strdup(arena, query_text(row, 1)),
+                              .owner = arena_strdup(arena, query_text(row, 2)),
+                              .event = arena_strdup(arena, query_text(row, 3)),
+                              .note = arena_strdup(arena, query_text(row, 4)),
+                              .state = request_state_of(query_text(row, 5)),
+                              .due_at = query_int(row, 6),
+                              .next = first};
+        first = slip;
+    }
+    return first;
+}
+
+/* The group of any of its tickets, the oldest first, without those who have withdrawn. */
+static const struct slip *read_group(struct application *a, const char *ticket, struct arena *arena)
+{
+    struct query *row = db_query(
+        a->store->db, "SELECT " MERGED_LEAD " FROM request r WHERE ticket = ?1", "s", ticket);
+    const char *lead = arena_strdup(arena, query_next(row) ? query_text(row, 0) : "");
+    query_end(row);
+    return copy_slips(
+        db_query(a->store->db,
+                 SLIPS MERGED_GROUP("?2") " AND r.state <> 'withdrawn' ORDER BY r.op DESC", "is",
+                 a->turn, lead),
+        arena);
+}
+
+static void tell(struct application *a, const char *ticket, const char *kind, const char *note)
+{
+    ticket_event_add(a, ticket, kind, note);
+    sighting_mark_boards(a->store, ticket);
+}
+
+void merged_tell_group(struct application *a, const char *lead, const char *kind, const char *note)
+{
+    struct arena arena = {0};
+    for (const struct slip *slip = read_group(a, lead, &arena); slip != NULL; slip = slip->next) {
+        tell(a, slip->ticket, kind, note);
+    }
+    arena_fini(&arena);
+}
+
+struct query *merged_list_moved(struct application *a)
+{
+    return db_query(a->store->db,
+                    "SELECT v.ticket, v.kind FROM ticket_event v CROSS JOIN request r"
+                    " ON r.ticket = v.ticket WHERE v.turn = ?1 AND v.ticket <> ?2"
+                    " AND " MERGED_IS_IN_GROUP " ORDER BY v.ticket",
+                    "is", a->turn, a->body.ticket);
+}
+
+/* ---- keeping a group alike ---- */
+
+/* Only the lead's resident is asked whether the party's work is done. */
+#define PASSED_OF_S                                                                                \
+    "CASE WHEN " REQUEST_IS_COUNTED                                                                \
+    " THEN r.passed WHEN s.passed = 'finished' THEN 'accepted' ELSE s.passed END"
+
+/* Returns whether anything was different. */
+static bool copy_course(struct store *store, int64_t from, int64_t to, enum request_state state)
+{
+    db_run(store->db,
+           "UPDATE request AS r SET state = ?3, owner = s.owner, due_at = s.due_at,"
+           " closed_at = s.closed_at, is_referred = s.is_referred, passed = " PASSED_OF_S ","
+           " party_name = s.party_name, party_name_en = s.party_name_en,"
+           " party_comes_at = s.party_comes_at FROM request s WHERE s.op = ?1 AND r.op = ?2"
+           " AND (r.state <> ?3 OR r.owner <> s.owner OR r.due_at <> s.due_at"
+           " OR r.passed <> " PASSED_OF_S " OR r.party_name <> s.party_name"
+           " OR r.party_comes_at <> s.party_comes_at)",
+           "iis", from, to, request_state_word(state));
+    return db_changes(store->db) > 0;
+}
+
+/* Each envelope has its own number of days. */
+static void close_or_reopen(struct store *store, const struct slip *slip)
+{
+    db_run(store->db,
+           "UPDATE request SET agreed_at = 0, agreed_until = 0, door_word = '', rings = 0,"
+           " rung_at = 0, rating = NULL, called_back = 0 WHERE op = ?1",
+           "i", slip->op);
+    db_run(store->db,
+           "UPDATE envelope SET erase_at = (SELECT closed_at FROM request WHERE op = ?1)"
+           " + erase_days * 86400 WHERE op = ?1 AND box IS NOT NULL",
+           "i", slip->op);
+    request_attachments_schedule(store, slip->ticket);
+}
+
+/* The event that the others get for a step after which the request is still open, or "". */
+static const char *find_shared_event(const struct slip *moved, const struct slip *other)
+{
+    static const char *const shared[] = {
+        "take",      "work",           "transfer",         "delay",
+        "hand_over", JOB_EVENT_PASSED, JOB_EVENT_ACCEPTED, JOB_EVENT_BACK};
+    for (size_t i = 0; i < sizeof shared / sizeof shared[0]; i++) {
+        if (str_equal(moved->event, shared[i])) {
+            return shared[i];
+        }
+    }
+    return moved->due_at > other->due_at ? op_kind_word(OP_DELAY) : "";
+}
+
+static void follow(struct application *a, const struct slip *moved, const struct slip *other)
+{
+    bool is_open = request_is_open(moved->state), was_open = request_is_open(other->state);
+    enum request_state state = request_is_completed(moved->state) ? REQUEST_DONE : moved->state;
+    if (!is_open && !was_open) {
+        return;
+    }
+    const char *event = is_open && was_open     ? find_shared_event(moved, other)
+                        : is_open               ? op_kind_word(OP_REOPEN)
+                        : state == REQUEST_DONE ? op_kind_word(OP_DONE)
+                                                : op_kind_word(OP_REFUSE);
+    bool is_changed = copy_course(a->store, moved->op, other->op, state);
+    if (is_open != was_open) {
+        close_or_reopen(a->store, other);
+    }
+    if (is_open && !was_open) {
+        db_run(
+            a->store->db,
+            "UPDATE job SET reopened_at = ?2 WHERE ticket = ?1 AND state = 'confirmed' AND reopened_at = 0",
+            "si", other->ticket, a->judged_at);
+    }
+    bool is_for_all =
+        str_equal(event, moved->event) && !typed_is_event_note(a->store, event, moved->note);
+    if (event[0] != '\0') {
+        tell(a, other->ticket, event, is_for_all ? moved->note : "");
+    } else if (is_changed) {
+        feed_mark_ticket(a->store, other->ticket);
+    }
+}
+
+static void regroup(struct store *store, const char *old_lead, const char *lead)
+{
+    db_run(store->db,
+           "UPDATE request AS r SET merged_into = CASE ticket WHEN ?2 THEN '' ELSE ?2 END"
+           " WHERE " MERGED_GROUP("?1"),
+           "ss", old_lead, lead);
+}
+
+/* A job was given with the words and the consent of her who has withdrawn, so it ends. */
+static void pass_lead_on(struct application *a, const struct slip *left, const struct slip *others)
+{
+    if (others == NULL ||
+        db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE op = ?1 AND " REQUEST_IS_COUNTED,
+               "i", left->op) == 0) {
+        return;
+    }
+    regroup(a->store, left->ticket, others->ticket);
+    db_run(a->store->db,
+           "UPDATE request AS r SET passed = '', party_name = '', party_name_en = '',"
+           " party_comes_at = 0 WHERE " MERGED_GROUP("?1"),
+           "s", others->ticket);
+    merged_tell_group(a, others->ticket, MERGED_EVENT_CARRIED_ON, "");
+}
+
+static bool has_any_group(struct store *store)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM request WHERE merged_into <> '' LIMIT 1", "") != 0;
+}
+
+/* These may change the state, the owner or the due time of a request that they name or not. */
+static bool may_move(const struct application *a)
+{
+    return a->body.ticket[0] != '\0'
+               ? !op_makes_ticket(a->kind) && a->kind != OP_MERGE && a->kind != OP_RECLASSIFY
+               : a->kind == OP_MEMBER || a->kind == OP_MEMBER_END || a->kind == OP_HAND_OVER ||
+                     a->kind == OP_RELEASE;
+}
+
+static void attend(struct application *a)
+{
+    if (!may_move(a) || !has_any_group(a->store)) {
+        return;
+    }
+    struct arena arena = {0};
+    const struct slip *moved = copy_slips(
+        db_query(a->store->db,
+                 SLIPS "r.ticket IN (SELECT ticket FROM ticket_event WHERE turn = ?1"
+                       " UNION ALL SELECT CAST(?2 AS TEXT)) AND " MERGED_IS_IN_GROUP
+                       " AND (v.kind IS NOT NULL OR " REQUEST_IS_COUNTED ") ORDER BY r.op",
+                 "is", a->turn, a->body.ticket),
+        &arena);
+    for (; moved != NULL; moved = moved->next) {
+        const struct slip *group = read_group(a, moved->ticket, &arena);
+        if (moved->state == REQUEST_WITHDRAWN) {
+            pass_lead_on(a, moved, group);
+            continue;
+        }
+        for (const struct slip *other = group; other != NULL; other = other->next) {
+            if (other->op != moved->op) {
+                follow(a, moved, other);
+            }
+        }
+    }
+    arena_fini(&arena);
+}
+
+/* A job belongs to the lead, and a step on a duplicate would pass it by. */
+static void vet(struct application *a)
+{
+    struct request_ties ties;
+    bool ends_job = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_TRANSFER;
+    bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
+    if (is_hub(a->store) && (ends_job || needs_lead) && has_any_group(a->store) &&
+        request_ties_read(a->store, a->body.ticket, &ties) &&
+        !str_equal(ties.lead, a->body.ticket) && (needs_lead || ties.has_job)) {
+        verdict_set(a, VERDICT_REFUSED, needs_lead ? REASON_NOT_ALLOWED_NOW : REASON_WITH_OUTSIDER);
+    }
+}
+
+/* The ladder and the news hear only of the ticket that an op names. */
+static void heard(struct application *a)
+{
+    bool is_regrouping = a->kind == OP_MERGE || a->kind == OP_RECLASSIFY;
+    if (a->body.ticket[0] == '\0' ||
+        (!is_regrouping && (!may_move(a) || !has_any_group(a->store))) ||
+        !watch_has_channels(a->store)) {
+        return;
+    }
+    instant now = a->store->env->wall(a->store->env->ctx);
+    if (a->kind == OP_RECLASSIFY) { /* It may be urgent now. */
+        ladder_wake(a->store, REACH_REQUEST, a->body.ticket);
+    }
+    for (struct query *row = merged_list_moved(a); query_next(row);) {
+        const char *ticket = query_text(row, 0), *event = query_text(row, 1);
+        int kind = op_kind_parse(event);
+        ladder_wake(a->store, REACH_REQUEST, ticket);
+        if (kind == OP_DONE || kind == OP_REFUSE) {
+            news_add_outcome(a->store,
+                             request_state_word(kind == OP_DONE ? REQUEST_DONE : REQUEST_REFUSED),
+                             ticket, a->turn, a->judged_at, now);
+        } else if (kind == OP_REOPEN || kind == OP_TRANSFER ||
+                   str_equal(event, MERGED_EVENT_CARRIED_ON)) {
+            news_add_request(a->store, NEWS_PASSED, ticket, a->turn, a->judged_at, now);
+        }
+    }
+}
+
+/* ---- the op ---- */
+
+static enum reason find_own_objection(struct store *store, const char *ticket,
+                                      struct request_ties *ties)
+{
+    struct arena arena = {0};
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    if (!request_ties_read(store, ticket, ties)) {
+        return REASON_UNKNOWN_TICKET;
+    }
+    const struct request_kind *kind = retired_find_request(store, ties->kind, &arena);
+    enum reason reason =
+        !ties->is_open || !str_equal(ties->lead, ticket)       ? REASON_NOT_ALLOWED_NOW
+        : kind == NULL || request_is_discreet(catalogue, kind) ? REASON_NOT_ALIKE
+        : ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)
+            ? REASON_OWN_COURSE
+            : REASON_NONE;
+    arena_fini(&arena);
+    return reason;
+}
+
+enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
+                                  instant now)
+{
+    struct request_ties own, other;
+    enum reason reason = find_own_objection(store, ticket, &own);
+    if (reason == REASON_NONE) {
+        reason = own.is_with_others       ? REASON_WITH_OUTSIDER
+                 : own.agreed_until > now ? REASON_VISIT_AGREED
+                                          : REASON_NONE;
+    }
+    if (reason != REASON_NONE || into == NULL) {
+        return reason;
+    }
+    reason = find_own_objection(store, into, &other);
+    if (reason != REASON_NONE) {
+        return reason;
+    }
+    bool is_alike = own.op != other.op && str_equal(own.kind, other.kind) &&
+                    str_equal(own.station, other.station);
+    return is_alike ? REASON_NONE : REASON_NOT_ALIKE;
+}
+
+static enum reason decide_at_hub(struct application *a)
+{
+    const char *into = row_text(a->body.json, "into");
+    if (!ticket_is_known(a->store, a->body.ticket) || !ticket_is_known(a->store, into)) {
+        return REASON_UNKNOWN_TICKET;
+    }
+    if (!right_holds(a, RIGHT_PASS, a->body.ticket) || !right_holds(a, RIGHT_PASS, into)) {
+        return REASON_NO_RIGHT;
+    }
+    return a->body.note[0] != '\0'
+               ? REASON_BAD_BODY
+               : merged_find_objection(a->store, a->body.ticket, into, a->judged_at);
+}
+
+static void decide(struct application *a)
+{
+    verdict_set_by_hub(a, is_hub(a->store) ? decide_at_hub(a) : REASON_NONE);
+}
+
+/* A kind lists its urgencies from the highest to the lowest. */
+static const char *pick_urgency(struct store *store, const struct request_ties *lead,
+                                const struct request_ties *duplicate)
+{
+    struct arena arena = {0};
+    const struct request_kind *kind = retired_find_request(store, lead->kind, &arena);
+    const struct urgency *own = kind != NULL ? request_find_urgency(kind, lead->urgency) : NULL;
+    const struct urgency *other =
+        kind != NULL ? request_find_urgency(kind, duplicate->urgency) : NULL;
+    bool is_higher = own != NULL && other != NULL ? other < own : duplicate->due_at < lead->due_at;
+    arena_fini(&arena);
+    return is_higher ? duplicate->urgency : lead->urgency;
+}
+
+/* Merging must not turn a late request into one that is in time. */
+static void keep_earliest_promise(struct application *a, const struct slip *group, const char *lead)
+{
+    for (const struct slip *slip = group; slip != NULL; slip = slip->next) {
+        counted_changes_mark_request(a->store, slip->ticket);
+    }
+    instant first =
+        db_int(a->store->db, 0,
+               "SELECT min(p.due_at) FROM request r JOIN request_promise p ON p.op = r.op"
+               " WHERE " MERGED_GROUP("?1") " AND p.due_at > 0",
+               "s", lead);
+    db_run(a->store->db,
+           "UPDATE request_promise SET due_at = ?2"
+           " WHERE op IN (SELECT r.op FROM request r WHERE " MERGED_GROUP("?1") ")",
+           "si", lead, first);
+}
+
+static void apply(struct application *a)
+{
+    struct arena arena = {0};
+    struct request_ties lead, duplicate;
+    const char *into = row_text(a->body.json, "into");
+    if (!is_hub(a->store) || !request_ties_read(a->store, into, &lead) ||
+        !request_ties_read(a->store, a->body.ticket, &duplicate) || !lead.is_open ||
+        !duplicate.is_open) {
+        return;
+    }
+    bool is_sooner = duplicate.due_at != 0 && (lead.due_at == 0 || duplicate.due_at < lead.due_at);
+    regroup(a->store, a->body.ticket, into);
+    /* A colleague who has begun on the duplicate goes on, unless the lead has somebody. */
+    db_run(a->store->db,
+           "UPDATE request AS r SET owner = s.owner, state = s.state FROM request s"
+           " WHERE r.op = ?1 AND s.op = ?2 AND r.owner = '' AND s.owner <> ''",
+           "ii", lead.op, duplicate.op);
+    db_run(a->store->db,
+           "UPDATE request AS r SET urgency = ?2, due_at = ?3 WHERE " MERGED_GROUP(
+               "?1") " AND " REQUEST_IS_AWAITED,
+           "ssi", into, pick_urgency(a->store, &lead, &duplicate),
+           is_sooner ? duplicate.due_at : lead.due_at);
+    const struct slip *group = read_group(a, into, &arena), *own = group;
+    keep_earliest_promise(a, group, into);
+    while (own != NULL && own->op != lead.op) {
+        own = own->next;
+    }
+    for (const struct slip *slip = group; own != NULL && slip != NULL; slip = slip->next) {
+        if (slip != own) {
+            (void)copy_course(a->store, own->op, slip->op, own->state);
+        }
+        tell(a, slip->ticket, op_kind_word(OP_MERGE), "");
+    }
+    arena_fini(&arena);
+}
+
+static const struct op_row ops[] = {{OP_MERGE, BY_STAFF, "ticket by", decide, apply}, {0}};
+const struct mechanism mechanism_merged = {
+    .ops = ops, .vet = vet, .attend = attend, .heard = heard};

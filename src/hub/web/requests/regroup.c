@@ -1,0 +1,197 @@
+#include "hub/web/requests/regroup.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/domain/request_sql.h"
+#include "core/staff/member.h"
+#include "features/duplicates/merged.h"
+#include "features/duplicates/reclassify.h"
+#include "features/duplicates/ties.h"
+#include "hub/web/requests/rows.h"
+#include "lib/db/db.h"
+
+enum { CANDIDATES_MAX = 40 };
+
+bool regroup_is_move(int kind)
+{
+    return kind == OP_RECLASSIFY || kind == OP_MERGE;
+}
+
+/* A member who may not read a discreet request must not learn its kind from the choices. */
+bool regroup_is_offered(const struct request_view *view)
+{
+    struct request_ties ties;
+    enum member_role role = view->turn->member.role;
+    return member_may(role, RIGHT_PASS, &view->rights) &&
+           (!view->summary.is_discreet || member_may(role, RIGHT_OPEN_REQUEST, &view->rights)) &&
+           request_ties_read(view->reader.store, view->summary.ticket, &ties) && ties.is_open &&
+           str_equal(ties.lead, view->summary.ticket);
+}
+
+static const char *show_number(struct html *html, const char *ticket)
+{
+    char *number = arena_alloc(html->arena, NUMBER_SHOWN_SIZE);
+    number_show(ticket, number);
+    return number;
+}
+
+/* ---- the forms ---- */
+
+static void put_choice(struct html *html, const char *value, const char *label)
+{
+    html_choose(html, (struct web_choice){label, "result", value, .is_required = true});
+}
+
+static size_t put_kinds(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (reclassify_find_objection(html->store, view->summary.ticket, kind) != REASON_NONE) {
+            continue;
+        }
+        const char *name = text_in(kind->name, html->lang);
+        name = kind->is_confidential
+                   ? text_fmt(html->arena, html->lang, MSG_REGROUP_CONFIDENTIAL, name)
+                   : name;
+        for (size_t k = 0; k < kind->urgencies_len; k++, n++) {
+            const struct urgency *urgency = &kind->urgencies[k];
+            put_choice(html, arena_printf(html->arena, "%s %s", kind->id, urgency->id),
+                       kind->urgencies_len == 1 ? name
+                                                : arena_printf(html->arena, "%s · %s", name,
+                                                               text_in(urgency->name, html->lang)));
+        }
+    }
+    return n;
+}
+
+/* Those of the same grid come first, and then those that were filed nearest in time. */
+static size_t put_candidates(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const char *ticket = view->summary.ticket;
+    size_t n = 0;
+    struct query *row = db_query(
+        store_db(html->store),
+        "SELECT r.ticket FROM request s JOIN request r ON r.kind = s.kind AND r.op <> s.op"
+        " JOIN kiosk k ON k.id = r.kiosk WHERE s.ticket = ?1 AND k.station = ?2 AND " REQUEST_IS_OPEN
+        " ORDER BY r.grid <> s.grid, abs(r.filed_at - s.filed_at), r.op",
+        "ss", ticket, view->summary.station);
+    while (n < CANDIDATES_MAX && query_next(row)) {
+        const char *into = arena_strdup(html->arena, query_text(row, 0));
+        struct right_matter rights;
+        struct request_summary other;
+        if (member_matter(html->store, &view->turn->member, into, &rights) &&
+            member_may(view->turn->member.role, RIGHT_PASS, &rights) &&
+            merged_find_objection(html->store, ticket, into, html->now) == REASON_NONE &&
+            request_summary_read(&view->reader, into, &other)) {
+            put_choice(html, into,
+                       arena_printf(html->arena, "%s · %s%s%s · %s", other.what, other.where,
+                                    other.where[0] != '\0' ? " · " : "",
+                                    request_row_say_time(html, other.filed_at),
+                                    show_number(html, into)));
+            n++;
+        }
+    }
+    query_end(row);
+    return n;
+}
+
+void regroup_put_form(const struct request_view *view, enum op_kind kind)
+{
+    struct html *html = view->html;
+    const char *ticket = view->summary.ticket, *move = op_kind_word(kind);
+    bool is_merge = kind == OP_MERGE;
+    enum reason reason = is_merge ? merged_find_objection(html->store, ticket, NULL, html->now)
+                                  : reclassify_find_objection(html->store, ticket, NULL);
+    size_t mark = html_mark(html);
+    size_t n = reason != REASON_NONE ? 0 : is_merge ? put_candidates(view) : put_kinds(view);
+    struct markup choices = html_cut(html, mark);
+    if (n == 0) {
+        html_notice(html, "",
+                    reason != REASON_NONE ? html_say_word(html, "reason", reason_word(reason))
+                                          : html_say_word(html, "regroup_none", move));
+        return;
+    }
+    request_view_begin_form(view, kind, "stack");
+    html_write(
+        html,
+        "<div class=\"card\"><div class=\"body stack\"><fieldset><legend>%s</legend>"
+        "<div class=\"choices\">\n%s</div></fieldset><p class=\"small\">%s</p></div></div>\n",
+        html_say_word(html, "regroup_choose", move), choices,
+        html_say_word(html, "regroup_hint", move));
+    struct web_button button = {html_say_word(html, "requests_do", move),
+                                .classes = "primary large"};
+    html_write(html, "<div class=\"dock\">%s</div></form>\n", markup_button(html, button));
+}
+
+void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
+{
+    struct buf body = {0};
+    size_t len = strcspn(choice, " ");
+    char into[TICKET_SIZE];
+    buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
+    put_text(&body, "by", turn->member.id);
+    if (kind == OP_MERGE) {
+        put_text(&body, "into", number_parse(choice, into) ? into : "");
+    } else {
+        /* A choice that the content does not have is refused by the rule, and is not stored. */
+        const struct request_kind *to = catalogue_find_request(
+            store_catalogue(turn->store), arena_strndup(turn->arena, choice, len));
+        const struct urgency *urgency =
+            to != NULL && choice[len] == ' ' ? request_find_urgency(to, choice + len + 1) : NULL;
+        put_text(&body, "request", urgency != NULL ? to->id : "none");
+        put_text(&body, "urgency", urgency != NULL ? urgency->id : "none");
+    }
+    buf_putc(&body, '}');
+    signed_whole(turn, kind, body.data);
+    buf_fini(&body);
+}
+
+/* ---- the card ---- */
+
+static void put_other(const struct request_view *view, const char *ticket, bool is_lead,
+                      int64_t photos)
+{
+    struct html *html = view->html;
+    struct request_summary other;
+    if (!request_summary_read(&view->reader, ticket, &other)) {
+        return;
+    }
+    html_write(
+        html,
+        "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/matter/%s\">%s</a>"
+        "<small>%s%s%s</small></span>%s</li>",
+        ticket, other.what, show_number(html, ticket), html_some(html, " · %s", other.where),
+        html_some(html, " · %s", photos > 0 ? html_say(html, MSG_REGROUP_HAS_PHOTOS) : NULL),
+        is_lead ? html_format(html, "<span class=\"tag blue\">%s</span>",
+                              html_say(html, MSG_REGROUP_LEAD))
+                : html_format(html, "<span>%s</span>", request_row_say_state(html->lang, &other)));
+}
+
+void regroup_put_card(const struct request_view *view)
+{
+    struct html *html = view->html;
+    struct request_ties ties;
+    if (!request_ties_read(html->store, view->summary.ticket, &ties) || !ties.is_merged) {
+        return;
+    }
+    html_card_begin(html, (struct web_card){html_say(html, MSG_REGROUP_GROUP), .id = "merged"});
+    html_write(html, "<ul class=\"rows\">");
+    struct query *row = db_query(
+        store_db(html->store),
+        "SELECT r.ticket, (SELECT count(*) FROM request_photo p JOIN envelope e ON e.op = p.op"
+        " WHERE p.ticket = r.ticket AND e.box IS NOT NULL) FROM request r"
+        " WHERE " MERGED_GROUP("?1") " AND r.op <> ?2 ORDER BY r.merged_into, r.op",
+        "si", ties.lead, ties.op);
+    while (query_next(row)) {
+        const char *ticket = arena_strdup(html->arena, query_text(row, 0));
+        put_other(view, ticket, str_equal(ticket, ties.lead), query_int(row, 1));
+    }
+    html_write(html, "</ul><p class=\"body small\">%s</p>", html_say(html, MSG_REGROUP_GROUP_HINT));
+    html_card_end(html);
+}

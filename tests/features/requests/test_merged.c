@@ -1,0 +1,309 @@
+/* Staff change a request's kind, merge duplicates, and reopen what a resident has confirmed. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "core/i18n/ready.h"
+#include "core/store/query.h"
+#include "features/requests/matter.h"
+#include "features/requests/notes.h"
+#include "lib/db/db.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define WORDS "Mrs Zhang is at home after six"
+#define TERM(id, hours)                                                                            \
+    "{\"id\":\"" id "\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":" hours "}}"
+#define FORM(id, more, terms)                                                                      \
+    "[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"" id "\"," more    \
+    "\"urgencies\":[" terms "]}]"
+#define KEPT(days)                                                                                 \
+    "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\",\"erase_days\":" days "},"
+#define LEAK FORM("leak", KEPT("30"), TERM("burst", "1") "," TERM("urgent", "48"))
+#define SLOW FORM("slow", KEPT("365"), TERM("urgent", "200"))
+#define SECRET FORM("secret", "\"confidential\":true,\"shown\":\"S\",", TERM("urgent", "48"))
+#define CONCERN FORM("voice", "\"in_public\":{\"answer_hours\":1},", TERM("urgent", "48"))
+
+struct stage {
+    struct world world;
+    struct clerk head, greeter;
+    struct arena arena;
+    char a[TICKET_SIZE], b[TICKET_SIZE]; /* Two leaks; b was filed an hour earlier. */
+};
+
+static struct store *hub_of(struct stage *s)
+{
+    return s->world.hub.store;
+}
+
+#define READ(s, term, ticket)                                                                      \
+    db_int(store_db(hub_of(s)), -1, "SELECT " term " FROM request r WHERE r.ticket = ?1", "s",     \
+           ticket)
+#define PROMISE "(SELECT due_at FROM request_promise WHERE op = r.op)"
+#define HAS_BOX "(SELECT count(box) FROM envelope WHERE op = r.op)"
+
+static struct verdict say(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct verdict verdict =
+        world_do(hub_of(s), &s->world.hub.env, kind, ticket, more, PROOF_GENUINE);
+    world_hub_time(&s->world);
+    world_settle(&s->world);
+    return verdict;
+}
+
+static enum reason merge(struct stage *s, const char *ticket, const char *into)
+{
+    return say(s, OP_MERGE, ticket, arena_printf(&s->arena, ",\"by\":\"li\",\"into\":\"%s\"", into))
+        .reason;
+}
+
+static enum reason reclassify(struct stage *s, const char *ticket, const char *kind,
+                              const char *urgency)
+{
+    return say(s, OP_RECLASSIFY, ticket,
+               arena_printf(&s->arena, ",\"by\":\"li\",\"request\":\"%s\",\"urgency\":\"%s\"", kind,
+                            urgency))
+        .reason;
+}
+
+static void move(struct stage *s, enum op_kind kind, const char *ticket, const char *words)
+{
+    CHECK_INT(work(&s->world, &s->head, kind, ticket, words).code, VERDICT_ACCEPTED);
+}
+
+/* All that the holder of a slip is told. */
+static const char *told(struct stage *s, struct store *store, const char *ticket)
+{
+    struct buf json = {0};
+    CHECK(query_ticket_opened_json(store, store == hub_of(s) ? &s->world.hub.keys : NULL, ticket,
+                                   &json, NULL));
+    const char *text = arena_strdup(&s->arena, json.data);
+    buf_fini(&json);
+    return text;
+}
+
+static void check_states(struct stage *s, const char *a, const char *b)
+{
+    CHECK_STR(world_state(hub_of(s), s->a), a);
+    CHECK_STR(world_state(hub_of(s), s->b), b);
+    CHECK_STR(world_state(s->world.kiosks[0].store, s->a), a);
+    CHECK_STR(world_state(s->world.kiosks[0].store, s->b), b);
+}
+
+static void let_days_pass(struct stage *s, int days)
+{
+    for (int i = 0; i < days; i++) {
+        s->world.clock.wall += DAY_S;
+        world_hub_time(&s->world);
+    }
+    world_settle(&s->world);
+}
+
+static void test_both_slips_follow_and_neither_reads_the_other(struct stage *s)
+{
+    const char *ready = text_get(LANG_ZH, ready_words(OP_DONE, 0));
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(matter_count_open(hub_of(s), ""), 1);
+    move(s, OP_TAKE, s->a, "");
+    move(s, OP_WORK, s->a, WORDS);
+    check_states(s, "working", "working");
+    move(s, OP_DONE, s->b, ready);
+    check_states(s, "done", "done");
+    CHECK(strstr(told(s, hub_of(s), s->a), WORDS) && strstr(told(s, hub_of(s), s->a), ready));
+    CHECK(!strstr(told(s, hub_of(s), s->b), "Zhang") && !strstr(told(s, hub_of(s), s->b), s->a));
+    CHECK(!strstr(told(s, hub_of(s), s->a), s->b));
+    /* An older kiosk shows the kind of an event as it is. */
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), text_get(LANG_ZH, MSG_EVENT_MERGE)));
+    CHECK_INT(say(s, OP_CONFIRM, s->a, ",\"rating\":5").code, VERDICT_ACCEPTED);
+    check_states(s, "confirmed", "done");
+    CHECK_INT(say(s, OP_REOPEN, s->b, "").code, VERDICT_ACCEPTED);
+    check_states(s, "filed", "filed");
+    CHECK_INT(READ(s, "due_at", s->a), READ(s, "due_at", s->b));
+    CHECK_INT(matter_count_open(hub_of(s), ""), 1);
+}
+
+static void test_the_higher_urgency_and_the_earlier_times_hold(struct stage *s)
+{
+    char burst[TICKET_SIZE];
+    instant first = READ(s, "due_at", s->b);
+    move(s, OP_TAKE, s->b, "");
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(READ(s, "due_at", s->a), first);
+    CHECK_INT(READ(s, PROMISE, s->a), first);
+    CHECK_INT(READ(s, "owner = 'li'", s->a), 1);
+    check_states(s, "taken", "taken");
+    file(&s->world, burst);
+    CHECK_INT(merge(s, burst, s->a), REASON_NOT_ALIKE);
+    CHECK_INT(reclassify(s, burst, "leak", "burst"), REASON_NONE);
+    CHECK_INT(merge(s, burst, s->a), REASON_NONE);
+    CHECK_INT(READ(s, "urgency = 'burst'", s->b), 1);
+    CHECK_INT(READ(s, "due_at", s->b), s->world.clock.wall + HOUR_S);
+}
+
+static void test_groups_are_merged_whole_and_never_in_a_circle(struct stage *s)
+{
+    char c[TICKET_SIZE];
+    file_as(&s->world, "leak", "", "", c);
+    CHECK_INT(merge(s, s->a, s->a), REASON_NOT_ALIKE);
+    CHECK_INT(merge(s, s->a, "nonsense"), REASON_UNKNOWN_TICKET);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(merge(s, s->a, s->b), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(merge(s, s->a, c), REASON_NONE);
+    move(s, OP_REFUSE, c, WORDS);
+    check_states(s, "refused", "refused");
+    CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM report_request WHERE merged_into IS NULL"),
+              1);
+}
+
+static void test_the_lead_withdraws(struct stage *s)
+{
+    struct test_kiosk *kiosk = &s->world.kiosks[0];
+    move(s, OP_TAKE, s->a, "");
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_WITHDRAW, s->a, "").code, VERDICT_ACCEPTED);
+    check_states(s, "withdrawn", "taken");
+    CHECK_INT(READ(s, REQUEST_IS_OPEN, s->b), 1);
+    CHECK_INT(READ(s, REQUEST_IS_COUNTED, s->a), 0);
+    let_days_pass(s, 31);
+    CHECK_INT(READ(s, HAS_BOX, s->a), 0);
+    CHECK_INT(READ(s, HAS_BOX, s->b), 1);
+    move(s, OP_DONE, s->b, WORDS);
+    CHECK_STR(world_state(kiosk->store, s->a), "withdrawn");
+}
+
+static void test_a_duplicate_withdraws(struct stage *s)
+{
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_WITHDRAW, s->b, "").code, VERDICT_ACCEPTED);
+    move(s, OP_TAKE, s->a, "");
+    check_states(s, "taken", "withdrawn");
+    CHECK_INT(READ(s, REQUEST_IS_COUNTED, s->b), 0);
+}
+
+static void test_a_step_from_an_offline_kiosk_moves_both(struct stage *s)
+{
+    struct verdict there;
+    move(s, OP_TAKE, s->b, "");
+    work_there(&s->world, &s->head, OP_DONE, s->b, WORDS, &there);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    check_states(s, "done", "done");
+    let_days_pass(s, 29);
+    CHECK_INT(READ(s, HAS_BOX, s->a) + READ(s, HAS_BOX, s->b), 2);
+    let_days_pass(s, 2);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM envelope"), 0);
+}
+
+static void test_a_colleague_who_leaves_frees_both(struct stage *s)
+{
+    CHECK_INT(work(&s->world, &s->greeter, OP_TAKE, s->a, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    hire_end(&s->world, "wang");
+    world_settle(&s->world);
+    check_states(s, "filed", "filed");
+    CHECK_INT(READ(s, "owner = ''", s->b), 1);
+}
+
+static void test_work_of_outsiders_and_visits_stand_in_the_way(struct stage *s)
+{
+    const char *pass = ",\"by\":\"li\",\"desk\":\"plumber\"";
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, pass).reason, REASON_NONE);
+    CHECK_INT(merge(s, s->a, s->b), REASON_WITH_OUTSIDER);
+    CHECK_INT(reclassify(s, s->a, "secret", "urgent"), REASON_WITH_OUTSIDER);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(READ(s, "passed = 'passed'", s->b), 1);
+    CHECK_INT(say(s, OP_JOB_PASS, s->b, pass).reason, REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(work(&s->world, &s->head, OP_DONE, s->b, WORDS).reason, REASON_WITH_OUTSIDER);
+    CHECK_INT(say(s, OP_WITHDRAW, s->a, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(READ(s, "passed = '' AND " REQUEST_IS_OPEN, s->b), 1);
+    long long now = (long long)s->world.clock.wall;
+    const char *visit =
+        arena_printf(&s->arena, ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
+                     now, now + HOUR_S);
+    CHECK_INT(say(s, OP_AGREE, s->b, visit).reason, REASON_NONE);
+    file_as(&s->world, "leak", "", "", s->a);
+    CHECK_INT(merge(s, s->b, s->a), REASON_VISIT_AGREED);
+}
+
+static void test_another_kind_keeps_the_promise_and_the_days(struct stage *s)
+{
+    instant first = READ(s, "due_at", s->a);
+    CHECK_INT(reclassify(s, s->a, "slow", "urgent"), REASON_NONE);
+    CHECK_INT(READ(s, "due_at", s->a), first);
+    CHECK_INT(request_notes_erase_days(hub_of(s), s->a), 30);
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->a), "\"programme\":\"slow\""));
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->a), "\"note\":\"slow\""));
+    CHECK_INT(reclassify(s, s->a, "hazard", "urgent"), REASON_NONE);
+    CHECK_INT(READ(s, "due_at", s->a), s->world.clock.wall + 2 * (instant)HOUR_S);
+    CHECK_INT(READ(s, PROMISE, s->a), first);
+    CHECK_INT(READ(s, "first_kind = 'leak'", s->a), 1);
+    CHECK_INT(reclassify(s, s->a, "voice", "urgent"), REASON_OWN_COURSE);
+    CHECK_INT(reclassify(s, s->a, "leak", "none"), REASON_UNKNOWN_KIND);
+}
+
+static void test_a_confidential_request_stays_so(struct stage *s)
+{
+    CHECK_INT(work(&s->world, &s->greeter, OP_TAKE, s->a, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(reclassify(s, s->a, "slow", "urgent"), REASON_NONE);
+    db_script(store_db(hub_of(s)),
+              "INSERT INTO search_block(id, until, subjects, box) VALUES(0, 0, '', x'00')");
+    CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM search_block"), 1);
+    CHECK_INT(reclassify(s, s->a, "secret", "urgent"), REASON_NONE);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM search_block WHERE box = x'00'"), 0);
+    CHECK_INT(READ(s, "owner = '' AND state = 'filed'", s->a), 1);
+    CHECK(!strstr(told(s, hub_of(s), s->a), "slow"));
+    CHECK_INT(reclassify(s, s->a, "leak", "urgent"), REASON_SHOWS_MORE);
+    CHECK_INT(reclassify(s, s->b, "secret", "urgent"), REASON_NONE);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NOT_ALIKE);
+}
+
+static void test_a_group_changes_its_kind_together(struct stage *s)
+{
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(reclassify(s, s->a, "secret", "urgent"), REASON_NOT_ALIKE);
+    CHECK_INT(reclassify(s, s->b, "slow", "urgent"), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(reclassify(s, s->a, "slow", "urgent"), REASON_NONE);
+    CHECK_INT(READ(s, "kind = 'slow'", s->b), 1);
+}
+
+static void test_staff_reopen_what_was_confirmed(struct stage *s)
+{
+    move(s, OP_TAKE, s->a, "");
+    move(s, OP_DONE, s->a, WORDS);
+    CHECK_INT(say(s, OP_CONFIRM, s->a, ",\"rating\":1").code, VERDICT_ACCEPTED);
+    move(s, OP_REDO, s->a, "still leaking");
+    check_states(s, "filed", "filed");
+    let_days_pass(s, 31);
+    CHECK_INT(READ(s, HAS_BOX, s->a), 1);
+}
+
+int main(void)
+{
+    static void (*const tests[])(struct stage * s) = {
+        test_both_slips_follow_and_neither_reads_the_other,
+        test_the_higher_urgency_and_the_earlier_times_hold,
+        test_groups_are_merged_whole_and_never_in_a_circle,
+        test_the_lead_withdraws,
+        test_a_duplicate_withdraws,
+        test_a_step_from_an_offline_kiosk_moves_both,
+        test_a_colleague_who_leaves_frees_both,
+        test_work_of_outsiders_and_visits_stand_in_the_way,
+        test_another_kind_keeps_the_promise_and_the_days,
+        test_a_confidential_request_stays_so,
+        test_a_group_changes_its_kind_together,
+        test_staff_reopen_what_was_confirmed,
+    };
+    static struct stage stage;
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        world_start_with(&stage.world, 1, LEAK "," SLOW "," SECRET "," CONCERN);
+        hire(&stage.world, "li", MEMBER_HEAD, "demo", &stage.head);
+        hire(&stage.world, "wang", MEMBER_GREETER, "demo", &stage.greeter);
+        CHECK_INT(file_as(&stage.world, "leak", "", "", stage.b).code, VERDICT_ACCEPTED);
+        stage.world.clock.wall += HOUR_S;
+        CHECK_INT(file_as(&stage.world, "leak", "", "", stage.a).code, VERDICT_ACCEPTED);
+        tests[i](&stage);
+        world_stop(&stage.world); /* It checks that a rebuild gives the same tables. */
+        arena_reset(&stage.arena);
+    }
+    arena_fini(&stage.arena);
+    return check_done();
+}

@@ -1,0 +1,53 @@
+#include "duplicates.h"
+
+#include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "lib/sqlite/db.h"
+
+#include "actors.h"
+#include "checker.h"
+
+/* The hub refuses those of which the kinds do not allow it. */
+void duplicates_act(struct world *world)
+{
+    struct rng rng = rng_fork(&world->rng, 19000000 + (uint64_t)world->now_ms);
+    struct db *db = store_db(world->hub.ctl);
+    char ticket[TICKET_SIZE] = "";
+    struct buf body = {0};
+    bool is_merge = rng_chance(&rng, 700);
+    if (!rng_chance(&rng, 200)) {
+        return;
+    }
+    struct query *pair = db_query(
+        db,
+        "SELECT r.ticket, s.ticket, s.kind, s.urgency FROM request r JOIN request s ON s.op <> r.op"
+        " AND (s.kind = r.kind) = ?1 AND (?1 = 0 OR (s.closed_at IS NULL AND s.merged_into = ''))"
+        " WHERE " REQUEST_IS_OPEN
+        " AND (?1 = 0 OR r.kind IN('repair', 'hazard')) ORDER BY r.op DESC, s.op LIMIT 1 OFFSET ?2",
+        "ii", (int64_t)is_merge, rng_range(&rng, 0, 1));
+    if (query_next(pair) && str_copy(ticket, sizeof ticket, query_text(pair, 0))) {
+        buf_printf(
+            &body,
+            "{\"ticket\":\"%s\",\"by\":\"%s\",\"into\":\"%s\",\"request\":\"%s\",\"urgency\":\"%s\"}",
+            ticket, world->staff[0].member.id, query_text(pair, 1), query_text(pair, 2),
+            query_text(pair, 3));
+    }
+    query_end(pair);
+    db_clear(db);
+    if (body.len > 0) {
+        actors_say_at_hub(world, is_merge ? OP_MERGE : OP_RECLASSIFY, ticket, body.data);
+    }
+    buf_fini(&body);
+}
+
+void duplicates_check(struct world *world)
+{
+    expect_no_rows(
+        world, store_db(world->hub.ctl),
+        "SELECT d.ticket, d.state || ' ' || r.state FROM request d"
+        " JOIN request r ON r.ticket = d.merged_into WHERE r.merged_into <> ''"
+        " OR (d.state <> 'withdrawn' AND (d.kind <> r.kind OR d.due_at <> r.due_at"
+        " OR replace(d.state, 'confirmed', 'done') <> replace(r.state, 'confirmed', 'done')"
+        " OR (d.closed_at IS NULL AND d.owner <> r.owner)))",
+        "a merged request does not follow its lead");
+}
