@@ -91,6 +91,22 @@ static void read_help(struct reader *reader, const json_t *row, void *out)
     help->offered = read_forms(reader, row, "offered", &help->offered_len);
 }
 
+static void read_routes(struct reader *reader, const json_t *row, struct partner *partner)
+{
+    const json_t *list = read_array(reader, row, "routes", &partner->routes_len);
+    struct partner_route *routes = arena_array(reader->arena, partner->routes_len, sizeof *routes);
+    for (size_t i = 0; i < partner->routes_len; i++) {
+        const json_t *one = json_array_get(list, i);
+        routes[i] = (struct partner_route){
+            .request = read_string(reader, one, "request"),
+            .estates = read_set(reader, one, "estates"),
+            .is_straight = read_bool(reader, one, "straight"),
+            .member = read_string(reader, one, "member"),
+            .answer_minutes = read_int(reader, one, "answer_minutes", 0, 0, INT32_MAX)};
+    }
+    partner->routes = routes;
+}
+
 static void read_partner(struct reader *reader, const json_t *row, void *out)
 {
     struct partner *partner = out;
@@ -112,6 +128,8 @@ static void read_partner(struct reader *reader, const json_t *row, void *out)
             .is_skill = read_bool(reader, one, "skill")};
     }
     partner->offers = offers;
+    partner->reader = arena_printf(reader->arena, PARTNER_READER "%s", partner->id);
+    read_routes(reader, row, partner);
 }
 
 static void read_matching(struct reader *reader, const json_t *row, void *out)
@@ -174,6 +192,16 @@ const struct partner *catalogue_find_partner(const struct catalogue *catalogue, 
         }
     }
     return NULL;
+}
+
+bool partner_has_route(const struct partner *partner, const char *request)
+{
+    for (size_t i = 0; i < partner->routes_len; i++) {
+        if (str_equal(partner->routes[i].request, request)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool catalogue_has_needs(const struct catalogue *catalogue, const char *request)

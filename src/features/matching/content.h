@@ -36,11 +36,26 @@ struct partner_offer {
     bool is_skill;
 };
 
+/* Requests of this kind in these estates are suggested to the partner, or go straight to it. */
+struct partner_route {
+    const char *request;
+    const char *estates; /* a set; "": everywhere */
+    bool is_straight;
+    const char *member;     /* who is responsible then, or "" */
+    int32_t answer_minutes; /* 0: as usual */
+};
+
+/* A partner's id as an outside reader (features/consent/outsiders.h) begins with this. */
+#define PARTNER_READER "partner."
+
 struct partner {
     const char *id, *station, *icon, *phone;
     struct text name;
     const struct partner_offer *offers;
     size_t offers_len;
+    const struct partner_route *routes;
+    size_t routes_len;
+    const char *reader;
 };
 
 struct matching {
@@ -71,6 +86,8 @@ const struct matching *catalogue_find_matching(const struct catalogue *catalogue
                                                const char *station);
 const struct help *catalogue_find_help(const struct catalogue *catalogue, const char *id);
 const struct partner *catalogue_find_partner(const struct catalogue *catalogue, const char *id);
+/* Whether the partner has a route for this kind, in any estate. */
+bool partner_has_route(const struct partner *partner, const char *request);
 /* Whether requests of this kind can be needs, by some of their answers at least. */
 bool catalogue_has_needs(const struct catalogue *catalogue, const char *request);
 

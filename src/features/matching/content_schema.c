@@ -39,6 +39,17 @@ static const struct rule partner_offer_rules[] = {
 SHAPE(partner_offer, "an offer", NULL);
 static const struct rule offer_item = {.type = VALUE_OBJECT, .shape = &partner_offer_shape};
 
+static const struct rule estate_item = {.type = VALUE_REF, .refs = KIND(ESTATE)};
+static const struct rule partner_route_rules[] = {
+    REF("request", REQUIRED, KIND(REQUEST)),
+    LIST_OF("estates", OPTIONAL, &estate_item, 1, MANY),
+    FLAG("straight"),
+    {.key = "member", .type = VALUE_ID},
+    INT("answer_minutes", OPTIONAL, 5, 3 * 24 * 60),
+};
+SHAPE(partner_route, "a route", NULL);
+static const struct rule route_item = {.type = VALUE_OBJECT, .shape = &partner_route_shape};
+
 static void check_partner(struct checker *checker, const struct node *node)
 {
     check_unique(checker, node, "offers");
@@ -50,6 +61,7 @@ static const struct rule partner_rules[] = {
     TEXT("name", REQUIRED, NAME),
     PHONE_NUMBER("phone", OPTIONAL),
     LIST_OF("offers", OPTIONAL, &offer_item, 1, 40),
+    LIST_OF("routes", OPTIONAL, &route_item, 1, 40),
 };
 SHAPE(partner, "a partner", check_partner);
 
@@ -144,10 +156,48 @@ static void check_helps(struct checker *checker, const struct object *const *obj
     }
 }
 
+/* ---- routes ---- */
+
+static const char *name_of(struct checker *checker, const struct object *object)
+{
+    const struct node *name = yaml_get(object_node(object), "name");
+    const char *zh = name != NULL && name->kind == NODE_SCALAR ? name->text : node_word(name, "zh");
+    const char *en = checker->lang == LANG_EN ? node_word(name, "en") : "";
+    return check_quote(checker, en[0] != '\0' ? en : zh);
+}
+
+static void check_route(struct checker *checker, const struct object *partner,
+                        const struct node *route, const struct object *const *objects, size_t len)
+{
+    for (size_t i = 0; i < len; i++) {
+        const struct object *kind = objects[i];
+        if (kind->kind == CONTENT_REQUEST && str_equal(kind->id, node_word(route, "request")) &&
+            node_flag(object_node(kind), "confidential")) {
+            checker->file = partner->file;
+            check_say(checker, yaml_get(route, "request")->at, MSG_ROUTING_CONFIDENTIAL,
+                      name_of(checker, kind), name_of(checker, partner));
+        }
+    }
+}
+
+static void check_all(struct checker *checker, const struct object *const *objects, size_t len)
+{
+    check_helps(checker, objects, len);
+    for (size_t i = 0; i < len; i++) {
+        if (objects[i]->kind != CONTENT_PARTNER || !object_has(objects[i], "routes")) {
+            continue;
+        }
+        for (const struct node *route = first_of(object_node(objects[i]), "routes"); route != NULL;
+             route = route->next) {
+            check_route(checker, objects[i], route, objects, len);
+        }
+    }
+}
+
 static const struct section sections[] = {
     {"helps", CONTENT_HELP, SECTION_LIST, SCOPE_STATION, &help_shape},
     {"partners", CONTENT_PARTNER, SECTION_LIST, SCOPE_STATION, &partner_shape},
     {"matching", CONTENT_MATCHING, SECTION_ONE, SCOPE_STATION, &matching_shape},
     {0},
 };
-const struct schema matching_schema = {.sections = sections, .check = check_helps};
+const struct schema matching_schema = {.sections = sections, .check = check_all};

@@ -14,6 +14,11 @@ static const struct reference_row references[] = {
      "SELECT k.station, o.partner, count(*), '' FROM request r JOIN kiosk k ON k.id = r.kiosk"
      " JOIN need_order o ON o.ticket = r.ticket WHERE " REQUEST_IS_OPEN " GROUP BY 1, 2",
      find_partner, MSG_DANGLING_ORDERS},
+    {KIND(PARTNER),
+     "SELECT k.station, j.party, count(*), '' FROM job j JOIN request r ON r.ticket = j.ticket"
+     " JOIN kiosk k ON k.id = r.kiosk WHERE j.is_current = 1 AND j.party <> ''"
+     " AND j.state IN('passed', 'accepted') GROUP BY 1, 2",
+     find_partner, MSG_DANGLING_ORDERS},
     {0},
 };
 const struct mechanism mechanism_need_references = {.references = references};

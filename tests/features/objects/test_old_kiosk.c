@@ -11,7 +11,7 @@
 
 /* Older kiosks ignore these. Say in compatibility.md what they do without a key that you add. */
 static const char later_keys[] = " subjects urgency.before duty.member by_phone series.kiosk_places"
-                                 " station.not_on_phone station.confirm_phones ";
+                                 " station.not_on_phone station.confirm_phones partner.routes ";
 
 struct comparison {
     struct arena arena;

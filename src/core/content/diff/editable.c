@@ -27,6 +27,7 @@ static const struct editable_kind kinds[] = {
      " platform "},
     {CONTENT_GRID, true, true, ""},
     {CONTENT_ESTATE, true, true, ""},
+    {CONTENT_PARTNER, true, true, ""},
 };
 
 const struct editable_kind *editable_at(size_t n)

@@ -50,6 +50,9 @@ static const struct key_form forms[] = {
     {"grid", .front = "name | steward steward_phone steward_hours | portrait | plan"},
     {"building", .front = "first last | units floors rooms"},
     {"estate", "name grid | buildings", .defaults = "grid=$first buildings=+"},
+    {"partner", "name phone | icon | routes | offers?", .defaults = "icon=wrench"},
+    {"partner_route", .front = "request | estates | straight | member answer_minutes"},
+    {"partner_offer", .front = "name kind_of | skill"},
     {"category", "name of | icon", .defaults = "of=services icon=star"},
     {"station", .front = "name area | address hours | phone night_phone text_phone | desk"},
 };
@@ -77,6 +80,7 @@ static const struct key_condition conditions[] = {
     {"field", "class", "kind", "text", .is_unless = true},
     {"within", "n", "unit", "same-day", .is_unless = true},
     {"within", "hour cutoff", "unit", .words = "same-day"},
+    {"partner_route", "member answer_minutes", "straight", .words = "1"},
     {"lendable", "contact", "lent", .words = "scanned"},
 };
 

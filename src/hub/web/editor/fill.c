@@ -205,6 +205,9 @@ static bool prune(struct sheet *sheet, struct level level)
             is_typed =
                 is_typed || json_object_get(sheet->values, path) != NULL ||
                 json_object_get(sheet->values, values_path(sheet->arena, path, "en")) != NULL;
+        } else if (rule->type == VALUE_REF && rule->presence == REQUIRED) {
+            /* An entry may consist of nothing but this choice, as a partner's route does. */
+            is_typed = is_typed || values_get(sheet->values, path)[0] != '\0';
         }
         size_t n = control == CONTROL_ENTRIES ? sheet_count(sheet, level, rule) : 0;
         for (size_t k = n; k-- > 0;) {

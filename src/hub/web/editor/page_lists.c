@@ -17,7 +17,8 @@ static const char *const kind_icons[CONTENT_KIND_COUNT] = {
     [CONTENT_PAGE] = "info",        [CONTENT_REQUEST] = "doc",    [CONTENT_LENDABLE] = "umbrella",
     [CONTENT_SUPPLY] = "gift",      [CONTENT_QUEUE] = "queue",    [CONTENT_DUTY] = "phone",
     [CONTENT_CALENDAR] = "lantern", [CONTENT_SUBJECT] = "search", [CONTENT_CATEGORY] = "blocks",
-    [CONTENT_STATION] = "home",     [CONTENT_GRID] = "map",       [CONTENT_ESTATE] = "building"};
+    [CONTENT_STATION] = "home",     [CONTENT_GRID] = "map",       [CONTENT_ESTATE] = "building",
+    [CONTENT_PARTNER] = "wrench"};
 
 static const char *kind_icon(enum content_kind kind)
 {

@@ -135,6 +135,25 @@ static void test_defaults_and_a_few_words_make_each_kind(void)
     check_key("duty", "小周", "dates", "[\"2026-12-05\", \"2026-12-06\"]");
 }
 
+static void test_a_partner_gets_its_routes(void)
+{
+    go(&officer, "/content/partner/new");
+    CHECK_INT(officer.status, FORBIDDEN);
+    go(&head, "/content/partner/new");
+    send_form(&head, "do=add:routes|f.name=电梯维保");
+    send_form(&head, "do=save|f.routes.0.request=mediation");
+    CHECK(says(&head, "“调解”是保密的事，不能派给“电梯维保”"));
+    send_form(&head, "do=publish|f.routes.0.request=property|f.routes.0.estates.0=xuefu"
+                     "|f.routes.0.straight=1|f.routes.0.member=qian");
+    publish(&head);
+    check_key(
+        "partner", "电梯维保", "routes",
+        "[{\"estates\": [\"xuefu\"], \"member\": \"qian\", \"request\": \"property\", \"straight\": true}]");
+    go(&head, link_to("request", "edit", "楼里院里的问题"));
+    send_form(&head, "do=save|f.confidential=1|f.shown=约个时间|f.by_phone=|f.joinable=");
+    CHECK(says(&head, "是保密的事，不能派给"));
+}
+
 static void test_errors_are_beside_their_fields(void)
 {
     go(&head, "/content/series/new");
@@ -549,6 +568,7 @@ int main(void)
     test_rights_and_wrong_addresses();
     test_an_ended_login_loses_nothing();
     test_a_refusing_disk_loses_nothing();
+    test_a_partner_gets_its_routes();
 
     close_browser(&head);
     close_browser(&officer);

@@ -1,0 +1,28 @@
+/* Which partners the content's routes (features/matching/content.h) name for a request. Hub only.
+ */
+#ifndef FEATURES_JOBS_ROUTE_H
+#define FEATURES_JOBS_ROUTE_H
+
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+#include "features/matching/content.h"
+
+struct route_match {
+    const struct partner *partner;
+    const struct partner_route *route;
+};
+
+/* Lists each suggested partner once, in the arena. Routes that name the request's estate come
+ * before those for all estates. A request that may not be passed on has none.
+ *
+ * The estate of a door is encrypted. With `keys` NULL, a route that names estates fits such a
+ * request only if it names all estates of the request's grid. */
+size_t route_suggest(struct store *store, const struct hub_keys *keys, const char *ticket,
+                     struct arena *arena, struct route_match **out);
+/* The same, but only the routes that go straight. */
+size_t route_list_straight(struct store *store, const struct hub_keys *keys, const char *ticket,
+                           struct arena *arena, struct route_match **out);
+/* Whether any route sends this kind straight to a partner. With NULL, whether any kind is sent. */
+bool route_has_straight(const struct catalogue *catalogue, const char *kind);
+
+#endif
