@@ -14,12 +14,13 @@
 #include "core/crypto/hub_data.h"
 #include "core/store/location.h"
 #include "features/health/health.h"
+#include "features/matching/content.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/templates.h"
 
 /* clang-format off */
 enum {
-    DB, ID, KIND, STATION, TECHNICIAN, REPLACE,
+    DB, ID, KIND, STATION, TECHNICIAN, PARTNER, REPLACE,
     URL, URL_FILE, SECRET, SECRET_FILE, KEYWORD, KEY_ID, SIGN_NAME,
     APP_ID, VOICE_APP_ID, REGION, CALLER, CALL_URL, TEMPLATES, DAILY_CAP, LIMITS, PHONE, TEMPLATE,
     KEY, LEN
@@ -37,6 +38,7 @@ static const struct program_option options[LEN] = {
     [KIND] = OPTIONAL("--kind", "KIND", "wecom, dingtalk, feishu, webhook, aliyun or tencent"),
     [STATION] = OPTIONAL("--station", "ID", "the station that it serves (default: all stations)"),
     [TECHNICIAN] = OPTIONAL("--technician", NULL, "it carries only news of the hub's health"),
+    [PARTNER] = OPTIONAL("--partner", "ID", "the robot gets only this partner's jobs"),
     [REPLACE] = OPTIONAL("--replace", NULL, "give an existing channel a new URL and new keys"),
     [URL] = OPTIONAL("--url", "URL", "where to send (default for aliyun and tencent: their own)"),
     [URL_FILE] = OPTIONAL("--url-file", "FILE", "read the URL from a file; - is standard input"),
@@ -297,6 +299,15 @@ static int check_place(struct command *command)
         return options_complain(&program, "--technician cannot be combined with --station");
     }
     station = command->values[TECHNICIAN] != NULL ? HEALTH_TECHNICIAN_STATION : station;
+    command->setup.party = command->values[PARTNER];
+    if (command->setup.party != NULL) {
+        const struct partner *partner = catalogue_find_partner(catalogue, command->setup.party);
+        if (partner == NULL || (station != NULL && !str_equal(station, partner->station))) {
+            return ctl_fail(&program, "the current content has no such partner there: “%s”",
+                            command->setup.party);
+        }
+        station = arena_strdup(&command->arena, partner->station);
+    }
     /* New keys must not silently open a station's channel to all stations. */
     command->setup.station =
         station == NULL && exists ? arena_strdup(&command->arena, old.station) : station;
@@ -312,6 +323,9 @@ static int add(struct command *command)
     if (wrong == 0 && messaging_kind_is_provider(setup->account.kind) && setup->station != NULL &&
         str_equal(setup->station, HEALTH_TECHNICIAN_STATION)) {
         return options_complain(&program, "--technician needs a group robot or a webhook");
+    }
+    if (wrong == 0 && setup->party != NULL && !messaging_kind_is_robot(setup->account.kind)) {
+        return options_complain(&program, "--partner needs a group robot");
     }
     wrong = wrong != 0 ? wrong : read_templates(command);
     wrong = wrong != 0 ? wrong : report(channel_add(command->ctl.store, setup, &verdict), &verdict);

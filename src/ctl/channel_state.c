@@ -48,12 +48,13 @@ void ctl_print_channels(struct ctl *ctl, bool with_templates)
         char time[CTL_TIME_SIZE];
         bool is_technicians = str_equal(channel->station, HEALTH_TECHNICIAN_STATION);
         ctl_format_time(channel->sent_at, time);
-        printf("channel %-12s %-8s %s%s, last sent %s, %lld queued\n", channel->id,
+        printf("channel %-12s %-8s %s%s%s%s, last sent %s, %lld queued\n", channel->id,
                messaging_kind_name(channel->kind),
                is_technicians                ? "technician"
                : channel->station[0] != '\0' ? "station "
                                              : "every station",
-               is_technicians ? "" : channel->station, time,
+               is_technicians ? "" : channel->station,
+               channel->party[0] != '\0' ? ", only for partner " : "", channel->party, time,
                (long long)notification_count_queued(ctl->store, channel->id));
         print_failure(&channel->calls, "calls are ");
         print_failure(&channel->texts,

@@ -579,6 +579,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_30_wardens},
     {format_31_jobs},
     {format_32_merged},
+    {format_33_party_channels},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -82,6 +82,8 @@ extern const char format_30_wardens[];
 extern const char format_31_jobs[];
 /* The parts of format 32. */
 extern const char format_32_merged[];
+/* The parts of format 33. */
+extern const char format_33_party_channels[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -69,9 +69,10 @@ static bool has_alarm(struct store *store, const char *station, instant now)
 
 static bool has_channel(struct store *store, const char *station)
 {
-    return db_int(store->db, 0,
-                  "SELECT 1 FROM channel WHERE station IN('', ?1) AND kind <> 'webhook' LIMIT 1",
-                  "s", station) != 0;
+    return db_int(
+               store->db, 0,
+               "SELECT 1 FROM channel WHERE station IN('', ?1) AND kind <> 'webhook' AND party = '' LIMIT 1",
+               "s", station) != 0;
 }
 
 bool drill_is_held_back(struct store *store, const struct catalogue *catalogue, const char *station,

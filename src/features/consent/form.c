@@ -11,7 +11,15 @@ struct outside_readers consent_list_readers(const struct catalogue *catalogue,
     if (kind == NULL || request_is_discreet(catalogue, kind)) {
         return (struct outside_readers){.n = 0};
     }
-    return outsiders->systems;
+    struct outside_readers readers = outsiders->systems;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = &catalogue_partners(catalogue)[i];
+        if (str_equal(partner->station, outsiders->station) &&
+            partner_has_route(partner, kind->id)) {
+            outside_readers_add(&readers, (struct outside_reader){partner->reader, partner->name});
+        }
+    }
+    return readers;
 }
 
 static bool can_become_offer(const struct catalogue *catalogue, const struct request_kind *kind)

@@ -114,6 +114,7 @@ static bool serves(const json_t *one, const char *station, struct arena *arena)
 struct outsiders outsiders_read(struct store *store, const char *station, struct arena *arena)
 {
     struct outsiders out = {.providers = 0};
+    (void)str_copy(out.station, sizeof out.station, station);
     json_t *all = is_hub(store) ? list_all(store) : read_setting(store), *one = NULL;
     size_t i = 0;
     json_array_foreach(json_object_get(all, "readers"), i, one)

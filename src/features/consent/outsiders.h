@@ -28,6 +28,7 @@ struct outside_readers {
 };
 
 struct outsiders {
+    char station[KIOSK_ID_SIZE];
     struct outside_readers systems; /* with the right `personal` */
     unsigned providers;             /* CONSENT_BY_… of core/i18n/consent.h */
 };

@@ -17,7 +17,11 @@
     X(CLAIM_LAPSED, "claim_lapsed")
 
 #define NEWS_KIND_ENUM(name, word) NEWS_##name,
-enum news_kind { NEWS_KIND_LIST(NEWS_KIND_ENUM) NEWS_KIND_COUNT };
+enum news_kind {
+    NEWS_KIND_LIST(NEWS_KIND_ENUM) NEWS_KIND_COUNT,
+    /* The content cannot name it, so it is never muted. It is texted if `passed` is. */
+    NEWS_JOB_BACK = 24,
+};
 #undef NEWS_KIND_ENUM
 
 enum { ESCALATION_MINUTES_MAX = 60, ESCALATION_URGENT_MINUTES_MAX = 24 * 60 };

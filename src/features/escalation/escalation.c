@@ -6,11 +6,14 @@
 #include "core/store/internal.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/incident.h"
+#include "features/escalation/job_back.h"
 #include "features/escalation/ladder.h"
 #include "features/escalation/news.h"
 #include "features/escalation/pages.h"
+#include "features/escalation/party.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/reach_update.h"
+#include "features/escalation/straight.h"
 #include "features/escalation/watch.h"
 
 static void hear_alarm(struct application *a)
@@ -90,6 +93,9 @@ static void hear_other(struct application *a, instant now)
         ladder_wake_known(a->store, REACH_REQUEST, a->body.ticket);
         hear_outcome(a, now);
     }
+    if (a->kind == OP_JOB_PASS && a->body.to[0] != '\0') {
+        news_add_request(a->store, NEWS_PASSED, a->body.ticket, a->turn, a->judged_at, now);
+    }
     if ((a->kind == OP_RATE || a->kind == OP_CONFIRM) && a->body.rating > 0 &&
         a->body.rating <= BAD_RATING_MAX) {
         news_add_request(a->store, NEWS_BAD_RATING, a->body.ticket, a->turn, a->judged_at, now);
@@ -109,10 +115,14 @@ static void hear_other(struct application *a, instant now)
 
 static void hear(struct application *a)
 {
+    if (a->kind == OP_FILE) {
+        straight_hear(a);
+    }
     if (!watch_has_channels(a->store)) {
         return;
     }
     instant now = a->store->env->wall(a->store->env->ctx);
+    job_back_hear(a, now);
     switch (a->kind) {
     case OP_SOS:
     case OP_WHISTLE:
@@ -163,6 +173,10 @@ static void hear(struct application *a)
 
 static void note_outcome(struct store *store, const char *topic, const char *ref, instant now)
 {
+    if (str_equal(topic, NOTIFICATION_TOPIC_JOB)) {
+        due_set(store, PARTY_DUE, ref, now);
+        return;
+    }
     reach_update(store, topic, ref, now);
     ladder_note_outcome(store, topic, ref);
 }
@@ -173,15 +187,22 @@ static void note_channels(struct store *store, instant now)
     if (watch_has_channels(store)) {
         watch_start(store, now);
         ladder_wake_all(store, now);
+        job_back_wake_all(store, now);
     }
 }
 
-static const struct due_kind due[] = {
-    {LADDER_DUE, ladder_run}, {NEWS_DUE, news_run}, {WATCH_DUE, watch_run}, {0}};
+static const struct due_kind due[] = {{LADDER_DUE, ladder_run},
+                                      {NEWS_DUE, news_run},
+                                      {WATCH_DUE, watch_run},
+                                      {PARTY_DUE, job_back_attend},
+                                      {JOB_BACK_DUE, job_back_run},
+                                      {STRAIGHT_DUE, straight_forget},
+                                      {0}};
 const struct mechanism mechanism_escalation = {.schema = &escalation_schema,
                                                .catalogue = &escalation_catalogue,
                                                .due = due,
                                                .heard = hear,
                                                .notified = note_outcome,
+                                               .review_message = party_review,
                                                .channels_changed = note_channels,
                                                .describe_alarm = escalation_describe_alarm};

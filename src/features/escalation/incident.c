@@ -15,6 +15,7 @@
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/escalation/content.h"
+#include "features/escalation/job_standing.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/request_gist.h"
 
@@ -169,6 +170,18 @@ static bool is_leisurely(const struct urgency *urgency)
     return !urgency->is_arrival && term->n > (term->unit == TERM_MINUTES ? HOUR_S / MINUTE_S : 1);
 }
 
+static void follow_job(struct store *store, struct incident *out)
+{
+    instant since = out->is_urgent && out->state == INCIDENT_TAKEN
+                        ? job_back_find_waiting(store, out->ref, store->env->wall(store->env->ctx))
+                        : 0;
+    if (since != 0) {
+        out->state = INCIDENT_WAITING;
+        out->is_job_back = true;
+        out->moved_at = since > out->moved_at ? since : out->moved_at;
+    }
+}
+
 static bool read_request(struct store *store, struct arena *arena, struct incident *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
@@ -209,6 +222,7 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
     query_end(row);
     out->can_wait = out->is_urgent && !out->is_confidential && urgency != NULL &&
                     is_leisurely(urgency) && !request_gist_tells_of_danger(store, out, kind, arena);
+    follow_job(store, out);
     return true;
 }
 

@@ -7,6 +7,7 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/request_gist.h"
@@ -123,6 +124,12 @@ const char *message_line(const struct message_context *context, const struct inc
     return say_line(context, incident, PLACE_AS_STORED);
 }
 
+const char *message_line_with_estate(const struct message_context *context,
+                                     const struct incident *incident)
+{
+    return say_line(context, incident, PLACE_WITH_ESTATE);
+}
+
 static const char *say_head(const struct message_context *context, enum msg tag)
 {
     return FILL(context, MSG_ESCALATION_HEAD, SAY(context, tag),
@@ -164,7 +171,7 @@ static const char *say_when(const struct message_context *context, const struct 
     if (is_late(incident, round)) {
         return FILL(context, MSG_ESCALATION_HEARD_LATE, time);
     }
-    if (round->round == 0 || minutes < 1) {
+    if (round->round == 0 || minutes < 1 || incident->is_job_back) {
         return FILL(context, MSG_ESCALATION_RAISED_AT, time);
     }
     if (minutes > WAITING_MINUTES_MAX) {
@@ -181,6 +188,9 @@ static enum msg find_advice(const struct message_context *context, const struct 
     if (str_equal(incident->topic, INCIDENT_CARE)) {
         return MSG_ESCALATION_DO_CARE;
     }
+    if (incident->is_job_back && !incident->is_confidential) {
+        return MSG_PARTY_DO_FOLLOW;
+    }
     bool has_link = str_equal(incident->topic, REACH_ALARM) &&
                     store_setting_get(context->store, "public_url", url, sizeof url) &&
                     url[0] != '\0';
@@ -194,6 +204,11 @@ static const char *say_round(const struct message_context *context, const struct
                                                            : MSG_ESCALATION_TAG_ESCALATED);
     text = append(context, text, "\n", say_line(context, incident, PLACE_WITH_ESTATE));
     text = append(context, text, "\n", say_when(context, incident, round));
+    if (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential) {
+        text = append(context, text, "\n",
+                      job_back_say(context->store, incident->ref, context->settings->lang,
+                                   context->now, context->arena));
+    }
     if (is_resumed(round)) {
         text = append(context, text, "\n", SAY(context, MSG_ESCALATION_LAPSED));
     }
@@ -359,7 +374,8 @@ static const char *say_waited(const struct message_context *context,
 {
     int64_t minutes = (context->now - at) / MINUTE_S;
     bool is_old_alarm = str_equal(incident->topic, REACH_ALARM) && began_at - at >= LATE_S;
-    if (minutes < 1 || (context->now - began_at < MINUTE_S && !is_old_alarm)) {
+    if (minutes < 1 || incident->is_job_back ||
+        (context->now - began_at < MINUTE_S && !is_old_alarm)) {
         return "";
     }
     bool is_long = minutes > WAITING_MINUTES_MAX;

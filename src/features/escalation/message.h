@@ -63,6 +63,9 @@ const char *message_news_variables(const struct message_context *context, int64_
 const char *message_station_name(const struct message_context *context, enum lang lang);
 /* The title, place, number and due time in one line. */
 const char *message_line(const struct message_context *context, const struct incident *incident);
+/* The same for a post about one request, which can name the estate of an encrypted door. */
+const char *message_line_with_estate(const struct message_context *context,
+                                     const struct incident *incident);
 /* The webhook's data, for the caller to extend. Without an incident it names only the station. */
 struct json_t *message_data(const struct message_context *context, const struct incident *incident);
 /* Releases the value. */

@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/recipients.h"
@@ -25,6 +26,11 @@ enum {
 
 #define WORD_OF(name, word) word,
 static const char *const kind_names[] = {NEWS_KIND_LIST(WORD_OF)};
+
+static const char *name_kind(enum news_kind kind)
+{
+    return kind == NEWS_JOB_BACK ? "job_back" : kind_names[kind];
+}
 
 static bool has_kind(uint32_t set, enum news_kind kind)
 {
@@ -48,7 +54,7 @@ static void post_event(const struct message_context *context, const struct event
         context->store,
         &(struct notification){
             .key = arena_printf(context->arena, "news/%s/%s/%" PRId64,
-                                event->word != NULL ? event->word : kind_names[event->kind],
+                                event->word != NULL ? event->word : name_kind(event->kind),
                                 event->ref, event->number),
             .station = context->station,
             .topic = TOPIC,
@@ -90,7 +96,7 @@ void news_add_request(struct store *store, enum news_kind kind, const char *tick
             .kind = kind,
             .ref = ticket,
             .type = arena_printf(&arena, "request.%s",
-                                 incident.is_confidential ? "changed" : kind_names[kind]),
+                                 incident.is_confidential ? "changed" : name_kind(kind)),
             .number = event,
             .happened_at = happened_at,
             .data = message_data(&context, &incident)};
@@ -165,6 +171,7 @@ struct bundle {
 static struct bundle begin_bundle(const struct message_context *context)
 {
     struct bundle bundle = {.context = *context, .texted_kinds = context->settings->texted};
+    bundle.texted_kinds |= has_kind(bundle.texted_kinds, NEWS_PASSED) ? 1U << NEWS_JOB_BACK : 0;
     bundle.staff_len =
         recipients_list_staff(context->store, context->station, context->arena, &bundle.staff);
     bundle.is_named = arena_array(context->arena, bundle.staff_len + 1, sizeof *bundle.is_named);
@@ -250,6 +257,8 @@ static bool is_still_news(const struct bundle *bundle, enum news_kind kind,
         return due_at >= bundle->context.now && due_at <= bundle->context.now + DAY_S;
     case NEWS_PASSED:
         return due_at != 0 && (request->state == INCIDENT_WAITING || request->owner[0] != '\0');
+    case NEWS_JOB_BACK:
+        return job_back_is_due(store, request->ref, bundle->context.now);
     case NEWS_PHOTO:
         return due_at != 0;
     case NEWS_FILED:
@@ -257,6 +266,18 @@ static bool is_still_news(const struct bundle *bundle, enum news_kind kind,
     default:
         return true;
     }
+}
+
+static const char *say_label(const struct message_context *context, enum news_kind kind,
+                             const char *ticket)
+{
+    enum lang lang = context->settings->lang;
+    const char *job = job_back_say(context->store, ticket, lang, context->now, context->arena);
+    if (kind == NEWS_JOB_BACK) {
+        return job;
+    }
+    return arena_printf(context->arena, "%s%s%s", text_word(lang, "staff_news", name_kind(kind)),
+                        job[0] != '\0' ? " · " : "", job);
 }
 
 static bool add_request(struct bundle *bundle, enum news_kind kind, const char *ticket)
@@ -278,7 +299,7 @@ static bool add_request(struct bundle *bundle, enum news_kind kind, const char *
     /* Who deals with a confidential request, and how it is going, would hint at what it is. */
     enum lang lang = context->settings->lang;
     const char *label = request.is_confidential ? text_get(lang, MSG_ESCALATION_NEWS_CHANGED)
-                                                : text_word(lang, "staff_news", kind_names[kind]);
+                                                : say_label(context, kind, ticket);
     add_item(bundle, kind,
              arena_printf(context->arena, "%s · %s", label, message_line(context, &request)),
              !request.is_confidential);

@@ -53,12 +53,14 @@ void health_check_channels(struct health *health)
 {
     struct channel *channels = NULL;
     size_t n = channel_list(health->store, NULL, health->arena, &channels), of_technicians = 0;
+    size_t of_parties = 0;
     for (size_t i = 0; i < n; i++) {
         bool is_technicians = str_equal(channels[i].station, HEALTH_TECHNICIAN_STATION);
         of_technicians += is_technicians;
+        of_parties += channels[i].party[0] != '\0';
         check_channel(health, &channels[i], is_technicians);
     }
-    if (n == of_technicians) {
+    if (n == of_technicians + of_parties) {
         health_add(health,
                    (struct health_finding){HEALTH_CHANNEL, HEALTH_WARNING, "none",
                                            health_say(MSG_DOCTOR_CHANNEL_NONE),

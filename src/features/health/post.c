@@ -50,7 +50,7 @@ bool health_post_has_way(struct store *store, enum health_audience audience)
 {
     return db_int(
                store->db, 0,
-               "SELECT 1 FROM channel WHERE station = ?1 OR (?2 = 1 AND kind <> 'webhook') LIMIT 1",
+               "SELECT 1 FROM channel WHERE station = ?1 OR (?2 = 1 AND kind <> 'webhook' AND party = '') LIMIT 1",
                "si", HEALTH_TECHNICIAN_STATION, (int64_t)(audience == HEALTH_MANAGERS)) != 0;
 }
 

@@ -42,10 +42,10 @@ bool channel_may_manage(const struct member *member, const char *station)
     " coalesce(t.paused_until, v.paused_until),"                                                   \
     " coalesce(t.alarms_paused_until, v.alarms_paused_until),"                                     \
     " t.sent_at, t.failing_since, t.failures, t.outcome, t.code,"                                  \
-    " v.sent_at, v.failing_since, v.failures, v.outcome, v.code, c.limits FROM channel c"          \
+    " v.sent_at, v.failing_since, v.failures, v.outcome, v.code, c.limits, c.party FROM channel c" \
     " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"                   \
     " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " ROWS_HEALTH_OF("c.id")
-enum { AT_TEXTS = 9, AT_CALLS = 14, AT_LIMITS = 19 };
+enum { AT_TEXTS = 9, AT_CALLS = 14, AT_LIMITS = 19, AT_PARTY = 20 };
 
 static struct channel_health read_health(struct query *query, int at)
 {
@@ -87,6 +87,7 @@ static bool read_channel(struct query *query, struct channel *out)
     str_copy(out->id, sizeof out->id, query_text(query, 0));
     str_copy(out->station, sizeof out->station, query_text(query, 1));
     str_copy(out->added_by, sizeof out->added_by, query_text(query, 2));
+    str_copy(out->party, sizeof out->party, query_text(query, AT_PARTY));
     sum_up_health(out);
     bool is_known = messaging_kind_find(query_text(query, 3), &out->kind);
     out->limits = phone_limits_usual(out->kind);
@@ -107,9 +108,10 @@ size_t channel_list(struct store *store, const char *station, struct arena *aren
 {
     size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM channel", "");
     *out = arena_array(arena, room, sizeof **out);
-    struct query *query =
-        db_query(store->db, CHANNEL_COLUMNS " WHERE ?2 = 1 OR c.station IN('', ?1) ORDER BY c.id",
-                 "si", station != NULL ? station : "", (int64_t)(station == NULL));
+    struct query *query = db_query(
+        store->db,
+        CHANNEL_COLUMNS " WHERE ?2 = 1 OR (c.station IN('', ?1) AND c.party = '') ORDER BY c.id",
+        "si", station != NULL ? station : "", (int64_t)(station == NULL));
     while (n < room && query_next(query)) {
         n += read_channel(query, &(*out)[n]) ? 1 : 0;
     }
@@ -205,6 +207,9 @@ enum status channel_add(struct store *store, const struct channel_setup *setup, 
     json_t *body = make_body(setup);
     json_object_set_new(body, "service", json_string(messaging_kind_name(setup->account.kind)));
     json_object_set_new(body, "station", json_string(setup->station != NULL ? setup->station : ""));
+    if (setup->party != NULL) {
+        json_object_set_new(body, "party", json_string(setup->party));
+    }
     return sealed_submit(store, OP_CHANNEL_ADD, body, make_account(&setup->account), out);
 }
 

@@ -1,9 +1,10 @@
 /* A channel is one group robot, one webhook, or one account with a provider of texts and calls.
  * Only the hub knows channels. The account is in the envelope of the op that added it.
  *
- *   channel_add        channel service [station] [cap] [limits] [text{…}] [call{…}] [by]
+ *   channel_add        channel service [station] [party] [cap] [limits] [text{…}] [call{…}] [by]
  *                      It replaces a channel with the same id, whose template ids are kept if the
  *                      service is the same. The envelope has the fields of messaging_account.
+ *                      With `party` it is a partner's robot, and stays so until it is removed.
  *   channel_templates  channel [text{…}] [call{…}] [cap] [limits] [by]
  *                      `text` and `call` map template names to the provider's ids; "" removes one.
  *                      `limits` has the changed limits for one phone, as in "calls_hour=10".
@@ -39,6 +40,7 @@ struct channel {
     char id[CHANNEL_ID_MAX + 1];
     char station[KIOSK_ID_SIZE];    /* "": it serves every station */
     char added_by[CONTENT_ID_SIZE]; /* "": the hub's operator */
+    char party[CONTENT_ID_SIZE];    /* the partner whose jobs alone it gets; "": it is for staff */
     enum messaging_kind kind;
     int64_t op;
     int daily_cap; /* texts to residents */
@@ -60,7 +62,8 @@ static inline const struct channel_health *channel_health_of(const struct channe
 }
 
 bool channel_find(struct store *store, const char *id, struct channel *out);
-/* The channels that serve a station, or all of them for NULL, by id, in the arena. */
+/* The channels that serve a station's staff, by id, in the arena. NULL gives all, with the
+ * partners' robots. */
 size_t channel_list(struct store *store, const char *station, struct arena *arena,
                     struct channel **out);
 /* The provider's id for a template, in the arena, or NULL. */
@@ -96,6 +99,7 @@ struct channel_template {
 struct channel_setup {
     const char *id;
     const char *station; /* NULL or "": every station */
+    const char *party;   /* NULL: it is for staff, or stays with its partner */
     struct messaging_account account;
     const struct channel_template *templates;
     size_t templates_len;

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/matching/content.h"
 #include "features/notifications/pages.h"
 
 enum { FIELDS_MAX = 5 };
@@ -96,6 +97,9 @@ static const struct ledger_deed *make_deed(const struct form *form, const char *
     }
     json_t *body = json_pack("{ss ss ss}", "channel", form->channel.id, "station", station,
                              "service", messaging_kind_name(form->channel.kind));
+    if (form->channel.party[0] != '\0') {
+        json_object_set_new(body, "party", json_string(form->channel.party));
+    }
     return ledger_deed(call, OP_CHANNEL_ADD, body, account,
                        LP(call, MESSAGES_CHANNELS "/%s", form->channel.id),
                        LT(call, MSG_CHANNEL_SAVED));
@@ -113,7 +117,12 @@ static void confirm(const struct form *form, int steps)
                     : (field->flags & SECRET) != 0 ? LT(call, MSG_CHANNEL_HIDDEN)
                                                    : value);
     }
-    if (form->is_new && call->member->station[0] == '\0' && call->catalogue->stations_len > 1) {
+    if (form->channel.party[0] != '\0') {
+        ledger_note(call, OUTLINE_INFO,
+                    LF(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, form->channel.party)),
+                    LT(call, MSG_PARTY_ROBOTS_LINE));
+    } else if (form->is_new && call->member->station[0] == '\0' &&
+               call->catalogue->stations_len > 1) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "channel.save_all",
                                                .icon = "building",
@@ -132,11 +141,20 @@ static bool begin_new(struct ledger_call *call, struct channel *out)
 {
     struct channel other;
     int number = 0;
-    if (!messaging_kind_find(call->args[1], &out->kind)) {
+    const char *rest = call->args[1], *kind = id_set_next(call->arena, &rest);
+    const char *party = id_set_next(call->arena, &rest);
+    const struct partner *partner =
+        party != NULL ? catalogue_find_partner(call->catalogue, party) : NULL;
+    if (kind == NULL || !messaging_kind_find(kind, &out->kind)) {
+        return false;
+    }
+    if (party != NULL &&
+        (partner == NULL || !str_equal(partner->station, call->station) ||
+         !messaging_kind_is_robot(out->kind) || !str_copy(out->party, sizeof out->party, party))) {
         return false;
     }
     do {
-        str_copy(out->id, sizeof out->id, LP(call, "%s-%d", call->args[1], ++number));
+        str_copy(out->id, sizeof out->id, LP(call, "%s-%d", kind, ++number));
     } while (channel_find(call->store, out->id, &other));
     return str_copy(out->station, sizeof out->station, call->station);
 }

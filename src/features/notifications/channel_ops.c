@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/staff/right.h"
+#include "features/matching/content.h"
 #include "features/notifications/pages.h"
 #include "features/notifications/rows.h"
 #include "features/notifications/sealed.h"
@@ -46,6 +47,23 @@ static bool are_settings_valid(const json_t *body)
            are_templates_valid(body, MESSAGING_CALL);
 }
 
+/* No renewal turns a partner's robot into one for staff, or the reverse. `old` may be NULL. */
+static bool is_party_valid(struct application *a, enum messaging_kind kind,
+                           const struct channel *old)
+{
+    const char *party = row_text(a->body.json, "party");
+    if (old != NULL && old->party[0] != '\0') {
+        return messaging_kind_is_robot(kind) && str_equal(old->station, a->body.station) &&
+               (party[0] == '\0' || str_equal(party, old->party));
+    }
+    if (party[0] == '\0') {
+        return true;
+    }
+    const struct partner *partner = catalogue_find_partner(store_catalogue_locked(a->store), party);
+    return old == NULL && messaging_kind_is_robot(kind) && partner != NULL &&
+           str_equal(partner->station, a->body.station);
+}
+
 static void add_judge(struct application *a)
 {
     struct channel old;
@@ -54,6 +72,7 @@ static void add_judge(struct application *a)
                     messaging_kind_find(row_text(a->body.json, "service"), &kind) &&
                     are_settings_valid(a->body.json);
     bool replaces = channel_find(a->store, channel_of(a), &old);
+    is_valid = is_valid && is_party_valid(a, kind, replaces ? &old : NULL);
     /* A webhook has no host of its own, so only the operator adds one. */
     bool has_right = may_manage(a, a->body.station) && (!replaces || may_manage(a, old.station)) &&
                      (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == NULL);
@@ -149,19 +168,19 @@ static void add_effect(struct application *a)
     if (!is_hub(a->store)) {
         return;
     }
-    if (channel_find(a->store, channel_of(a), &old) &&
-        str_equal(messaging_kind_name(old.kind), service)) {
+    bool replaces = channel_find(a->store, channel_of(a), &old);
+    if (replaces && str_equal(messaging_kind_name(old.kind), service)) {
         sealed_erase(a, old.op);
     } else {
         remove_effect(a);
     }
     db_run(a->store->db,
-           "INSERT INTO channel(id, station, kind, op, added_by, added_at, daily_cap)"
-           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT(id) DO UPDATE SET"
+           "INSERT INTO channel(id, station, kind, op, added_by, added_at, daily_cap, party)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT(id) DO UPDATE SET"
            " station = excluded.station, op = excluded.op, added_by = excluded.added_by,"
            " added_at = excluded.added_at",
-           "sssisii", channel_of(a), a->body.station, service, a->n, a->body.by, a->judged_at,
-           (int64_t)CHANNEL_CAP_USUAL);
+           "sssisiis", channel_of(a), a->body.station, service, a->n, a->body.by, a->judged_at,
+           (int64_t)CHANNEL_CAP_USUAL, replaces ? old.party : row_text(a->body.json, "party"));
     templates_effect(a);
     a->stays_open = true;
 }
@@ -237,7 +256,7 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct derived_row derived[] = {
-    {"channel", "id, station, kind, op, added_by, added_at, daily_cap, limits"},
+    {"channel", "id, station, kind, op, added_by, added_at, daily_cap, limits, party"},
     {"channel_template", "channel, way, name, template_id"},
     {0},
 };

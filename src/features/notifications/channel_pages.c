@@ -22,6 +22,10 @@ static const char *icon_of(enum messaging_kind kind)
 
 static const char *describe_scope(struct ledger_call *call, const struct channel *channel)
 {
+    if (channel->party[0] != '\0') {
+        return LP(call, "%s · %s", channel->id,
+                  LF(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, channel->party)));
+    }
     return channel->station[0] != '\0'
                ? LP(call, "%s", channel->id)
                : LP(call, "%s · %s", channel->id, LT(call, MSG_CHANNEL_ALL_STATIONS));
@@ -43,7 +47,7 @@ static enum msg find_state(struct ledger_call *call, const struct channel *chann
                : MSG_CHANNEL_WORKING;
 }
 
-static void add_row(struct ledger_call *call, const struct channel *channel)
+void channel_pages_add_row(struct ledger_call *call, const struct channel *channel)
 {
     enum msg state = find_state(call, channel);
     bool is_failing = channel->failing_since != 0, is_working = state == MSG_CHANNEL_WORKING;
@@ -81,7 +85,10 @@ static void show_list(struct ledger_call *call)
                     LT(call, MSG_CHANNEL_NONE_LINE));
     }
     for (size_t i = 0; i < n; i++) {
-        add_row(call, &channels[i]);
+        channel_pages_add_row(call, &channels[i]);
+    }
+    if (call->memory != NULL) {
+        ledger_tool(call, "channel.parties", "wrench", MSG_PARTY_ROBOTS, MESSAGES_PARTIES);
     }
     if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_AT_PC), NULL);

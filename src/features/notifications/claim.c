@@ -40,6 +40,7 @@ struct row {
     int64_t id, envelope_op;
     const char *key, *station, *topic, *ref, *member, *public_phone, *phone_field, *link_alarm;
     const char *template_name, *variables, *target;
+    const char *reviewed_link;
     enum notification_priority priority;
     instant happened_at, not_before, expires_at;
     struct messaging_message message;
@@ -196,6 +197,10 @@ static bool fill_code(struct claim *claim, struct row *row)
 static bool put_link(struct claim *claim, const struct row *row, struct buf *out)
 {
     char public_url[META_VALUE_MAX];
+    if (str_equal(row->topic, NOTIFICATION_TOPIC_JOB)) {
+        buf_puts(out, row->reviewed_link != NULL ? row->reviewed_link : "");
+        return out->len > 0;
+    }
     if (str_equal(row->topic, NOTIFICATION_TOPIC_REQUEST)) {
         return request_link_put(claim->store, row->station, row->link_alarm, out);
     }
@@ -256,7 +261,7 @@ static bool turn_into_call(struct claim *claim, const struct channel *channel,
            reroute_or_fail(claim, row, "not_mobile");
 }
 
-static bool passes_review(struct claim *claim, const struct channel *channel, const struct row *row)
+static bool passes_review(struct claim *claim, const struct channel *channel, struct row *row)
 {
     struct message_review review = {.keys = claim->keys,
                                     .arena = claim->arena,
@@ -278,6 +283,7 @@ static bool passes_review(struct claim *claim, const struct channel *channel, co
     }
     switch (review.action) {
     case REVIEW_SEND:
+        row->reviewed_link = review.link;
         return true;
     case REVIEW_WAIT:
         postpone(claim, row, review.until);
@@ -293,7 +299,7 @@ static bool passes_review(struct claim *claim, const struct channel *channel, co
     return fail(claim, row, review.code);
 }
 
-static bool may_go(struct claim *claim, const struct channel *channel, const struct row *row)
+static bool may_go(struct claim *claim, const struct channel *channel, struct row *row)
 {
     if (is_old_news(claim, row) && !plant_is(claim->store->env, PLANT_OLD_NEWS)) {
         rows_finish(claim->store, row->id, NOTIFICATION_UNKNOWN, "restored", claim->now);
@@ -304,7 +310,8 @@ static bool may_go(struct claim *claim, const struct channel *channel, const str
     if (last->outcome == MESSAGING_GONE && !str_equal(row->topic, CHANNEL_TEST_TOPIC)) {
         return reroute_or_fail(claim, row, last->code);
     }
-    if (row->priority == NOTIFICATION_RESIDENT && !passes_review(claim, channel, row)) {
+    if ((row->priority == NOTIFICATION_RESIDENT || str_equal(row->topic, NOTIFICATION_TOPIC_JOB)) &&
+        !passes_review(claim, channel, row)) {
         return false;
     }
     return row->priority != NOTIFICATION_RESIDENT ||

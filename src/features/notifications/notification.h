@@ -17,6 +17,8 @@
 
 /* The topic of a message to staff about a request; its ref is the ticket. */
 #define NOTIFICATION_TOPIC_REQUEST "request"
+/* The topic of a message to an outside party about a job. Its ref is the ticket too. */
+#define NOTIFICATION_TOPIC_JOB "job"
 
 /* Codes in the log that are the hub's own. */
 #define NOTIFICATION_RESERVED "reserved"     /* The rest of the phone's limit is for new alarms. */
@@ -68,6 +70,7 @@ struct notification {
     /* POST goes to every robot and webhook of the station; TEXT and CALL go to one provider. */
     enum messaging_way way;
     enum notification_audience audience;
+    const char *party; /* POST: it goes to this partner's robots instead */
 
     /* TEXT and CALL name exactly one of these three. */
     const char *member;       /* a staff member's own number */
@@ -77,7 +80,7 @@ struct notification {
     const char *recipient;    /* a label for the log and the kiosk: a duty's id or a member's id */
 
     const char *text, *data_json; /* POST; nothing personal */
-    const char *link_alarm;       /* POST: the alarm or request whose link is appended */
+    const char *link_alarm;       /* POST: the alarm, request or job whose link is appended */
     /* TEXT and CALL: a name from templates.h, and [["name","value"],…] */
     const char *template_name, *variables_json;
 

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "features/matching/content.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/pages.h"
 
@@ -38,6 +39,12 @@ const char *message_pages_template(const struct ledger_call *call, const char *n
     return label != NULL ? label : name;
 }
 
+const char *message_pages_party(const struct ledger_call *call, const char *party)
+{
+    const struct partner *partner = catalogue_find_partner(call->catalogue, party);
+    return partner != NULL ? text_in(partner->name, call->lang) : party;
+}
+
 enum msg message_pages_failing(const struct channel *channel)
 {
     bool do_calls_fail = channel->calls.failing_since != 0;
@@ -57,6 +64,14 @@ static const char *describe_recipient(struct ledger_call *call,
                                       const struct notification_entry *entry)
 {
     struct channel channel;
+    if (str_equal(entry->topic, NOTIFICATION_TOPIC_JOB)) {
+        const char *party = message_pages_party(call, entry->recipient);
+        return entry->way == MESSAGING_POST
+                   ? party
+                   : LF(call,
+                        entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO,
+                        party);
+    }
     if (entry->way == MESSAGING_POST) {
         return channel_find(call->store, entry->channel, &channel)
                    ? LP(call, "%s %s", message_pages_kind(call, channel.kind), entry->channel)

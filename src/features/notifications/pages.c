@@ -67,6 +67,7 @@ static bool show(struct ledger_call *call)
         return channel_form_show(call);
     }
     return str_equal(page, "about")      ? show_record(call)
+           : str_equal(page, "parties")  ? party_pages_show(call)
            : str_equal(page, "channels") ? channel_pages_show(call)
                                          : str_equal(page, "phones") && phone_pages_show(call);
 }

@@ -4,6 +4,7 @@
  *   messages/about/TOPIC/REF       those about one record
  *   messages/channels[/ID[/…]]     the channels, and one of them
  *   messages/add/KIND[/STEP]       the form for a new channel
+ *   messages/parties[/PARTNER]     how each partner is told; its form has KIND.PARTNER
  *   messages/renew/ID[/STEP]       the same form, for a channel's new URL or keys
  *   messages/phones[/MEMBER[/…]]   staff phone numbers */
 #ifndef FEATURES_NOTIFICATIONS_PAGES_H
@@ -14,6 +15,7 @@
 #include "features/notifications/notification.h"
 
 #define MESSAGES_CHANNELS "messages/channels"
+#define MESSAGES_PARTIES "messages/parties"
 #define MESSAGES_PHONES "messages/phones"
 
 extern const struct ledger message_pages;
@@ -26,6 +28,9 @@ const char *message_pages_kind(const struct ledger_call *call, enum messaging_ki
 /* Says of a failing channel whether its calls fail, its texts, or all of it. */
 enum msg message_pages_failing(const struct channel *channel);
 const char *message_pages_template(const struct ledger_call *call, const char *name);
+/* The partner's name, or its id once it has left the content. */
+const char *message_pages_party(const struct ledger_call *call, const char *party);
+void channel_pages_add_row(struct ledger_call *call, const struct channel *channel);
 /* Finds a channel that serves the call's station. */
 bool message_pages_find(struct ledger_call *call, const char *id, struct channel *out);
 /* A row for each duty whose `member` is not an active account; with `go`, only for the first. */
@@ -36,6 +41,7 @@ void limit_pages_add_rows(struct ledger_call *call, const struct channel *channe
 bool channel_pages_show(struct ledger_call *call);
 bool channel_form_show(struct ledger_call *call);
 bool limit_pages_show(struct ledger_call *call, const struct channel *channel);
+bool party_pages_show(struct ledger_call *call);
 bool phone_pages_show(struct ledger_call *call);
 
 #endif

@@ -25,7 +25,9 @@
     X(REQUEST_PASSED##SUFFIX, "request_passed" ending, "what")                                     \
     X(REQUEST_REFUSED##SUFFIX, "request_refused" ending, "what")                                   \
     X(REQUEST_LATE##SUFFIX, "request_late" ending, "what")                                         \
-    X(PLACE_LAPSED##SUFFIX, "place_lapsed" ending, "what date")
+    X(PLACE_LAPSED##SUFFIX, "place_lapsed" ending, "what date")                                    \
+    X(REQUEST_FINISHED##SUFFIX, "request_finished" ending, "what")                                 \
+    X(REQUEST_REFERRED##SUFFIX, "request_referred" ending, "what")
 
 /* Calls for the texts that have more than two variables (templates.h). */
 #define RESIDENT_SHORT_CALL_LIST(X)                                                                \

@@ -1,5 +1,5 @@
-/* The last look at a message to a resident before it is sent. The feature that queued it says
- * whether it is still true, and whether its way and the hour suit the resident. */
+/* The last look at a message to a resident or a partner before it is sent. The feature that queued
+ * it says whether it is still true, and whether its way and the hour suit the reader. */
 #ifndef FEATURES_NOTIFICATIONS_REVIEW_H
 #define FEATURES_NOTIFICATIONS_REVIEW_H
 
@@ -27,6 +27,7 @@ struct message_review {
     enum review_action action;
     instant until;
     const char *code;
+    const char *link;   /* of a job, in the arena; NULL: none */
     bool has_decrypted; /* The outbox then records the use of the number. */
 };
 

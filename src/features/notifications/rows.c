@@ -49,8 +49,8 @@ bool rows_begin(struct store *store, bool *is_own)
 
 /* The channels that can carry a message of station ?1, way ?2 and template ?3, the best first. A
  * receiver that has answered 410 gets nothing more until a test reaches it. */
-static struct query *query_routes(struct store *store, const char *station, enum messaging_way way,
-                                  const char *template_name)
+static struct query *query_routes_of(struct store *store, const char *station, const char *party,
+                                     enum messaging_way way, const char *template_name)
 {
     const char *name = or_empty(template_name);
     const struct message_template *shorter = template_find_short(name);
@@ -59,11 +59,18 @@ static struct query *query_routes(struct store *store, const char *station, enum
         "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing, c.kind,"
         " coalesce(h.outcome, '') FROM channel c"
         " LEFT JOIN channel_health h ON " IS_ROUTE_HEALTH " WHERE c.station IN('', ?1)"
-        " AND coalesce(h.outcome, '') <> 'gone'"
+        " AND c.party = ?5 AND coalesce(h.outcome, '') <> 'gone'"
         " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
         "  OR EXISTS (SELECT 1 FROM channel_template t WHERE t.channel = c.id AND t.way = ?2"
         "   AND t.name IN(?3, ?4))) ORDER BY is_failing, c.station DESC, c.id",
-        "ssss", or_empty(station), way_names[way], name, shorter != NULL ? shorter->name : name);
+        "sssss", or_empty(station), way_names[way], name, shorter != NULL ? shorter->name : name,
+        way == MESSAGING_POST ? or_empty(party) : "");
+}
+
+static struct query *query_routes(struct store *store, const char *station, enum messaging_way way,
+                                  const char *template_name)
+{
+    return query_routes_of(store, station, "", way, template_name);
 }
 
 bool notification_can_send(struct store *store, const char *station, enum messaging_way way,
@@ -214,8 +221,8 @@ int notification_add(struct store *store, const struct notification *notificatio
         return 0;
     }
     int added = 0;
-    struct query *routes =
-        query_routes(store, notification->station, notification->way, notification->template_name);
+    struct query *routes = query_routes_of(store, notification->station, notification->party,
+                                           notification->way, notification->template_name);
     while ((is_post || added == 0) && query_next(routes)) {
         if (is_wanted(store, notification, routes)) {
             struct notification row = *notification;

@@ -49,7 +49,7 @@ const struct message_template *template_find_short(const char *name)
 
 bool template_is_for_staff(const struct message_template *template)
 {
-    return str_starts(template->name, "staff_");
+    return str_starts(template->name, "staff_") || str_starts(template->name, "party_");
 }
 
 /* A text has a word between its date and its time. A call to a resident without a wording of its

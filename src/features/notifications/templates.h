@@ -10,8 +10,18 @@
 #include "features/notifications/staff_templates.h"
 #include "lib/messaging/messaging.h"
 
+/* For a partner's phone. assets/manual/partners.md gives the wording to register. */
+#define PARTY_TEMPLATE_LIST(X)                                                                     \
+    X(PARTY_JOB, "party_job", "station what")                                                      \
+    X(PARTY_JOB_CALL, "party_job_call", "station what")                                            \
+    X(PARTY_REMINDER, "party_reminder", "station what")                                            \
+    X(PARTY_REMINDER_CALL, "party_reminder_call", "station what")                                  \
+    X(PARTY_OFF, "party_off", "station what")                                                      \
+    X(PARTY_OFF_CALL, "party_off_call", "station what")
+
 #define TEMPLATE_LIST(X)                                                                           \
-    STAFF_TEMPLATE_LIST(X) RESIDENT_TEMPLATE_LIST(X) X(PHONE_CODE, "phone_code", "code")
+    STAFF_TEMPLATE_LIST(X)                                                                         \
+    PARTY_TEMPLATE_LIST(X) RESIDENT_TEMPLATE_LIST(X) X(PHONE_CODE, "phone_code", "code")
 
 struct message_template {
     const char *name;
@@ -27,6 +37,7 @@ enum messaging_way template_way(const struct message_template *template);
  * NAME_call that has more there is a NAME_short_call, which a channel uses in its place if it has
  * the id. Messages are queued under the first name. Returns NULL if there is no such template. */
 const struct message_template *template_find_short(const char *name);
+/* Also for partners: the provider gets no resident's number by it. */
 bool template_is_for_staff(const struct message_template *template);
 /* The wording to register, with the variables written as this provider wants them. */
 const char *template_wording(const struct message_template *template, enum messaging_kind provider,

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/passed.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
@@ -61,7 +62,8 @@ bool news_replaces_call(enum news_kind kind)
 bool news_may_be_neutral(enum news_kind kind)
 {
     return kind == NEWS_VISIT_OFF || kind == NEWS_REQUEST_DELAYED || kind == NEWS_REQUEST_REFUSED ||
-           kind == NEWS_PLACE_LAPSED;
+           kind == NEWS_PLACE_LAPSED || kind == NEWS_REQUEST_FINISHED ||
+           kind == NEWS_REQUEST_REFERRED;
 }
 
 instant news_daytime_from(instant at)
@@ -157,11 +159,23 @@ struct asked {
     struct subject subject;
     enum request_state state;
     struct request_limit limit;
-    bool promises_arrival;
+    bool promises_arrival, is_referred, is_finished; /* the last: by a party, and not confirmed */
     instant due_at, from, until;
     struct step taken, agreed, delayed, passed, closed;
     struct step visit_off; /* the first delay after the last agreement */
 };
+
+/* Staff who pass a request on have taken it. After a route alone, nobody has seen it yet. */
+static bool begins_job(const struct gathering *g, const struct asked *r, const char *kind,
+                       instant at)
+{
+    return str_equal(kind, JOB_EVENT_ACCEPTED) ||
+           (str_equal(kind, JOB_EVENT_PASSED) &&
+            db_int(
+                g->store->db, 0,
+                "SELECT 1 FROM job WHERE ticket = ?1 AND passed_at = ?2 AND passed_by <> '' LIMIT 1",
+                "si", r->subject.ticket, at) != 0);
+}
 
 static void read_steps(const struct gathering *g, struct asked *r)
 {
@@ -172,7 +186,8 @@ static void read_steps(const struct gathering *g, struct asked *r)
         struct step step = {query_int(query, 0), query_int(query, 1)};
         const char *kind = query_text(query, 2);
         request_limit_follow(&r->limit, kind, step.at);
-        if (str_equal(kind, "take")) {
+        if (str_equal(kind, "take") ||
+            (r->taken.turn <= r->passed.turn && begins_job(g, r, kind, step.at))) {
             r->taken = step;
         } else if (str_equal(kind, "agree")) {
             r->agreed = step;
@@ -270,10 +285,11 @@ static void gather_lateness(struct gathering *g, const struct asked *r)
 
 static bool read_request(const struct gathering *g, struct asked *r)
 {
-    struct query *query = db_query(g->store->db,
-                                   "SELECT kind, state, urgency, due_at, agreed_at, agreed_until"
-                                   " FROM request WHERE op = ?1",
-                                   "i", r->subject.op);
+    struct query *query =
+        db_query(g->store->db,
+                 "SELECT kind, state, urgency, due_at, agreed_at, agreed_until, passed, is_referred"
+                 " FROM request WHERE op = ?1",
+                 "i", r->subject.op);
     if (!query_next(query)) {
         return false;
     }
@@ -285,6 +301,8 @@ static bool read_request(const struct gathering *g, struct asked *r)
     r->due_at = query_int(query, 3);
     r->from = query_int(query, 4);
     r->until = query_int(query, 5);
+    r->is_finished = passed_of(query_text(query, 6)) == PASSED_FINISHED;
+    r->is_referred = query_int(query, 7) != 0;
     query_end(query);
     if (kind != NULL && !request_is_discreet(g->catalogue, kind)) {
         r->subject.what = shorten(g->arena, kind->name.zh);
@@ -300,30 +318,31 @@ static void gather_request(struct gathering *g, struct subject subject)
     if (!read_request(g, &r)) {
         return;
     }
-    subject = r.subject;
     bool is_done = r.state == REQUEST_DONE;
-    bool is_taken = request_is_in_hand(r.state);
-    instant done_at = r.closed.at;
-    struct news news = is_done ? news_of(g, &r, NEWS_REQUEST_DONE, "done", done_at)
-                       : r.state == REQUEST_REFUSED
-                           ? news_of(g, &r, NEWS_REQUEST_REFUSED, "refused", r.closed.at)
-                       : request_is_untaken(r.state) ? news_of_waiting(g, &r)
-                       : is_taken                    ? news_of_taken(g, &r)
-                                                     : (struct news){.happened_at = 0};
+    struct news news =
+        is_done ? news_of(g, &r, NEWS_REQUEST_DONE, "done", r.closed.at)
+        : r.state == REQUEST_REFUSED
+            ? news_of(g, &r, r.is_referred ? NEWS_REQUEST_REFERRED : NEWS_REQUEST_REFUSED,
+                      "refused", r.closed.at)
+        : r.is_finished               ? news_of(g, &r, NEWS_REQUEST_FINISHED, "finished",
+                                                last_event_at(g, subject.ticket, JOB_EVENT_FINISHED))
+        : request_is_untaken(r.state) ? news_of_waiting(g, &r)
+        : request_is_in_hand(r.state) ? news_of_taken(g, &r)
+                                      : (struct news){.happened_at = 0};
     if (news.happened_at != 0) {
-        add_news(g, &subject, news,
+        add_news(g, &r.subject, news,
                  date_words(g, news.kind == NEWS_REQUEST_DELAYED ? r.due_at - 1 : r.from),
                  text_clock(g->arena, r.from), text_clock(g->arena, r.until));
     }
-    if (request_is_open(r.state)) {
+    if (request_is_open(r.state) && !r.is_finished) {
         gather_lateness(g, &r);
     }
     /* Providers send only registered wordings, so the text says that there is something to read. */
     instant replied_at = last_event_at(g, subject.ticket, "reply");
     instant changed_at = last_event_at(g, subject.ticket, op_kind_word(OP_RECLASSIFY));
     replied_at = changed_at > replied_at ? changed_at : replied_at;
-    if (replied_at != 0 && (!is_done || replied_at > done_at)) {
-        add_news(g, &subject,
+    if (replied_at != 0 && (!is_done || replied_at > r.closed.at)) {
+        add_news(g, &r.subject,
                  (struct news){.kind = NEWS_NEUTRAL_NEWS,
                                .key = make_key(g, "reply", subject.ticket, replied_at),
                                .happened_at = replied_at,

@@ -12,6 +12,7 @@
 #include "core/store/reserve.h"
 #include "core/store/typed.h"
 #include "features/consent/outsiders.h"
+#include "features/escalation/straight.h"
 #include "features/record_search/index.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
@@ -254,6 +255,10 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
         }
         if (status == OK) {
             /* What these requests made due, places to promote to for one, is done with them. */
+            status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
+        }
+        if (status == OK && !hub->is_disk_full &&
+            straight_catch_up(hub->store, hub->keys, hub->env->wall(hub->env->ctx))) {
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }
         if (status == OK && catch_up(hub, n == 0)) {

@@ -78,9 +78,15 @@ static void hire_named(struct stage *stage, const char *id, const char *name, en
 
 void stage_start(struct stage *stage, const char *settings)
 {
+    stage_start_with(stage, settings, "");
+}
+
+void stage_start_with(struct stage *stage, const char *settings, const char *more)
+{
     struct buf objects = {0};
     *stage = (struct stage){.failing = NULL};
     buf_puts(&objects, content);
+    buf_puts(&objects, more);
     if (settings != NULL) {
         buf_printf(&objects, ",['escalation','x',{'id':'x','station':'demo'%s}]", settings);
     }

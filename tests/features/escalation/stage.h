@@ -35,6 +35,8 @@ struct stage {
 
 /* `settings` are more keys of the station's escalation, each after a comma; NULL: it has none. */
 void stage_start(struct stage *stage, const char *settings);
+/* The same with further objects of content, each after a comma. */
+void stage_start_with(struct stage *stage, const char *settings, const char *more);
 void stage_stop(struct stage *stage);
 /* A provider gets all templates for staff. */
 void stage_add_channel(struct stage *stage, const char *id, enum messaging_kind kind,

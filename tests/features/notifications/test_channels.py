@@ -16,9 +16,10 @@ import urllib.parse
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
 
 from pages import Clerk, Form, PageTest  # noqa: E402
+from test_drafts import Tab  # noqa: E402
 
 import ending  # noqa: E402
-from stage import BIN, PATIENCE_S, wait_until  # noqa: E402
+from stage import BIN, PATIENCE_S, ROOT, wait_until  # noqa: E402
 
 SECRET = "hush-7c1f9e"
 
@@ -257,6 +258,29 @@ class ChannelTest(PageTest):
         browser.follow(part("channel.confirm"))
         self.assertEqual(self.hub.rows("SELECT id FROM channel"), [{"id": "texts"}])
         self.check_nothing_is_stored_in_plain(SECRET, "13900000002")
+
+    def test_a_partners_robot(self):
+        self.hub.ctl("load", os.path.join(ROOT, "kiosk-config"), "--yes")
+        partner = "wutong-property"
+        add = ["channel", "add", "--id", "theirs", "--url", self.url + SECRET, "--kind"]
+        self.assertIn("no such partner", self.refusal(*add, "wecom", "--partner", "nobody"))
+        self.assertIn("group robot", self.refusal(*add, "webhook", "--partner", partner))
+        self.hub.ctl(*add, "wecom", "--partner", partner)
+        self.hub.ctl(*add, "dingtalk", "--replace")
+        self.assertIn("only for partner " + partner, self.hub.ctl("channel", "list"))
+
+        # Nothing is sent, so the service's own address is only stored.
+        manager = Form(self.page, browser_authority(self.hub))
+        manager.sign_in(self.head)
+        pages = "/counter/ledger/messages/"
+        self.assertNotIn("channel.theirs", manager.ask(pages + "channels")[1])
+        self.assertIn("有机器人", manager.ask(pages + "parties")[1])
+        self.assertIn("channel.theirs", manager.ask(pages + "parties/" + partner)[1])
+        tab = Tab(manager, pages + "add/wecom." + partner)
+        tab.write("https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=" + SECRET)
+        tab.submit("channel.save")
+        self.assertEqual(self.hub.rows("SELECT party FROM channel"), [{"party": partner}] * 2)
+        self.check_nothing_is_stored_in_plain(SECRET)
 
 
 def browser_authority(hub):

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/jobs/job.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"
 #include "features/resident_texts/stage.h"
@@ -26,6 +27,57 @@ static void test_a_request_from_taken_to_done(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " request_done 报修");
     CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
     CHECK_STR(send_now(s), "");
+}
+
+static void act_on_job(struct stage *s, enum op_kind kind, const char *ticket)
+{
+    struct job job;
+    CHECK(job_find_current(s->store, ticket, &s->arena, &job));
+    act(s, kind, ticket, arena_printf(&s->arena, ",\"op\":\"%s\"", job.id));
+}
+
+static void test_a_finished_job_is_neither_done_nor_late(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    act(s, OP_JOB_PASS, ticket, ",\"desk\":\"Waterworks\"");
+    CHECK_STR(send_now(s), "text " MOBILE " request_taken 报修");
+    s->world.clock.wall += 10L * MINUTE_S;
+    act_on_job(s, OP_JOB_FINISH, ticket);
+    CHECK_STR(send_now(s), "text " MOBILE " request_finished 报修");
+    CHECK_STR(send_at(s, at(0, 14)), "");
+    act(s, OP_DONE, ticket, ",\"note\":\"ok\"");
+    CHECK_STR(send_now(s), "text " MOBILE " request_done 报修");
+}
+
+static void test_a_job_that_is_not_mended_is_not_called_finished(struct stage *s)
+{
+    s->world.clock.wall = at(0, 21);
+    const char *ticket = request(s, "repair", MOBILE, "");
+    act(s, OP_JOB_PASS, ticket, ",\"desk\":\"Waterworks\"");
+    act_on_job(s, OP_JOB_FINISH, ticket);
+    act(s, OP_REDO, ticket, ",\"note\":\"It still drips\"");
+    const char *said = send_at(s, at(1, 8));
+    CHECK(said[0] != '\0' && strstr(said, "finished") == NULL);
+    CHECK(strstr(send_at(s, at(1, 9)), "finished") == NULL);
+}
+
+static void test_a_route_alone_is_no_taking(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    submit(s, OP_JOB_PASS,
+           arena_printf(&s->arena, "{\"ticket\":\"%s\",\"desk\":\"Waterworks\",\"to\":\"wang\"}",
+                        ticket),
+           NULL);
+    CHECK_STR(send_now(s), "");
+    act_on_job(s, OP_JOB_ACCEPT, ticket);
+    CHECK_STR(send_now(s), "text " MOBILE " request_taken 报修");
+}
+
+static void test_a_referred_request_is_not_called_refused(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    act(s, OP_REFUSE, ticket, ",\"note\":\"Ask the waterworks\",\"referred\":1");
+    CHECK_STR(send_now(s), "text " MOBILE " request_referred 报修");
 }
 
 static void test_a_reply_is_announced_without_its_words(struct stage *s)
@@ -425,6 +477,10 @@ int main(void)
         void (*run)(struct stage *s);
         int ways;
     } tests[] = {{test_a_request_from_taken_to_done, TEXTS},
+                 {test_a_finished_job_is_neither_done_nor_late, TEXTS},
+                 {test_a_job_that_is_not_mended_is_not_called_finished, TEXTS},
+                 {test_a_route_alone_is_no_taking, TEXTS},
+                 {test_a_referred_request_is_not_called_refused, TEXTS},
                  {test_a_reply_is_announced_without_its_words, TEXTS},
                  {test_only_the_latest_step_is_sent_in_the_morning, TEXTS},
                  {test_a_retry_waits_for_the_morning, TEXTS},

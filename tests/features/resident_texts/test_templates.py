@@ -16,7 +16,9 @@ CODE = {name: variables.split()
 ROWS = re.findall(r"^\| `(\w+)` \| `(.+)` \| `(.+)` \|$", MANUAL, re.M)
 STAFF = re.findall(r"^\| `(staff_\w+)` \| \w+ \| `(.+)` \|$",
                    (ROOT / "assets/manual/alarms.md").read_text("utf-8"), re.M)
-WORDINGS = dict(STAFF + [row[:2] for row in ROWS])
+PARTY = re.findall(r"^\| `(party_\w+)` \| `(.+)` \|$",
+                   (ROOT / "assets/manual/partners.md").read_text("utf-8"), re.M)
+WORDINGS = dict(STAFF + PARTY + [row[:2] for row in ROWS])
 VARIABLE = r"\$\{(\w+)\}"
 
 
@@ -41,7 +43,7 @@ class TemplatesTest(unittest.TestCase):
     def test_the_staff_page_has_the_same_wording(self):
         texts = "".join((ROOT / "assets/lang" / name).read_text("utf-8")
                         for name in ("people/zh.po", "zh.po", "outbox/zh.po", "follow_up/zh.po",
-                                     "door_texts/zh.po"))
+                                     "door_texts/zh.po", "routing/zh.po"))
         shown = dict(re.findall(r'"template_(?:wording|parted)\.(\w+)"\nmsgstr "(.+)"', texts))
         del shown["staff_alarm_call"]  # The page lists it only for a channel that has it.
         self.assertEqual(shown, {name: re.sub(VARIABLE, "$", wording)

@@ -151,7 +151,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"
              "ALTER TABLE care_entry DROP COLUMN back_on CASCADE;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
-             "ALTER TABLE channel DROP COLUMN limits;"
+             "ALTER TABLE channel DROP COLUMN limits; ALTER TABLE channel DROP COLUMN party;"
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"

@@ -1,0 +1,84 @@
+#include "features/escalation/job_back.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/escalation/job_standing.h"
+#include "features/escalation/ladder.h"
+#include "features/escalation/news.h"
+#include "features/escalation/party.h"
+#include "features/escalation/reach.h"
+
+/* ---- waking ---- */
+
+static void wake_each(struct store *store, struct query *tickets, instant now)
+{
+    while (query_next(tickets)) {
+        due_set(store, PARTY_DUE, query_text(tickets, 0), now);
+    }
+}
+
+/* An op may also end the job of a request that its body does not name. */
+void job_back_hear(struct application *a, instant now)
+{
+    if (a->body.ticket[0] != '\0' || a->kind == OP_POSTING_LAPSE) {
+        wake_each(a->store,
+                  db_query(a->store->db,
+                           "SELECT ticket FROM job WHERE ticket = ?1 UNION SELECT j.ticket"
+                           " FROM job_step s JOIN job j ON j.op = s.job WHERE s.op = ?2",
+                           "si", a->body.ticket, a->n),
+                  now);
+    }
+}
+
+void job_back_wake_all(struct store *store, instant now)
+{
+    wake_each(store, db_query(store->db, "SELECT ticket FROM job WHERE is_current = 1", ""), now);
+}
+
+/* ---- timed jobs ---- */
+
+/* Returns "" if the request has no current job. */
+static const char *make_key(struct store *store, const char *ticket, struct arena *arena,
+                            instant *at)
+{
+    struct job job;
+    struct job_return back = job_back_find(store, ticket, arena, &job);
+    *at = back.at;
+    return back.why == JOB_WHY_NONE
+               ? ""
+               : arena_printf(arena, "%s/%d.%" PRId64, ticket, (int)back.why, back.at);
+}
+
+void job_back_attend(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    instant at = 0;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    party_tell(store, due->key, now);
+    const char *key = make_key(store, due->key, &arena, &at);
+    if (key[0] != '\0') {
+        db_run(store->db,
+               "INSERT INTO due(kind, key, at) VALUES(?1, ?2, ?3) ON CONFLICT DO NOTHING", "ssi",
+               JOB_BACK_DUE, key, at > now ? at : now);
+    }
+    arena_fini(&arena);
+}
+
+void job_back_run(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    instant at = 0;
+    const char *ticket = arena_strndup(&arena, due->key, strcspn(due->key, "/"));
+    if (str_equal(due->key, make_key(store, ticket, &arena, &at))) {
+        news_add_request(store, NEWS_JOB_BACK, ticket, due->at, now, now);
+        ladder_wake(store, REACH_REQUEST, ticket);
+        due_set(store, due->kind, due->key, now + DAY_S);
+    } else {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
+               due->key);
+    }
+    arena_fini(&arena);
+}

@@ -1,0 +1,99 @@
+#include "features/escalation/job_standing.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+const char *job_standing_make_key(struct arena *arena, const struct job *job)
+{
+    return arena_printf(arena, NOTIFICATION_TOPIC_JOB "/%s/", job->id);
+}
+
+struct party_reach party_find_reach(struct store *store, const struct job *job)
+{
+    struct arena arena = {0};
+    struct party_reach best = {PARTY_NO_WAY, 0};
+    struct query *row = db_query(
+        store->db, "SELECT state, state_at" JOB_MESSAGES " AND state <> 'withdrawn' ORDER BY id",
+        "ss", job->ticket, job_standing_make_key(&arena, job));
+    while (query_next(row)) {
+        const char *state = query_text(row, 0);
+        enum party_told told = str_equal(state, "sent") ? PARTY_SENT
+                               : str_equal(state, "queued") || str_equal(state, "sending")
+                                   ? PARTY_QUEUED
+                                   : PARTY_FAILED;
+        best = told > best.told ? (struct party_reach){told, query_int(row, 1)} : best;
+    }
+    arena_fini(&arena);
+    return best;
+}
+
+/* Nobody waits for the answer to a message that has failed, and a reminder gives the party as long
+ * again as a new job would. */
+struct job_return job_back_find(struct store *store, const char *ticket, struct arena *arena,
+                                struct job *job)
+{
+    if (!job_find_current(store, ticket, arena, job)) {
+        return (struct job_return){JOB_WHY_NONE, 0};
+    }
+    struct job_return back = job_find_return(job);
+    struct party_reach reach =
+        back.why == JOB_WHY_SILENT ? party_find_reach(store, job) : (struct party_reach){0};
+    back.at = reach.told == PARTY_FAILED && reach.at < back.at ? reach.at : back.at;
+    if (job_allows(job->state, OP_JOB_REMIND, true) && job->reminded_at >= back.at) {
+        back.at = job_answer_by(job->reminded_at, job->due_at, 0);
+    }
+    return back;
+}
+
+static struct job_return find_due_return(struct store *store, const char *ticket, instant now)
+{
+    struct arena arena = {0};
+    struct job job;
+    struct job_return back = job_back_find(store, ticket, &arena, &job);
+    arena_fini(&arena);
+    return back.at <= now ? back : (struct job_return){JOB_WHY_NONE, 0};
+}
+
+bool job_back_is_due(struct store *store, const char *ticket, instant now)
+{
+    return find_due_return(store, ticket, now).why != JOB_WHY_NONE;
+}
+
+/* A step of their own shows that staff have seen it. */
+instant job_back_find_waiting(struct store *store, const char *ticket, instant now)
+{
+    struct job_return back = find_due_return(store, ticket, now);
+    if (back.why == JOB_WHY_NONE || back.why == JOB_WHY_TO_CONFIRM) {
+        return 0;
+    }
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM ticket_event WHERE ticket = ?1 AND at > ?2"
+                  " AND kind IN('take', 'work', 'agree', 'delay') LIMIT 1",
+                  "si", ticket, back.at) != 0
+               ? 0
+               : back.at;
+}
+
+const char *job_back_say(struct store *store, const char *ticket, enum lang lang, instant now,
+                         struct arena *arena)
+{
+    static const enum msg reasons[] = {[JOB_WHY_SILENT] = MSG_PARTY_BACK_SILENT,
+                                       [JOB_WHY_DECLINED] = MSG_PARTY_BACK_DECLINED,
+                                       [JOB_WHY_STOPPED] = MSG_PARTY_BACK_STOPPED,
+                                       [JOB_WHY_OVERDUE] = MSG_PARTY_BACK_OVERDUE,
+                                       [JOB_WHY_TO_CONFIRM] = MSG_PARTY_BACK_TO_CONFIRM,
+                                       [JOB_WHY_NOT_MENDED] = MSG_PARTY_BACK_NOT_MENDED};
+    struct job job;
+    struct job_return back = job_back_find(store, ticket, arena, &job);
+    if (back.why == JOB_WHY_NONE || (back.at > now && job.passed_by[0] != '\0')) {
+        return "";
+    }
+    /* The name of an office that is no partner was typed. */
+    const char *name =
+        job.party[0] != '\0' ? text_in(job.name, lang) : text_get(lang, MSG_PARTY_THE_OFFICE);
+    const char *text =
+        text_fmt(arena, lang, back.at > now ? MSG_PARTY_STRAIGHT : reasons[back.why], name);
+    return back.why == JOB_WHY_SILENT && party_find_reach(store, &job).told <= PARTY_FAILED
+               ? text_fmt(arena, lang, MSG_PARTY_UNTOLD, text)
+               : text;
+}

@@ -1,0 +1,261 @@
+#include "features/escalation/party.h"
+
+#include <inttypes.h>
+
+#include "base/str.h"
+#include "core/domain/phone.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "features/escalation/job_standing.h"
+#include "features/escalation/message.h"
+#include "features/escalation/reach.h"
+#include "features/jobs/link.h"
+#include "features/matching/content.h"
+#include "features/notifications/review.h"
+
+enum { JOBS_MAX = 16 }; /* of one request, that have ended in the last two days */
+
+/* What one party has to hear. */
+struct telling {
+    struct message_context context;
+    struct job job;
+    struct incident incident;
+    const char *word;          /* for the messages party_tag.WORD and party_do.WORD */
+    const char *template_name; /* NULL: it is not worth a text or a call */
+    const char *key, *phone_key;
+    char phone[PHONE_SIZE];
+    instant at;
+};
+
+/* ---- what there is to tell ---- */
+
+static void choose(struct telling *telling, const char *word, const char *template_name, instant at)
+{
+    telling->word = word;
+    telling->template_name = template_name;
+    telling->at = at;
+}
+
+static void choose_for_live(struct telling *telling)
+{
+    const struct job *job = &telling->job;
+    bool is_reminded =
+        db_int(
+            telling->context.store->db, 0,
+            "SELECT CAST(kind = 'job_remind' AS INTEGER) FROM job_step WHERE job = ?1"
+            " AND kind IN('job_remind', 'job_accept', 'job_time', 'job_finish') ORDER BY op DESC LIMIT 1",
+            "i", job->op) != 0;
+    if (is_reminded) {
+        choose(telling, "remind", "party_reminder", job->reminded_at);
+    } else if (job->state == JOB_PASSED && job->disputes > 0) {
+        choose(telling, "again", "party_reminder", job->answer_by);
+    } else if (job->state == JOB_PASSED) {
+        choose(telling, "new", "party_job", job->passed_at);
+    }
+}
+
+/* A party that cannot have heard of the job is not told of its end. */
+static void choose_for_ended(struct telling *telling)
+{
+    const struct job *job = &telling->job;
+    bool may_know =
+        job->accepted_at != 0 ||
+        db_int(telling->context.store->db, 0,
+               "SELECT 1" JOB_MESSAGES
+               " AND (state IN('sending', 'sent', 'unknown') OR unknown_tries > 0) LIMIT 1",
+               "ss", job->ticket, job_standing_make_key(telling->context.arena, job)) != 0;
+    if (job->state == JOB_CONFIRMED) {
+        choose(telling, "confirmed", NULL, job->ended_at);
+    } else if (may_know && job->state != JOB_DECLINED) {
+        /* That a kind has become confidential is not theirs to learn. */
+        choose(telling, job->state == JOB_ENDED ? "ended" : "recalled", "party_off", job->ended_at);
+    }
+}
+
+static bool find_telling(struct store *store, const char *id, struct arena *arena, instant now,
+                         struct telling *out)
+{
+    *out = (struct telling){.word = NULL};
+    const struct job *job = &out->job;
+    if (!job_find(store, id, arena, &out->job) || job->party[0] == '\0' ||
+        !incident_read(store, REACH_REQUEST, job->ticket, arena, &out->incident)) {
+        return false;
+    }
+    out->context = message_begin(store, arena, job->station, now);
+    if (!job_state_is_with_party(job->state)) {
+        choose_for_ended(out);
+    } else if (job_is_live(store, job)) {
+        choose_for_live(out);
+    }
+    if (out->word == NULL) {
+        return false;
+    }
+    const struct partner *partner = catalogue_find_partner(out->context.catalogue, job->party);
+    if (partner == NULL || !phone_dial(partner->phone, out->phone)) {
+        out->phone[0] = '\0';
+    }
+    out->key =
+        arena_printf(arena, "%s%s.%" PRId64, job_standing_make_key(arena, job), out->word, out->at);
+    out->phone_key = arena_printf(arena, "%s/%s", out->key, out->phone);
+    /* The slip's number is the resident's, and opens her request at a kiosk. */
+    out->incident.number = "";
+    out->incident.due_at = job_state_is_with_party(job->state) ? job->due_at : 0;
+    if (out->incident.is_confidential) {
+        out->incident.title =
+            (struct text){text_get(LANG_ZH, MSG_PARTY_A_JOB), text_get(LANG_EN, MSG_PARTY_A_JOB)};
+    }
+    return true;
+}
+
+/* ---- queueing ---- */
+
+static const char *say_date_and_time(const struct message_context *context, instant at)
+{
+    return arena_printf(context->arena, "%s %s",
+                        text_date(context->arena, context->settings->lang, at),
+                        text_clock(context->arena, at));
+}
+
+/* It stays true if the robot refuses the link, or if the hub has no public address. */
+static const char *write_post(const struct telling *telling)
+{
+    const struct message_context *context = &telling->context;
+    struct arena *arena = context->arena;
+    enum lang lang = context->settings->lang;
+    const struct station *station = catalogue_find_station(context->catalogue, context->station);
+    const char *advice = str_equal(telling->word, "new")
+                             ? text_fmt(arena, lang, MSG_PARTY_DO_NEW,
+                                        say_date_and_time(context, telling->job.answer_by))
+                             : text_word(lang, "party_do", telling->word);
+    const char *text = arena_printf(arena, "%s\n%s\n%s\n%s",
+                                    text_fmt(arena, lang, MSG_ESCALATION_HEAD,
+                                             text_word(lang, "party_tag", telling->word),
+                                             message_station_name(context, lang)),
+                                    message_line_with_estate(context, &telling->incident),
+                                    text_fmt(arena, lang, MSG_PARTY_PASSED_AT,
+                                             say_date_and_time(context, telling->job.passed_at)),
+                                    advice);
+    return station == NULL ? text
+                           : arena_printf(arena, "%s\n%s", text,
+                                          text_fmt(arena, lang, MSG_PARTY_PHONE, station->phone));
+}
+
+/* Only a danger wakes a partner. */
+static instant find_ringing_time(const struct telling *telling)
+{
+    const struct message_context *context = &telling->context;
+    return telling->incident.is_urgent && !telling->incident.can_wait
+               ? context->now
+               : escalation_after_quiet(context->settings, context->now);
+}
+
+static bool is_posted(const struct telling *telling)
+{
+    struct notification_entry *entries = NULL;
+    size_t n = notification_list(telling->context.store, NOTIFICATION_TOPIC_JOB,
+                                 telling->job.ticket, telling->context.arena, &entries);
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(entries[i].key, telling->key) && entries[i].state <= NOTIFICATION_SENT &&
+            !entries[i].is_stalled) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void queue(const struct telling *telling)
+{
+    const struct message_context *context = &telling->context;
+    const struct job *job = &telling->job;
+    struct notification message = {.key = telling->key,
+                                   .station = job->station,
+                                   .topic = NOTIFICATION_TOPIC_JOB,
+                                   .ref = job->ticket,
+                                   .priority = NOTIFICATION_ROUTINE,
+                                   .recipient = job->party,
+                                   .happened_at = telling->at};
+    struct notification post = message;
+    post.way = MESSAGING_POST;
+    post.party = job->party;
+    post.type = arena_printf(context->arena, "job.%s", telling->word);
+    post.text = write_post(telling);
+    post.link_alarm = job_state_is_with_party(job->state) ? job->id : NULL;
+    notification_add(context->store, &post, context->now);
+    if (telling->template_name == NULL || is_posted(telling)) {
+        return;
+    }
+    message.key = telling->phone_key;
+    message.public_phone = telling->phone;
+    message.not_before = find_ringing_time(telling);
+    message.variables_json = message_alarm_variables(context, &telling->incident, context->now);
+    message.way = MESSAGING_TEXT;
+    message.template_name = telling->template_name;
+    if (!phone_is_mobile(telling->phone) ||
+        notification_add(context->store, &message, context->now) == 0) {
+        message.way = MESSAGING_CALL;
+        message.template_name = arena_printf(context->arena, "%s_call", telling->template_name);
+        notification_add(context->store, &message, context->now);
+    }
+}
+
+void party_tell(struct store *store, const char *ticket, instant now)
+{
+    struct arena arena = {0};
+    const char *ids[JOBS_MAX];
+    size_t n = 0;
+    struct query *row = db_query(store->db,
+                                 "SELECT lower(hex(o.id)) FROM job j JOIN op o ON o.n = j.op"
+                                 " WHERE j.ticket = ?1 AND (j.is_current = 1 OR j.ended_at > ?2)"
+                                 " ORDER BY j.op DESC LIMIT ?3",
+                                 "sii", ticket, now - NOTIFICATION_STALE_S, (int64_t)JOBS_MAX);
+    while (query_next(row)) {
+        ids[n++] = arena_strdup(&arena, query_text(row, 0));
+    }
+    while (n > 0) {
+        struct telling telling;
+        if (find_telling(store, ids[--n], &arena, now, &telling) &&
+            telling.at > now - NOTIFICATION_STALE_S) {
+            queue(&telling);
+        }
+    }
+    arena_fini(&arena);
+}
+
+/* ---- the last look before sending ---- */
+
+/* The link is in capitals for QR codes, but chat apps recognise addresses in small letters. */
+static const char *make_link(struct store *store, const struct message_review *review,
+                             const char *job)
+{
+    const char *link = job_link_make(store, review->keys, job, review->arena);
+    char *copy = link != NULL ? arena_strdup(review->arena, link) : NULL;
+    int slashes = 0;
+    for (char *at = copy; at != NULL && *at != '\0' && slashes < 3; at++) {
+        slashes += *at == '/';
+        *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
+    }
+    return copy;
+}
+
+void party_review(struct store *store, struct message_review *review)
+{
+    struct telling telling;
+    if (!str_equal(review->topic, NOTIFICATION_TOPIC_JOB)) {
+        return;
+    }
+    const char *id =
+        arena_strndup(review->arena, review->key + sizeof NOTIFICATION_TOPIC_JOB, JOB_ID_SIZE - 1);
+    bool is_post = review->way == MESSAGING_POST;
+    if (!find_telling(store, id, review->arena, review->now, &telling) ||
+        !str_equal(review->key, is_post ? telling.key : telling.phone_key)) {
+        review->action = REVIEW_WITHDRAW;
+        review->code = "outdated";
+        due_set(store, PARTY_DUE, review->ref,
+                review->now); /* The partner may have a new number. */
+    } else if (is_post) {
+        review->link = make_link(store, review, id);
+    } else {
+        review->until = find_ringing_time(&telling);
+        review->action = review->until > review->now ? REVIEW_WAIT : REVIEW_SEND;
+    }
+}

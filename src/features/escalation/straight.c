@@ -1,0 +1,118 @@
+#include "features/escalation/straight.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/store/internal.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/recipients.h"
+#include "features/jobs/job.h"
+#include "features/jobs/route.h"
+#include "features/notifications/sealed.h"
+
+void straight_hear(struct application *a)
+{
+    if (route_has_straight(store_catalogue_locked(a->store), a->body.request)) {
+        due_set(a->store, STRAIGHT_DUE, a->body.ticket, a->context->arrived_at + DAY_S);
+    }
+}
+
+static void unmark(struct store *store, const char *ticket)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", STRAIGHT_DUE, ticket);
+}
+
+void straight_forget(struct store *store, const struct due_row *due, instant now)
+{
+    (void)now;
+    unmark(store, due->key);
+}
+
+/* 0: this member is not to be chosen. */
+static int rank(const struct member *member, const struct incident *request, const char *named)
+{
+    enum { ANY_MANAGER = 1, OWN_MANAGER, OFFICER, NAMED };
+    return str_equal(member->id, named)                                               ? NAMED
+           : member->role == MEMBER_OFFICER && member_has_grid(member, request->grid) ? OFFICER
+           : member->role != MEMBER_HEAD                                              ? 0
+           : member->station[0] != '\0'                                               ? OWN_MANAGER
+                                                                                      : ANY_MANAGER;
+}
+
+static const char *choose_member(struct store *store, const struct incident *request,
+                                 const char *named, struct arena *arena)
+{
+    struct member *staff = NULL;
+    const char *chosen = NULL;
+    int best = 0;
+    size_t n = recipients_list_staff(store, request->station, arena, &staff);
+    for (size_t i = 0; i < n; i++) {
+        if (rank(&staff[i], request, named) > best &&
+            right_to_have(store, request->ref, &staff[i]) == REASON_NONE) {
+            best = rank(&staff[i], request, named);
+            chosen = staff[i].id;
+        }
+    }
+    return chosen;
+}
+
+/* Staff who were quicker than the route have decided. */
+static bool pass_on(struct store *store, const struct hub_keys *keys, const char *ticket,
+                    struct arena *arena, instant now)
+{
+    struct incident request;
+    struct route_match *matches = NULL;
+    if (!incident_read(store, REACH_REQUEST, ticket, arena, &request) ||
+        request.state != INCIDENT_WAITING || request.owner[0] != '\0' ||
+        db_int(store->db, 0, "SELECT 1 FROM job WHERE ticket = ?1 LIMIT 1", "s", ticket) != 0 ||
+        route_list_straight(store, keys, ticket, arena, &matches) == 0) {
+        return false;
+    }
+    struct job_body job = {.ticket = ticket,
+                           .party = matches->partner->id,
+                           .answer_s = (int64_t)matches->route->answer_minutes * MINUTE_S};
+    job.to = request.is_urgent ? "" : choose_member(store, &request, matches->route->member, arena);
+    if (job.to == NULL) {
+        return false;
+    }
+    struct buf body = {0};
+    job_put_body(store, &job, &body);
+    /* The job's id, and with it its link, is the same if a restored hub does this again. */
+    due_submit(store, OP_JOB_PASS, ticket, request.raised_at, body.data, now);
+    buf_fini(&body);
+    return true;
+}
+
+static bool is_still_arriving(struct store *store, const struct hub_keys *keys, const char *ticket,
+                              struct arena *arena)
+{
+    int64_t op = db_int(store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
+    return sealed_read(store, keys, op, NULL, 0, arena, NULL) == SEALED_INCOMPLETE;
+}
+
+bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant now)
+{
+    struct buf tickets = {0};
+    bool has_passed = false;
+    if (!route_has_straight(store_catalogue_locked(store), NULL)) {
+        return false;
+    }
+    struct query *row = db_query(store->db, "SELECT key FROM due WHERE kind = ?1 ORDER BY at, key",
+                                 "s", STRAIGHT_DUE);
+    while (query_next(row)) {
+        buf_puts(&tickets, query_text(row, 0));
+        buf_putc(&tickets, '\0');
+    }
+    for (size_t at = 0; at < tickets.len; at += strlen(tickets.data + at) + 1) {
+        struct arena arena = {0};
+        if (!is_still_arriving(store, keys, tickets.data + at, &arena)) {
+            unmark(store, tickets.data + at);
+            has_passed = pass_on(store, keys, tickets.data + at, &arena, now) || has_passed;
+        }
+        arena_fini(&arena);
+    }
+    buf_fini(&tickets);
+    return has_passed;
+}
