@@ -11,6 +11,9 @@
 #            offered: the same for the forms. request: the request that 我需要 opens.
 # partners   合伙单位 and their ongoing offers. kind_of: one of the helps. An offer without grids or times
 #            applies to all. The phone is the organisation's, and only staff see it.
+#            routes: the requests that are suggested to this partner, in the given estates or in all. With
+#            straight: true the hub passes them on by itself. member is then responsible (else the grid's
+#            officer or the manager), and answer_minutes is the time to accept in.
 matching:
   id: demo-matching
   page: offers
@@ -213,6 +216,19 @@ partners:
       - {id: parking, name: {zh: 停车位 20 个, en: 20 parking places}, kind_of: venue, grids: [g3], times: [evening]}
       - {id: sound, name: {zh: 音响, en: Sound system}, kind_of: equipment}
       - {id: stage, name: {zh: 赞助舞台和奖品, en: A stage and prizes}, kind_of: sponsoring}
+  - id: wutong-property
+    icon: building
+    name: {zh: 梧桐物业, en: Wutong Property}
+    phone: 000-0211
+    routes:
+      - {request: property, estates: [lane-houses], straight: true}
+      - {request: property}
+  - id: zhang-repairs
+    icon: wrench
+    name: {zh: 张师傅水电维修, en: Zhang's Repairs}
+    phone: 000-0212
+    routes:
+      - {request: home-repair}
 
 requests:
   - id: resource-offer

@@ -463,18 +463,13 @@ static void dispute(struct player *player, const char *text)
     }
 }
 
-static void play_enter(struct player *player, const char *text)
-{
-    (void)text;
-    world_event(player->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
-}
-
 static const struct {
     const char *name;
     void (*play)(struct player *player, const char *text);
 } commands[] = {
     {"tap", play_tap},
     {"end", play_end},
+    {"unshared", player_decline_readers},
     {"touches", count_touches},
     {"find", find},
     {"more", show_more},
@@ -494,7 +489,7 @@ static const struct {
     {"unheard", player_unheard},
     {"headphones", player_plug},
     {"hold", player_hold},
-    {"enter", play_enter},
+    {"enter", player_enter},
     {"wait", play_wait},
     {"at", set_clock},
     {"desk", set_desk},

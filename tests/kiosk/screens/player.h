@@ -2,6 +2,7 @@
  *
  *   tap WHAT        the thing with this name, or #id
  *   end             结束, and yes to its question if it asks
+ *   unshared        no to each outside reader, if the content has the form ask about any
  *   touches N       it took no more than N taps, keys aside, since this was asked last
  *   type TEXT       keys, as a person types
  *   draw X,Y …      strokes on the pad, from 0 to 1000 across it, parted by /

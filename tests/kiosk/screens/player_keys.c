@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "kiosk/app/ring.h"
+#include "kiosk/app/screen.h"
 
 enum { STEPS_MOST = 200, WORD_SIZE = CONTENT_ID_SIZE };
 
@@ -280,4 +281,22 @@ void player_count(struct player *player, const char *most)
     }
     buf_printf(&player->out, "-- %s\n", took);
     player->presses = 0;
+}
+
+void player_decline_readers(struct player *player, const char *text)
+{
+    (void)text;
+    for (int i = 0;
+         i < OUTSIDE_READERS_MAX && app_location(&player->world->app)->screen == SCREEN_SHARING;
+         i++) {
+        if (!world_tap(player->world, "#sharing.no")) {
+            player_fail(player, "there is no", "#sharing.no");
+        }
+    }
+}
+
+void player_enter(struct player *player, const char *text)
+{
+    (void)text;
+    world_event(player->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }

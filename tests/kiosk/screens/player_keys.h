@@ -4,6 +4,8 @@
 
 #include "kiosk/screens/player.h"
 
+void player_decline_readers(struct player *player, const char *text);
+void player_enter(struct player *player, const char *text);
 void player_press(struct player *player, const char *words);
 void player_tab_to(struct player *player, const char *id);
 void player_pick(struct player *player, const char *id);
