@@ -227,7 +227,10 @@ void party_tell(struct store *store, const char *ticket, instant now)
 static const char *make_link(struct store *store, const struct message_review *review,
                              const char *job)
 {
-    const char *link = job_link_make(store, review->keys, job, review->arena);
+    char phones[META_VALUE_MAX];
+    bool is_served =
+        store_setting_get(store, "phones", phones, sizeof phones) && str_equal(phones, "on");
+    const char *link = is_served ? job_link_make(store, review->keys, job, review->arena) : NULL;
     char *copy = link != NULL ? arena_strdup(review->arena, link) : NULL;
     int slashes = 0;
     for (char *at = copy; at != NULL && *at != '\0' && slashes < 3; at++) {

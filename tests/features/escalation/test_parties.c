@@ -54,6 +54,7 @@ static void start(struct stage *stage)
     stage_add_channel(stage, "staff", MESSAGING_FEISHU, "demo");
     CHECK_INT(add_robot(stage, "firm", "firm", MESSAGING_WECOM), VERDICT_ACCEPTED);
     CHECK_INT(store_setting_set(hub(stage), "public_url", "HTTPS://HUB.EXAMPLE"), OK);
+    CHECK_INT(store_setting_set(hub(stage), "phones", "on"), OK);
 }
 
 static void add_provider(struct stage *stage)
@@ -249,9 +250,13 @@ static void test_a_robot_gets_only_its_own_jobs(struct stage *stage)
     CHECK_INT(add_robot(stage, "other", "nobody", MESSAGING_FEISHU), VERDICT_REFUSED);
     pass_leak(stage, "firm", "usual", ticket);
     CHECK_SENT(stage, "firm job.new");
+    stage_clear(stage);
+    CHECK_INT(store_setting_set(hub(stage), "phones", "off"), OK);
     step(stage, OP_JOB_REMIND, (struct job_body){ticket, .by = "liu"});
-    stage_sync(stage);
+    stage_pass(stage, MINUTE_S);
     CHECK_SENT(stage, "firm job.remind");
+    CHECK(!stage_has_said(stage, "/J/")); /* Nobody could open it. */
+    CHECK_INT(store_setting_set(hub(stage), "phones", "on"), OK);
     step(stage, OP_JOB_PASS, (struct job_body){ticket, .by = "liu", .party = "lifts"});
     stage_sync(stage);
     CHECK_SENT(stage, "firm job.recalled, lifts job.new");
