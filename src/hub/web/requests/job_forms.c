@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
-#include "features/matching/content.h"
+#include "features/jobs/route.h"
 #include "features/requests/photos.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
@@ -80,10 +80,32 @@ static void put_party(struct html *html, const char *id, const char *name, const
                                           .is_required = true});
 }
 
-void request_put_parties(const struct request_view *view, const struct web_draft *draft)
+/* The suggested ones come first. They tell the estate, so that needs the right to read the door. */
+static void put_partners(const struct request_view *view, const char *present, const char *chosen)
 {
     struct html *html = view->html;
     const struct catalogue *catalogue = store_catalogue(html->store);
+    bool may_read = member_may(view->turn->member.role, RIGHT_OPEN_REQUEST, &view->rights);
+    struct route_match *matches = NULL;
+    size_t n = route_suggest(html->store, may_read ? view->reader.keys : NULL, view->summary.ticket,
+                             html->arena, &matches);
+    const char *skipped = present;
+    for (size_t i = 0; i < n + catalogue_len(catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner =
+            i < n ? matches[i].partner : &catalogue_partners(catalogue)[i - n];
+        const char *name = text_in(partner->name, html->lang);
+        if (catalogue_is_for(partner->station, view->summary.station) &&
+            !id_set_has(skipped, partner->id)) {
+            put_party(html, partner->id, i < n ? html_say(html, MSG_PARTY_SUGGESTED, name) : name,
+                      chosen);
+            skipped = i < n ? id_set_with(html->arena, skipped, partner->id) : skipped;
+        }
+    }
+}
+
+void request_put_parties(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
     const struct job *job = view->job;
     const char *chosen = draft_field(draft, "to", html->arena);
     const char *present = job != NULL && job_state_is_with_party(job->state) ? job->party : "";
@@ -93,13 +115,7 @@ void request_put_parties(const struct request_view *view, const struct web_draft
     html_hidden(html, "job", job != NULL ? job->id : "");
     html_write(html, "<fieldset class=\"parties\"><legend>%s</legend><div class=\"choices\">\n",
                html_say(html, MSG_PASSED_OUTSIDE));
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
-        const struct partner *partner = &catalogue_partners(catalogue)[i];
-        if (catalogue_is_for(partner->station, view->summary.station) &&
-            !str_equal(partner->id, present)) {
-            put_party(html, partner->id, text_in(partner->name, html->lang), chosen);
-        }
-    }
+    put_partners(view, present, chosen);
     put_party(html, "", text_get(html->lang, MSG_PASSED_OTHER_OFFICE), chosen);
     html_write(html, "</div></fieldset>\n<div class=\"stack for-party\">");
     html_input(html, (struct web_field){
