@@ -137,8 +137,6 @@ static void test_defaults_and_a_few_words_make_each_kind(void)
 
 static void test_a_partner_gets_its_routes(void)
 {
-    go(&officer, "/content/partner/new");
-    CHECK_INT(officer.status, FORBIDDEN);
     go(&head, "/content/partner/new");
     send_form(&head, "do=add:routes|f.name=电梯维保");
     send_form(&head, "do=save|f.routes.0.request=mediation");
@@ -499,6 +497,8 @@ static void test_rights_and_wrong_addresses(void)
     go(&greeter, "/content");
     CHECK_INT(greeter.status, FORBIDDEN);
     close_browser(&greeter);
+    go(&officer, "/content/partner/new");
+    CHECK_INT(officer.status, FORBIDDEN);
     go(&head, "/content/series?station=riverside");
     CHECK_INT(head.status, FORBIDDEN);
 
