@@ -248,7 +248,8 @@ static void column_hints(const struct canvas *canvas, struct column *column)
     }
     enum msg how = public_switch_reaches_tickets(canvas->app->setup.store)
                        ? MSG_BY_PHONE_CANCEL_HINT
-                       : MSG_SESSION_CANCEL_HINT;
+                   : canvas->app->model.session.series->is_confidential ? MSG_SLIP_FOOTER_BOOKING
+                                                                        : MSG_SESSION_CANCEL_HINT;
     column_banner_if_room(
         column,
         &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL), T(canvas, how)});

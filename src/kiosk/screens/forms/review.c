@@ -5,6 +5,7 @@
 #include "kiosk/screens/forms/form.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/promise_text.h"
 
@@ -229,7 +230,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
         } else if (app->visit.draft.contact.way == NOTIFY_TEXT) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
         }
-        lines[n++] = T(canvas, MSG_REVIEW_STEP_SCAN);
+        bool needs_slip = request_is_discreet(app->setup.catalogue, kind);
+        lines[n++] = T(canvas, needs_slip ? MSG_SLIP_CODE_REVIEW : MSG_REVIEW_STEP_SCAN);
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
     } else {
         const struct series *series = app->model.has_session ? app->model.session.series : NULL;

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
+#include "core/staff/bare_number.h"
 #include "kiosk/app/call.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
@@ -223,7 +224,12 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     const struct intent_answer *answer = &canvas->app->visit.submission.answer;
     char *number = arena_alloc(canvas->arena, NUMBER_SHOWN_SIZE);
     number_show(answer->ticket, number);
-    enum msg use = !ticket_qr_has_page(answer->qr)                           ? MSG_RESULT_SCAN_HERE
+    struct number_rights rights;
+    bool needs_slip =
+        bare_number_find_rights(canvas->app->setup.store, answer->ticket, "", &rights) &&
+        !rights.may_move;
+    enum msg at_kiosk = needs_slip ? MSG_SLIP_CODE_RESULT : MSG_RESULT_SCAN_HERE;
+    enum msg use = !ticket_qr_has_page(answer->qr)                           ? at_kiosk
                    : public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
                                                                              : MSG_RESULT_SCAN;
     /* Code and number come first; what they are good for also stands on the slip. */
