@@ -137,7 +137,9 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
     }
-    size_t about = find_field(body, subjects);
+    /* A struck step or concern is named by its ticket. */
+    bool is_strike = str_equal(kind, op_kind_word(OP_STRIKE));
+    size_t about = is_strike ? AUDIT_TICKET : find_field(body, subjects);
     *out = (struct audit_entry){
         .op = query_int(query, 0),
         .at = query_int(query, 1),
@@ -145,7 +147,7 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
         .is_of_all = query_text(query, 3)[0] == '\0',
         .kind = arena_strdup(arena, kind),
         .about = (enum audit_about)about,
-        .subject = arena_strdup(arena, row_text(body, subjects[about])),
+        .subject = arena_strdup(arena, row_text(body, is_strike ? "ref" : subjects[about])),
         .note = arena_strdup(arena, row_text(body, notes[find_field(body, notes)])),
         .denied = arena_strdup(arena, query_int(query, 7) == 0 ? row_text(body, "denied") : ""),
         .is_refused = query_int(query, 7) != 0,

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/domain/number.h"
 #include "core/domain/public_words.h"
 #include "core/domain/request_sql.h"
 #include "core/pages/ledger.h"
@@ -125,6 +126,14 @@ static bool is_public_here(const struct ledger_call *call, const struct request_
     return kind->answer_hours > 0 && catalogue_is_for(kind->station, call->station);
 }
 
+/* Two concerns of one day can have the same topic. */
+static const char *show_number(struct ledger_call *call, const char *ticket)
+{
+    char *shown = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
+    number_show(ticket, shown);
+    return shown;
+}
+
 static void add_concerns(struct ledger_call *call, const struct request_kind *kind)
 {
     const struct field *topic = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
@@ -145,9 +154,10 @@ static void add_concerns(struct ledger_call *call, const struct request_kind *ki
                    (struct outline_part){
                        .kind = OUTLINE_ROW,
                        .id = LP(call, "concern.%s", query_text(query, 0)),
-                       .label = LP(call, "%s · %s",
+                       .label = LP(call, "%s · %s · %s",
                                    text_date(call->arena, call->lang, query_int(query, 1)),
-                                   text_in(what != NULL ? what->name : kind->name, call->lang)),
+                                   text_in(what != NULL ? what->name : kind->name, call->lang),
+                                   show_number(call, query_text(query, 0))),
                        .line = is_written ? arena_strdup(call->arena, query_text(query, 3)) : NULL,
                        .tag = is_written ? NULL : LT(call, MSG_CONCERN_WORDS_MISSING),
                        .tone = OUTLINE_CAUTION,
@@ -201,6 +211,7 @@ static bool show_last_look(struct ledger_call *call, const struct closed_concern
     }
     const char *leak = explain_leak(call, concern->op, words);
     ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), NULL);
+    ledger_fact(call, LT(call, MSG_RIGHTS_TICKET), show_number(call, call->args[0]));
     ledger_fact(call, LT(call, MSG_WALL_DESK_READS), words);
     if (leak != NULL) {
         ledger_add(
@@ -245,6 +256,7 @@ static bool show(struct ledger_call *call)
         return str_equal(call->args[1], "look") && show_last_look(call, &concern);
     }
     ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), LT(call, MSG_CONCERN_WORDS_HINT));
+    ledger_fact(call, LT(call, MSG_RIGHTS_TICKET), show_number(call, ticket));
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
                                            .name = "words",
                                            .text = arena_strdup(call->arena, concern.words),

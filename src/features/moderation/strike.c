@@ -154,6 +154,10 @@ static void apply(struct application *a)
     int what = strike_what_parse(row_text(a->body.json, "what"));
     if (is_hub(a->store) && what >= 0) {
         strike[what](a, row_text(a->body.json, "ref"), row_text(a->body.json, "part"));
+        db_run(a->store->db,
+               "INSERT INTO audit(op, at, member, station) VALUES(?1, ?2, ?3, ?4)"
+               " ON CONFLICT DO NOTHING",
+               "iiss", a->n, a->judged_at, a->body.by, a->body.station);
     }
 }
 

@@ -53,6 +53,7 @@ class Rights(Station):
         self.only_the_manager_may()
         self.only_her_records_are_ticked()
         self.the_copy_has_everything()
+        self.a_strike_is_logged()
         self.a_number_without_a_resident()
         self.look()
         self.backup = os.path.join(self.stage.folder, "backup.db")
@@ -104,7 +105,9 @@ class Rights(Station):
             "SELECT ticket, kind FROM envelope JOIN op ON n = op WHERE box IS NOT NULL")}
 
     def only_the_manager_may(self):
-        self.assertIn(self.address, self.manager.get("/counter/resident/" + self.her).links)
+        hers = self.manager.get("/counter/resident/" + self.her)
+        self.assertIn(self.address, hers.links)
+        self.assertIn("李小寒", text(hers))
         page = self.manager.get(self.address)
         officer, neighbour = self.hire("liu", "officer", "--grids", "g1"), Client(self.hub.port)
         neighbour.sign_in(self.hub.ctl("staff", "add", "--id", "he", "--name", "he", "--role",
@@ -159,6 +162,17 @@ class Rights(Station):
         self.assertIn(self.done, looks["copy"])
         self.assertNotIn(self.secret, str(looks["rights/" + self.her]))
         self.assertIn("给本人的个人信息副本", text(self.manager.get("/counter/admin/log")))
+
+    def a_strike_is_logged(self):
+        ticket = self.file_request("孙", "13900000098")
+        self.hub.ctl("request", ticket, "take", "--by", "sun")
+        self.hub.ctl("request", ticket, "done", "--by", "sun", "--note", "他欠了房租")
+        address = "/counter/ledger/strike/step/" + ticket
+        link, = [one for one in self.manager.get(address).links if one.startswith(address + "/")]
+        self.assertIn("已经划掉", text(self.manager.fill(self.manager.get(link), "part")))
+        log = text(self.manager.get("/counter/admin/log"))
+        self.assertRegex(log, "划掉了一句话或一张照片</td><td>" + shown(ticket))
+        self.assertIn("划掉不该写的 " + shown(ticket), log)
 
     def a_number_without_a_resident(self):
         page = self.search(self.manager, "13900000099")
@@ -231,6 +245,7 @@ class Rights(Station):
             page = text(self.manager.get(address + self.her))
             self.assertIn("已应要求删除", page)
             self.assertNotRegex(page, "搬走|到期删除")
+        self.assertNotIn("李小寒", text(self.manager.get("/counter/resident/" + self.her)))
 
     def an_import_does_not_bring_her_back(self):
         latest = self.hub.rows("SELECT id FROM import_run ORDER BY last_op DESC")[0]["id"]

@@ -208,6 +208,8 @@ static void test_only_public_words_reach_the_board(struct stage *stage)
     CHECK_STR(on_board(stage), "");
     CHECK(!is_shown(stage));
     CHECK(offers(look(stage, &stage->officer, "concerns", NULL), P("concern.%s", stage->ticket)));
+    const char *number = P("%.3s-%.4s-%s", stage->ticket, stage->ticket + 3, stage->ticket + 7);
+    CHECK(find_part(look(stage, &stage->officer, "concerns", NULL), number) != NULL);
     CHECK_STR(look(stage, &stage->greeter, "concerns", NULL).path, "");
     CHECK(offers(write_for_board(stage, "请打１３８－００００－１１１１"), "concern.rewrite"));
     CHECK(offers(write_for_board(stage, "3号楼的骑手"), "concern.rewrite"));

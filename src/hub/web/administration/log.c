@@ -232,6 +232,7 @@ static void put_page(struct html *html, const struct audit_entry *entry)
         str_equal(first, "requests.xlsx")
             ? text_get(html->lang, MSG_ADMIN_LOG_EXPORT)
             : text_word(html->lang, "admin_page", str_equal(first, "slip") ? "guest" : first);
+    label = label != NULL ? label : text_word(html->lang, first, "title");
     bool is_register = str_equal(first, "people") || str_equal(first, "care");
     if (!entry->is_of_all && (is_register || str_equal(first, "resident"))) {
         html_write(html, "<a href=\"" COUNTER_ROOT "%s/%s\">%s</a>",

@@ -268,7 +268,10 @@ enum counter_next residents_show_one(struct turn *turn)
     put_head(&page);
     html_write(&page.html, "<div class=\"split first\"><div class=\"stack\">");
     put_basics(&page);
-    put_household(&page);
+    /* The housemates' names would tell who the erased resident was. */
+    if (!erasure_bars_person(turn->store, person_of(&page)->id)) {
+        put_household(&page);
+    }
     html_write(&page.html, "</div><div class=\"stack\">");
     resident_put_records(&page);
     html_write(&page.html, "</div></div>");
