@@ -74,9 +74,13 @@ static json_t *make_list(struct store *store, const char *station, const char *r
         " AND (r.state <> 'withdrawn' OR " CLOSED_LATE ") ORDER BY c.op DESC LIMIT ?3",
         "ssi", station, request, (int64_t)CONCERNS_COUNTED);
     while (query_next(query)) {
+        /* One that was declined or referred in time has neither kept nor missed its deadline. */
+        bool is_open_or_done = !request_is_given_up(request_state_of(query_text(query, 6)));
+        bool counts = is_open_or_done || request_is_late(query_int(query, 2), query_int(query, 3));
         json_t *row = json_pack("{s:[I, I], s:[I, I]}", "answer", (json_int_t)query_int(query, 0),
                                 (json_int_t)query_int(query, 1), "settle",
-                                (json_int_t)query_int(query, 2), (json_int_t)query_int(query, 3));
+                                (json_int_t)(counts ? query_int(query, 2) : 0),
+                                (json_int_t)(counts ? query_int(query, 3) : 0));
         if (json_array_size(list) < CONCERNS_TOLD) {
             json_object_update_new(
                 row, json_pack("{s:I, s:s, s:s, s:s}", "at", (json_int_t)query_int(query, 4),

@@ -254,6 +254,17 @@ static void test_concerns(struct world *world)
     concern_read(world->kiosks[1].store, "demo", "voice", world->clock.wall, &arena, &all);
     CHECK(all.n == 2 && all.settled.kept == 1 && all.settled.missed == 1);
     CHECK_STR(all.last[0].state, "withdrawn");
+
+    /* One that is referred or declined in time was answered, but nobody has settled it. */
+    about(world, 0, OP_FILE, 4, ",\"request\":\"voice\",\"urgency\":\"usual\"");
+    about(world, 0, OP_FILE, 5, ",\"request\":\"voice\",\"urgency\":\"usual\"");
+    world_settle(world);
+    about(world, -1, OP_REFUSE, 4, BY ",\"referred\":1");
+    about(world, -1, OP_REFUSE, 5, BY);
+    world_settle(world);
+    concern_read(world->kiosks[1].store, "demo", "voice", began + 30 * DAY_S, &arena, &all);
+    CHECK(all.n == 4 && all.answered.kept == 3);
+    CHECK(all.settled.kept == 1 && all.settled.missed == 1);
     arena_fini(&arena);
 }
 

@@ -124,14 +124,16 @@ static void check_concern_board(struct world *world, struct kiosk_node *kiosk, c
         store_db(world->hub.ctl),
         "SELECT o.judged_at + 3600, o.data ->> 'due_at', r.closed_at, (SELECT e.at"
         "  FROM ticket_event e WHERE e.ticket = r.ticket AND e.kind IN('take', 'refuse', 'transfer')"
-        "  ORDER BY e.turn LIMIT 1) FROM request r JOIN op o ON o.n = r.op"
+        "  ORDER BY e.turn LIMIT 1), r.state = 'refused' FROM request r JOIN op o ON o.n = r.op"
         " JOIN kiosk k ON k.id = r.kiosk WHERE k.station = ?1 AND r.kind = 'question'"
         " AND (r.state <> 'withdrawn' OR r.closed_at > o.data ->> 'due_at')"
         " ORDER BY o.n DESC LIMIT ?2",
         "si", station, (int64_t)CONCERNS_COUNTED);
     for (; query_next(query); expected.n++) {
         count_deadline(query_int(query, 0), query_int(query, 3), now, &expected.answered);
-        count_deadline(query_int(query, 1), query_int(query, 2), now, &expected.settled);
+        if (query_int(query, 4) == 0 || query_int(query, 2) > query_int(query, 1)) {
+            count_deadline(query_int(query, 1), query_int(query, 2), now, &expected.settled);
+        }
     }
     if (shown.n != expected.n || shown.answered.kept != expected.answered.kept ||
         shown.answered.missed != expected.answered.missed ||
