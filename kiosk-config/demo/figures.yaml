@@ -8,6 +8,7 @@
 #               offers  jobs  partners  services  special-services  posts  volunteers
 #             activity in a month, quarter or year:
 #               filed  settled  settled-in-time  rated  satisfied  ordered      requests, as above
+#               referred  refused                              … that ended in one of these ways
 #               due  late  delayed                             … measured against the due time first promised
 #               booked  arrived                                `of` names series, rooms or categories
 #               events  attendance  volunteer-hours            `of` names series, occasions or categories

@@ -57,6 +57,7 @@ static void print_papers(const struct paper_order *order, struct arena *arena)
             print_paper(PAPER_OVERVIEW, overview->id, text_in(overview->name, order->lang));
         }
     }
+    print_paper(PAPER_OUTCOMES, "", text_get(order->lang, MSG_OUTCOMES_TITLE));
     print_paper(PAPER_EVENTS, "", text_get(order->lang, MSG_PAPER_EVENTS));
     struct event_list lists[] = {events_noted(order, arena), events_coming(order, arena)};
     for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
@@ -119,7 +120,7 @@ static int take_paper(const char *const *arguments, struct paper_order *order)
     if (!paper_order_parse(arguments[0], order)) {
         return options_complain(&program,
                                 "“%s” is not a report; expected form/ID, overview/ID, events, "
-                                "event/ID or rows/FIGURE",
+                                "event/ID, outcomes or rows/FIGURE",
                                 arguments[0]);
     }
     if (arguments[1] == NULL || !paper_format_of(arguments[1], &order->format) ||

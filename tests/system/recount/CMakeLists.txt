@@ -4,7 +4,7 @@ target_include_directories(life_engine PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(life_engine PRIVATE flags PUBLIC service)
 
 # Months of a station's life; also for the benchmarks.
-add_library(life STATIC life.c story.c story_matters.c story_people.c story_supplements.c story_visitors.c tour.c)
+add_library(life STATIC life.c story.c story_jobs.c story_matters.c story_people.c story_supplements.c story_visitors.c tour.c)
 target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(life PRIVATE flags service PUBLIC store_fixture life_engine)
 

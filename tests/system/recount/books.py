@@ -178,7 +178,8 @@ class Books:
         self.requests[body["ticket"]].update(state="settled", settled=op["at"], closed=op["at"])
 
     def _refuse(self, op, body):
-        self.requests[body["ticket"]].update(state="dropped", closed=op["at"])
+        self.requests[body["ticket"]].update(state="dropped", closed=op["at"], ending=(
+            None if op["op"] == "withdraw" else "referred" if body.get("referred") else "refused"))
         for id, posting in list(self.postings.items()):  # a wish goes with its request
             if posting["source"] == body["ticket"] and posting["is_wish"]:
                 del self.postings[id]
@@ -378,6 +379,8 @@ class Books:
                 at, rating = request["settled"], request["rating"] or 0
                 moments.update({"settled": at, "settled-in-time": at <= promised and at,
                                 "rated": rating > 0 and at, "satisfied": rating >= 4 and at})
+            if request["state"] == "dropped" and request["ending"]:
+                moments[request["ending"]] = request["closed"]
             moments["due"] = moments.get("late") or moments.get("settled-in-time")
             yield request["item"], moments
             for at, rating in request["earlier_ratings"]:

@@ -278,6 +278,13 @@ void life_live(struct life *life, instant until)
     }
 }
 
+void life_end_alerts(struct life *life)
+{
+    for (size_t i = 0; i < 2; i++) {
+        story_look_in(life, &(struct story){.scene = &life->scenes[i]});
+    }
+}
+
 struct test_hub *life_hub(struct life *life)
 {
     return &life->hub;

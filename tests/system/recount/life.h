@@ -35,6 +35,8 @@ struct life;
 struct life *life_begin(const struct life_plan *plan);
 /* May be called again with a later time. The hub has then done what was due. */
 void life_live(struct life *life, instant until);
+/* Ends all care alerts, because the hub refuses content that would lose one. */
+void life_end_alerts(struct life *life);
 /* The hub is stopped and started, and has read its content. */
 void life_restart(struct life *life);
 /* Closes the database; the files stay. */

@@ -17,9 +17,10 @@ static FILE *create(const char *folder, const char *name, struct arena *arena)
     return file;
 }
 
-static void put_tables(struct life *life, const char *months, FILE *out, struct arena *arena)
+static void put_tables(struct life *life, const char *kind, const char *months, FILE *out,
+                       struct arena *arena)
 {
-    struct tour tour = tour_list(life, "figures/MONTHS/in/TABLE", months, arena);
+    struct tour tour = tour_list(life, kind, months, arena);
     for (size_t i = 0; i < tour.n; i++) {
         struct buf line = {0};
         if (!tour_open(life, tour.paths[i], &line)) {
@@ -49,9 +50,11 @@ int main(int argc, char **argv)
     FILE *shown = create(argv[1], "shown.jsonl", &arena);
     struct life *life = life_begin(&plan);
     life_live(life, instant_of_day(day_of_date((struct date){2027, 3, 23}), 9 * HOUR_S));
+    life_end_alerts(life);
     static const char *const all[] = {"2027-03", "2026-01", "2026-q3", "2026"};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        put_tables(life, all[i], shown, &arena);
+        put_tables(life, "figures/MONTHS/in/TABLE", all[i], shown, &arena);
+        put_tables(life, "figures/MONTHS/outcomes", all[i], shown, &arena);
     }
     life_end(life);
     arena_fini(&arena);

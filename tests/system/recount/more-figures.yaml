@@ -4,6 +4,8 @@ figures:
   - {id: x-young-in-need, name: 未成年困难群众, unit: 人, counts: in-need, age_to: 17}
   - {id: x-poor, name: 特困和低保, unit: 人, counts: in-need, of: [destitute, low-income]}
   - {id: x-in-time, name: 按时办结, unit: 件, counts: settled-in-time}
+  - {id: x-referred, name: 上门类不归驿站办, unit: 件, counts: referred, of: [home, errand, voice, report]}
+  - {id: x-refused, name: 上门类退回, unit: 件, counts: refused, of: [home, errand, voice, report]}
   - {id: x-due, name: 到期, unit: 件, counts: due}
   - {id: x-late, name: 超时, unit: 件, counts: late}
   - {id: x-delayed, name: 延期, unit: 件, counts: delayed}

@@ -31,20 +31,29 @@ def pdf_lines(path):
                           text=True).stdout.splitlines()
 
 
-def read_pdf(path, width):
+def split_pdf(path, title):
+    """The lines before the one that is this title, and the lines from there on."""
+    lines = pdf_lines(path)
+    at = next((i for i, line in enumerate(lines) if line.strip() == title), len(lines))
+    return lines[:at], lines[at:]
+
+
+def read_lines(lines, width):
     """Each line that ends in so many numbers, as (what stands before them, cells)."""
     row = re.compile(r"\s*(\S.*?)" + (r"\s+" + _CELL) * width + r"\s*")
-    for found in filter(None, map(row.fullmatch, pdf_lines(path))):
+    for found in filter(None, map(row.fullmatch, lines)):
         parts = found.groups()
         yield parts[0], [Cell(number(parts[i]), bool(parts[i + 1]), COLOURS.get(parts[i + 2], ""))
                          for i in range(1, len(parts), 3)]
 
 
-def xlsx_rows(path):
-    """Of the first worksheet: texts, and for numbers cells as their format shows them."""
+def xlsx_rows(path, number=1):
+    """Of one worksheet, if there is such: texts, and for numbers cells as their format shows them."""
     with zipfile.ZipFile(path) as book:
+        if f"xl/worksheets/sheet{number}.xml" not in book.namelist():
+            return []
         strings, styles, sheet = (xml.etree.ElementTree.fromstring(book.read(f"xl/{name}.xml"))
-                                  for name in ("sharedStrings", "styles", "worksheets/sheet1"))
+                                  for name in ("sharedStrings", "styles", f"worksheets/sheet{number}"))
     texts = ["".join(one.itertext()) for one in strings]
     codes = {one.get("numFmtId"): one.get("formatCode") for one in styles.iter(_SHEET + "numFmt")}
     formats = [codes.get(one.get("numFmtId"), "") for one in styles.find(_SHEET + "cellXfs")]
@@ -60,9 +69,9 @@ def xlsx_rows(path):
     return [[read(cell) for cell in row] for row in sheet.iter(_SHEET + "row")]
 
 
-def read_xlsx(path):
+def read_xlsx(path, number=1):
     """Each row that has numbers, as (its texts, cells)."""
-    for row in xlsx_rows(path):
+    for row in xlsx_rows(path, number):
         cells = [cell for cell in row if isinstance(cell, Cell)]
         if cells:
             yield " ".join(cell for cell in row if isinstance(cell, str)), cells

@@ -114,5 +114,15 @@ story_step story_household, story_resident, story_lift, story_care, story_post;
 story_step story_request, story_posting, story_offer, story_alarm;
 story_step story_booking, story_event, story_volunteer, story_check_in, story_loan, story_hand_out;
 story_step story_supplement, story_imports;
+/* Staff see everybody who has a care alert. */
+story_step story_look_in;
+
+/* ---- steps of a request ---- */
+
+/* Staff pass it on or refer it. That leads back to staff's own work, or to the resident's verdict.
+ */
+story_step story_job, story_work, story_judge;
+/* Often in the very second in which it is due, or the one after. */
+instant story_around_due(struct life *life, const struct story *story, int hours);
 
 #endif

@@ -78,6 +78,10 @@ static instant attend(struct life *life, struct story *story)
                   story->id);
     }
     move(life, story, OP_TAKE);
+    if (story_chance(life, 30)) {
+        return go_to(story, story_job,
+                     story_chance(life, 85) ? life->clock.wall + 1 : around_due(life, story, 24));
+    }
     return go_to(story, work, around_due(life, story, 12 * 24));
 }
 
@@ -129,6 +133,22 @@ static instant judge(struct life *life, struct story *story)
     bool is_reopened = (what == 0 || what == 9) && move(life, story, OP_REOPEN);
     is_reopened = is_reopened || (what == 10 && move(life, story, OP_REDO));
     return is_reopened ? go_to(story, attend, story_within(life, 48)) : 0;
+}
+
+instant story_work(struct life *life, struct story *story)
+{
+    story->step = work;
+    return work(life, story);
+}
+
+instant story_judge(struct life *life, struct story *story)
+{
+    return judge(life, story);
+}
+
+instant story_around_due(struct life *life, const struct story *story, int hours)
+{
+    return around_due(life, story, hours);
 }
 
 /* Kinds that are needs whatever is answered. */

@@ -277,3 +277,19 @@ instant story_post(struct life *life, struct story *story)
     story->step = change_post;
     return story_within(life, 200 * 24);
 }
+
+instant story_look_in(struct life *life, struct story *story)
+{
+    struct store *store = life->hub.store;
+    struct care_files files = care_files_of(store, story->scene->station, false, &life->arena);
+    for (size_t i = 0; i < files.n; i++) {
+        struct care_standing standing;
+        care_stand(store, &files.all[i], life->clock.wall, &standing);
+        if (standing.alert != CARE_CALM) {
+            STORY_DO(life, story, OP_CARE_ENTER,
+                     "'person':'%s','way':'visit','result':'seen','day':%d", files.all[i].person.id,
+                     day_of_instant(life->clock.wall));
+        }
+    }
+    return 0;
+}

@@ -22,7 +22,8 @@ import tempfile
 import time
 
 import printed
-from books import DAY, Books, day_of, midnight, month_after
+from books import DAY, day_of, midnight, month_after
+from jobs import JobBooks
 from printed import Cell
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -34,6 +35,10 @@ PERIODS = MONTHS + ["2025-q4", "2026-q1", "2026-q2", "2026-q3", "2026-q4", "2027
 SOME_PERIODS = ["2027-03", "2027-q1", "2026"]
 FORMATS = ("csv", "xlsx", "pdf")
 EVERYTHING = "overview/everything"
+FORMS_OF_REQUESTS = ("form/street-monthly", "form/by-grid")
+OUTCOMES = "办理和转办情况"
+ENDINGS = {"办好": "settled", "不归驿站办": "referred", "退回": "refused"}
+PARTY_COLUMNS = 8
 WRONG_TOLD = 60
 
 
@@ -77,8 +82,9 @@ class Recount:
             self.has_loans = bool(db.execute("SELECT 1 FROM loan WHERE station = ? AND returned_at IS NULL"
                                              " AND is_lost = 0", (STATION,)).fetchone())
         with open(folder / "diary.jsonl", encoding="utf-8") as diary:
-            self.books = Books(diary, STATION, NOW, states)
+            self.books = JobBooks(diary, STATION, NOW, states)
         self.grids = self.books.own("grid")
+        self.party_columns = set()  # those that were above 0 somewhere
         self.wrong, self.checked, self.above_zero = [], 0, set()
 
     # ---- what must stand there ----
@@ -145,13 +151,53 @@ class Recount:
         if is_across:
             table = list(zip(*table))
             names = [zh(self.books.content["grid"][grid]["name"]) if grid else "合计" for _, grid in columns]
-        rows = list(printed.read_pdf(path, len(table[0])) if path.suffix == ".pdf" else printed.read_xlsx(path))
+        rows = list(printed.read_lines(printed.split_pdf(path, OUTCOMES)[0], len(table[0]))
+                    if path.suffix == ".pdf" else printed.read_xlsx(path))
         self.compare(f"{path.name}: cells in its rows", [len(cells) for _, cells in rows], list(map(len, table)))
         for (label, cells), name, asked in zip(rows, names, table):
             is_named = name.replace(" ", "") in label.replace(" ", "")
             self.compare(f"{path.name}: “{label}” names {name}", is_named, True)
             for got, one in zip(cells, asked):
                 self.compare_figure(path.name, got, *one, paper.startswith("overview/"))
+
+    def compare_outcomes(self, where, period, endings, parties):
+        """`endings` is None in CSV, which has only the parties."""
+        days = days_of(period)
+        self.compare(f"{where}: parties", parties, self.books.parties(*days))
+        self.party_columns.update(i for row in parties.values() for i, n in enumerate(row) if n)
+        if endings is not None:
+            self.compare(f"{where}: endings", endings,
+                         {name: self.books.ending(measure, *days) for name, measure in ENDINGS.items()})
+
+    def check_outcomes(self, path, period, sheet):
+        """The paper of its own, or the second sheet of a form."""
+        if path.suffix == ".csv":
+            rows = [list(row.values()) for row in printed.read_csv(path)]
+            parties = {row[0]: [printed.number(text) for text in row[1:]] for row in rows}
+            return self.compare_outcomes(path.name, period, None, parties)
+        if path.suffix == ".pdf":
+            lines = printed.split_pdf(path, OUTCOMES)[1]
+            rows = list(printed.read_lines(lines, PARTY_COLUMNS))
+            found = (re.match(rf"\s*({'|'.join(ENDINGS)})\s+(\d+|—)", line) for line in lines)
+            endings = {one[1]: printed.number(one[2]) for one in found if one}
+        else:
+            rows = list(printed.read_xlsx(path, sheet))
+            endings = {label.split()[0]: cells[0].n for label, cells in rows if len(cells) == 1}
+        parties = {label.strip(): [cell.n for cell in cells] for label, cells in rows if len(cells) > 1}
+        days = days_of(period)
+        if sheet > 1 and not self.books.parties(*days) and not self.books.ending("referred", *days):
+            return self.compare(f"{path.name}: no second sheet", (endings, parties), ({}, {}))
+        self.compare_outcomes(path.name, period, endings, parties)
+
+    def check_shown_outcomes(self, page):
+        labels = [part["label"] for part in page["parts"] if part.get("id", "").startswith("ending.")]
+        endings = {name: printed.number(re.search(r"\d+|—", label)[0])
+                   for name in ENDINGS for label in labels if label.startswith(name)}
+        kinds = {part["kind"] for part in page["parts"] if "column" in part}
+        cells = [part["label"] for part in page["parts"] if part.get("kind") in kinds]
+        rows = [cells[i:i + 1 + PARTY_COLUMNS] for i in range(0, len(cells), 1 + PARTY_COLUMNS)]
+        self.compare_outcomes(page["path"], page["path"].split("/")[1], endings,
+                              {row[0]: list(map(printed.number, row[1:])) for row in rows[1:]})
 
     def check_events(self, path, period):
         """活动台账: a line for each event, with who came and the volunteers' hours."""
@@ -177,21 +223,25 @@ class Recount:
     def orders(self, wants_all):
         """Each figure in all periods; each paper in all formats, of a month, a quarter and a year."""
         papers = [f"{word}/{row['id']}" for kind, word in (("report", "form"), ("overview", "overview"))
-                  for row in self.books.own(kind)] + ["events"]
+                  for row in self.books.own(kind)] + ["events", "outcomes"]
         if wants_all:
             return list(itertools.product(papers, PERIODS, FORMATS))
         papers.remove(EVERYTHING)
-        return [(EVERYTHING, period, "csv") for period in PERIODS] + [
+        return [(paper, period, "csv") for paper in (EVERYTHING, "outcomes") for period in PERIODS] + [
             (paper, SOME_PERIODS[(i + k) % 3], format)
             for i, paper in enumerate(papers) for k, format in enumerate(FORMATS)]
 
     def check_papers(self, wants_all):
-        orders = self.orders(wants_all)
+        orders = list(dict.fromkeys(self.orders(wants_all)))
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
             for (paper, period, format), path in zip(orders, pool.map(lambda one: self.write(*one), orders)):
                 if paper == "events":
                     self.check_events(path, period)
+                elif paper == "outcomes":
+                    self.check_outcomes(path, period, 1)
                 else:
+                    if paper in FORMS_OF_REQUESTS and format != "csv":
+                        self.check_outcomes(path, period, 2)
                     check = self.check_list if format == "csv" else self.check_table
                     check(path, paper, *self.plan(paper, period))
         return len(orders)
@@ -202,6 +252,9 @@ class Recount:
         grids = {zh(grid["name"]): grid["id"] for grid in self.grids} | {"全社区": None, "未分网格": ""}
         pages = (self.folder / "shown.jsonl").read_text().splitlines()
         for page in map(json.loads, pages):
+            if page["path"].endswith("/outcomes"):
+                self.check_shown_outcomes(page)
+                continue
             _, period, _, overview, table = page["path"].split("/")
             heads = {part["column"]: part["label"] for part in reversed(page["parts"]) if "column" in part}
             cells = [part for part in page["parts"] if part.get("id", "").startswith("cell.")]
@@ -242,6 +295,7 @@ class Recount:
         figures = self.books.own("figure")
         counted = {figure["counts"] for figure in figures if "share_of" not in figure}
         self.compare("measures without a figure", set(measures) - counted, set())
+        self.compare("parties' columns that are above 0", self.party_columns, set(range(PARTY_COLUMNS)))
         self.compare("figures that are never above 0", {one["id"] for one in figures} - self.above_zero, set())
 
 

@@ -4,6 +4,7 @@
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/history.h"
+#include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/view.h"
 
 enum { ARG_MONTHS, ARG_PAGE, ARG_GRID, ARG_OVERVIEW };
@@ -31,6 +32,12 @@ static void show_first(struct figures_view *view)
                                              .go = LP(call, "%s/in/%s", view->base, overview->id)});
         }
     }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "figures." OUTCOMES_WORD,
+                                           .icon = "check",
+                                           .label = LT(call, MSG_OUTCOMES_TITLE),
+                                           .line = LT(call, MSG_OUTCOMES_LINE),
+                                           .go = LP(call, "%s/" OUTCOMES_WORD, view->base)});
     if (grids.n > 0) {
         ledger_heading(call, LT(call, MSG_FIGURES_GRIDS));
     }
@@ -163,6 +170,12 @@ static bool show_page(struct figures_view *view)
     const char *page = view->call->args[ARG_PAGE];
     if (page[0] == '\0') {
         show_first(view);
+        return true;
+    }
+    if (str_equal(page, OUTCOMES_WORD)) {
+        view_begin(view, LT(view->call, MSG_OUTCOMES_TITLE), "/" OUTCOMES_WORD);
+        view->call->page.up = view->base;
+        view_put_outcomes(view);
         return true;
     }
     if (str_equal(page, "in")) {

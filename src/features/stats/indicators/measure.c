@@ -227,6 +227,10 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     " JOIN need_order o ON o.ticket = r.ticket WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN( \
         "o.ordered_at") " AND " REQUEST_IS_COUNTED
 
+#define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
+#define REFUSED(referred)                                                                          \
+    CLOSED " AND r.state = 'refused' AND r.is_referred = " referred " AND " REQUEST_IS_COUNTED
+
 /* An event's id begins with that of its activity or occasion. */
 static void place_event(struct count *count, struct counted *row)
 {
@@ -365,6 +369,8 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_FILED] = OF_REQUESTS(FILED),
         [MEASURE_SETTLED] = OF_REQUESTS(SETTLED),
         [MEASURE_SETTLED_IN_TIME] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_REFERRED] = OF_REQUESTS(REFUSED("1")),
+        [MEASURE_REFUSED] = OF_REQUESTS(REFUSED("0")),
         [MEASURE_DUE] = {read_due, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_LATE] = {read_late, LATE, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_DELAYED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},

@@ -28,6 +28,8 @@
     X(FILED, "filed") /* the first flow */                                                         \
     X(SETTLED, "settled")                                                                          \
     X(SETTLED_IN_TIME, "settled-in-time")                                                          \
+    X(REFERRED, "referred")                                                                        \
+    X(REFUSED, "refused")                                                                          \
     X(DUE, "due")                                                                                  \
     X(LATE, "late")                                                                                \
     X(DELAYED, "delayed")                                                                          \
@@ -74,6 +76,8 @@ static inline uint64_t measure_kinds(enum measure measure)
     case MEASURE_FILED:
     case MEASURE_SETTLED:
     case MEASURE_SETTLED_IN_TIME:
+    case MEASURE_REFERRED:
+    case MEASURE_REFUSED:
     case MEASURE_DUE:
     case MEASURE_LATE:
     case MEASURE_DELAYED:

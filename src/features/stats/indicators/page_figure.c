@@ -7,6 +7,7 @@
 #include "features/residents/people.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/measure.h"
+#include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/view.h"
 #include "features/wall/posting.h"
 
@@ -260,6 +261,9 @@ bool view_show_figure(struct figures_view *view)
     bool is_of_content = page.figure != NULL;
     page.figure =
         is_of_content ? page.figure : count_find_on_time_part(view->count, call->args[ARG_FIGURE]);
+    if (page.figure == NULL) {
+        page.figure = ending_find_figure(view->count, call->args[ARG_FIGURE]);
+    }
     if (page.figure == NULL) {
         return false;
     }

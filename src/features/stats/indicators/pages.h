@@ -4,6 +4,7 @@
  *   figures/MONTHS                       all overviews
  *   figures/MONTHS/in/OVERVIEW[/TABLE]   a table, with a column for each grid
  *   figures/MONTHS/grid/GRID             the grid's page
+ *   figures/MONTHS/outcomes              how requests ended, and each outside party's jobs
  *   figures/MONTHS/one/FIGURE[/GRID]     a figure's definition and rows */
 #ifndef FEATURES_STATS_INDICATORS_PAGES_H
 #define FEATURES_STATS_INDICATORS_PAGES_H
@@ -24,5 +25,7 @@ struct months figures_months(const struct ledger_call *call, const char *word);
  * Each leads to `head`/MONTHS and `tail`, which is "" or begins with a slash. */
 void figures_offer_months(struct ledger_call *call, struct months months, const char *head,
                           const char *tail);
+/* Adds the numbers of the page figures/MONTHS/outcomes. */
+void figures_put_outcomes(struct ledger_call *call, struct months months);
 
 #endif

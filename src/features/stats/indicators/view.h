@@ -26,6 +26,8 @@ const char *view_amount(const struct figures_view *view, const struct figure *fi
 
 /* ---- page_table.c ---- */
 bool view_show_overview(struct figures_view *view);
+/* ---- page_outcomes.c ---- */
+void view_put_outcomes(const struct figures_view *view);
 /* ---- page_figure.c ---- */
 bool view_show_figure(struct figures_view *view);
 

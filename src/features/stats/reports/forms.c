@@ -308,6 +308,17 @@ static void note_late(struct making *making, const char *id, struct text name)
                            numbers[ON_TIME_DUE], numbers[ON_TIME_LATE], numbers[ON_TIME_DELAYED]));
 }
 
+static bool counts_requests(const struct making *making, const struct report *report)
+{
+    for (size_t i = 0; i < report->rows_len; i++) {
+        const struct figure *figure = find_figure(making, report->rows[i].figure);
+        if (figure != NULL && (measure_kinds(figure->measure) & KIND(REQUEST)) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum status form_make(struct making *making)
 {
     const struct report *report =
@@ -333,6 +344,9 @@ enum status form_make(struct making *making)
     }
     if (report->signs_len > 0) {
         making_words(making, BLOCK_SIGNS, signs, report->signs_len);
+    }
+    if (counts_requests(making, report)) {
+        outcomes_append(making);
     }
     return OK;
 }

@@ -67,5 +67,8 @@ enum status overview_make(struct making *making);
 enum status events_make(struct making *making);
 enum status event_make(struct making *making);
 enum status rows_make(struct making *making);
+enum status outcomes_make(struct making *making);
+/* Adds that paper as a sheet, unless nothing was passed on or referred in the order's months. */
+void outcomes_append(struct making *making);
 
 #endif

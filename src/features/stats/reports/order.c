@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/stats/indicators/outcomes.h"
 #include "features/stats/reports/making.h"
 
 static const struct {
@@ -11,7 +12,7 @@ static const struct {
 } kinds[PAPER_KINDS] = {
     [PAPER_FORM] = {"form", form_make},       [PAPER_OVERVIEW] = {"overview", overview_make},
     [PAPER_EVENTS] = {"events", events_make}, [PAPER_EVENT] = {"event", event_make},
-    [PAPER_ROWS] = {"rows", rows_make},
+    [PAPER_ROWS] = {"rows", rows_make},       [PAPER_OUTCOMES] = {OUTCOMES_WORD, outcomes_make},
 };
 
 const char *paper_kind_word(enum paper_kind kind)
@@ -43,7 +44,8 @@ bool paper_order_parse(const char *words, struct paper_order *order)
     order->id = words + len + (words[len] == '/');
     for (order->kind = 0; order->kind < PAPER_KINDS; order->kind++) {
         if (strlen(kinds[order->kind].word) == len && str_starts(words, kinds[order->kind].word)) {
-            return (order->id[0] == '\0') == (order->kind == PAPER_EVENTS);
+            return (order->id[0] == '\0') ==
+                   (order->kind == PAPER_EVENTS || order->kind == PAPER_OUTCOMES);
         }
     }
     return false;

@@ -19,6 +19,7 @@ enum paper_kind {
     PAPER_EVENTS,   /* 活动台账: all that were noted; without an id */
     PAPER_EVENT,    /* … one, also a session that is still to come; the months do not matter */
     PAPER_ROWS,     /* behind a figure */
+    PAPER_OUTCOMES, /* how requests ended, and the outside parties; without an id */
     PAPER_KINDS
 };
 enum paper_format { FORMAT_PDF, FORMAT_XLSX, FORMAT_CSV, PAPER_FORMATS };

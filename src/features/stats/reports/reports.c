@@ -6,12 +6,14 @@
  *   reports/MONTHS/overview/ID
  *   reports/MONTHS/events, …/coming     what was noted; what takes place in the next days
  *   reports/MONTHS/event/EVENT
+ *   reports/MONTHS/outcomes             how requests ended, and the outside parties
  *   reports/MONTHS/rows[/FIGURE] */
 #include <string.h>
 
 #include "base/str.h"
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
+#include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/reports/order.h"
 #include "features/teams/recap.h"
@@ -90,6 +92,10 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
          (struct outline_part){.icon = "calendar",
                                .label = LT(call, MSG_PAPER_COMING),
                                .line = LT(call, MSG_PAPER_COMING_LINE)});
+    lead(call, order, OUTCOMES_WORD,
+         (struct outline_part){.icon = "check",
+                               .label = LT(call, MSG_OUTCOMES_TITLE),
+                               .line = LT(call, MSG_OUTCOMES_LINE)});
     lead(call, order, "rows",
          (struct outline_part){.icon = "list",
                                .label = LT(call, MSG_PAPER_ROWS),
@@ -283,6 +289,15 @@ static bool show_overview(struct ledger_call *call, const struct paper_order *or
     return true;
 }
 
+static bool show_outcomes(struct ledger_call *call, const struct paper_order *order)
+{
+    ledger_title(call, LT(call, MSG_OUTCOMES_TITLE), months_of(call, order));
+    offer_months(call, order);
+    offer_files(call);
+    figures_put_outcomes(call, order->months);
+    return true;
+}
+
 static bool show_paper(struct ledger_call *call, struct paper_order *order)
 {
     struct document document;
@@ -343,9 +358,10 @@ static bool show(struct ledger_call *call)
                                 .months = months_asked(call)};
     call->page.up = LP(call, REPORTS_WORD "/%s", months_word(order.months, call->arena));
     if (id[0] == '\0') {
-        return page[0] == '\0'             ? show_all(call, &order)
-               : str_equal(page, "events") ? show_events(call, &order)
-               : str_equal(page, "coming") ? show_coming(call, &order)
+        return page[0] == '\0'                  ? show_all(call, &order)
+               : str_equal(page, "events")      ? show_events(call, &order)
+               : str_equal(page, OUTCOMES_WORD) ? show_outcomes(call, &order)
+               : str_equal(page, "coming")      ? show_coming(call, &order)
                                            : str_equal(page, "rows") && show_figures(call, &order);
     }
     return paper_order_parse(LP(call, "%s/%s", page, id), &order) &&

@@ -30,6 +30,14 @@ class PapersTest(PageTest):
             file, = wait_until(lambda: list(downloads.glob("*社区网格工作报表*." + ending_)), ending_)
             self.assertTrue(file.read_bytes().startswith(magic))
         browser.list_pages()
+        for name in ("reports", "paper.outcomes"):
+            browser.follow(part(name))
+        self.check_page(browser, "paper-outcomes")
+        browser.click(part("paper.pdf"))
+        wait_until(lambda: list(downloads.glob("*办理和转办情况*.pdf")), "the outcomes")
+        browser.follow(part("ending.referred"))
+        self.check_page(browser, "figure-referred")
+        browser.list_pages()
         for name in ("reports", "paper.coming", "paper.event.1"):
             browser.follow(part(name))
         self.check_page(browser, "paper-event")

@@ -1,0 +1,211 @@
+#include "features/stats/indicators/outcomes.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/measure_sql.h"
+#include "features/matching/content.h"
+#include "features/stats/indicators/measure.h"
+
+static struct text say_in_both(enum msg msg)
+{
+    return (struct text){text_get(LANG_ZH, msg), text_get(LANG_EN, msg)};
+}
+
+/* ---- endings ---- */
+
+/* No id of the content has an underscore. */
+static const char *choose_id(const struct count *count, enum measure measure)
+{
+    for (size_t i = 0; i < catalogue_len(count->catalogue, CONTENT_FIGURE); i++) {
+        const struct figure *figure = &catalogue_figures(count->catalogue)[i];
+        if (catalogue_is_for(figure->station, count->station) && figure->measure == measure &&
+            figure->of.len == 0 && figure->share_of[0] == '\0') {
+            return figure->id;
+        }
+    }
+    return arena_printf(count->arena, "_%s", measure_word(measure));
+}
+
+const struct figure *ending_figure(const struct count *count, enum ending ending)
+{
+    static const struct {
+        enum measure measure;
+        enum msg name;
+    } endings[ENDINGS] = {[ENDING_SETTLED] = {MEASURE_SETTLED, MSG_OUTCOMES_SETTLED},
+                          [ENDING_REFERRED] = {MEASURE_REFERRED, MSG_OUTCOMES_REFERRED},
+                          [ENDING_REFUSED] = {MEASURE_REFUSED, MSG_OUTCOMES_REFUSED}};
+    struct figure *figure = arena_alloc(count->arena, sizeof *figure);
+    *figure = (struct figure){.id = choose_id(count, endings[ending].measure),
+                              .station = count->station,
+                              .name = say_in_both(endings[ending].name),
+                              .unit = say_in_both(MSG_OUTCOMES_UNIT),
+                              .line = {"", ""},
+                              .found_by = {"", ""},
+                              .measure = endings[ending].measure,
+                              .sex = "",
+                              .share_of = ""};
+    return figure;
+}
+
+const struct figure *ending_find_figure(const struct count *count, const char *id)
+{
+    for (enum ending ending = 0; ending < ENDINGS; ending++) {
+        const struct figure *figure = ending_figure(count, ending);
+        if (str_equal(figure->id, id)) {
+            return figure;
+        }
+    }
+    return NULL;
+}
+
+/* ---- parties ---- */
+
+#define JOBS_OF_MONTHS                                                                             \
+    " FROM job j CROSS JOIN request r ON r.ticket = j.ticket WHERE r.kiosk" KIOSKS WITHIN(         \
+        "j.passed_at")
+
+/* A party's accepted jobs come first, the fastest at the top, which gives the median. */
+#define JOB_ROWS                                                                                   \
+    "SELECT j.party, j.name, j.name_en, j.state, j.passed_at, j.accepted_at, j.finished_at,"       \
+    " j.ended_at, j.due_at, j.disputes, j.reopened_at, j.rating" JOBS_OF_MONTHS                    \
+    " ORDER BY j.party, j.accepted_at = 0, j.accepted_at - j.passed_at, j.op LIMIT ?4"
+enum {
+    AT_PARTY,
+    AT_NAME,
+    AT_NAME_EN,
+    AT_STATE,
+    AT_PASSED,
+    AT_ACCEPTED,
+    AT_FINISHED,
+    AT_ENDED,
+    AT_DUE,
+    AT_DISPUTES,
+    AT_REOPENED,
+    AT_RATING
+};
+
+/* A partner that has left the content keeps a name that it had. */
+static struct party_figures begin_party(const struct count *count, struct query *row)
+{
+    struct party_figures party = {.id = arena_strdup(count->arena, query_text(row, AT_PARTY))};
+    const struct partner *partner = catalogue_find_partner(count->catalogue, party.id);
+    if (party.id[0] == '\0') {
+        party.name = say_in_both(MSG_OUTCOMES_OTHERS);
+    } else if (partner != NULL) {
+        party.name = partner->name;
+    } else {
+        party.name = (struct text){arena_strdup(count->arena, query_text(row, AT_NAME)),
+                                   arena_strdup(count->arena, query_text(row, AT_NAME_EN))};
+    }
+    return party;
+}
+
+/* A job that was finished in time counts for the rate only once somebody has confirmed it. */
+static void add_timeliness(struct party_figures *party, struct query *row, bool is_confirmed,
+                           instant now)
+{
+    instant due_at = query_int(row, AT_DUE);
+    instant finished_at = query_int(row, AT_FINISHED), ended_at = query_int(row, AT_ENDED);
+    instant held_until = finished_at != 0 ? finished_at : ended_at != 0 ? ended_at : now;
+    if (query_int(row, AT_PASSED) > due_at) {
+        return;
+    }
+    party->due += is_confirmed || held_until > due_at;
+    party->on_time += is_confirmed && held_until <= due_at && query_int(row, AT_REOPENED) == 0;
+}
+
+static void add_job(struct party_figures *party, struct query *row, instant now)
+{
+    bool is_confirmed = str_equal(query_text(row, AT_STATE), "confirmed");
+    bool is_undone = query_int(row, AT_REOPENED) != 0;
+    party->jobs++;
+    party->declined += str_equal(query_text(row, AT_STATE), "declined");
+    party->done += is_confirmed && !is_undone;
+    party->reopened += is_undone || query_int(row, AT_DISPUTES) > 0;
+    party->rated += query_int(row, AT_RATING) > 0;
+    party->stars += query_int(row, AT_RATING);
+    add_timeliness(party, row, is_confirmed, now);
+}
+
+static int compare_parties(const void *left, const void *right)
+{
+    const struct party_figures *a = left, *b = right;
+    if ((a->id[0] == '\0') != (b->id[0] == '\0')) {
+        return a->id[0] == '\0' ? 1 : -1;
+    }
+    return a->jobs != b->jobs ? (a->jobs > b->jobs ? -1 : 1) : strcmp(a->id, b->id);
+}
+
+struct parties parties_count(const struct count *count, struct months months)
+{
+    struct db *db = count->store->db;
+    instant from = instant_of_day(months.first, 0), until = instant_of_day(months.last + 1, 0);
+    int64_t room =
+        db_int(db, 0, "SELECT count(*)" JOBS_OF_MONTHS, "sii", count->station, from, until);
+    struct parties parties = {arena_array(count->arena, (size_t)room + 1, sizeof *parties.all), 0};
+    int64_t *waits = arena_array(count->arena, (size_t)room + 1, sizeof *waits);
+    struct party_figures *party = NULL;
+    struct query *row = db_query(db, JOB_ROWS, "siii", count->station, from, until, room);
+    while (query_next(row)) {
+        if (party == NULL || !str_equal(party->id, query_text(row, AT_PARTY))) {
+            party = &parties.all[parties.n++];
+            *party = begin_party(count, row);
+        }
+        add_job(party, row, count->now);
+        if (query_int(row, AT_ACCEPTED) != 0) {
+            int64_t wait = query_int(row, AT_ACCEPTED) - query_int(row, AT_PASSED);
+            waits[party->accepted++] = wait > 0 ? wait : 0; /* The clock may have been set back. */
+            party->accept_s = (waits[(party->accepted - 1) / 2] + waits[party->accepted / 2]) / 2;
+        }
+    }
+    qsort(parties.all, parties.n, sizeof *parties.all, compare_parties);
+    return parties;
+}
+
+enum msg party_column_name(enum party_column column)
+{
+    static const enum msg names[PARTY_COLUMNS] = {
+        [PARTY_JOBS] = MSG_OUTCOMES_JOBS,       [PARTY_DECLINED] = MSG_OUTCOMES_DECLINED,
+        [PARTY_MINUTES] = MSG_OUTCOMES_MINUTES, [PARTY_DONE] = MSG_OUTCOMES_DONE,
+        [PARTY_ON_TIME] = MSG_OUTCOMES_ON_TIME, [PARTY_REOPENED] = MSG_OUTCOMES_REOPENED,
+        [PARTY_RATED] = MSG_OUTCOMES_RATED,     [PARTY_RATING] = MSG_OUTCOMES_RATING};
+    return names[column];
+}
+
+static const char *say_rate(const struct party_figures *party, struct arena *arena)
+{
+    const struct figure share = {.measure = MEASURE_SETTLED_IN_TIME, .share_of = OUTCOMES_WORD};
+    struct amount rate =
+        amount_divide(&share, (struct amount){.is_known = true, .n = party->on_time},
+                      (struct amount){.is_known = true, .n = party->due});
+    return rate.is_known ? amount_number(&share, rate, arena) : NULL;
+}
+
+static const char *say_rating(const struct party_figures *party, struct arena *arena)
+{
+    if (party->rated == 0) {
+        return NULL;
+    }
+    int64_t tenths = (20 * party->stars + party->rated) / (2 * party->rated);
+    return arena_printf(arena, "%" PRId64 ".%d", tenths / 10, (int)(tenths % 10));
+}
+
+const char *party_number(const struct party_figures *party, enum party_column column,
+                         struct arena *arena)
+{
+    const int64_t numbers[PARTY_COLUMNS] = {[PARTY_JOBS] = party->jobs,
+                                            [PARTY_DECLINED] = party->declined,
+                                            [PARTY_MINUTES] =
+                                                (party->accept_s + MINUTE_S / 2) / MINUTE_S,
+                                            [PARTY_DONE] = party->done,
+                                            [PARTY_REOPENED] = party->reopened,
+                                            [PARTY_RATED] = party->rated};
+    return column == PARTY_ON_TIME                           ? say_rate(party, arena)
+           : column == PARTY_RATING                          ? say_rating(party, arena)
+           : column == PARTY_MINUTES && party->accepted == 0 ? NULL
+                                                             : text_number(arena, numbers[column]);
+}

@@ -1,0 +1,95 @@
+/* How requests ended and how each outside party did: a paper of its own, and the second sheet of a
+ * form that counts requests. */
+#include "features/stats/indicators/outcomes.h"
+#include "features/stats/reports/making.h"
+
+static struct amount count_ending(const struct making *making, const struct figure *figure)
+{
+    return count_amount(making->count, figure, making->order->months, WHOLE_STATION);
+}
+
+static void put_endings(struct making *making)
+{
+    static const struct paper_head heads[] = {{MSG_PAPER_FIGURE, {EM_NAME, true}},
+                                              {MSG_PAPER_VALUE, {EM_NUMBER, false}},
+                                              {MSG_PAPER_DEFINITION, {3 * EM_NAME, true}}};
+    making_heading(making, MT(making, MSG_OUTCOMES_ENDINGS), NULL);
+    struct paper_table *table = making_table(making, 0);
+    making_heads(making, table, heads, sizeof heads / sizeof heads[0]);
+    for (enum ending ending = 0; ending < ENDINGS; ending++) {
+        const struct figure *figure = ending_figure(making->count, ending);
+        struct paper_cell *cells = making_row(making, table);
+        cells[0].text = making_copy(making, figure->name);
+        cells[1] = making_amount(making, figure, count_ending(making, figure));
+        cells[2].text = text_word(making->lang, "measure", measure_word(figure->measure));
+    }
+}
+
+static struct paper_cell make_cell(struct making *making, const struct party_figures *party,
+                                   enum party_column column)
+{
+    const char *number = party_number(party, column, making->arena);
+    making->has_unknown = making->has_unknown || number == NULL;
+    if (number == NULL) {
+        return (struct paper_cell){.text = "\u2014", .kind = PAPER_UNKNOWN};
+    }
+    return (struct paper_cell){.text = number,
+                               .kind = column == PARTY_ON_TIME ? PAPER_PERCENT : PAPER_NUMBER};
+}
+
+static void fill_parties(struct making *making, struct paper_table *table, struct parties parties)
+{
+    /* Each English head fits without breaking a word, and the table fits an upright page. */
+    static const double ems[PARTY_COLUMNS] = {5, 5.4, 5.4, 5, 5, 6.2, 5, 5};
+    struct paper_head heads[1 + PARTY_COLUMNS] = {{MSG_OUTCOMES_PARTY, {EM_NAME - 1.5, true}}};
+    for (enum party_column column = 0; column < PARTY_COLUMNS; column++) {
+        heads[1 + column] = (struct paper_head){party_column_name(column), {ems[column], false}};
+    }
+    making_heads(making, table, heads, 1 + PARTY_COLUMNS);
+    table->head_columns = 1;
+    for (size_t i = 0; i < parties.n; i++) {
+        struct paper_cell *cells = making_row(making, table);
+        cells[0].text = making_copy(making, parties.all[i].name);
+        for (enum party_column column = 0; column < PARTY_COLUMNS; column++) {
+            cells[1 + column] = make_cell(making, &parties.all[i], column);
+        }
+    }
+}
+
+static void fill_sheet(struct making *making, struct parties parties)
+{
+    making->has_supplement = making->has_unknown = making->has_attention = false;
+    put_endings(making);
+    making_heading(making, MT(making, MSG_OUTCOMES_PARTIES), NULL);
+    if (parties.n > 0) {
+        fill_parties(making, making_table(making, 0), parties);
+        making_note(making, MT(making, MSG_OUTCOMES_NOTE_JOBS));
+        making_note(making, MT(making, MSG_OUTCOMES_NOTE_ON_TIME));
+    } else {
+        making_note(making, MT(making, MSG_OUTCOMES_NONE));
+    }
+    making_legend(making);
+}
+
+enum status outcomes_make(struct making *making)
+{
+    struct parties parties = parties_count(making->count, making->order->months);
+    making_sheet_of_months(making, MT(making, MSG_OUTCOMES_TITLE));
+    fill_sheet(making, parties);
+    fill_parties(making, &making->document->list, parties);
+    return OK;
+}
+
+void outcomes_append(struct making *making)
+{
+    const struct paper_sheet *form = making->document->last;
+    struct parties parties = parties_count(making->count, making->order->months);
+    if (parties.n == 0 &&
+        count_ending(making, ending_figure(making->count, ENDING_REFERRED)).n == 0) {
+        return;
+    }
+    struct paper_sheet *sheet = making_sheet(making, MT(making, MSG_OUTCOMES_TITLE));
+    sheet->left = form->left;
+    sheet->right = form->right;
+    fill_sheet(making, parties);
+}

@@ -1,0 +1,107 @@
+"""The second count of the jobs of outside parties, by the notes under their table."""
+
+import fractions
+import math
+import statistics
+
+from books import Books, day_of, tenths
+
+WITH_PARTY = ("passed", "accepted", "finished")
+OTHERS = "其他单位"
+
+
+class JobBooks(Books):
+    def __init__(self, *arguments):
+        self.jobs, self.latest = [], {}  # the latest job of each ticket
+        super().__init__(*arguments)
+
+    def _job_in(self, body, *states):
+        job = self.latest.get(body["ticket"])
+        return job if job and job["state"] in states else None
+
+    def _end_job(self, op, body, state="ended"):
+        job = self._job_in(body, *WITH_PARTY)
+        if job:
+            job.update(state=state, ended=op["at"])
+
+    def _job_pass(self, op, body):
+        self._end_job(op, body)
+        request = self.requests[body["ticket"]]
+        request["is_taken"] = True
+        self.jobs.append({"name": body.get("name", OTHERS), "state": "passed", "passed": op["at"],
+                          "due": request["due"], "accepted": None, "finished": None, "ended": None,
+                          "came_back": False, "rating": None})
+        self.latest[body["ticket"]] = self.jobs[-1]
+
+    def _job_accept(self, op, body):
+        job = self.latest[body["ticket"]]
+        job.update(state="accepted", accepted=job["accepted"] or op["at"])
+
+    def _job_finish(self, op, body):
+        self.latest[body["ticket"]].update(state="finished", finished=op["at"])
+
+    def _job_decline(self, op, body):
+        self._end_job(op, body, "declined")
+
+    _job_recall = _end_job
+
+    def _done(self, op, body):
+        """Confirmed work counts from the time at which the party finished it."""
+        job = self._job_in(body, "finished")
+        self._end_job(op, body, "confirmed" if job else "ended")
+        super()._done(dict(op, at=job["finished"]) if job else op, body)
+
+    def _refuse(self, op, body):
+        self._end_job(op, body)
+        super()._refuse(op, body)
+
+    def _rate(self, op, body):
+        job = self._job_in(body, "confirmed")
+        if job:
+            job["rating"] = body["rating"]
+        super()._rate(op, body)
+
+    def _confirm(self, op, body):
+        if self._job_in(body, "finished"):
+            self._done(op, body)
+        self._rate(op, body)
+
+    def _reopen(self, op, body):
+        job = self._job_in(body, "finished", "confirmed")
+        if job and job["state"] == "finished":  # The request was never closed.
+            job.update(state="passed", finished=None, came_back=True)
+            return
+        if job:
+            job.update(state="undone", came_back=True)
+        super()._reopen(op, body)
+
+    _redo = _reopen
+
+    def _judge_time(self, job):
+        """True: on time. False: it was not. None: it does not count for the rate."""
+        if job["passed"] > job["due"]:
+            return None
+        if (job["finished"] or job["ended"] or self.now) > job["due"]:
+            return False
+        return {"confirmed": True, "undone": False}.get(job["state"])
+
+    def _row(self, jobs):
+        waits = [job["accepted"] - job["passed"] for job in jobs if job["accepted"]]
+        times = [time for time in map(self._judge_time, jobs) if time is not None]
+        ratings = [job["rating"] for job in jobs if job["rating"]]
+        return [len(jobs), sum(job["state"] == "declined" for job in jobs),
+                math.floor(statistics.median(waits) / 60 + 0.5) if waits else None,
+                sum(job["state"] == "confirmed" for job in jobs),
+                tenths(fractions.Fraction(100 * sum(times), len(times))) if times else None,
+                sum(job["came_back"] for job in jobs), len(ratings),
+                tenths(fractions.Fraction(sum(ratings), len(ratings))) if ratings else None]
+
+    def ending(self, measure, first, last):
+        """The content's figure `settled` has manual entries too."""
+        return self._sum({"id": measure, "counts": measure}, first, last, None).n
+
+    def parties(self, first, last):
+        """Each party's name, with the numbers of its row."""
+        jobs = [job for job in self.jobs if first <= day_of(job["passed"]) <= last]
+        return {name: self._row([job for job in jobs if job["name"] == name])
+                for name in {job["name"] for job in jobs}}
