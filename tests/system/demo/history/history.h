@@ -182,6 +182,12 @@ void community_plan_day(struct history *history);
 
 /* The cards and items of the handout, which a demo without history has too. */
 void riders_hand_out(struct history *history);
+/* Closes the event's request, and schedules the rating or the call that follows. */
+event_step requests_settle;
+/* When the work on the event's request will be finished. */
+instant requests_choose_end(struct history *history, const struct event *event);
+/* False: staff do this work themselves. */
+bool jobs_pass_on(struct history *history, struct event *event);
 struct resident *residents_pick(struct history *history, int age_from, int age_to);
 
 #endif

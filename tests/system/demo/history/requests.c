@@ -1,4 +1,5 @@
 /* Requests from filing to rating. Over the months more come in, and fewer are settled late. */
+#include "base/str.h"
 #include "features/matching/content.h"
 #include "system/demo/history/request_form.h"
 
@@ -31,7 +32,7 @@ static void close_request(struct history *history, struct event *event)
               case_of(event)->result);
 }
 
-static void settle(struct history *history, struct event *event)
+void requests_settle(struct history *history, struct event *event)
 {
     instant call_at = history->now + kind_of(event)->follow_up_days * (instant)DAY_S;
     close_request(history, event);
@@ -56,16 +57,29 @@ static void start_work(struct history *history, struct event *event)
 }
 
 /* Nothing runs late in the last days, so the demo does not open with overdue requests. */
-static void take(struct history *history, struct event *event)
+instant requests_choose_end(struct history *history, const struct event *event)
 {
     instant left = event->due_at - history->now;
     bool is_late = event->due_at < history->end - 3 * (instant)DAY_S &&
                    chance_percent(history, chance_trend(history, 14, 1));
-    start_work(history, event);
-    history_schedule(
-        history, event, settle,
-        is_late ? chance_at_work(history, event->due_at + 1, event->due_at + DAY_S)
-                : chance_at_work(history, history->now + left / 5, event->due_at - left / 8));
+    if (left <= 0) { /* a second visit */
+        return chance_at_work(history, history->now + HOUR_S, history->now + DAY_S);
+    }
+    return is_late ? chance_at_work(history, event->due_at + 1, event->due_at + DAY_S)
+                   : chance_at_work(history, history->now + left / 5, event->due_at - left / 8);
+}
+
+/* Now and then a road belongs to another district. */
+static void take(struct history *history, struct event *event)
+{
+    if (str_equal(case_of(event)->request, "road") && chance_percent(history, 50)) {
+        ACT_STAFF(history, MEMBER_HEAD, OP_REFUSE,
+                  "'ticket':'%s','referred':1,'note':'这段路归邻区管，请打 12345 反映。'",
+                  event->id);
+    } else if (!jobs_pass_on(history, event)) {
+        start_work(history, event);
+        history_schedule(history, event, requests_settle, requests_choose_end(history, event));
+    }
 }
 
 static bool file(struct history *history, struct event *event)

@@ -26,6 +26,7 @@ class DemoAtDate:
         tomorrow = (self.begins + datetime.timedelta(days=1)).isoformat()
         self.assertGreater(self.count("report_request", is_open + " AND due_at < ?", tomorrow), 0)
         self.assertGreater(self.count("report_request", "rating >= 4"), 100)
+        self.assertGreater(self.count("job", "state = 'confirmed'"), 10)
         self.assertGreater(self.count("report_booking", "state = 'booked' AND starts_at > ?", now),
                            20)
         self.assertEqual(self.count("report_loan", "returned_at IS NULL AND due_at < ?", now), 0)

@@ -1,0 +1,98 @@
+/* Repairs that staff pass on to a partner. Now and then it declines, or has to come twice. */
+#include "base/str.h"
+#include "features/jobs/job.h"
+#include "system/demo/history/history.h"
+#include "system/demo/history/request_cases.h"
+
+static const char *find_party(const struct history *history, const struct request_case *what)
+{
+    const char *party = what->offer != NULL                       ? NULL
+                        : str_equal(what->request, "property")    ? "wutong-property"
+                        : str_equal(what->request, "home-repair") ? "zhang-repairs"
+                        : str_equal(what->request, "fire-risk")   ? "wutong-property"
+                                                                  : NULL;
+    return party != NULL && job_has_partner(history->data.store, party, HISTORY_STATION) ? party
+                                                                                         : NULL;
+}
+
+/* The steps of this history are entered by staff, as for a party that answers the telephone. */
+static void enter_step(struct history *history, const struct event *event, enum op_kind kind,
+                       const char *note)
+{
+    struct job job;
+    struct buf body = {0};
+    if (job_find_current(history->data.store, event->id, &history->arena, &job)) {
+        const struct member *member = &history->staff[event->by];
+        job_put_body(
+            history->data.store,
+            &(struct job_body){.ticket = event->id, .job = job.id, .by = member->id, .note = note},
+            &body);
+        act_submit(history, (struct act){.kind = kind, .by = member}, body.data);
+    }
+    buf_fini(&body);
+}
+
+static void schedule_within(struct history *history, const struct event *event, event_step *step,
+                            int minutes)
+{
+    instant from = history->now + chance_between(history, 5, minutes / 2) * (instant)MINUTE_S;
+    history_schedule(history, event, step,
+                     chance_at_work(history, from, history->now + minutes * (instant)MINUTE_S));
+}
+
+static event_step answer;
+
+/* event->n counts the visits that were in vain. */
+static void ask_resident(struct history *history, struct event *event)
+{
+    if (event->n == 0 && event->due_at < history->end - 3 * (instant)DAY_S &&
+        chance_percent(history, 12)) {
+        event->n++;
+        ACT_STAFF(history, event->by, OP_REDO, "'ticket':'%s','note':'居民说还没弄好。'",
+                  event->id);
+        schedule_within(history, event, answer, 60);
+    } else {
+        requests_settle(history, event);
+    }
+}
+
+static void finish(struct history *history, struct event *event)
+{
+    const struct request_case *what = event->detail;
+    enter_step(history, event, OP_JOB_FINISH, what->result);
+    schedule_within(history, event, ask_resident, 40);
+}
+
+static void answer(struct history *history, struct event *event)
+{
+    if (event->n == 0 && chance_percent(history, 7)) {
+        enter_step(history, event, OP_JOB_DECLINE, "这两天排满了。");
+        enter_step(history, event, OP_JOB_RECALL, NULL);
+        history_schedule(history, event, requests_settle, requests_choose_end(history, event));
+    } else {
+        enter_step(history, event, OP_JOB_ACCEPT, NULL);
+        history_schedule(history, event, finish, requests_choose_end(history, event));
+    }
+}
+
+bool jobs_pass_on(struct history *history, struct event *event)
+{
+    struct job job;
+    const char *party = find_party(history, event->detail);
+    /* A route of the content may have passed it on already. */
+    if (!job_find_current(history->data.store, event->id, &history->arena, &job)) {
+        if (party == NULL) {
+            return false;
+        }
+        const struct member *member = &history->staff[event->by];
+        struct buf body = {0};
+        job_put_body(history->data.store,
+                     &(struct job_body){.ticket = event->id, .by = member->id, .party = party},
+                     &body);
+        act_submit(history, (struct act){.kind = OP_JOB_PASS, .by = member}, body.data);
+        buf_fini(&body);
+    }
+    event->n = 0;
+    schedule_within(history, event, answer, 30);
+    return true;
+}
