@@ -22,6 +22,8 @@
     X(REFUSAL_AS_SENT, "refusal-as-sent")         /* a throttled message counts as sent */         \
     X(OLD_NEWS, "old-news")                       /* a restored hub sends old news again */        \
     X(NO_RESERVE, "no-reserve")                   /* no calls are kept for a new alarm */          \
+    X(DONE_UNFINISHED, "done-unfinished")         /* an accepted job can be confirmed */           \
+    X(LINK_OUTLIVES_JOB, "link-outlives-job")     /* a step of an ended job is accepted */         \
     X(PHONE_IN_BODY, "phone-in-body")             /* a phone number outside its envelope */
 
 enum plant {

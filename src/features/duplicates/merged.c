@@ -16,6 +16,7 @@
 #include "features/escalation/watch.h"
 #include "features/jobs/job.h"
 #include "features/requests/attachments.h"
+#include "features/requests/passed.h"
 #include "features/riders/sighting.h"
 
 /* ---- reading a group ---- */
@@ -225,6 +226,7 @@ static void attend(struct application *a)
     for (; moved != NULL; moved = moved->next) {
         const struct slip *group = read_group(a, moved->ticket, &arena);
         if (moved->state == REQUEST_WITHDRAWN) {
+            request_passed_update(a->store, moved->ticket); /* It had its lead's party. */
             pass_lead_on(a, moved, group);
             continue;
         }

@@ -91,6 +91,10 @@ static enum reason object_to_step(struct application *a, struct arena *arena)
 {
     struct job job;
     instant until = row_int(a->body.json, "until");
+    if (plant_is(a->store->env, PLANT_LINK_OUTLIVES_JOB) &&
+        job_find(a->store, text_of(a, "op"), arena, &job) && !job.is_current) {
+        return REASON_NONE;
+    }
     if (!job_find(a->store, text_of(a, "op"), arena, &job) ||
         !str_equal(job.ticket, a->body.ticket) || !job.is_current ||
         !job_allows(job.state, a->kind, a->body.by[0] != '\0') ||

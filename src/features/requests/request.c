@@ -147,6 +147,9 @@ static bool request_read(struct application *a, struct request_row *out)
     str_copy(row.kiosk, sizeof row.kiosk, query_text(query, 5));
     row.due_at = query_int(query, 6);
     enum passed passed = passed_of(query_text(query, 7));
+    if (plant_is(a->store->env, PLANT_DONE_UNFINISHED) && passed == PASSED_ACCEPTED) {
+        passed = PASSED_FINISHED;
+    }
     row.is_finished = passed == PASSED_FINISHED;
     query_end(query);
     if (!is_hub(a->store) && a->context->by_staff) {
@@ -476,8 +479,8 @@ static void reset_request(struct store *store, int64_t op)
 {
     db_run(store->db,
            "UPDATE request SET state = 'provisional', closed_at = NULL, rating = NULL,"
-           " agreed_at = 0, agreed_until = 0, door_word = '', passed = '', is_referred = 0"
-           " WHERE op = ?1",
+           " agreed_at = 0, agreed_until = 0, door_word = '', passed = '', is_referred = 0,"
+           " party_name = '', party_name_en = '', party_comes_at = 0 WHERE op = ?1",
            "i", op);
 }
 

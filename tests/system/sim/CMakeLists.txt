@@ -5,7 +5,8 @@
 # notices one that is missing here.
 set(planted features/booking/pool.c service/engine/step.c core/store/apply.c core/store/feed.c core/store/outbox.c core/store/store.c
   core/store/ticket.c features/notifications/claim.c features/notifications/settle.c
-  features/notifications/pace_phone.c service/sync/server_ops.c)
+  features/notifications/pace_phone.c service/sync/server_ops.c
+  features/jobs/ops.c features/requests/request.c)
 list(TRANSFORM planted PREPEND ${PROJECT_SOURCE_DIR}/src/)
 add_library(sim_planted OBJECT EXCLUDE_FROM_ALL ${planted})
 target_compile_definitions(sim_planted PUBLIC YIZHAN_PLANTS)
@@ -18,6 +19,7 @@ target_compile_options(sim_machine PRIVATE -O2)
 target_link_libraries(sim_machine PRIVATE flags PUBLIC core)
 
 add_library(sim_world STATIC EXCLUDE_FROM_ALL
+  parties.c second_thoughts.c
   actors.c actors_community.c actors_staff.c actors_things.c actors_told.c calls.c checker.c
   checker_agree.c checker_community.c checker_things.c departures.c editors.c history.c hub_node.c
   kiosk_node.c messages.c model.c phones.c programme.c riders.c run.c sensors.c sightings.c

@@ -521,6 +521,23 @@ void actors_say(struct world *world, struct kiosk_node *kiosk, struct rng *rng, 
         &(struct saying){kind, members, is_signed ? &world->staff[0] : NULL, NULL, is_named, NULL});
 }
 
+void actors_answer(struct world *world, struct kiosk_node *kiosk, struct rng *rng,
+                   const struct slip *slip, enum op_kind kind)
+{
+    struct act act;
+    if (!act_begin(world, kiosk, rng, &act)) {
+        return;
+    }
+    act.kind = kind;
+    act.proof = prove(&act, slip);
+    memcpy(act.told.ticket, slip->number, sizeof act.told.ticket);
+    buf_printf(&act.body, "{\"ticket\":\"%s\",\"token\":\"%s\",%s}", slip->number, slip->token,
+               kind == OP_REOPEN ? "\"note\":\"again\"" : "\"rating\":4");
+    submit(&act);
+    buf_fini(&act.body);
+    kiosk_stands(world, kiosk);
+}
+
 void actors_visit(struct world *world)
 {
     struct rng rng = rng_fork(&world->rng, 1000 + (uint64_t)world->now_ms);

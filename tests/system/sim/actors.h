@@ -32,7 +32,16 @@ void actors_say_as(struct world *world, struct kiosk_node *kiosk, struct rng *rn
 /* … of staff at the hub itself. */
 void actors_say_at_hub(struct world *world, enum op_kind kind, const char *ticket,
                        const char *body);
-/* … at this terminal, by its slip, signed with badge and PIN. */
+/* The same with an envelope: of `secret`, or if that is NULL, of the body's typed texts. */
+void actors_seal_at_hub(struct world *world, enum op_kind kind, const char *ticket,
+                        struct buf *body, const char *secret);
+/* Copies the first column of the first row of a query with one number. False: there is none. */
+bool actors_pick_at_hub(struct world *world, const char *sql, int64_t number, char *out,
+                        size_t size);
+/* The holder of this slip confirms her request, with a rating, or reopens it. */
+void actors_answer(struct world *world, struct kiosk_node *kiosk, struct rng *rng,
+                   const struct slip *slip, enum op_kind kind);
+/* A move of staff at this terminal, by its slip, signed with badge and PIN. */
 void actors_desk(struct world *world, struct kiosk_node *kiosk, struct rng *rng);
 /* What they do with a request in this state. */
 enum op_kind actors_staff_move(struct rng *rng, const char *state);

@@ -87,6 +87,37 @@ void actors_say_at_hub(struct world *world, enum op_kind kind, const char *ticke
     staff_submit(world, told, body);
 }
 
+void actors_seal_at_hub(struct world *world, enum op_kind kind, const char *ticket,
+                        struct buf *body, const char *secret)
+{
+    struct told told = {.kiosk = "hub", .at_ms = world->now_ms, .kind = kind};
+    const struct env *env = &world->hub.env.env;
+    struct envelope envelope = {0};
+    struct buf plain = {0};
+    unsigned char *box = NULL;
+    str_copy(told.ticket, sizeof told.ticket, ticket);
+    buf_puts(&plain, secret != NULL ? secret : "");
+    enum status status =
+        secret != NULL ? envelope_seal(world->hub.ctl, env, NULL, &plain, "", &box, &envelope)
+                       : envelope_seal_texts(world->hub.ctl, env, kind, body, &box, &envelope);
+    if (status == OK) {
+        envelope.erase_days = secret != NULL ? 1 : envelope.erase_days;
+        staff_submit_with(world, told, body->data, box != NULL ? &envelope : NULL);
+    }
+    free(box);
+    buf_fini(&plain);
+}
+
+bool actors_pick_at_hub(struct world *world, const char *sql, int64_t number, char *out,
+                        size_t size)
+{
+    struct query *query = db_query(store_db(world->hub.ctl), sql, "i", number);
+    bool is_found = query_next(query) && str_copy(out, size, query_text(query, 0));
+    query_end(query);
+    db_clear(store_db(world->hub.ctl));
+    return is_found;
+}
+
 void actors_staff_say(struct buf *body, const char *ticket, const char *by, const char *to,
                       instant now)
 {

@@ -13,6 +13,7 @@
 #include "departures.h"
 #include "duplicates.h"
 #include "messages.h"
+#include "parties.h"
 #include "phones.h"
 #include "riders.h"
 #include "sensors.h"
@@ -174,7 +175,8 @@ static bool is_modelled(const char *kind)
     static const char *const by_machines[] = {
         "member",           "miss",          "publish", "enroll",      "retire",      "grant",
         "give_back",        "erase",         "promote", "change",      "lapse",       "alarm_ahead",
-        "alarm_link_lapse", "posting_lapse", "release", "channel_add", "staff_phone", "read"};
+        "alarm_link_lapse", "posting_lapse", "release", "channel_add", "staff_phone", "read",
+        "job_stop"};
     for (size_t i = 0; i < sizeof by_machines / sizeof by_machines[0]; i++) {
         if (strcmp(kind, by_machines[i]) == 0) {
             return false;
@@ -485,6 +487,7 @@ void checker_look(struct world *world)
     check_places(world, db);
     check_ops(world, db);
     phones_check(world);
+    parties_look(world);
 }
 
 void checker_conclude(struct world *world)
@@ -522,6 +525,7 @@ void checker_conclude(struct world *world)
                    " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"
                    " AND (e.erase_at IS NULL) <> (r.closed_at IS NULL)",
                    "a note's time to be erased does not follow its request");
+    parties_check(world);
     messages_check(world);
     checker_things(world);
     db_script(db, "DROP INDEX checked_ticket; DROP INDEX checked_kind");

@@ -114,10 +114,12 @@ static const struct subject subjects[] = {
      true},
     {"its requests",
      "SELECT ticket || ' ' || state || ' ' || due_at || ' ' || coalesce(closed_at, 0) || ' ' ||"
-     " coalesce(rating, 0) FROM request WHERE kiosk = ?1"
+     " coalesce(rating, 0) || ' ' || passed || ' ' || party_name || ' ' || is_referred"
+     " FROM request WHERE kiosk = ?1"
      " AND op IN (SELECT n FROM op WHERE kiosk = ?1) ORDER BY 1", /* not those from phones */
      "SELECT ticket || ' ' || state || ' ' || due_at || ' ' || coalesce(closed_at, 0) || ' ' ||"
-     " coalesce(rating, 0) FROM request WHERE kiosk = ?1"
+     " coalesce(rating, 0) || ' ' || passed || ' ' || party_name || ' ' || is_referred"
+     " FROM request WHERE kiosk = ?1"
      " AND op NOT IN (SELECT n FROM op WHERE code = 'refused') ORDER BY 1",
      true},
     {"its loans",
@@ -130,7 +132,8 @@ static const struct subject subjects[] = {
      true},
     {"its timelines",
      "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || CASE WHEN note = '[erased]' THEN ''"
-     " WHEN substr(note, 1, 2) <> '[#' THEN note WHEN kind = 'reopen' THEN '' ELSE '[sealed]' END"
+     " WHEN substr(note, 1, 2) <> '[#' THEN note"
+     " WHEN kind IN('reopen', 'job_not_mended') THEN '' ELSE '[sealed]' END"
      " FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1 AND op IN (SELECT n FROM op WHERE kiosk = ?1))"

@@ -7,6 +7,7 @@
 #include "hub_node.h"
 #include "kiosk_node.h"
 #include "messages.h"
+#include "parties.h"
 #include "phones.h"
 #include "sightings.h"
 #include "trace.h"
@@ -37,6 +38,11 @@ static void rush(struct world *world, uint64_t which)
     actors_rush(world, which);
     troubles_at_rush(world);
 }
+
+static void (*const actors[])(struct world *world) = {
+    [EVENT_STAFF] = actors_staff,     [EVENT_PHONE] = phones_act,
+    [EVENT_THINGS] = actors_things,   [EVENT_COMMUNITY] = community_act,
+    [EVENT_SIGHTING] = sightings_act, [EVENT_PARTY] = parties_act};
 
 static void handle(struct world *world, struct kiosk_node *kiosk, struct event *event)
 {
@@ -72,19 +78,12 @@ static void handle(struct world *world, struct kiosk_node *kiosk, struct event *
         actors_rush_visit(world, kiosk, event->arg);
         break;
     case EVENT_STAFF:
-        actors_staff(world);
-        break;
     case EVENT_PHONE:
-        phones_act(world);
-        break;
     case EVENT_THINGS:
-        actors_things(world);
-        break;
     case EVENT_COMMUNITY:
-        community_act(world);
-        break;
     case EVENT_SIGHTING:
-        sightings_act(world);
+    case EVENT_PARTY:
+        actors[event->kind](world);
         break;
     case EVENT_KIOSK_BOOT:
         kiosk_boot(world, kiosk);
@@ -124,6 +123,7 @@ static void begin(struct world *world)
     queue_push(&world->queue, (struct event){.at_ms = 70000, .kind = EVENT_THINGS});
     queue_push(&world->queue, (struct event){.at_ms = 30000, .kind = EVENT_COMMUNITY});
     queue_push(&world->queue, (struct event){.at_ms = 40000, .kind = EVENT_SIGHTING});
+    queue_push(&world->queue, (struct event){.at_ms = 90000, .kind = EVENT_PARTY});
     queue_push(&world->queue, (struct event){.at_ms = 300000, .kind = EVENT_RUSH});
     queue_push(&world->queue, (struct event){.at_ms = LOOK_MS, .kind = EVENT_LOOK});
 }

@@ -141,6 +141,10 @@ void programme_publish_body(int64_t revision, struct buf *out)
     put_request(out, "shopping");
     put_request(out, "question");
     put_community(out);
+    put_row(out, "partner", "plumber", "\"name\":\"Plumber\"");
+    if (revision % TWIST_COUNT != TWIST_LESS) {
+        put_row(out, "partner", "roofer", "\"name\":\"Roofer\"");
+    }
     buf_puts(out, "]}");
 }
 

@@ -21,6 +21,20 @@
     X(CONCERNS, "concerns", "n IN (SELECT op FROM concern)")                                       \
     X(DEPARTURES, "staff who left", "kind = 'member_end' AND code = 'accepted'")                   \
     X(RELEASES, "requests freed afterwards", "kind = 'release' AND code = 'accepted'")             \
+    X(JOBS, "jobs", "kind = 'job_pass' AND code = 'accepted'")                                     \
+    X(JOBS_DECLINED, "of them declined", "kind = 'job_decline' AND code = 'accepted'")             \
+    X(JOBS_CONFIRMED, "confirmed at a kiosk",                                                      \
+      "kind = 'confirm' AND n IN (SELECT op FROM job_step)")                                       \
+    X(JOBS_DISPUTED, "found not mended",                                                           \
+      "kind IN('reopen', 'redo') AND n IN (SELECT op FROM job_step)")                              \
+    X(LINKS_ENDED, "steps by ended links",                                                         \
+      "code = 'refused' AND kind IN('job_accept', 'job_finish') AND body ->> 'op' NOT IN"          \
+      " (SELECT lower(hex(o.id)) FROM job j JOIN op o ON o.n = j.op WHERE j.is_current = 1)")      \
+    X(LOOKS, "phones shown with consent", "kind = 'job_look' AND code = 'accepted'")               \
+    X(REFERRED, "referred", "n IN (SELECT op FROM request WHERE is_referred = 1)")                 \
+    X(CONCERN_WORDS, "public sentences", "kind = 'concern_words' AND code = 'accepted'")           \
+    X(STRIKES, "texts struck", "kind = 'strike' AND code = 'accepted'")                            \
+    X(PHOTOS_REMOVED, "photos removed", "kind = 'photo_remove' AND code = 'accepted'")             \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
     X(HAND_OVERS, "hand-overs that moved files",                                                   \
       "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")

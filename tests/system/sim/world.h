@@ -45,6 +45,7 @@ enum event_kind {
     EVENT_THINGS,    /* somebody borrows, brings back, counts or moves something */
     EVENT_COMMUNITY, /* community.h */
     EVENT_SIGHTING,  /* sightings.h */
+    EVENT_PARTY,     /* parties.h */
     EVENT_KIOSK_BOOT,
     EVENT_HUB_BOOT,
     EVENT_TROUBLE, /* arg: enum trouble in troubles.c */
