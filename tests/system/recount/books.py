@@ -353,7 +353,7 @@ class Books:
                 stock["jobs" if offer["is_job"] else "offers"].append(Item())
         for partner in self.own("partner"):
             stock["partners"].append(Item())
-            stock["offers"] += [Item()] * len(partner["offers"])
+            stock["offers"] += [Item()] * len(partner.get("offers", ()))
         for service in self.own("service"):
             stock["special-services" if service.get("special") else "services"].append(Item())
         stock["posts"] = [Item(grid) for grid in self.posts.values()]

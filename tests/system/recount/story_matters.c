@@ -88,7 +88,9 @@ static instant attend(struct life *life, struct story *story)
 static void order(struct life *life, struct story *story)
 {
     const struct partner *partner;
-    STORY_PICK_OF(life, story, partner, catalogue_partners, CONTENT_PARTNER);
+    do {
+        STORY_PICK_OF(life, story, partner, catalogue_partners, CONTENT_PARTNER);
+    } while (partner->offers_len == 0);
     STORY_DO(life, story, OP_NEED_ORDER, "'ticket':'%s','offer':'%s'", story->id,
              STORY_ANY(life, partner->offers)->id);
     if (story_chance(life, 25)) {

@@ -78,9 +78,12 @@ static int64_t allow_more(struct db *db, const char *sql)
     const char *people =
         strstr(sql, "FROM care_file ")   ? "SELECT count(*) FROM care_file WHERE station = ?1"
         : strstr(sql, "FROM volunteer ") ? "SELECT count(*) FROM volunteer WHERE station = ?1"
-        : strstr(sql, "FROM roster_card ")
-            ? "SELECT count(*) FROM roster_card WHERE station = ?1 AND ended_at = 0"
-            : NULL;
+        : strstr(sql, "FROM offer WHERE station") /* Chance decides how many are on offer now. */
+            ? "SELECT count(*) FROM offer WHERE station = ?1 AND is_ended = 0"
+              " AND until > (SELECT judged_at FROM op ORDER BY n DESC LIMIT 1)"
+            : strstr(sql, "FROM roster_card ")
+                  ? "SELECT count(*) FROM roster_card WHERE station = ?1 AND ended_at = 0"
+                  : NULL;
     return STEPS_MORE +
            (people != NULL ? STEPS_A_PERSON * db_int(db, 0, people, "s", LIFE_STATION) : 0);
 }
