@@ -8,11 +8,14 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/access.h"
+#include "core/staff/member.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 #include "features/api_keys/api_key.h"
 #include "features/care/page.h"
+#include "features/jobs/job.h"
+#include "features/matching/content.h"
 #include "features/requests/matter.h"
 #include "features/residents/details.h"
 #include "features/sensors/device.h"
@@ -205,11 +208,30 @@ static void add_envelope_of(struct copying *copying, int64_t op, bool has_headin
 
 /* ---- what is stored beside the envelopes ---- */
 
+/* A partner that has left the content keeps the name under which it had the job. */
+static const char *name_partner(const struct copying *copying, const char *id)
+{
+    struct ledger_call *call = copying->call;
+    const struct partner *partner = catalogue_find_partner(call->catalogue, id);
+    struct query *query = db_query(store_db(call->store),
+                                   "SELECT name, name_en FROM job WHERE ticket = ?1 AND party = ?2"
+                                   " ORDER BY op DESC LIMIT 1",
+                                   "ss", copying->record->ticket, id);
+    struct text name = query_next(query) ? (struct text){query_text(query, 0), query_text(query, 1)}
+                       : partner != NULL ? partner->name
+                                         : (struct text){id, id};
+    const char *words = LP(call, "%s", text_in(name, call->lang));
+    query_end(query);
+    return words;
+}
+
 static void add_consent(struct copying *copying, instant at, const char *reader, bool is_agreed)
 {
     struct ledger_call *call = copying->call;
     struct api_key *keys = NULL;
-    const char *name = reader;
+    const char *name = str_starts(reader, JOB_READER)
+                           ? name_partner(copying, reader + strlen(JOB_READER))
+                           : reader;
     for (size_t i = 0, n = api_key_list(call->store, call->arena, &keys); i < n; i++) {
         name = str_equal(keys[i].reader, reader) ? keys[i].name : name;
     }
@@ -245,7 +267,8 @@ static void add_ticket(struct copying *copying)
     add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
     struct query *query = db_query(
         store_db(call->store),
-        "SELECT 'request_state', r.state, o.body FROM request r JOIN op o ON o.n = r.op"
+        "SELECT 'request_state', CASE WHEN r.is_referred <> 0 THEN 'referred' ELSE r.state END,"
+        " o.body FROM request r JOIN op o ON o.n = r.op"
         " WHERE r.op = ?1 UNION ALL SELECT 'booking_state', state, '' FROM booking"
         " WHERE op = ?1 UNION ALL SELECT 'resident_loan', CASE WHEN is_lost <> 0 THEN 'lost'"
         " WHEN returned_at IS NULL THEN 'out' ELSE 'back' END, '' FROM loan WHERE op = ?1",
@@ -265,10 +288,14 @@ static void add_events(struct copying *copying)
     struct ledger_call *call = copying->call;
     struct query *query =
         db_query(store_db(call->store),
-                 "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1 ORDER BY turn",
+                 "SELECT v.at, v.kind, v.note, v.turn, EXISTS (SELECT 1 FROM request r"
+                 " WHERE r.ticket = v.ticket AND r.is_referred <> 0 AND v.kind = 'refuse'"
+                 " AND r.closed_at = v.at) FROM ticket_event v WHERE v.ticket = ?1 ORDER BY v.turn",
                  "s", copying->record->ticket);
     while (query_next(query)) {
-        const char *step = text_word(call->lang, "event", query_text(query, 1));
+        const char *step = query_int(query, 4) != 0
+                               ? say_word(copying, "request_state", "referred")
+                               : text_word(call->lang, "event", query_text(query, 1));
         /* An encrypted text follows with its envelope. */
         struct typed_text plain = typed_read(call->store, NULL, query_text(query, 2), call->arena);
         add(copying, say_time(call, query_int(query, 0)),
@@ -341,6 +368,21 @@ static void add_care(struct copying *copying, const struct care_file *file)
     }
 }
 
+static void add_wardens(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct member warden;
+    struct query *query = db_query(
+        store_db(call->store), "SELECT member FROM warden_elder WHERE person = ?1 ORDER BY member",
+        "s", copying->record->id);
+    while (query_next(query)) {
+        if (member_find_any(call->store, query_text(query, 0), &warden)) {
+            add(copying, say_word(copying, "counter_role", member_role_word(warden.role)),
+                warden.name);
+        }
+    }
+}
+
 static void add_sensors(struct copying *copying)
 {
     struct ledger_call *call = copying->call;
@@ -380,6 +422,7 @@ static void add_resident(struct copying *copying)
     add(copying, LT(call, MSG_RIGHTS_STATE), people_say_state(call->store, person, call->lang));
     if (has_file) {
         add_care(copying, &file);
+        add_wardens(copying);
     }
     add_sensors(copying);
 }

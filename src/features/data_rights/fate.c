@@ -74,7 +74,7 @@ static enum rights_fate find_of_request(struct store *store, int64_t op, json_t 
         db_query(store_db(store),
                  "SELECT r.ticket, r.state, EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op)"
                  " OR EXISTS (SELECT 1 FROM sensor_task t WHERE t.ticket = r.ticket)"
-                 " FROM request r WHERE r.op = ?1 AND " REQUEST_IS_OPEN,
+                 " FROM request r WHERE r.op = ?1 AND " REQUEST_IS_AWAITED,
                  "i", op);
     if (!query_next(query)) {
         return FATE_CLOSED;

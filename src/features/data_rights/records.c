@@ -71,6 +71,17 @@ struct rights_record *rights_add(struct rights_search *search, const char *kind,
     return rights_at(search, rights_count(search) - 1);
 }
 
+/* Staff may have changed the kind, also to a confidential one. */
+static const char *find_request_kind(struct ledger_call *call, int64_t op, const json_t *body)
+{
+    struct query *query =
+        db_query(store_db(call->store), "SELECT kind FROM request WHERE op = ?1", "i", op);
+    const char *kind =
+        LP(call, "%s", query_next(query) ? query_text(query, 0) : row_text(body, "request"));
+    query_end(query);
+    return kind;
+}
+
 /* It goes by the op's body, because a ticket that was refused has no other row. Returns the station
  * that holds the record, or "" if every station does. */
 static const char *describe(struct ledger_call *call, struct rights_record *record,
@@ -81,7 +92,7 @@ static const char *describe(struct ledger_call *call, struct rights_record *reco
     bool is_booking =
         str_equal(record->kind, "booking") && session_id_parse(row_text(body, "session"), &ref);
     if (is_request || is_booking) {
-        const char *id = is_request ? row_text(body, "request") : ref.bookable;
+        const char *id = is_request ? find_request_kind(call, record->op, body) : ref.bookable;
         record->is_confidential = retired_is_discreet(call->store, is_request, id);
         record->title =
             LP(call, "%s",

@@ -8,6 +8,7 @@
 #include "features/api_keys/api_key.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"
+#include "features/matching/content.h"
 #include "features/notifications/notification.h"
 #include "lib/db/db.h"
 #include "support/check.h"
@@ -207,6 +208,91 @@ static void test_consents_are_in_the_copy(struct story *story)
     story_undo(story);
 }
 
+static void act(struct story *story, enum op_kind kind, const char *fields)
+{
+    struct story_row row = {.kind = kind, .fields = fields};
+    CHECK_INT(story_submit(story, &row, 'h', STORY_ON_WEB).reason, REASON_NONE);
+}
+
+/* Files a repair under the name "@k", and returns the row of its op. */
+static int64_t file_repair(struct story *story)
+{
+    struct story_row filing = {
+        .kind = OP_FILE,
+        .fields = "'ticket':'@k','request':'home-repair','grid':'g1','urgency':'usual',"
+                  "'fields':{},'readers':{'partner.anhe-care':1}",
+        .sealed = "'name':'~R'"};
+    CHECK_INT(story_submit(story, &filing, 'v', STORY_AT_KIOSK).reason, REASON_NONE);
+    return count(story, "SELECT max(op) FROM request");
+}
+
+static struct rights_record find_record(struct story *story, int64_t op)
+{
+    struct rights_found found = find(story, 'h', false);
+    for (size_t i = 0; i < found.n; i++) {
+        if (found.records[i].op == op) {
+            return found.records[i];
+        }
+    }
+    abort();
+}
+
+static bool is_copied(struct story *story, struct rights_record record, const char *words)
+{
+    struct ledger_call call = begin_call(story, 'h');
+    struct rights_line *lines = NULL;
+    bool is_there = false;
+    for (size_t i = 0, n = rights_copy_record(&call, &record, &lines); i < n; i++) {
+        is_there = is_there || strstr(lines[i].text, words) != NULL;
+    }
+    return is_there;
+}
+
+static void test_a_merged_request_is_still_open(struct story *story)
+{
+    story_mark(story);
+    int64_t op = file_repair(story);
+    act(story, OP_MERGE, "'ticket':'@k','into':'@j'");
+    CHECK_INT(find_record(story, op).fate, FATE_WITHDRAWN);
+    story_undo(story);
+}
+
+static void test_a_request_that_became_confidential(struct story *story)
+{
+    story_mark(story);
+    int64_t op = file_repair(story);
+    CHECK(!find_record(story, op).is_confidential);
+    act(story, OP_RECLASSIFY, "'ticket':'@k','request':'legal','urgency':'usual'");
+    CHECK(find_record(story, op).is_confidential && !find_record(story, op).is_chosen);
+    story_undo(story);
+}
+
+static void test_the_copy_names_partners_and_referrals(struct story *story)
+{
+    story_mark(story);
+    int64_t op = file_repair(story);
+    const struct partner *partner =
+        catalogue_find_partner(store_catalogue(story->data.store), "anhe-care");
+    act(story, OP_REFUSE, "'ticket':'@k','note':'~n','referred':1");
+    CHECK(is_copied(story, find_record(story, op), partner->name.zh));
+    CHECK(is_copied(story, find_record(story, op), "不归驿站办"));
+    CHECK(!is_copied(story, find_record(story, op), "没能办"));
+    story_undo(story);
+}
+
+static void test_the_copy_names_her_warden(struct story *story)
+{
+    struct ledger_call call = begin_call(story, 'h');
+    struct rights_line *lines = NULL;
+    struct rights_found found = find(story, 'h', true);
+    int64_t named = 0;
+    for (size_t i = 0, n = rights_copy_record(&call, found.records, &lines); i < n; i++) {
+        named += str_equal(lines[i].label, text_word(LANG_ZH, "counter_role", "warden")) &&
+                 str_equal(lines[i].text, story_actor(story, 'w')->member.name);
+    }
+    CHECK_INT(named, 1);
+}
+
 static void test_all_is_erased(struct story *story)
 {
     int64_t kept = count(story, "SELECT count(*)" KEPT), held = 0;
@@ -244,6 +330,10 @@ int main(void)
     story_play(&story, NULL);
     test_all_is_found_and_copied(&story);
     test_other_stations(&story);
+    test_a_merged_request_is_still_open(&story);
+    test_a_request_that_became_confidential(&story);
+    test_the_copy_names_partners_and_referrals(&story);
+    test_the_copy_names_her_warden(&story);
     test_an_alert_holds(&story);
     test_the_resident_stays_erased(&story);
     test_a_text_is_in_the_copy(&story);
