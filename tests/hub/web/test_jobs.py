@@ -164,7 +164,9 @@ class JobsTest(PageTest):
         self.send()
         row, = self.hub.report("request", ticket=ticket)
         self.assertEqual((row["state"], row["referred"]), ("refused", 1))
-        self.assertIn("不归驿站办", self.hub.get("/T/" + self.slips[ticket])[1])
+        told = self.hub.get("/T/" + self.slips[ticket])[1]
+        self.assertIn("不归驿站办", told)
+        self.assertNotIn("没能办", told)
 
     def dispute_and_confirm_at_the_kiosk(self, ticket):
         browser, kiosk = self.browser, self.kiosk

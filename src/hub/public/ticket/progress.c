@@ -322,8 +322,12 @@ void ticket_put_history(struct ticket_work *work)
                         str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
                         str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? text_said(html->lang, event->note) : NULL;
+        bool is_referral = view->is_referred && event->at >= view->closed_at &&
+                           str_equal(event->kind, op_kind_word(OP_REFUSE));
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",
-                   html_say_word(html, "event", event->kind), ticket_moment(html, event->at),
+                   is_referral ? html_say_word(html, "request_state", "referred")
+                               : html_say_word(html, "event", event->kind),
+                   ticket_moment(html, event->at),
                    html_some(html, "<small class=\"lines\">%s</small>", note));
     }
     html_write(html, "</ol></details>\n");

@@ -463,6 +463,18 @@ static int32_t seats_at_first(const struct lookup_ticket *ticket)
     return ticket->seats;
 }
 
+/* A referral is stored as a refusal. */
+static const char *past_words(const struct canvas *canvas, int at)
+{
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    const char *refuse = op_kind_word(OP_REFUSE);
+    bool is_referral = ticket->is_referred && str_equal(ticket->events[at].kind, refuse);
+    for (int i = at + 1; i < ticket->events_n; i++) {
+        is_referral = is_referral && !str_equal(ticket->events[i].kind, refuse);
+    }
+    return is_referral ? state_words(canvas) : event_words(canvas, ticket->events[at].kind);
+}
+
 static size_t put_past(const struct canvas *canvas, struct moment *out)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
@@ -479,9 +491,8 @@ static size_t put_past(const struct canvas *canvas, struct moment *out)
         if (!str_equal(event->kind, made)) {
             const char *helped =
                 helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
-            out[n++] =
-                moment_at(canvas, event->at, helped ? helped : event_words(canvas, event->kind),
-                          event_note(canvas, event));
+            out[n++] = moment_at(canvas, event->at, helped ? helped : past_words(canvas, i),
+                                 event_note(canvas, event));
         }
     }
     return n;
