@@ -142,6 +142,19 @@ static const char *find_shared_event(const struct slip *moved, const struct slip
     return moved->due_at > other->due_at ? op_kind_word(OP_DELAY) : "";
 }
 
+/* These steps give the others no event to share, although they change who has the work. A system
+ * that follows the API's cursor hears of a change only by an event. */
+static void tell_party(struct application *a, const struct slip *other)
+{
+    struct arena arena = {0};
+    struct query *row =
+        db_query(a->store->db, "SELECT party_name FROM request WHERE op = ?1", "i", other->op);
+    const char *name = arena_strdup(&arena, query_next(row) ? query_text(row, 0) : "");
+    query_end(row);
+    tell(a, other->ticket, a->kind == OP_JOB_FINISH ? JOB_EVENT_ACCEPTED : JOB_EVENT_PASSED, name);
+    arena_fini(&arena);
+}
+
 static void follow(struct application *a, const struct slip *moved, const struct slip *other)
 {
     bool is_open = request_is_open(moved->state), was_open = request_is_open(other->state);
@@ -167,6 +180,9 @@ static void follow(struct application *a, const struct slip *moved, const struct
         str_equal(event, moved->event) && !typed_is_event_note(a->store, event, moved->note);
     if (event[0] != '\0') {
         tell(a, other->ticket, event, is_for_all ? moved->note : "");
+    } else if (is_changed && (a->kind == OP_JOB_PASS || a->kind == OP_JOB_FINISH ||
+                              a->kind == OP_REOPEN || a->kind == OP_REDO)) {
+        tell_party(a, other);
     } else if (is_changed) {
         feed_mark_ticket(a->store, other->ticket);
     }

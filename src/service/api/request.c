@@ -89,11 +89,17 @@ static json_t *make_history(const struct api_call *call, struct request_reader r
     struct access_shown shown = {.n = 0};
     struct request_step *steps = NULL;
     json_t *history = json_array();
+    bool is_back = false;
     reader.keys = call->keys;
     reader.shown = &shown;
     for (size_t i = request_timeline_read(&reader, ticket, &steps); i-- > 0;) {
         const struct request_step *step = &steps[i];
-        if (is_internal(step->kind)) {
+        /* Taking back a job that the party no longer has is no change either. */
+        bool is_recall = str_equal(step->kind, op_kind_word(OP_JOB_RECALL));
+        is_back = str_equal(step->kind, op_kind_word(OP_JOB_DECLINE)) ||
+                  str_equal(step->kind, op_kind_word(OP_JOB_STOP)) ||
+                  (is_back && !str_equal(step->kind, op_kind_word(OP_JOB_PASS)));
+        if (is_internal(step->kind) || (is_recall && is_back)) {
             continue;
         }
         json_t *one = json_pack("{ss}", "step", str_equal(step->kind, "jot") ? "file" : step->kind);
@@ -126,7 +132,8 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
 {
     struct query *row = db_query(
         store_db(call->store),
-        "SELECT r.kind, r.grid, r.urgency, o.body, r.merged_into, r.first_kind FROM request r"
+        "SELECT r.kind, r.grid, r.urgency, o.body,"
+        " CASE r.state WHEN 'withdrawn' THEN '' ELSE r.merged_into END, r.first_kind FROM request r"
         " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
         "s", ticket);
     if (query_next(row)) {

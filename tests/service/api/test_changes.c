@@ -1,8 +1,11 @@
 /* A client that follows the cursor misses no change and gets none twice. */
 #include <limits.h>
+#include <stdlib.h>
 
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "core/store/journal.h"
+#include "features/jobs/job.h"
 #include "lib/sqlite/db.h"
 #include "service/api/changes.h"
 #include "support/hire.h"
@@ -83,6 +86,116 @@ static void test_changes_between_pages(struct scene *s, struct mirror *mirror)
     hire_end(&s->world, "wang");
     CHECK_INT(catch_up(s, mirror), 5);
 }
+
+/* ---- requests that are passed on, referred, merged or given another kind ---- */
+
+static void submit(struct scene *s, enum op_kind kind, const char *body)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = ++s->world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(s->world.hub.store, kind, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.reason, REASON_NONE);
+}
+
+static void add_partner(struct scene *s)
+{
+    json_t *objects = json_pack("[[ss{sssss{ssss}}]]", "partner", "fixer", "id", "fixer", "station",
+                                "demo", "name", "zh", "物业", "en", "Fixer");
+    struct store *hub = s->world.hub.store;
+    for (struct query *row = db_query(store_db(hub), "SELECT kind, id, body FROM content", "");
+         query_next(row);) {
+        json_array_append_new(objects, json_pack("[sso]", query_text(row, 0), query_text(row, 1),
+                                                 json_loads(query_text(row, 2), 0, NULL)));
+    }
+    json_t *body = json_pack("{sIso}", "revision", (json_int_t)store_catalogue(hub)->revision + 1,
+                             "objects", objects);
+    char *text = json_dumps(body, JSON_COMPACT);
+    submit(s, OP_PUBLISH, text);
+    free(text);
+    json_decref(body);
+}
+
+/* The mirror must be right after each step of staff. */
+static void step(struct scene *s, struct mirror *mirror, enum op_kind kind, const char *ticket,
+                 const char *more)
+{
+    struct job job = {.id = ""};
+    bool has_job = job_find_current(s->world.hub.store, ticket, &s->arena, &job) &&
+                   str_starts(op_kind_word(kind), "job_");
+    submit(s, kind,
+           arena_printf(&s->arena, "{\"ticket\":\"%s\",\"by\":\"li\"%s%s}", ticket, more,
+                        has_job ? arena_printf(&s->arena, ",\"op\":\"%s\"", job.id) : ""));
+    catch_up(s, mirror);
+}
+
+static void expect_course(struct scene *s, const char *ticket, const char *state,
+                          const char *passed_on, const char *party)
+{
+    CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
+    EXPECT(s, "state", state);
+    EXPECT(s, "passed_on", passed_on);
+    EXPECT(s, "party.en", party);
+}
+
+static const char *merge_another(struct scene *s, struct mirror *mirror, const char *lead)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    const char *other = scene_file_at_kiosk(s, "home-repair");
+    step(s, mirror, OP_RECLASSIFY, other, ",\"request\":\"property\",\"urgency\":\"usual\"");
+    step(s, mirror, OP_MERGE, other, arena_printf(&s->arena, ",\"into\":\"%s\"", lead));
+    number_show(lead, number);
+    expect_course(s, other, "filed", "-", "-");
+    EXPECT(s, "kind", "property");
+    EXPECT(s, "first_kind", "home-repair");
+    EXPECT(s, "merged_into", number);
+    expect_course(s, lead, "filed", "-", "-");
+    EXPECT(s, "first_kind", "-");
+    EXPECT(s, "merged_into", "-");
+    return other;
+}
+
+#define TO_FIXER ",\"party\":\"fixer\",\"name\":\"物业\",\"name_en\":\"Fixer\""
+
+static void test_a_job_of_merged_requests(struct scene *s, struct mirror *mirror)
+{
+    const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
+    step(s, mirror, OP_JOB_PASS, lead, ",\"desk\":\"Waterworks\"");
+    expect_course(s, lead, "taken", "passed", "-");
+    CHECK(strstr(s->text, "Waterworks") == NULL);
+    expect_course(s, other, "taken", "passed", "-");
+    step(s, mirror, OP_JOB_DECLINE, lead, ",\"note\":\"Not ours\"");
+    expect_course(s, lead, "taken", "-", "-");
+    step(s, mirror, OP_JOB_RECALL, lead, "");
+    step(s, mirror, OP_JOB_PASS, lead, TO_FIXER);
+    expect_course(s, other, "taken", "passed", "Fixer");
+    step(s, mirror, OP_JOB_FINISH, lead, "");
+    expect_course(s, lead, "taken", "finished", "Fixer");
+    expect_course(s, other, "taken", "accepted", "Fixer");
+    step(s, mirror, OP_REDO, lead, ",\"note\":\"It still drips\"");
+    expect_course(s, other, "taken", "passed", "Fixer");
+    step(s, mirror, OP_JOB_ACCEPT, lead, "");
+    step(s, mirror, OP_JOB_FINISH, lead, "");
+    step(s, mirror, OP_DONE, lead, ",\"note\":\"Dry\"");
+    expect_course(s, other, "done", "-", "-");
+    EXPECT(s, "referred", "-");
+}
+
+static void test_merged_requests_end(struct scene *s, struct mirror *mirror)
+{
+    const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
+    const char *last = merge_another(s, mirror, lead);
+    CHECK_INT(
+        world_do(s->world.hub.store, &s->world.hub.env, OP_WITHDRAW, lead, "", PROOF_GENUINE).code,
+        VERDICT_ACCEPTED);
+    catch_up(s, mirror);
+    expect_course(s, lead, "withdrawn", "-", "-");
+    EXPECT(s, "merged_into", "-");
+    step(s, mirror, OP_REFUSE, other, ",\"note\":\"Ask the waterworks\",\"referred\":1");
+    expect_course(s, last, "refused", "-", "-");
+    EXPECT(s, "referred", "true");
+}
+
+/* ---- restoring ---- */
 
 static void put_back(struct scene *s)
 {
@@ -177,6 +290,10 @@ int main(void)
     struct mirror mirror = {NULL, json_object()};
     scene_begin(&scene);
     test_changes_between_pages(&scene, &mirror);
+    hire(&scene.world, "li", MEMBER_HEAD, "demo", &(struct clerk){0});
+    add_partner(&scene);
+    test_a_job_of_merged_requests(&scene, &mirror);
+    test_merged_requests_end(&scene, &mirror);
     if (!postgres_is_engine_of(store_db(scene.world.hub.store))) {
         test_a_restore_with_the_journal(&scene, &mirror);
     }

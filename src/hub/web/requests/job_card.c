@@ -188,7 +188,7 @@ static void put_system_actions(const struct request_view *view)
 void request_put_job(const struct request_view *view)
 {
     struct html *html = view->html;
-    if (view->job == NULL && view->summary.passed == PASSED_NO) {
+    if (view->job == NULL && !view->summary.has_system) {
         html_write(html, "<section id=\"job\" data-live hidden></section>\n");
         return;
     }

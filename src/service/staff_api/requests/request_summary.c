@@ -262,7 +262,10 @@ enum {
     AT_HAS_NEW_PHOTO,
     AT_IS_REFERRED,
     AT_HAS_JOB,
-    AT_FIRST_KIND
+    AT_FIRST_KIND,
+    AT_PASSED,
+    AT_PARTY,
+    AT_PARTY_EN
 };
 
 static void describe(const struct request_reader *reader, const struct request_kind *kind,
@@ -332,6 +335,11 @@ static void read_party(const struct request_reader *reader, struct query *row,
         out->passed = passed_of(job_state_word(job.state));
         out->party = out->is_discreet ? "" : text_in(job.name, reader->lang);
         out->back = back.at <= reader->now ? back.why : JOB_WHY_NONE;
+    } else if (query_text(row, AT_PASSED)[0] != '\0' && !out->is_discreet) {
+        /* It was merged, and the job belongs to the request that it follows. */
+        struct text name = {query_text(row, AT_PARTY), query_text(row, AT_PARTY_EN)};
+        out->passed = passed_of(query_text(row, AT_PASSED));
+        out->party = arena_strdup(reader->arena, text_in(name, reader->lang));
     } else if (system_len > 0 && request_is_open(out->state)) {
         out->has_system = true;
         out->passed = request_is_in_hand(out->state) ? PASSED_ACCEPTED : PASSED_ON;
@@ -359,7 +367,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
         " r.is_referred, EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
-        ", " REQUEST_FIRST_KIND
+        ", " REQUEST_FIRST_KIND ", r.passed, r.party_name, r.party_name_en"
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",
