@@ -222,6 +222,47 @@ static void test_badges(void)
     stop(&stage);
 }
 
+static int64_t count_wrapped(struct stage *stage, const struct clerk *clerk)
+{
+    return db_int(store_db(get_kiosk(stage)), -1,
+                  "SELECT count(*) FROM vault_reader WHERE box_key = ?1", "b",
+                  clerk->keys.box_public, sizeof clerk->keys.box_public);
+}
+
+static bool names_reader(const struct buf *answer, const struct clerk *clerk)
+{
+    char name[2 * KEY_SIZE + 1];
+    hex_encode(clerk->keys.box_public, KEY_SIZE, name);
+    return strstr(answer->data, name) != NULL;
+}
+
+/* The hub knows the warden, and wraps the key when a kiosk asks for a new member. */
+static void test_the_key_is_not_wrapped_for_a_warden(void)
+{
+    struct stage stage;
+    struct clerk warden, novice;
+    struct op_id key;
+    struct buf question = {0}, answer = {0};
+    start_with_findings(&stage);
+    world_restart_kiosk(&stage.world, 0);
+    hire_alone(&stage.world, "zhou", MEMBER_WARDEN, "demo", &warden);
+    hire(&stage.world, "novice", MEMBER_GREETER, "demo", &novice);
+    CHECK(count_wrapped(&stage, &novice) > 0);
+    CHECK_INT(count_wrapped(&stage, &warden), 0);
+
+    /* The kiosk drops a reader whom it does not know, so the hub's answer is checked too. */
+    db_script(store_db(get_kiosk(&stage)), "UPDATE vault_key SET is_old = 1");
+    CHECK(vault_ask_anew(get_kiosk(&stage), &key, &question));
+    json_t *asked = json_loads(question.data, 0, NULL);
+    CHECK(vault_answer_anew(stage.hub, &stage.world.hub.keys, "demo", asked, &answer));
+    CHECK(names_reader(&answer, &novice));
+    CHECK(!names_reader(&answer, &warden));
+    json_decref(asked);
+    buf_fini(&question);
+    buf_fini(&answer);
+    stop(&stage);
+}
+
 static void test_a_repair_keeps_an_unsent_visit(void)
 {
     struct stage stage;
@@ -395,6 +436,7 @@ int main(void)
     test_staff_work_and_the_files_tell_nothing();
     test_a_reading_connection_opens_too();
     test_badges();
+    test_the_key_is_not_wrapped_for_a_warden();
     test_a_repair_keeps_an_unsent_visit();
     test_an_upgraded_kiosk_purges();
     test_the_manager_hears_of_an_older_kiosk();
