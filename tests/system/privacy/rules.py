@@ -26,6 +26,11 @@ TOLD = ("reply text", "reply note", "done note", "refuse note", "delay note", "t
 MAY_READ = {
     "a visitor": (),
     "the slip's holder": TOLD,
+    "the holder of a merged slip": (),
+    "a warden": ("resident name",),  # Her own elders; test_counter_warden checks the others.
+    "a party": ("job_pass words",),
+    "a party with the resident's agreement": ("job_pass words", "job_finish note", "file f.name",
+                                              "file phone", "file f.a.door.words"),
     "another station's manager": (),
     "a greeter": AT_THE_DESK,
     "an officer of no grid": AT_THE_DESK + ("offer_enter *", "volunteer *", "roster_* *",

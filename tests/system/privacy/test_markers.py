@@ -36,6 +36,7 @@ import rules  # noqa: E402
 from api_forms import System  # noqa: E402
 from kiosk_forms import Typist, list_text_boxes, type_at_kiosk  # noqa: E402
 from op_log import list_kinds, read_examples  # noqa: E402
+from others import Others  # noqa: E402
 from reader import Reader  # noqa: E402
 from stage import StageTest, wait_until  # noqa: E402
 from station import Station  # noqa: E402
@@ -89,6 +90,7 @@ class MarkerTest(StageTest):
         self.resident = Writer(Reader(station, "the slip's holder"))
         self.system = System(station, "manager", station.add_key("city", "read,personal,file,move"))
         self.typist = Typist(station)
+        self.others = Others(self, self.writer)
         self.findings = collections.defaultdict(set)
 
     def report(self, rule, marker, where):
@@ -155,6 +157,7 @@ class MarkerTest(StageTest):
         # The names of those who may collect a child are shown once the child is there.
         self.writer.make_moves(self.manager.get("/counter/guests"), "check_in")
         self.writer.crawl(*self.manager.list_starts())
+        self.others.type(self.public[1] + "/street-light")
         self.typist.sync()
         self.log.catch_up()
 
@@ -162,7 +165,8 @@ class MarkerTest(StageTest):
         def miss(what, why):
             self.findings["not covered", what, ""].add(("", why))
 
-        for (_, field), typed in {**self.writer.fields, **self.resident.fields}.items():
+        writers = (self.writer, self.resident, *self.others.writers)
+        for (_, field), typed in (item for one in writers for item in one.fields.items()):
             is_exempt = matches(typed[0].place + " " + field, rules.NOT_STORED)
             if not is_exempt and not any(one.is_stored for one in typed):
                 miss("the field " + field, "no op came of the form at " + typed[0].place)
@@ -237,7 +241,7 @@ class MarkerTest(StageTest):
         for some in by_name.values():
             if not any(marker.text in read for marker in some):
                 self.report("unread", some[0], "no page")
-        readers = self.read_as_outsiders()
+        readers = self.read_as_outsiders() + self.others.read(*self.list_telling())
         readers.append(System(station, "a system without the right personal",
                               station.add_key("estate", "read,sessions")).read())
         for role, hired in (("a greeter", station.hire("greeter")),
@@ -282,7 +286,9 @@ class MarkerTest(StageTest):
         for marker in self.log.list_kept():
             self.report("kept", marker, "an envelope")
         manager = Reader(self.station, "the manager", self.manager.hired)
-        for reader in (self.read_as_manager(manager), *self.read_as_outsiders(),
+        for reader in self.others.pages:
+            reader.saw.clear()
+        for reader in (self.read_as_manager(manager), *self.read_as_outsiders(), *self.others.read(),
                        System(self.station, "a system", self.system.key).read()):
             for text, paths in reader.saw.items():
                 self.report("kept", self.markers[text], name_page(reader, paths))
