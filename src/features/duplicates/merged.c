@@ -259,7 +259,8 @@ static void attend(struct application *a)
 static void vet(struct application *a)
 {
     struct request_ties ties;
-    bool ends_job = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_TRANSFER;
+    bool ends_job = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_TRANSFER ||
+                    (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
     bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
     if (is_hub(a->store) && (ends_job || needs_lead) && has_any_group(a->store) &&
         request_ties_read(a->store, a->body.ticket, &ties) &&

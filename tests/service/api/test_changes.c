@@ -180,6 +180,18 @@ static void test_a_job_of_merged_requests(struct scene *s, struct mirror *mirror
     EXPECT(s, "referred", "-");
 }
 
+/* A route leaves the request untaken. A system that takes it must end the job. */
+static void test_a_system_takes_a_job_only_by_the_lead(struct scene *s, struct mirror *mirror)
+{
+    const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
+    submit(s, OP_JOB_PASS, arena_printf(&s->arena, "{\"ticket\":\"%s\"" TO_FIXER "}", lead));
+    CHECK_INT(scene_move(s, other, "{'move':'take'}"), 409);
+    expect_course(s, other, "filed", "passed", "Fixer");
+    CHECK_INT(scene_move(s, lead, "{'move':'take'}"), 200);
+    expect_course(s, other, "taken", "accepted", "城运");
+    catch_up(s, mirror);
+}
+
 static void test_merged_requests_end(struct scene *s, struct mirror *mirror)
 {
     const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
@@ -293,6 +305,7 @@ int main(void)
     hire(&scene.world, "li", MEMBER_HEAD, "demo", &(struct clerk){0});
     add_partner(&scene);
     test_a_job_of_merged_requests(&scene, &mirror);
+    test_a_system_takes_a_job_only_by_the_lead(&scene, &mirror);
     test_merged_requests_end(&scene, &mirror);
     if (!postgres_is_engine_of(store_db(scene.world.hub.store))) {
         test_a_restore_with_the_journal(&scene, &mirror);
