@@ -464,15 +464,11 @@ static int32_t seats_at_first(const struct lookup_ticket *ticket)
 }
 
 /* A referral is stored as a refusal. */
-static const char *past_words(const struct canvas *canvas, int at)
+static const char *past_words(const struct canvas *canvas, const struct lookup_event *event)
 {
-    const struct lookup_ticket *ticket = ticket_of(canvas);
-    const char *refuse = op_kind_word(OP_REFUSE);
-    bool is_referral = ticket->is_referred && str_equal(ticket->events[at].kind, refuse);
-    for (int i = at + 1; i < ticket->events_n; i++) {
-        is_referral = is_referral && !str_equal(ticket->events[i].kind, refuse);
-    }
-    return is_referral ? state_words(canvas) : event_words(canvas, ticket->events[at].kind);
+    bool is_referral = str_equal(event->kind, op_kind_word(OP_REFUSE)) &&
+                       ticket_of(canvas)->is_referred && event->at >= ticket_of(canvas)->closed_at;
+    return is_referral ? state_words(canvas) : event_words(canvas, event->kind);
 }
 
 static size_t put_past(const struct canvas *canvas, struct moment *out)
@@ -491,7 +487,7 @@ static size_t put_past(const struct canvas *canvas, struct moment *out)
         if (!str_equal(event->kind, made)) {
             const char *helped =
                 helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
-            out[n++] = moment_at(canvas, event->at, helped ? helped : past_words(canvas, i),
+            out[n++] = moment_at(canvas, event->at, helped ? helped : past_words(canvas, event),
                                  event_note(canvas, event));
         }
     }
