@@ -244,11 +244,12 @@ static void test_a_confidential_request_stays_so(struct stage *s)
 {
     CHECK_INT(work(&s->world, &s->greeter, OP_TAKE, s->a, "").code, VERDICT_ACCEPTED);
     CHECK_INT(reclassify(s, s->a, "slow", "urgent"), REASON_NONE);
-    db_script(store_db(hub_of(s)),
-              "INSERT INTO search_block(id, until, subjects, box) VALUES(0, 0, '', x'00')");
+    db_run(store_db(hub_of(s)),
+           "INSERT INTO search_block(id, until, subjects, box) VALUES(0, 0, '', ?1)", "b", "x",
+           (size_t)1);
     CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM search_block"), 1);
     CHECK_INT(reclassify(s, s->a, "secret", "urgent"), REASON_NONE);
-    CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM search_block WHERE box = x'00'"), 0);
+    CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM search_block WHERE length(box) = 1"), 0);
     CHECK_INT(READ(s, "owner = '' AND state = 'filed'", s->a), 1);
     CHECK(!strstr(told(s, hub_of(s), s->a), "slow"));
     CHECK_INT(reclassify(s, s->a, "leak", "urgent"), REASON_SHOWS_MORE);
