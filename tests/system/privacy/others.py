@@ -146,7 +146,8 @@ class Others:
     def make_confidential(self):
         ticket = self.file(self.staff, "/counter/new/request/home-repair")
         self.reply(ticket)
-        self.regroup(ticket, "reclassify", lambda kind: kind.split()[0] in self.station.confidential)
+        confidential = self.station.confidential
+        self.regroup(ticket, "reclassify", lambda kind: kind.split()[0] in confidential)
         self.test.assertTrue(self.station.is_confidential(ticket))
 
     def type(self, form_path):

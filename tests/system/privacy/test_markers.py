@@ -288,7 +288,8 @@ class MarkerTest(StageTest):
         manager = Reader(self.station, "the manager", self.manager.hired)
         for reader in self.others.pages:
             reader.saw.clear()
-        for reader in (self.read_as_manager(manager), *self.read_as_outsiders(), *self.others.read(),
+        for reader in (self.read_as_manager(manager), *self.read_as_outsiders(),
+                       *self.others.read(),
                        System(self.station, "a system", self.system.key).read()):
             for text, paths in reader.saw.items():
                 self.report("kept", self.markers[text], name_page(reader, paths))
