@@ -9,6 +9,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
+#include "features/escalation/job_standing.h"
 #include "features/escalation/request_gist.h"
 #include "lib/messaging/variable.h"
 
@@ -58,11 +59,18 @@ struct message follow_message_of_arrival(const struct message_context *context,
 struct message follow_message_of_reminder(const struct message_context *context,
                                           const struct incident *incident)
 {
+    enum lang lang = context->settings->lang;
+    if (incident->is_job_back && !incident->is_confidential) {
+        const char *why =
+            job_back_say(context->store, incident->ref, lang, context->now, context->arena);
+        return compose(
+            context, incident, "reminder", MSG_FOLLOW_TAG_OPEN,
+            arena_printf(context->arena, "%s\n%s", why, text_get(lang, MSG_PARTY_DO_FOLLOW)));
+    }
     enum msg news = str_equal(incident->topic, INCIDENT_CARE) ? MSG_FOLLOW_OPEN_CARE
                     : incident->state == INCIDENT_TAKEN       ? MSG_FOLLOW_OPEN_TAKEN
                                                               : MSG_FOLLOW_OPEN_UNTAKEN;
-    return compose(context, incident, "reminder", MSG_FOLLOW_TAG_OPEN,
-                   text_get(context->settings->lang, news));
+    return compose(context, incident, "reminder", MSG_FOLLOW_TAG_OPEN, text_get(lang, news));
 }
 
 /* NULL if nobody has tried before. */

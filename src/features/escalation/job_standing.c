@@ -1,6 +1,7 @@
 #include "features/escalation/job_standing.h"
 
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "core/store/internal.h"
 
 const char *job_standing_make_key(struct arena *arena, const struct job *job)
@@ -96,4 +97,15 @@ const char *job_back_say(struct store *store, const char *ticket, enum lang lang
     return back.why == JOB_WHY_SILENT && party_find_reach(store, &job).told <= PARTY_FAILED
                ? text_fmt(arena, lang, MSG_PARTY_UNTOLD, text)
                : text;
+}
+
+const char *job_standing_say(struct store *store, const char *ticket, enum lang lang, instant now,
+                             struct arena *arena)
+{
+    struct job job;
+    if (!job_find_current(store, ticket, arena, &job) || !job_state_is_with_party(job.state)) {
+        return "";
+    }
+    const char *name = job.party[0] != '\0' ? text_in(job.name, lang) : "";
+    return passed_say(arena, lang, passed_of(job_state_word(job.state)), name, 0, now).title;
 }

@@ -36,5 +36,8 @@ instant job_back_find_waiting(struct store *store, const char *ticket, instant n
 /* Why the request's job is back, or that a route has just passed it on, or else "". */
 const char *job_back_say(struct store *store, const char *ticket, enum lang lang, instant now,
                          struct arena *arena);
+/* How far the party that has the request has got, or "" if none has it. */
+const char *job_standing_say(struct store *store, const char *ticket, enum lang lang, instant now,
+                             struct arena *arena);
 
 #endif

@@ -200,7 +200,9 @@ static enum msg find_advice(const struct message_context *context, const struct 
 static const char *say_round(const struct message_context *context, const struct incident *incident,
                              const struct message_round *round)
 {
+    bool has_owner = incident->is_job_back && !incident->is_confidential;
     const char *text = say_head(context, round->round == 0 ? MSG_ESCALATION_TAG_RAISED
+                                         : has_owner       ? MSG_REQUESTS_TAB_BACK
                                                            : MSG_ESCALATION_TAG_ESCALATED);
     text = append(context, text, "\n", say_line(context, incident, PLACE_WITH_ESTATE));
     text = append(context, text, "\n", say_when(context, incident, round));
@@ -354,11 +356,16 @@ struct message message_of_end(const struct message_context *context,
     const char *text =
         say_head(context, is_closed ? MSG_ESCALATION_TAG_CLOSED : MSG_ESCALATION_TAG_TAKEN);
     text = append(context, text, "\n", say_what(context, incident, PLACE_WITH_ESTATE));
-    return (struct message){
-        .type =
-            arena_printf(context->arena, "%s.%s", incident->topic, is_closed ? "closed" : "taken"),
-        .text = append(context, text, "\n", say_outcome(context, incident, round)),
-        .data_json = message_dump(context, data)};
+    text = append(context, text, "\n", say_outcome(context, incident, round));
+    if (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential) {
+        text = append(context, text, "\n",
+                      job_standing_say(context->store, incident->ref, context->settings->lang,
+                                       context->now, context->arena));
+    }
+    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
+                                                 is_closed ? "closed" : "taken"),
+                            .text = text,
+                            .data_json = message_dump(context, data)};
 }
 
 /* ---- templates, which are registered in Chinese ---- */

@@ -116,6 +116,25 @@ static const char *say_date_and_time(const struct message_context *context, inst
                         text_clock(context->arena, at));
 }
 
+/* Only a danger wakes a partner. */
+static instant find_waking_time(const struct telling *telling, instant at)
+{
+    return telling->incident.is_urgent && !telling->incident.can_wait
+               ? at
+               : escalation_after_quiet(telling->context.settings, at);
+}
+
+/* A partner is not asked to answer at an hour at which it would not be woken. */
+static const char *ask_for_answer(const struct telling *telling)
+{
+    const struct message_context *context = &telling->context;
+    enum lang lang = context->settings->lang;
+    instant by = telling->job.answer_by;
+    return find_waking_time(telling, by) > by
+               ? text_get(lang, MSG_PARTY_DO_SOON)
+               : text_fmt(context->arena, lang, MSG_PARTY_DO_NEW, say_date_and_time(context, by));
+}
+
 /* It stays true if the robot refuses the link, or if the hub has no public address. */
 static const char *write_post(const struct telling *telling)
 {
@@ -124,8 +143,7 @@ static const char *write_post(const struct telling *telling)
     enum lang lang = context->settings->lang;
     const struct station *station = catalogue_find_station(context->catalogue, context->station);
     const char *advice = str_equal(telling->word, "new")
-                             ? text_fmt(arena, lang, MSG_PARTY_DO_NEW,
-                                        say_date_and_time(context, telling->job.answer_by))
+                             ? ask_for_answer(telling)
                              : text_word(lang, "party_do", telling->word);
     const char *text = arena_printf(arena, "%s\n%s\n%s\n%s",
                                     text_fmt(arena, lang, MSG_ESCALATION_HEAD,
@@ -138,15 +156,6 @@ static const char *write_post(const struct telling *telling)
     return station == NULL ? text
                            : arena_printf(arena, "%s\n%s", text,
                                           text_fmt(arena, lang, MSG_PARTY_PHONE, station->phone));
-}
-
-/* Only a danger wakes a partner. */
-static instant find_ringing_time(const struct telling *telling)
-{
-    const struct message_context *context = &telling->context;
-    return telling->incident.is_urgent && !telling->incident.can_wait
-               ? context->now
-               : escalation_after_quiet(context->settings, context->now);
 }
 
 static bool is_posted(const struct telling *telling)
@@ -186,7 +195,7 @@ static void queue(const struct telling *telling)
     }
     message.key = telling->phone_key;
     message.public_phone = telling->phone;
-    message.not_before = find_ringing_time(telling);
+    message.not_before = find_waking_time(telling, context->now);
     message.variables_json = message_alarm_variables(context, &telling->incident, context->now);
     message.way = MESSAGING_TEXT;
     message.template_name = telling->template_name;
@@ -258,7 +267,7 @@ void party_review(struct store *store, struct message_review *review)
     } else if (is_post) {
         review->link = make_link(store, review, id);
     } else {
-        review->until = find_ringing_time(&telling);
+        review->until = find_waking_time(&telling, telling.context.now);
         review->action = review->until > review->now ? REVIEW_WAIT : REVIEW_SEND;
     }
 }

@@ -339,7 +339,7 @@ static void test_each_cause_reaches_the_member(struct stage *stage)
     stage_clear(stage);
     leap(stage, 30 * MINUTE_S);
     CHECK_SENT(stage, "");
-    expect_news(stage, 30 * MINUTE_S, "Liu: Firm has not finished in time");
+    expect_news(stage, 30 * MINUTE_S, "Liu: Firm has not reported it finished in time");
     step(stage, OP_JOB_FINISH, (struct job_body){ticket, .note = MARKER});
     expect_news(stage, 0, "Liu: Firm says it is finished");
     expect_news(stage, DAY_S, "Liu: Firm says it is finished");
@@ -378,6 +378,35 @@ static void test_an_urgent_job_climbs_the_ladder_again(struct stage *stage)
     CHECK(strstr(stage_take_routes(stage), "staff request.raised") != NULL);
 }
 
+static void test_the_group_hears_who_has_an_urgent_job(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    pass_leak(stage, "firm", "now", ticket);
+    step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
+    expect_news(stage, HOUR_S, "Firm has not reported it finished in time\n");
+    expect_news(stage, HOUR_S, "To follow up");
+    CHECK(!stage_has_said(stage, "not taken"));
+    expect_news(stage, 2 * DAY_S, "Firm has not reported it finished in time\n");
+    CHECK(strstr(stage_take_routes(stage), "staff request.reminder") != NULL);
+    step(stage, OP_JOB_FINISH, (struct job_body){ticket, .note = MARKER});
+    expect_news(stage, 0, "\nFirm says it is finished");
+}
+
+static void test_no_answer_is_asked_for_in_the_night(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    stage_leap(stage, 1, 10);
+    pass_leak(stage, "firm", "usual", ticket);
+    CHECK(stage_has_said(stage, "accept or decline by"));
+    stage_leap(stage, 1, 23);
+    stage_clear(stage);
+    pass_leak(stage, "firm", "usual", ticket);
+    CHECK(stage_has_said(stage, "accept or decline soon"));
+    stage_clear(stage);
+    pass_leak(stage, "firm", "now", ticket);
+    CHECK(stage_has_said(stage, "accept or decline by"));
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -390,7 +419,9 @@ int main(void)
         test_a_failed_message_comes_back_at_once,
         test_phones_are_used_by_day_and_without_a_robot,
         test_each_cause_reaches_the_member,
-        test_an_urgent_job_climbs_the_ladder_again};
+        test_an_urgent_job_climbs_the_ladder_again,
+        test_the_group_hears_who_has_an_urgent_job,
+        test_no_answer_is_asked_for_in_the_night};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage);
