@@ -42,6 +42,13 @@ static bool is_ended_claim(const struct public_ticket *ticket)
            str_equal(ticket->view.state, request_state_word(REQUEST_REFUSED));
 }
 
+static bool has_come_back(const struct public_ticket *ticket)
+{
+    const struct ticket_view *view = &ticket->view;
+    return ticket->kind != NULL && view->events_len > 0 &&
+           str_equal(view->events[view->events_len - 1].kind, JOB_EVENT_BACK);
+}
+
 /* The usual sentences send the visitor to a kiosk. Those that the page can do itself have a second
  * wording. */
 void ticket_put_next(struct ticket_work *work)
@@ -50,8 +57,13 @@ void ticket_put_next(struct ticket_work *work)
     const char *state = public_ticket_state(&work->ticket, html->now);
     bool may_act = work->visit.is_on && work->ticket.access == ACCESS_CODE;
     const char *next = may_act ? text_word(html->lang, "phones_next", state) : NULL;
+    bool is_taken = str_equal(state, request_state_word(REQUEST_TAKEN));
     if (is_ended_claim(&work->ticket)) {
         next = text_get(html->lang, MSG_PHONES_CLAIM_ENDED_HINT);
+    } else if (is_taken && has_come_back(&work->ticket)) {
+        next = text_get(html->lang, MSG_PASSED_TOLD_BACK);
+    } else if (is_taken && request_is_overdue(REQUEST_TAKEN, work->ticket.view.due_at, html->now)) {
+        next = NULL; /* The usual sentence says that it will be done on time. */
     } else if (next == NULL) {
         next = text_word(html->lang, work->ticket.view.is_request ? "page_request" : "page_booking",
                          state);

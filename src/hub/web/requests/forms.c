@@ -175,7 +175,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                            : is_judged ? OUTCOME_REFUSED
                                        : OUTCOME_FAILED;
         str_copy(session->outcome_word, sizeof session->outcome_word,
-                 is_accepted ? op_kind_word(job->kind) : reason_word(job->verdict.reason));
+                 !is_accepted  ? reason_word(job->verdict.reason)
+                 : is_referral ? REQUEST_REFER
+                               : op_kind_word(job->kind));
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/domain/number.h"
 #include "core/staff/member.h"
+#include "features/escalation/job_standing.h"
 #include "hub/web/frame.h"
 #include "hub/web/requests/rows.h"
 #include "service/public/job_sheet.h"
@@ -25,12 +26,27 @@ static void put_hold(struct html *html, const struct job *job)
     }
 }
 
+/* Until the party answers, staff need to know whether anything has told it of the job. */
+static void put_reach(struct html *html, const struct job *job)
+{
+    struct party_reach reach = party_find_reach(html->store, job);
+    html_write(html, "<p id=\"reach\">%s</p>",
+               reach.told == PARTY_SENT
+                   ? html_say(html, MSG_PASSED_REACH_SENT, request_row_say_time(html, reach.at))
+               : reach.told == PARTY_QUEUED ? html_say(html, MSG_PASSED_REACH_QUEUED)
+               : reach.told == PARTY_FAILED ? html_say(html, MSG_PASSED_REACH_FAILED)
+                                            : html_say(html, MSG_PASSED_REACH_NONE));
+}
+
 void job_slip_put_offer(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct job *job = view->job;
     if (job_is_live(html->store, job)) {
         put_hold(html, job);
+        if (job->state == JOB_PASSED && job->disputes == 0) {
+            put_reach(html, job);
+        }
     }
     if (job->state != JOB_FINISHED && may_hand_out(view->turn, job)) {
         const char *href = html_address(html->arena, COUNTER_ROOT JOB_SLIP_PATH "%s", job->ticket);

@@ -84,7 +84,7 @@ static struct markup markup_standing(struct html *html, const struct warden_elde
         words = html_say(html, MSG_WARDEN_HOSPITAL);
     } else if (visits->knocked_at != 0) {
         words = html_say(html, MSG_WARDEN_KNOCKED,
-                         text_date(html->arena, html->lang, visits->knocked_at));
+                         text_moment(html->arena, html->lang, visits->knocked_at, html->now));
     } else if (visits->is_due) {
         words = html_say(html, visits->has_alert ? MSG_WARDEN_ALERT : MSG_WARDEN_DUE);
     } else if (visits->next_on != 0) {

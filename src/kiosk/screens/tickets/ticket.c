@@ -326,7 +326,10 @@ static void body_found(const struct canvas *canvas, struct column *column)
         ticket_slip_put_again(canvas, column);
     }
     asked_put(canvas, column);
-    ticket_put_facts(canvas, column);
+    /* The content says who at the station does such work, and at what cost. */
+    if (app->visit.lookup.ticket.passed == PASSED_NO) {
+        ticket_put_facts(canvas, column);
+    }
 }
 
 static struct banner trouble_of(const struct canvas *canvas)

@@ -74,6 +74,7 @@ class BrowserTest(JobTest, FormTest):
     def print_slip(self):
         """Returns what zbar reads on the page as it is laid out for paper."""
         browser, picture = self.browser, pathlib.Path(self.stage.folder, "slip.png")
+        self.assertIn("还没给对方发消息", browser.text())
         self.check("request")
         browser.follow("#job a[href*='/job_slip/']")
         self.check("slip")
@@ -109,6 +110,8 @@ class BrowserTest(JobTest, FormTest):
         self.check("declined")
         self.open_request()
         self.assertIn("是住户自家的设施", browser.text())
+        self.open(self.resident)
+        self.assertIn("这件事回到了驿站", browser.text())
 
     def stay_silent_and_lose_it(self, link):
         self.open(link)
@@ -174,6 +177,30 @@ class BrowserTest(JobTest, FormTest):
         self.confirm()
         self.assert_ended(link.lower() + "。", "已经确认办好了")
 
+    def read_at_the_kiosk(self, words):
+        tree = self.kiosk.scan_until(self.resident, lambda tree: words in tree.text())
+        self.kiosk.end_visit()
+        return tree.text()
+
+    def run_late_and_refer(self):
+        browser = self.browser
+        self.open_request()
+        browser.follow("[value=take] ~ .primary")
+        self.open(self.resident)
+        self.assertIn("会按时给您办", browser.text())
+        self.stage.clocks.pass_s(5 * 3600)
+        self.open(self.resident)
+        self.assertIn("已经超过约定时间", browser.text())
+        self.assertNotIn("会按时给您办", browser.text())
+        self.open(self.page + "/counter")
+        if not browser.value("!!document.querySelector('body.staff')"):
+            self.sign_in(browser, self.head)
+        self.open(self.page + "/counter/matter/%s/refer" % self.ticket)
+        browser.click("main [name=note]")
+        browser.type("请找自来水公司")
+        browser.follow(".dock .primary")
+        self.assertIn("已结束：不归驿站办", browser.text())
+
     def test_from_the_kiosk_to_the_confirmation(self):
         self.begin_station()
         self.kiosk = self.stage.start_kiosk()
@@ -183,12 +210,16 @@ class BrowserTest(JobTest, FormTest):
                          deviceScaleFactor=1, mobile=False)
         self.file_leak()
         self.mend()
+        self.file_leak()
+        self.run_late_and_refer()
 
         self.has_scripts = False
         self.browser.ask("Emulation.setScriptExecutionDisabled", value=True)
         self.file_leak()
-        self.kiosk.stop()
+        self.assertIn("维修志愿队", self.read_at_the_kiosk("经过"))
         self.pass_on("owners")
+        self.assertNotIn("维修志愿队", self.read_at_the_kiosk(OWNERS))
+        self.kiosk.stop()
         self.decline(self.print_slip())
         self.pass_on("plumber")
         earlier = self.print_slip()
