@@ -381,7 +381,10 @@ static void test_everything_else_is_refused(void)
         }
     }
     check_questions(&stage);
-    CHECK_INT(count(&stage, "op"), ops);
+    /* The log of refused attempts is all that has grown. */
+    int64_t logged = count(&stage, "op WHERE kind = 'read' AND code = 'refused'");
+    CHECK(logged > 0);
+    CHECK_INT(count(&stage, "op"), ops + logged);
     look(&stage.zhou, "");
     CHECK(says(&stage.zhou, "<b>Mine</b>"));
     end(&stage);
