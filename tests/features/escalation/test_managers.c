@@ -1,8 +1,10 @@
 /* Which managers are called to an alarm while nobody is on duty. The managers of all stations come
- * in the third round, or at once if none of the station's own has a phone number. */
+ * in the third round, or at once if none of the station's own has a phone number. Managers
+ * also hear of a job that comes back after its responsible member has left. */
 #include <string.h>
 
 #include "features/escalation/stage.h"
+#include "features/jobs/job.h"
 #include "support/check.h"
 
 #define DEPUTY_MOBILE "13800000005"
@@ -67,10 +69,54 @@ static void test_staffing(const struct staffing *staffing)
     stage_stop(&stage);
 }
 
+static void take_step(struct stage *stage, enum op_kind kind, struct job_body body)
+{
+    struct store *hub = stage->world.hub.store;
+    struct arena arena = {0};
+    struct buf text = {0};
+    struct job job;
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
+    body.job = job_find_current(hub, body.ticket, &arena, &job) ? job.id : NULL;
+    job_put_body(hub, &body, &text);
+    CHECK_INT(store_submit(hub, kind, text.data, NULL, &context, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    buf_fini(&text);
+    arena_fini(&arena);
+}
+
+static void expect_news(struct stage *stage, int day, int hour, const char *words)
+{
+    stage_clear(stage);
+    stage_leap(stage, day, hour);
+    stage_pass(stage, 3 * MINUTE_S);
+    CHECK_STR(stage_has_said(stage, words) ? words : stage->words.data, words);
+}
+
+static void test_a_job_whose_member_has_left(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    stage_start(&stage, ",'lang':'en'");
+    stage_add_channel(&stage, "staff", MESSAGING_FEISHU, "demo");
+    stage_leap(&stage, 1, 9);
+    stage_file(&stage, "flood", "usual", "", ticket);
+    stage_sync(&stage);
+    take_step(&stage, OP_JOB_PASS, (struct job_body){ticket, .by = "liu", .desk = MARKER});
+    hire_end(&stage.world, "liu");
+    stage_pass(&stage, 3 * MINUTE_S);
+    expect_news(&stage, 1, 12, "Boss: The outside office has not accepted");
+    take_step(&stage, OP_JOB_FINISH, (struct job_body){ticket, .by = "head", .note = MARKER});
+    expect_news(&stage, 1, 13, "Boss: The outside office says it is finished");
+    expect_news(&stage, 2, 16, "Boss: Overdue · The outside office says it is finished");
+    stage_stop(&stage);
+}
+
 int main(void)
 {
     for (size_t i = 0; i < sizeof staffings / sizeof staffings[0]; i++) {
         test_staffing(&staffings[i]);
     }
+    test_a_job_whose_member_has_left();
     return check_done();
 }
