@@ -99,12 +99,14 @@ struct query *merged_list_moved(struct application *a)
     "CASE WHEN " REQUEST_IS_COUNTED                                                                \
     " THEN r.passed WHEN s.passed = 'finished' THEN 'accepted' ELSE s.passed END"
 
-/* Returns whether anything was different. */
+/* Returns whether anything was different. A party's work counts from its finishing, which may lie
+ * before a duplicate was filed. */
 static bool copy_course(struct store *store, int64_t from, int64_t to, enum request_state state)
 {
     db_run(store->db,
            "UPDATE request AS r SET state = ?3, owner = s.owner, due_at = s.due_at,"
-           " closed_at = s.closed_at, is_referred = s.is_referred, passed = " PASSED_OF_S ","
+           " closed_at = CASE WHEN s.closed_at < r.filed_at THEN r.filed_at ELSE s.closed_at END,"
+           " is_referred = s.is_referred, passed = " PASSED_OF_S ","
            " party_name = s.party_name, party_name_en = s.party_name_en,"
            " party_comes_at = s.party_comes_at FROM request s WHERE s.op = ?1 AND r.op = ?2"
            " AND (r.state <> ?3 OR r.owner <> s.owner OR r.due_at <> s.due_at"
