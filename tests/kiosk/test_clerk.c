@@ -212,9 +212,34 @@ static void test_a_new_password_is_shown_offline(void)
     }
 }
 
+static void test_a_referral_is_not_shown_as_a_refusal(void)
+{
+    static const char answer[] =
+        "{\"matter\":{\"ticket\":\"0011111111\",\"title\":{\"zh\":\"T\"},\"state\":\"refused\","
+        "\"is_referred\":%d,\"closed_at\":9,\"events\":[{\"at\":9,\"kind\":\"refuse\"}]}}";
+    for (int is_referred = 0; is_referred < 2; is_referred++) {
+        char text[sizeof answer];
+        struct buf tree = {0};
+        struct world *world = begin(MEMBER_HEAD);
+        type_pin(world);
+        app_go(&world->app, SCREEN_MATTER, "0011111111");
+        (void)snprintf(text, sizeof text, answer, is_referred);
+        world->app.visit.staff.clerk.asked = CLERK_ASKED_MATTER;
+        clerk_answered(&world->app.visit.staff.clerk, text);
+        world_wait(world, 200);
+        draw_dump(app_frame(&world->app), &tree);
+        CHECK_INT(strstr(tree.data, "不归驿站办") != NULL, is_referred);
+        CHECK_INT(strstr(tree.data, "办不了") != NULL, !is_referred);
+        CHECK_INT(strstr(tree.data, "没有办。") != NULL, !is_referred);
+        buf_fini(&tree);
+        finish(world);
+    }
+}
+
 int main(void)
 {
     test_a_new_password_is_shown_offline();
+    test_a_referral_is_not_shown_as_a_refusal();
     test_who_comes();
     test_copy_is_here();
     test_signed_out();

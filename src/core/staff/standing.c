@@ -17,6 +17,14 @@ static void follow_owner(enum op_kind kind, const char *text, struct request_sta
     json_decref(body);
 }
 
+static bool says_referred(const char *text)
+{
+    json_t *body = json_loads(text, 0, NULL);
+    bool is_referred = row_int(body, "referred") == 1;
+    json_decref(body);
+    return is_referred;
+}
+
 void request_stands(struct store *store, const char *ticket, const char *state, const char *owner,
                     struct request_standing *out)
 {
@@ -24,6 +32,9 @@ void request_stands(struct store *store, const char *ticket, const char *state, 
     *out = (struct request_standing){.state =
                                          parsed >= 0 ? (enum request_state)parsed : REQUEST_FILED};
     str_copy(out->owner, sizeof out->owner, owner);
+    out->is_referred =
+        out->state == REQUEST_REFUSED &&
+        db_int(store->db, 0, "SELECT is_referred FROM request WHERE ticket = ?1", "s", ticket) != 0;
     struct query *query =
         db_query(store->db,
                  "SELECT kind, body FROM op WHERE (ticket = ?1 OR kind = 'hand_over') AND acked = 0"
@@ -47,6 +58,8 @@ void request_stands(struct store *store, const char *ticket, const char *state, 
         enum request_state to = out->state;
         if (kind >= 0 &&
             request_judge_move(&facts, (enum op_kind)kind, 0, &to).code == VERDICT_ACCEPTED) {
+            out->is_referred = kind == OP_REFUSE ? says_referred(query_text(query, 1))
+                                                 : out->is_referred && to == REQUEST_REFUSED;
             out->state = to;
             out->is_pending = true;
         }

@@ -12,6 +12,7 @@ struct request_standing {
     enum request_state state;
     char owner[CONTENT_ID_SIZE];
     bool is_pending; /* it differs from what the hub has told */
+    bool is_referred;
 };
 /* state, owner: as the table has them. */
 void request_stands(struct store *store, const char *ticket, const char *state, const char *owner,

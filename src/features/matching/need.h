@@ -23,7 +23,7 @@ struct need {
     enum request_state state;
     const char *owner;
     instant filed_at, due_at;
-    bool is_closed;
+    bool is_closed, is_referred;
 };
 struct needs {
     const struct need *all;

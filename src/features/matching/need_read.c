@@ -163,7 +163,8 @@ static bool read_need(const struct need_reader *reader, struct query *query, str
                          .filed_at = query_int(query, 5),
                          .due_at =
                              agreed_due(reader->store, query_text(query, 0), query_int(query, 6)),
-                         .is_closed = !request_is_open(standing.state)};
+                         .is_closed = !request_is_open(standing.state),
+                         .is_referred = standing.is_referred};
     read_meaning(reader, query_text(query, 7), out);
     return true;
 }

@@ -1,6 +1,7 @@
 /* What is printed: open needs beside offers for the council, and what became of each
  * need. Neither opens an envelope. */
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "features/matching/pages.h"
 
 enum { SETTLED_DAYS = 30 };
@@ -128,7 +129,8 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
     row.line = line;
     row.is_personal = measure[0] != '\0'; /* staff's own words may tell of anybody */
     row.tag = is_late ? LT(call, MSG_MATCHING_OVERDUE)
-                      : text_word(call->lang, "counter_state", request_state_word(need->state));
+                      : passed_say_state(call->lang, "counter_state",
+                                         request_state_word(need->state), need->is_referred);
     row.tone = is_late ? OUTLINE_WRONG : OUTLINE_INFO;
     ledger_add(call, row);
     (void)ledger_print(call, matching_line(call, row.label, row.tag), line);

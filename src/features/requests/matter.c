@@ -122,6 +122,9 @@ static void put_row(struct store *store, const struct member *member, struct que
     matter_put_title(store, member, query_text(query, TICKET), query_text(query, KIND), out);
     put_text(out, "state", request_state_word(standing.state));
     put_int(out, "is_pending", standing.is_pending);
+    if (standing.is_referred) {
+        put_int(out, "is_referred", 1);
+    }
     bool is_open = is_told(store, member, query_text(query, TICKET));
     const char *grid = is_open ? query_text(query, GRID) : "";
     instant due_at = agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT));

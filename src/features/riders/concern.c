@@ -58,8 +58,8 @@ void concern_moved(struct application *a, int64_t op)
     }
 }
 
-/* ---- the board: {REQUEST: [{answer: [BY, AT], settle: [BY, AT], at, what, state, words}…]} ----
- */
+/* ---- the board ----
+ * {REQUEST: [{answer: [BY, AT], settle: [BY, AT], at, what, state, words, [is_referred]}…]} */
 
 #define CLOSED_LATE REQUEST_IS_LATE("c.settle_by", "r.closed_at")
 
@@ -69,7 +69,7 @@ static json_t *make_list(struct store *store, const char *station, const char *r
     struct query *query = db_query(
         store->db,
         "SELECT c.answer_by, c.answered_at, c.settle_by, r.closed_at, r.filed_at, c.what, r.state,"
-        " c.words"
+        " c.words, r.is_referred"
         " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.kind = ?2"
         " AND (r.state <> 'withdrawn' OR " CLOSED_LATE ") ORDER BY c.op DESC LIMIT ?3",
         "ssi", station, request, (int64_t)CONCERNS_COUNTED);
@@ -86,6 +86,9 @@ static json_t *make_list(struct store *store, const char *station, const char *r
                 row, json_pack("{s:I, s:s, s:s, s:s}", "at", (json_int_t)query_int(query, 4),
                                "what", query_text(query, 5), "state", query_text(query, 6), "words",
                                query_text(query, 7)));
+            if (query_int(query, 8) != 0) {
+                json_object_set_new(row, "is_referred", json_integer(1));
+            }
         }
         json_array_append_new(list, row);
     }
@@ -135,7 +138,8 @@ void concern_read(struct store *store, const char *station, const char *request,
                 (struct concern){.what = arena_strdup(arena, row_text(row, "what")),
                                  .state = arena_strdup(arena, row_text(row, "state")),
                                  .words = arena_strdup(arena, row_text(row, "words")),
-                                 .filed_at = row_int(row, "at")};
+                                 .filed_at = row_int(row, "at"),
+                                 .is_referred = row_int(row, "is_referred") != 0};
         }
     }
     json_decref(board);

@@ -18,6 +18,7 @@ struct concern {
     const char *what; /* the id of an option, or "" */
     const char *state, *words;
     instant filed_at;
+    bool is_referred;
 };
 /* Whose limit still runs is in neither number. */
 struct concern_count {

@@ -244,7 +244,8 @@ struct rider {
     struct rider_report {
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[LOOKUP_WORD_SIZE];
         struct lookup_title title;
-        instant at;               /* when it was reported; 0: an older hub did not say */
+        instant at; /* when it was reported; 0: an older hub did not say */
+        bool is_referred;
     } reports[RIDER_REPORTS_MAX]; /* the one that changed last comes first */
     size_t reports_n;
     int64_t reports_more;

@@ -10,6 +10,7 @@
 #include "base/wipe.h"
 #include "core/domain/booking.h"
 #include "core/domain/request.h"
+#include "core/staff/standing.h"
 #include "core/store/query.h"
 #include "features/riders/sighting.h"
 #include "kiosk/app/promise.h"
@@ -162,6 +163,9 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     bool is_reopened =
         str_equal(kind, op_kind_word(OP_REOPEN)) || str_equal(kind, op_kind_word(OP_REDO));
     bool is_withdrawn = str_equal(kind, op_kind_word(OP_WITHDRAW));
+    struct request_standing standing;
+    request_stands(app->setup.store, ticket->number, ticket->state, "", &standing);
+    ticket->is_referred = ticket->is_referred || standing.is_referred;
     tell_done_here(kind, ticket);
     ticket->is_pending = kind[0] != '\0';
     ticket->is_joined =

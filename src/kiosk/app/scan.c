@@ -59,7 +59,8 @@ static void know_rider(struct app *app, const struct code *code)
 
 static void take_report(struct rider *rider, const json_t *row)
 {
-    struct rider_report report = {.at = row_int(row, "at")};
+    struct rider_report report = {.at = row_int(row, "at"),
+                                  .is_referred = row_int(row, "is_referred") != 0};
     lookup_take_title(json_object_get(row, "title"), &report.title);
     if (rider->reports_n < RIDER_REPORTS_MAX &&
         str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&

@@ -50,7 +50,7 @@ struct clerk_matter {
     instant closed_at;               /* of what is_to_ring */
     instant agreed_at, agreed_until; /* when somebody comes; 0: not agreed */
     char door_word[DOOR_WORD_SIZE];  /* … and what they say; "": not for this member */
-    bool has_person, is_own, is_of_own_grid;
+    bool has_person, is_own, is_of_own_grid, is_referred;
     bool is_said;    /* … in somebody's own words, which are not for the hall to hear */
     bool is_public;  /* everybody will read the words that it is closed with */
     bool is_to_ring; /* it is done; somebody rings up and asks how it went */

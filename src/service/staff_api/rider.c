@@ -15,6 +15,7 @@ struct report {
     char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[24];
     int64_t turn; /* when something happened to it last */
     instant at;
+    bool is_referred;
 };
 
 struct told {
@@ -45,12 +46,15 @@ static void gather(struct store *store, const unsigned char key[HASH_SIZE], stru
         "  WHERE v.ticket = r.ticket), max(o.turn)),"
         " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
         "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
-        " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), '')"
+        " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
+        " r.is_referred"
         " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
         " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
         "b", key, (size_t)HASH_SIZE);
     while (query_next(query)) {
-        struct report report = {.turn = query_int(query, 2), .at = query_int(query, 4)};
+        struct report report = {.turn = query_int(query, 2),
+                                .at = query_int(query, 4),
+                                .is_referred = query_int(query, 6) != 0};
         told->accepted += query_int(query, 3);
         if (!retired_is_discreet(store, true, query_text(query, 0))) {
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
@@ -68,6 +72,9 @@ static void put_members(struct store *store, const struct report *report, struct
     query_title_json(store, report->programme, true, out);
     put_text(out, "programme", report->programme);
     put_text(out, "state", report->state);
+    if (report->is_referred) {
+        put_int(out, "is_referred", 1);
+    }
 }
 
 void rider_put_reports(struct store *store, const char *card, struct buf *out)

@@ -5,6 +5,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/ready.h"
 #include "core/store/query.h"
+#include "features/jobs/job.h"
 #include "features/requests/matter.h"
 #include "features/requests/notes.h"
 #include "lib/db/db.h"
@@ -224,6 +225,52 @@ static void test_work_of_outsiders_and_visits_stand_in_the_way(struct stage *s)
     CHECK_INT(merge(s, s->b, s->a), REASON_VISIT_AGREED);
 }
 
+static void test_a_duplicate_never_closes_before_it_was_filed(struct stage *s)
+{
+    char late[TICKET_SIZE];
+    struct job job;
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, ",\"by\":\"li\",\"desk\":\"plumber\"").reason, REASON_NONE);
+    CHECK(job_find_current(hub_of(s), s->a, &s->arena, &job));
+    const char *finish =
+        arena_printf(&s->arena, ",\"by\":\"li\",\"op\":\"%s\",\"note\":\"mended\"", job.id);
+    CHECK_INT(say(s, OP_JOB_FINISH, s->a, finish).reason, REASON_NONE);
+    instant finished_at = s->world.clock.wall;
+    s->world.clock.wall += HOUR_S;
+    CHECK_INT(file_as(&s->world, "leak", "", "", late).code, VERDICT_ACCEPTED);
+    CHECK_INT(merge(s, late, s->a), REASON_NONE);
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    s->world.clock.wall += HOUR_S;
+    move(s, OP_DONE, s->a, WORDS);
+    CHECK_INT(READ(s, "closed_at", s->a), finished_at);
+    CHECK_INT(READ(s, "closed_at", s->b), finished_at);
+    CHECK_INT(READ(s, "closed_at", late), finished_at + HOUR_S);
+}
+
+static bool is_shown_referred(struct stage *s, struct store *store, const char *ticket)
+{
+    struct buf json = {0};
+    CHECK(matter_put(store, &s->head.member, ticket, &json));
+    bool is_referred = strstr(json.data, "\"is_referred\":1") != NULL;
+    buf_fini(&json);
+    return is_referred;
+}
+
+static void test_staff_see_a_referral_also_offline(struct stage *s)
+{
+    struct verdict there;
+    struct store *kiosk = s->world.kiosks[0].store;
+    work_there(&s->world, &s->head, OP_REFUSE, s->a, text_get(LANG_ZH, ready_words(OP_REFUSE, 0)),
+               &there);
+    work_there(&s->world, &s->head, OP_REFUSE, s->b, text_get(LANG_ZH, ready_words(OP_REFUSE, 1)),
+               &there);
+    CHECK(is_shown_referred(s, kiosk, s->a) && !is_shown_referred(s, kiosk, s->b));
+    CHECK(!is_shown_referred(s, hub_of(s), s->a));
+    world_settle(&s->world);
+    check_states(s, "refused", "refused");
+    CHECK(is_shown_referred(s, kiosk, s->a) && !is_shown_referred(s, kiosk, s->b));
+    CHECK(is_shown_referred(s, hub_of(s), s->a));
+}
+
 static void test_another_kind_keeps_the_promise_and_the_days(struct stage *s)
 {
     instant first = READ(s, "due_at", s->a);
@@ -288,6 +335,8 @@ int main(void)
         test_a_step_from_an_offline_kiosk_moves_both,
         test_a_colleague_who_leaves_frees_both,
         test_work_of_outsiders_and_visits_stand_in_the_way,
+        test_a_duplicate_never_closes_before_it_was_filed,
+        test_staff_see_a_referral_also_offline,
         test_another_kind_keeps_the_promise_and_the_days,
         test_a_confidential_request_stays_so,
         test_a_group_changes_its_kind_together,

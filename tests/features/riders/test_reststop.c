@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "core/domain/number.h"
+#include "core/i18n/passed_words.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
@@ -264,6 +265,10 @@ static void test_concerns(struct world *world)
     world_settle(world);
     concern_read(world->kiosks[1].store, "demo", "voice", began + 30 * DAY_S, &arena, &all);
     CHECK(all.n == 4 && all.answered.kept == 3);
+    CHECK_STR(passed_say_report_state(LANG_EN, all.last[1].state, all.last[1].is_referred),
+              text_get(LANG_EN, MSG_REQUEST_STATE_REFERRED));
+    CHECK_STR(passed_say_report_state(LANG_EN, all.last[0].state, all.last[0].is_referred),
+              text_get(LANG_EN, MSG_REQUEST_STATE_REFUSED));
     CHECK(all.settled.kept == 1 && all.settled.missed == 1);
     arena_fini(&arena);
 }

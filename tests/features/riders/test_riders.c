@@ -171,6 +171,14 @@ static void test_last_request(void)
     rider_put_reports(world.hub.store, card, &out);
     CHECK(strstr(out.data, "\"programme\":\"hazard\",\"state\":\"filed\",") != NULL);
     CHECK(strstr(out.data, ticket) == NULL);
+    CHECK(strstr(out.data, "is_referred") == NULL);
+    CHECK_INT(world_do(world.hub.store, &world.hub.env, OP_REFUSE, ticket,
+                       ",\"by\":\"li\",\"note\":\"not ours\",\"referred\":1", PROOF_GENUINE)
+                  .code,
+              VERDICT_ACCEPTED);
+    out.len = 0;
+    rider_put_reports(world.hub.store, card, &out);
+    CHECK(strstr(out.data, "\"state\":\"refused\",\"is_referred\":1,\"what\"") != NULL);
     make(&world.kiosks[0], 7, next);
     world_settle(&world);
     static const char *const strangers[] = {"", "' or 1=1 --", NULL};

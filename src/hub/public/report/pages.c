@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/staffing.h"
+#include "core/i18n/passed_words.h"
 #include "core/store/body.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
@@ -60,8 +61,8 @@ static void put_own_report(struct html *html, const json_t *row)
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     const struct option *what =
         field != NULL ? field_find_option(field, row_text(row, "what")) : NULL;
-    const char *state = text_word(html->lang, "concern_state", row_text(row, "state"));
-    state = state != NULL ? state : text_word(html->lang, "request_state", row_text(row, "state"));
+    const char *state = passed_say_report_state(html->lang, row_text(row, "state"),
+                                                row_int(row, "is_referred") != 0);
     html_write(html, "<li>%s<span class=\"grow\"><b>%s</b><small>%s%s</small></span>%s</li>",
                markup_icon(html, kind->icon), kind->name,
                what != NULL ? html_some(html, "%s · ", what->name) : MARKUP(""),

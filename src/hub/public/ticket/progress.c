@@ -322,8 +322,8 @@ void ticket_put_history(struct ticket_work *work)
                         str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
                         str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? text_said(html->lang, event->note) : NULL;
-        bool is_referral = view->is_referred && event->at >= view->closed_at &&
-                           str_equal(event->kind, op_kind_word(OP_REFUSE));
+        bool is_referral =
+            passed_is_referral(event->kind, event->at, view->is_referred, view->closed_at);
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",
                    is_referral ? html_say_word(html, "request_state", "referred")
                                : html_say_word(html, "event", event->kind),

@@ -1,6 +1,7 @@
 /* What became of the last concerns, and how often the limits were kept (features/riders/concern.h).
  */
 #include "core/domain/request.h"
+#include "core/i18n/passed_words.h"
 #include "kiosk/screens/riders/riders.h"
 
 static const struct request_kind *find_public(const struct app *app, const char *request)
@@ -49,8 +50,7 @@ static void put_last(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < concerns->last_n; i++) {
         const struct concern *one = &concerns->last[i];
         const struct option *what = topic ? field_find_option(topic, one->what) : NULL;
-        const char *state = text_word(canvas->lang, "concern_state", one->state);
-        state = state ? state : text_word(canvas->lang, "request_state", one->state);
+        const char *state = passed_say_report_state(canvas->lang, one->state, one->is_referred);
         moments[i] = (struct moment){
             .when = text_date(canvas->arena, canvas->lang, one->filed_at),
             .title = arena_printf(canvas->arena, "%s · %s",

@@ -1,6 +1,7 @@
 /* 我报的事: the requests of the rider whose card was scanned, and how far each has got. */
 #include "kiosk/screens/riders/riders.h"
 
+#include "core/i18n/passed_words.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/more.h"
 
@@ -14,7 +15,6 @@ struct row reports_row(const struct canvas *canvas, const struct rider_report *r
     const struct field *field =
         kind ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : NULL;
     const struct option *what = field ? field_find_option(field, report->what) : NULL;
-    const char *state = text_word(canvas->lang, "concern_state", report->state);
     const char *parts[2];
     size_t n = 0;
     if (what) {
@@ -30,7 +30,7 @@ struct row reports_row(const struct canvas *canvas, const struct rider_report *r
         .icon = kind ? kind->icon : "ticket",
         .title = programme_words(canvas, title),
         .line = text_join(canvas->arena, canvas->lang, parts, n),
-        .tag = {.label = state ? state : text_word(canvas->lang, "request_state", report->state),
+        .tag = {.label = passed_say_report_state(canvas->lang, report->state, report->is_referred),
                 .tone = request_is_completed(parsed)  ? TONE_GOOD
                         : request_is_given_up(parsed) ? TONE_GREY
                                                       : TONE_BLUE}};

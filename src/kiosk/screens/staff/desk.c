@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request.h"
+#include "core/i18n/passed_words.h"
+#include "core/i18n/ready.h"
 #include "features/lending/content.h"
 #include "features/lending/shelf_text.h"
 #include "features/studio/studio.h"
@@ -33,7 +35,8 @@ struct tag work_due_tag(const struct canvas *canvas, const struct clerk_matter *
     case MARK_NONE:
         break;
     }
-    return (struct tag){.label = text_word(canvas->lang, "counter_state", matter->state),
+    return (struct tag){.label = passed_say_state(canvas->lang, "counter_state", matter->state,
+                                                  matter->is_referred),
                         .tone = TONE_GREY};
 }
 
@@ -91,7 +94,9 @@ static const char *done_words(const struct canvas *canvas)
     if (move->kind == OP_FOLLOW_UP && str_equal(move->work.note, "unreached")) {
         return T(canvas, MSG_STAFF_RING_LATER);
     }
-    return text_word(canvas->lang, "staff_said", op_kind_word(move->kind));
+    return ready_is_referral(move->kind, move->work.note)
+               ? T(canvas, MSG_COUNTER_STATE_REFERRED)
+               : text_word(canvas->lang, "staff_said", op_kind_word(move->kind));
 }
 
 void work_put_news(const struct canvas *canvas, struct column *column)
@@ -414,8 +419,9 @@ static const char *line_of(const struct canvas *canvas, const struct clerk_matte
 static const char *state_of(const struct canvas *canvas, const struct clerk_matter *matter)
 {
     char shown[NUMBER_SHOWN_SIZE];
-    const char *state =
-        matter->is_to_ring ? "" : text_word(canvas->lang, "counter_state", matter->state);
+    const char *state = matter->is_to_ring ? ""
+                                           : passed_say_state(canvas->lang, "counter_state",
+                                                              matter->state, matter->is_referred);
     const char *owner = matter->owner_name;
     number_show(matter->ticket, shown);
     return arena_printf(canvas->arena, "%s%s%s%s%s", state, state[0] && owner[0] ? " " : "", owner,

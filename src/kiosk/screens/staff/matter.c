@@ -10,6 +10,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/i18n/helped.h"
+#include "core/i18n/passed_words.h"
 #include "core/i18n/ready.h"
 #include "service/staff_api/times.h"
 
@@ -183,11 +184,13 @@ static void put_turn(const struct canvas *canvas, struct column *column)
     const struct clerk_matter *one = &clerk->one;
     bool is_anothers = !one->is_own && request_is_in_hand(request_state_of(one->state));
     if (clerk->moves == 0) {
-        column_banner(column, &(struct banner){
-                                  TONE_BLUE, "info",
-                                  is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
-                                              : text_word(canvas->lang, "counter_next", one->state),
-                                  NULL});
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "info",
+                                     is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
+                                     : one->is_referred
+                                         ? T(canvas, MSG_COUNTER_STATE_REFERRED)
+                                         : text_word(canvas->lang, "counter_next", one->state),
+                                     NULL});
     }
 }
 
@@ -236,7 +239,9 @@ static void put_events(const struct canvas *canvas, struct column *column)
         const struct clerk_event *event = &clerk->events[i];
         /* Of what visitors did, in words that are not theirs. */
         const char *word =
-            helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
+            passed_is_referral(event->kind, event->at, clerk->one.is_referred, clerk->one.closed_at)
+                ? T(canvas, MSG_COUNTER_STATE_REFERRED)
+                : helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
         word = word ? word : text_word(canvas->lang, "counter_event", event->kind);
         word = word ? word : text_word(canvas->lang, "event", event->kind);
         /* The day stands beside the line, the hour in it: both are too long for its side. */

@@ -6,6 +6,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/helped.h"
+#include "core/i18n/passed_words.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
@@ -463,11 +464,10 @@ static int32_t seats_at_first(const struct lookup_ticket *ticket)
     return ticket->seats;
 }
 
-/* A referral is stored as a refusal. */
 static const char *past_words(const struct canvas *canvas, const struct lookup_event *event)
 {
-    bool is_referral = str_equal(event->kind, op_kind_word(OP_REFUSE)) &&
-                       ticket_of(canvas)->is_referred && event->at >= ticket_of(canvas)->closed_at;
+    bool is_referral = passed_is_referral(event->kind, event->at, ticket_of(canvas)->is_referred,
+                                          ticket_of(canvas)->closed_at);
     return is_referral ? state_words(canvas) : event_words(canvas, event->kind);
 }
 
