@@ -89,18 +89,28 @@ static void add_place(struct reading *reading, const struct catalogue *catalogue
     }
 }
 
-static void read_answers(struct reading *reading, const struct catalogue *catalogue,
-                         const json_t *answers)
+static void read_place(struct reading *reading, const struct catalogue *catalogue,
+                       const struct request_kind *form, const json_t *answers)
 {
-    size_t choices = 0, places = 0;
+    for (size_t i = 0; i < form->fields_len; i++) {
+        const struct field *field = &form->fields[i];
+        if (field->kind == FIELD_PLACE) {
+            bool is_personal = field->class == FIELD_CLASS_PERSONAL;
+            reading->gist.has_sealed_place = is_personal;
+            add_place(reading, catalogue, is_personal ? NULL : json_object_get(answers, field->id));
+            return;
+        }
+    }
+}
+
+static void read_answers(struct reading *reading, const json_t *answers)
+{
+    size_t choices = 0;
     for (size_t i = 0; i < reading->kind->fields_len; i++) {
         const struct field *field = &reading->kind->fields[i];
         bool is_personal = field->class == FIELD_CLASS_PERSONAL;
         const json_t *value = is_personal ? NULL : json_object_get(answers, field->id);
-        if (field->kind == FIELD_PLACE && places++ == 0) {
-            reading->gist.has_sealed_place = is_personal;
-            add_place(reading, catalogue, value);
-        } else if (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES) {
+        if (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES) {
             bool is_first = choices++ == 0;
             add_option(reading, field, is_first, json_string_value(value));
             for (size_t k = 0; k < json_array_size(value); k++) {
@@ -127,7 +137,13 @@ struct request_gist request_gist_read(struct store *store, const struct incident
     reading.kind = retired_find_request(store, incident->kind, arena);
     reading.sight = row_text(body, "what");
     if (reading.kind != NULL) {
-        read_answers(&reading, store_catalogue_locked(store), json_object_get(body, "fields"));
+        /* The place was given in the form that was filed, also if staff have changed the kind. */
+        const struct request_kind *form =
+            retired_find_request(store, row_text(body, "request"), arena);
+        const json_t *answers = json_object_get(body, "fields");
+        read_place(&reading, store_catalogue_locked(store), form != NULL ? form : reading.kind,
+                   answers);
+        read_answers(&reading, answers);
     }
     json_decref(body);
     return reading.gist;

@@ -23,6 +23,8 @@ static const char partners[] =
     "'urgencies':[{'id':'now','name':'N','within':{'unit':'minutes','n':30}},"
     "{'id':'usual','name':'U','within':{'unit':'hours','n':72}}],"
     "'fields':[{'id':'door','kind':'place','place':'door','label':'D','class':'personal'}]}],"
+    "['request','damp',{'id':'damp','station':'demo','name':'Damp',"
+    "'urgencies':[{'id':'usual','name':'U','within':{'unit':'hours','n':72}}]}],"
     "['partner','plumber',{'id':'plumber','station':'demo','icon':'wrench','name':'Plumber',"
     "'phone':'" PLUMBER_MOBILE
     "','routes':[{'request':'leak'},{'request':'talk','straight':true}]}],"
@@ -271,6 +273,24 @@ static void test_a_robot_gets_only_its_own_jobs(struct stage *stage)
     CHECK(world_holds(&stage->world));
 }
 
+static void test_a_post_names_the_estate_after_a_change_of_kind(struct stage *stage)
+{
+    char ticket[TICKET_SIZE], body[200];
+    struct verdict verdict;
+    file_leak(stage, "f", "usual", ticket);
+    world_settle(&stage->world);
+    struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
+    (void)snprintf(body, sizeof body,
+                   "{\"ticket\":\"%s\",\"by\":\"head\",\"request\":\"damp\",\"urgency\":\"usual\"}",
+                   ticket);
+    CHECK_INT(store_submit(hub(stage), OP_RECLASSIFY, body, NULL, &context, NULL, &verdict), OK);
+    CHECK_STR(reason_word(verdict.reason), reason_word(REASON_NONE));
+    step(stage, OP_JOB_PASS, (struct job_body){ticket, .by = "liu", .party = "firm"});
+    stage_pass(stage, MINUTE_S);
+    CHECK(strstr(stage_take_routes(stage), "firm job.new") != NULL);
+    CHECK(stage_has_said(stage, "Damp · Firs"));
+}
+
 static void test_a_job_that_was_never_sent_is_not_called_off(struct stage *stage)
 {
     char ticket[TICKET_SIZE];
@@ -415,6 +435,7 @@ int main(void)
         test_without_a_member_it_stays_with_staff,
         test_an_emergency_reaches_both,
         test_a_robot_gets_only_its_own_jobs,
+        test_a_post_names_the_estate_after_a_change_of_kind,
         test_a_job_that_was_never_sent_is_not_called_off,
         test_a_failed_message_comes_back_at_once,
         test_phones_are_used_by_day_and_without_a_robot,
