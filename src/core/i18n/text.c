@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/domain/calendar.h"
+#include "core/domain/phone.h"
 #include "core/i18n/table.h"
 
 const char *text_get(enum lang lang, enum msg msg)
@@ -146,6 +147,11 @@ const char *text_groups(struct arena *arena, const char *typed, char between)
         return arena_printf(arena, "%.3s%c%s", typed, between, typed + 3);
     }
     return arena_printf(arena, "%.3s%c%.4s%c%s", typed, between, typed + 3, between, typed + 7);
+}
+
+const char *text_phone_written(struct arena *arena, const char *written)
+{
+    return phone_is_mobile(written) ? text_groups(arena, written, ' ') : written;
 }
 
 const char *text_phone(struct arena *arena, const char *typed)

@@ -40,6 +40,8 @@ const char *text_groups(struct arena *arena, const char *typed, char between);
 
 /* A phone number of any kind, as far as it is typed: "138 0013 8000", "010 65529988". */
 const char *text_phone(struct arena *arena, const char *typed);
+/* For a number in the content: a bare mobile number is grouped, and others stay as written. */
+const char *text_phone_written(struct arena *arena, const char *written);
 
 /* ---- times at the station, as people say them ---- */
 /* "Wed". */

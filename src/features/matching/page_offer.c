@@ -54,7 +54,8 @@ static void add_facts(struct ledger_call *call, const struct offer *offer)
     const struct partner *partner = catalogue_find_partner(call->catalogue, offer->partner);
     ledger_fact(call, LT(call, MSG_MATCHING_KIND), matching_set_words(call, "kind", offer->kinds));
     ledger_fact(call, LT(call, MSG_MATCHING_PLACE), offer->place);
-    ledger_fact(call, LT(call, MSG_MATCHING_PHONE), partner != NULL ? partner->phone : "");
+    ledger_fact(call, LT(call, MSG_MATCHING_PHONE),
+                partner != NULL ? text_phone_written(call->arena, partner->phone) : "");
     if (offer->sort == OFFER_JOB) {
         ledger_fact(call, LT(call, MSG_MATCHING_TIME),
                     offer_when_words(offer, call->lang, call->arena));
@@ -199,7 +200,8 @@ bool matching_show_partner(struct ledger_call *call)
     size_t n = 0;
     call->page.up = "matching/list/partners/-/-/-";
     ledger_title(call, text_in(partner->name, call->lang), NULL);
-    ledger_fact(call, LT(call, MSG_MATCHING_PHONE), partner->phone);
+    ledger_fact(call, LT(call, MSG_MATCHING_PHONE),
+                text_phone_written(call->arena, partner->phone));
     for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
         if (str_equal(offer->partner, partner->id)) {
             ledger_add(call, matching_offer_row(call, offer, ++n));

@@ -46,7 +46,7 @@ static void add_partner(struct ledger_call *call, struct robots robots,
                                            .id = LP(call, "party.%s", partner->id),
                                            .icon = partner->icon,
                                            .label = text_in(partner->name, call->lang),
-                                           .line = partner->phone,
+                                           .line = text_phone_written(call->arena, partner->phone),
                                            .tag = LT(call, way),
                                            .tone = way == MSG_CHANNEL_FAILING    ? OUTLINE_WRONG
                                                    : way == MSG_PARTY_BY_NOTHING ? OUTLINE_INFO

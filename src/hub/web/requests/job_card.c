@@ -163,7 +163,7 @@ static void put_job_actions(const struct request_view *view)
     put_button(view, OP_JOB_REMIND, MSG_PASSED_REMIND, "bell");
     if (partner != NULL && partner->phone[0] != '\0') {
         html_button(
-            html, (struct web_button){partner->phone, "phone",
+            html, (struct web_button){text_phone_written(html->arena, partner->phone), "phone",
                                       .href = html_address(html->arena, "tel:%s", partner->phone)});
     }
     if (request_job_allows(view, OP_JOB_PASS)) {
