@@ -216,14 +216,15 @@ static void test_a_referral_is_not_shown_as_a_refusal(void)
 {
     static const char answer[] =
         "{\"matter\":{\"ticket\":\"0011111111\",\"title\":{\"zh\":\"T\"},\"state\":\"refused\","
-        "\"is_referred\":%d,\"closed_at\":9,\"events\":[{\"at\":9,\"kind\":\"refuse\"}]}}";
+        "\"is_referred\":%d,\"closed_at\":9,\"events\":[{\"at\":9,\"kind\":\"refuse\"%s}]}}";
     for (int is_referred = 0; is_referred < 2; is_referred++) {
-        char text[sizeof answer];
+        char text[2 * sizeof answer];
         struct buf tree = {0};
         struct world *world = begin(MEMBER_HEAD);
         type_pin(world);
         app_go(&world->app, SCREEN_MATTER, "0011111111");
-        (void)snprintf(text, sizeof text, answer, is_referred);
+        (void)snprintf(text, sizeof text, answer, is_referred,
+                       is_referred ? ",\"step\":\"refer\"" : "");
         world->app.visit.staff.clerk.asked = CLERK_ASKED_MATTER;
         clerk_answered(&world->app.visit.staff.clerk, text);
         world_wait(world, 200);

@@ -14,6 +14,9 @@
 #define JOB_EVENT_FINISHED "job_finished"
 #define JOB_EVENT_NOT_MENDED "job_not_mended"
 
+/* The event of a referral, as it is shown and as kiosks store it. The hub stores a refusal. */
+#define EVENT_REFERRAL "refer"
+
 /* The owner of a request that another system has is that system's name and this. */
 #define PASSED_SYSTEM_ENDING " (API)"
 

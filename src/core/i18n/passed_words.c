@@ -1,7 +1,5 @@
 #include "core/i18n/passed_words.h"
 
-#include "base/str.h"
-
 struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
                                const char *party, instant comes_at, instant now)
 {
@@ -30,10 +28,4 @@ const char *passed_say_report_state(enum lang lang, const char *state, bool is_r
 {
     const char *words = passed_say_state(lang, "concern_state", state, is_referred);
     return words != NULL ? words : passed_say_state(lang, "request_state", state, is_referred);
-}
-
-bool passed_is_referral(const char *event, instant at, bool is_referred, instant closed_at)
-{
-    return is_referred && closed_at != 0 && at >= closed_at &&
-           str_equal(event, op_kind_word(OP_REFUSE));
 }

@@ -18,7 +18,5 @@ const char *passed_say_state(enum lang lang, const char *group, const char *stat
                              bool is_referred);
 /* The same for the lists of reports and concerns. */
 const char *passed_say_report_state(enum lang lang, const char *state, bool is_referred);
-/* Whether this event is the referral that ended its request. It is stored as a refusal. */
-bool passed_is_referral(const char *event, instant at, bool is_referred, instant closed_at);
 
 #endif

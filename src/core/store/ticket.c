@@ -106,7 +106,7 @@ static void put_events(struct store *store, const struct hub_keys *keys, const c
     while (query_next(query)) {
         buf_printf(out, "%s{\"turn\":%lld", separator, (long long)query_int(query, 0));
         put_int(out, "at", query_int(query, 1));
-        event_kind_put(query_text(query, 2), out);
+        event_kind_put(event_kind_find(store, query_int(query, 0), query_text(query, 2)), out);
         put_note(store, keys, query_text(query, 2), query_text(query, 3), out);
         ticket_put_helper(store, number, query_int(query, 0), out);
         buf_putc(out, '}');

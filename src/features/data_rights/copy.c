@@ -10,6 +10,7 @@
 #include "core/staff/access.h"
 #include "core/staff/member.h"
 #include "core/store/early_move.h"
+#include "core/store/event_kind.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 #include "features/api_keys/api_key.h"
@@ -288,14 +289,12 @@ static void add_events(struct copying *copying)
     struct ledger_call *call = copying->call;
     struct query *query =
         db_query(store_db(call->store),
-                 "SELECT v.at, v.kind, v.note, v.turn, EXISTS (SELECT 1 FROM request r"
-                 " WHERE r.ticket = v.ticket AND r.is_referred <> 0 AND v.kind = 'refuse'"
-                 " AND r.closed_at = v.at) FROM ticket_event v WHERE v.ticket = ?1 ORDER BY v.turn",
+                 "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1 ORDER BY turn",
                  "s", copying->record->ticket);
     while (query_next(query)) {
-        const char *step = query_int(query, 4) != 0
-                               ? say_word(copying, "request_state", "referred")
-                               : text_word(call->lang, "event", query_text(query, 1));
+        const char *step =
+            text_word(call->lang, "event",
+                      event_kind_find(call->store, query_int(query, 3), query_text(query, 1)));
         /* An encrypted text follows with its envelope. */
         struct typed_text plain = typed_read(call->store, NULL, query_text(query, 2), call->arena);
         add(copying, say_time(call, query_int(query, 0)),

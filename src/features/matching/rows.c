@@ -30,7 +30,7 @@ const char *matching_measure(struct ledger_call *call, const char *ticket)
     struct query *query =
         db_query(store_db(call->store),
                  "SELECT kind, note, turn FROM ticket_event WHERE ticket = ?1 AND kind"
-                 " IN('done','refuse','delay','reopen') ORDER BY turn DESC LIMIT 1",
+                 " IN('done','refuse','refer','delay','reopen') ORDER BY turn DESC LIMIT 1",
                  "s", ticket);
     if (query_next(query)) {
         struct request_event event = {query_text(query, 0), query_text(query, 1),

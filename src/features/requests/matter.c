@@ -352,7 +352,7 @@ static bool put_events(struct store *store, const struct hub_keys *keys,
     buf_puts(out, ",\"events\":[");
     while (query_next(query)) {
         buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));
-        event_kind_put(query_text(query, 1), out);
+        event_kind_put(event_kind_find(store, query_int(query, 3), query_text(query, 1)), out);
         struct request_words words = {.text = {TYPED_NONE, ""}};
         if (is_told_all) {
             struct request_event event = {query_text(query, 1), query_text(query, 2),

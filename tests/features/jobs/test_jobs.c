@@ -292,6 +292,17 @@ static void test_referring_is_apart_from_refusing(struct stage *s)
     resident(s, OP_REOPEN, "");
     CHECK_INT(work(&s->world, &s->head, OP_REFUSE, s->ticket, "no").code, VERDICT_ACCEPTED);
     CHECK(!at_kiosk(s).is_referred);
+    struct store *stores[] = {hub_of(s), s->world.kiosks[0].store};
+    for (size_t i = 0; i < 2; i++) {
+        struct buf json = {0};
+        struct ticket_view view = view_at(s, stores[i]);
+        CHECK_STR(view.events[view.events_len - 3].kind, EVENT_REFERRAL);
+        CHECK_STR(view.events[view.events_len - 1].kind, "refuse");
+        /* Older kiosks read only "kind" and "is". */
+        CHECK(query_ticket_json(stores[i], s->ticket, &json, NULL));
+        CHECK(strstr(json.data, "\"kind\":\"refuse\",\"step\":\"refer\",\"note\"") != NULL);
+        buf_fini(&json);
+    }
     CHECK(typed_is_ready(text_get(LANG_ZH, MSG_PASSED_FORMER_CLOSING)));
 }
 

@@ -271,6 +271,21 @@ static void test_staff_see_a_referral_also_offline(struct stage *s)
     CHECK(is_shown_referred(s, hub_of(s), s->a));
 }
 
+static void test_a_duplicate_shares_the_referral(struct stage *s)
+{
+    struct buf json = {0};
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(
+        work(&s->world, &s->head, OP_REFUSE, s->a, text_get(LANG_ZH, ready_words(OP_REFUSE, 0)))
+            .code,
+        VERDICT_ACCEPTED);
+    world_settle(&s->world);
+    CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), "\"step\":\"refer\""));
+    CHECK(matter_put(hub_of(s), &s->head.member, s->b, &json));
+    CHECK(strstr(json.data, "\"step\":\"refer\""));
+    buf_fini(&json);
+}
+
 static void test_another_kind_keeps_the_promise_and_the_days(struct stage *s)
 {
     instant first = READ(s, "due_at", s->a);
@@ -337,6 +352,7 @@ int main(void)
         test_work_of_outsiders_and_visits_stand_in_the_way,
         test_a_duplicate_never_closes_before_it_was_filed,
         test_staff_see_a_referral_also_offline,
+        test_a_duplicate_shares_the_referral,
         test_another_kind_keeps_the_promise_and_the_days,
         test_a_confidential_request_stays_so,
         test_a_group_changes_its_kind_together,

@@ -3,21 +3,41 @@ confirmed: at the PC, on an officer's phone without scripts, at a kiosk and on t
 
 With YIZHAN_SHOTS=DIR each page leaves its picture there."""
 
+import http.server
+import json
 import os
 import shutil
+import threading
 
 from pages import PageTest
 from test_officer import make_photo
 
 import ending  # pages knows where these are
-from stage import CONTENT
+from stage import CONTENT, PATIENCE_S, wait_until
 
 PC, PHONE = (1366, 768), (390, 844)
 PARTNER = "学府苑物业"
 PARTNERS = """partners:
   - {id: estate, icon: building, name: {zh: %s, en: Estate office}, phone: 000-0201}
+  - {id: plumber, icon: building, name: {zh: 水电维修, en: Plumber}, phone: "13800000009"}
 """ % PARTNER
 WORDS, OFFICE, REASON, RESULT = "三楼东户的软管", "郑师傅的铺子", "不修水管的", "换了整根软管"
+
+
+class Robot(http.server.BaseHTTPRequestHandler):
+    """A group robot that answers with its server's code, once it may."""
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.server.may_answer.wait(PATIENCE_S)
+        answer = json.dumps({"errcode": self.server.code}).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(answer)))
+        self.end_headers()
+        self.wfile.write(answer)
+
+    def log_message(self, *_):
+        pass
 
 
 class JobsTest(PageTest):
@@ -40,6 +60,8 @@ class JobsTest(PageTest):
         self.finish(first)
         self.confirm_on_her_phone(first)
         self.refer(third)
+        self.reopen_the_referral(third)
+        self.follow_the_message(third)
         self.resize(PHONE)
         self.browser.ask("Emulation.setScriptExecutionDisabled", value=True)
         self.pass_on(second)
@@ -94,7 +116,12 @@ class JobsTest(PageTest):
         self.assertEqual((self.row(ticket), browser.clicks - before), (("taken", "passed"), 3))
         self.assertIn("驿站由wang跟进", browser.text())
         self.check("passed")
-        self.assertIn("已转给" + PARTNER, self.hub.get("/T/" + self.slips[ticket])[1])
+        self.assertIn("还没给对方发消息", browser.text())
+        self.assertIn("000-0201", browser.text())
+        told = self.hub.get("/T/" + self.slips[ticket])[1]
+        self.assertIn("已转给" + PARTNER + "，等对方接单", told)
+        self.assertIn("驿站已受理", told)
+        self.assertNotIn("已接单", told)
         self.assertNotIn(PARTNER, self.hub.get("/T/" + ticket)[1])
 
     def decline_and_pass_elsewhere(self, ticket):
@@ -166,7 +193,66 @@ class JobsTest(PageTest):
         self.assertEqual((row["state"], row["referred"]), ("refused", 1))
         told = self.hub.get("/T/" + self.slips[ticket])[1]
         self.assertIn("不归驿站办", told)
+        self.assertIn("请找供电所", told)
         self.assertNotIn("没能办", told)
+
+    def reopen_the_referral(self, ticket):
+        self.open("/T/" + self.slips[ticket], self.hub.url)
+        self.browser.click("#reopen summary")
+        self.browser.click("[name=why][value='2']")
+        self.browser.follow("#reopen button")
+        self.assertEqual(self.hub.report("request", ticket=ticket)[0]["referred"], 0)
+        told = self.hub.get("/T/" + self.slips[ticket])[1]
+        self.assertIn("不归驿站办", told)
+        self.assertNotIn("没能办", told)
+
+    def start_robot(self):
+        robot = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Robot)
+        robot.code, robot.may_answer = 0, threading.Event()
+        threading.Thread(target=robot.serve_forever, daemon=True).start()
+        self.addCleanup(robot.server_close)
+        self.addCleanup(robot.shutdown)
+        self.addCleanup(robot.may_answer.set)
+        self.hub.ctl("channel", "add", "--id", "theirs", "--kind", "wecom", "--partner", "plumber",
+                     "--url", "http://127.0.0.1:%d/" % robot.server_port)
+        return robot
+
+    def pass_to(self, ticket, party):
+        self.open("/matter/%s/transfer" % ticket)
+        self.browser.click("[value='job:%s']" % party)
+        self.send()
+
+    def expect_reach(self, ticket, states, words):
+        """The newest message to a party comes to one of these states."""
+        newest = "SELECT state FROM notification WHERE topic = 'job' ORDER BY id DESC LIMIT 1"
+        wait_until(lambda: any(row["state"] in states for row in self.hub.rows(newest)), words)
+        self.open("/matter/" + ticket)
+        self.assertIn(words, self.browser.value("document.getElementById('reach').textContent"))
+        self.check(states[0])
+
+    def follow_the_message(self, ticket):
+        robot = self.start_robot()
+        self.pass_to(ticket, "plumber")
+        self.expect_reach(ticket, ("queued", "sending"), "已排上队")
+        robot.may_answer.set()
+        self.expect_reach(ticket, ("sent",), "给对方发了消息")
+        self.assertEqual(
+            self.browser.value("document.querySelector('#job [href=\"tel:13800000009\"]')"
+                               ".textContent").strip(), "138 0000 0009")
+        robot.code = 93000  # The robot was removed from its group.
+        self.pass_to(ticket, "estate")
+        self.pass_to(ticket, "plumber")
+        self.expect_reach(ticket, ("failed",), "消息可能没发到")
+        self.resize(PHONE)
+        self.open("/T/" + self.slips[ticket], self.hub.url)
+        self.check("waiting")
+        self.open("/T/%s?lang=en" % self.slips[ticket], self.hub.url)
+        self.check("waiting-en")
+        tree = self.kiosk.scan_until(self.slips[ticket], lambda tree: "已转给水电维修" in tree.text())
+        self.assertIn("不归驿站办", tree.text())
+        self.assertIn("驿站已受理", tree.text())
+        self.assertNotRegex(tree.text(), "没能办|已接单")
+        self.kiosk.end_visit()
 
     def dispute_and_confirm_at_the_kiosk(self, ticket):
         browser, kiosk = self.browser, self.kiosk

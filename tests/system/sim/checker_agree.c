@@ -138,7 +138,8 @@ static const struct subject subjects[] = {
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1 AND op IN (SELECT n FROM op WHERE kiosk = ?1))"
      " AND kind NOT IN('hand_over', 'join') ORDER BY 1",
-     "SELECT ticket || ' ' || turn || ' ' || kind || ' ' || note FROM ticket_event WHERE ticket IN"
+     "SELECT ticket || ' ' || turn || ' ' || CASE kind WHEN 'refer' THEN 'refuse' ELSE kind END"
+     " || ' ' || note FROM ticket_event WHERE ticket IN"
      " (SELECT ticket FROM booking WHERE kiosk = ?1 UNION SELECT ticket FROM request"
      "  WHERE kiosk = ?1) ORDER BY 1",
      true},

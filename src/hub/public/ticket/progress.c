@@ -34,8 +34,20 @@ static size_t count_steps(const struct ticket_view *view)
     }
 }
 
+/* A party accepts too, so the station's step must then say whose it is. */
+static bool had_job(const struct ticket_view *view)
+{
+    for (size_t i = 0; i < view->events_len; i++) {
+        if (str_starts(view->events[i].kind, JOB_EVENT_START)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_steps(struct html *html, const struct public_ticket *ticket)
 {
+    bool names_station = had_job(&ticket->view);
     instant reopened_at = find_time(ticket, OP_REOPEN);
     const struct {
         enum msg done, ahead;
@@ -43,7 +55,8 @@ static void put_steps(struct html *html, const struct public_ticket *ticket)
     } steps[] = {
         {MSG_PHONES_STEP_RECEIVED, MSG_PHONES_STEP_RECEIVED,
          reopened_at != 0 ? reopened_at : ticket->view.created_at},
-        {MSG_PHONES_STEP_TAKEN, MSG_PHONES_STEP_TAKE, find_time(ticket, OP_TAKE)},
+        {names_station ? MSG_PASSED_STEP_TAKEN : MSG_PHONES_STEP_TAKEN,
+         names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE, find_time(ticket, OP_TAKE)},
         {MSG_PHONES_STEP_DONE, MSG_PHONES_STEP_DO, find_time(ticket, OP_DONE)},
         {MSG_PHONES_STEP_CONFIRMED, MSG_PHONES_STEP_CONFIRM, find_time(ticket, OP_CONFIRM)}};
     size_t done = count_steps(&ticket->view);
@@ -181,8 +194,8 @@ static void put_changes(struct html *html, const struct public_ticket *ticket)
 static bool has_words_of_staff(const struct ticket_event *event)
 {
     int kind = op_kind_parse(event->kind);
-    return event->note[0] != '\0' &&
-           (kind == OP_REPLY || kind == OP_DONE || kind == OP_REFUSE || kind == OP_DELAY);
+    return event->note[0] != '\0' && (kind == OP_REPLY || kind == OP_DONE || kind == OP_REFUSE ||
+                                      kind == OP_DELAY || str_equal(event->kind, EVENT_REFERRAL));
 }
 
 /* A later reply must not hide why the request was closed, so both are shown. */
@@ -322,11 +335,10 @@ void ticket_put_history(struct ticket_work *work)
                         str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
                         str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? text_said(html->lang, event->note) : NULL;
-        bool is_referral =
-            passed_is_referral(event->kind, event->at, view->is_referred, view->closed_at);
+        bool is_by_station = str_equal(event->kind, op_kind_word(OP_TAKE)) && had_job(view);
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",
-                   is_referral ? html_say_word(html, "request_state", "referred")
-                               : html_say_word(html, "event", event->kind),
+                   is_by_station ? html_say(html, MSG_PASSED_STEP_TAKEN)
+                                 : html_say_word(html, "event", event->kind),
                    ticket_moment(html, event->at),
                    html_some(html, "<small class=\"lines\">%s</small>", note));
     }

@@ -10,7 +10,6 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/i18n/helped.h"
-#include "core/i18n/passed_words.h"
 #include "core/i18n/ready.h"
 #include "service/staff_api/times.h"
 
@@ -239,9 +238,7 @@ static void put_events(const struct canvas *canvas, struct column *column)
         const struct clerk_event *event = &clerk->events[i];
         /* Of what visitors did, in words that are not theirs. */
         const char *word =
-            passed_is_referral(event->kind, event->at, clerk->one.is_referred, clerk->one.closed_at)
-                ? T(canvas, MSG_COUNTER_STATE_REFERRED)
-                : helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
+            helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
         word = word ? word : text_word(canvas->lang, "counter_event", event->kind);
         word = word ? word : text_word(canvas->lang, "event", event->kind);
         /* The day stands beside the line, the hour in it: both are too long for its side. */

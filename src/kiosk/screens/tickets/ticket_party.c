@@ -18,6 +18,16 @@ void ticket_put_party(const struct canvas *canvas, struct column *column)
                                    "building", words.title, words.line});
 }
 
+bool ticket_had_job(const struct lookup_ticket *ticket)
+{
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_starts(ticket->events[i].kind, JOB_EVENT_START)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ticket_was_disputed(const struct lookup_ticket *ticket)
 {
     return ticket->events_n > 0 &&

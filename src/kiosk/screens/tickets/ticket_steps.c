@@ -3,10 +3,10 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/booking.h"
+#include "core/domain/passed.h"
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/helped.h"
-#include "core/i18n/passed_words.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
@@ -466,9 +466,9 @@ static int32_t seats_at_first(const struct lookup_ticket *ticket)
 
 static const char *past_words(const struct canvas *canvas, const struct lookup_event *event)
 {
-    bool is_referral = passed_is_referral(event->kind, event->at, ticket_of(canvas)->is_referred,
-                                          ticket_of(canvas)->closed_at);
-    return is_referral ? state_words(canvas) : event_words(canvas, event->kind);
+    return str_equal(event->kind, op_kind_word(OP_TAKE)) && ticket_had_job(ticket_of(canvas))
+               ? T(canvas, MSG_PASSED_STEP_TAKEN)
+               : event_words(canvas, event->kind);
 }
 
 static size_t put_past(const struct canvas *canvas, struct moment *out)
