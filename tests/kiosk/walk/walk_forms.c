@@ -318,6 +318,9 @@ void walk_go_through(struct walk *walk, bool leaves_phone)
             walk_tap(walk, "#children.next");
         } else if (is_shown(walk, SCREEN_CONTACT)) {
             give_contact(walk, leaves_phone);
+        } else if (is_shown(walk, SCREEN_SHARING)) {
+            walk_look_through(walk);
+            walk_tap(walk, "#sharing.yes");
         } else {
             walk_look_through(walk);
             walk_tap(walk, "#submit");

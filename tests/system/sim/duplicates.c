@@ -21,7 +21,8 @@ void duplicates_act(struct world *world)
     struct query *pair = db_query(
         db,
         "SELECT r.ticket, s.ticket, s.kind, s.urgency FROM request r JOIN request s ON s.op <> r.op"
-        " AND (s.kind = r.kind) = ?1 AND (?1 = 0 OR (s.closed_at IS NULL AND s.merged_into = ''))"
+        " AND CAST(s.kind = r.kind AS INTEGER) = ?1"
+        " AND (?1 = 0 OR (s.closed_at IS NULL AND s.merged_into = ''))"
         " WHERE " REQUEST_IS_OPEN
         " AND (?1 = 0 OR r.kind IN('repair', 'hazard')) ORDER BY r.op DESC, s.op LIMIT 1 OFFSET ?2",
         "ii", (int64_t)is_merge, rng_range(&rng, 0, 1));
