@@ -246,8 +246,15 @@ static void test_sealed_by_the_content_in_force(struct world *world)
     struct intent intent = {
         .kind = OP_FILE,
         .revision = 7,
-        .file = {"repair", "", "usual", "{\"what\":\"lamp\",\"door\":\"506\"}",
-                 "{\"what\":[\"修什么\",\"灯\"],\"door\":[\"哪一户\",\"506 室\"]}", "", "", ""}};
+        .file = {"repair",
+                 "",
+                 "usual",
+                 "{\"what\":\"lamp\",\"door\":\"506\"}",
+                 "{\"what\":[\"修什么\",\"灯\"],\"door\":[\"哪一户\",\"506 室\"]}",
+                 "",
+                 "",
+                 "",
+                 {0}}};
     struct intent_answer answer;
     submit(world, &intent, &answer);
     CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
@@ -278,7 +285,7 @@ static void test_bodies(void)
     struct intent file = {.kind = OP_FILE,
                           .file = {.request = "hazard", .urgency = "now", .fields = "{\"x\":1}"}};
     struct intent shown = {.kind = OP_FILE,
-                           .file = {"hazard", "", "now", "{}", "{\"x\":[]}", "", "", ""}};
+                           .file = {"hazard", "", "now", "{}", "{\"x\":[]}", "", "", "", {.n = 0}}};
     struct intent empty = {.kind = OP_FILE,
                            .file = {.request = "hazard", .grid = "g", .urgency = "now"}};
     struct intent cancel = {.kind = OP_CANCEL, .move = {.token = "77"}};

@@ -16,7 +16,9 @@
 static const char *ask_hub(struct office *office, const struct editor *editor, const char *what,
                            const char *ticket)
 {
-    json_t *answer = ask(&office->world, editor->clerk, what, ticket, "");
+    json_t *answer = strcmp(what, "matter") == 0
+                         ? ask_sealed(&office->world, editor->clerk, what, ticket, "")
+                         : ask(&office->world, editor->clerk, what, ticket, "");
     char *text = json_dumps(answer, JSON_COMPACT);
     const char *kept = arena_strdup(&office->arena, text != NULL ? text : "");
     free(text);

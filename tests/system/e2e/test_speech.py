@@ -112,7 +112,9 @@ class SpeechTest(StageTest):
         self.pick(kiosk, "输入编号")
         for digit in short.replace(" ", ""):
             kiosk.key(digit)
-        self.assertTrue(self.press(kiosk, "KP_Enter").startswith("路灯坏了\n"))
+        said = self.press(kiosk, "KP_Enter")
+        self.assertTrue(said.startswith("您的小票\n"), said)
+        self.assertIn("等待接单", said)
 
     def test_the_pace_is_the_listeners(self):
         kiosk = self.start(SDL_DISKAUDIODELAY="2")
