@@ -61,7 +61,7 @@ class GuideTest(unittest.TestCase):
 class PhoneTest(unittest.TestCase):
     def test_the_wording_is_the_manuals(self):
         manual = "".join((ROOT / "assets/manual" / name).read_text(encoding="utf-8")
-                         for name in ("alarms.md", "resident-texts.md"))
+                         for name in ("alarms.md", "resident-texts.md", "partners.md"))
         self.assertEqual(TEMPLATES, dict(re.findall(r"^\| `(\w+)` \|(?: \w+ \|)? `([^`]*。)` \|",
                                                     manual, re.MULTILINE)))
 
