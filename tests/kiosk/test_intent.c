@@ -246,15 +246,10 @@ static void test_sealed_by_the_content_in_force(struct world *world)
     struct intent intent = {
         .kind = OP_FILE,
         .revision = 7,
-        .file = {"repair",
-                 "",
-                 "usual",
-                 "{\"what\":\"lamp\",\"door\":\"506\"}",
-                 "{\"what\":[\"修什么\",\"灯\"],\"door\":[\"哪一户\",\"506 室\"]}",
-                 "",
-                 "",
-                 "",
-                 {0}}};
+        .file = {.request = "repair",
+                 .urgency = "usual",
+                 .fields = "{\"what\":\"lamp\",\"door\":\"506\"}",
+                 .shown = "{\"what\":[\"修什么\",\"灯\"],\"door\":[\"哪一户\",\"506 室\"]}"}};
     struct intent_answer answer;
     submit(world, &intent, &answer);
     CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
@@ -284,8 +279,9 @@ static void test_bodies(void)
         .kind = OP_BOOK, .helper = "wang", .book = {.session = "a.2026-11-25", .seats = 2}};
     struct intent file = {.kind = OP_FILE,
                           .file = {.request = "hazard", .urgency = "now", .fields = "{\"x\":1}"}};
-    struct intent shown = {.kind = OP_FILE,
-                           .file = {"hazard", "", "now", "{}", "{\"x\":[]}", "", "", "", {.n = 0}}};
+    struct intent shown = {
+        .kind = OP_FILE,
+        .file = {.request = "hazard", .urgency = "now", .fields = "{}", .shown = "{\"x\":[]}"}};
     struct intent empty = {.kind = OP_FILE,
                            .file = {.request = "hazard", .grid = "g", .urgency = "now"}};
     struct intent cancel = {.kind = OP_CANCEL, .move = {.token = "77"}};
