@@ -55,7 +55,8 @@ static void check_copy(struct ledger_call *call, const struct rights_record *rec
         json_t *opened = ledger_open(call, record->envelopes[i]);
         char *text = json_dumps(opened, JSON_COMPACT);
         for (const char *at = text; (at = strstr(at, "<z:")) != NULL; at++) {
-            if (strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == NULL) {
+            if (copy.data == NULL ||
+                strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == NULL) {
                 check_fail("the copy of a %s lacks a part of %s", record->kind, text);
             }
         }

@@ -1,10 +1,12 @@
 /* Plays simulated histories with the hub on SQLite and again on PostgreSQL, and compares all
  * tables: test_equal_histories MINUTES SEED… */
 #include <assert.h>
+#include <string.h>
 
 #include "base/log.h"
 #include "core/store/location.h"
 #include "core/store/transfer.h"
+#include "lib/sqlite/db.h"
 #include "service/registry/features.h"
 #include "support/check.h"
 #include "support/fixture.h"
@@ -29,6 +31,23 @@ static struct store *play(struct world_options history, const char *path, const 
     return store;
 }
 
+static void print_first_other_op(struct store *one, struct store *other)
+{
+    static const char sql[] = "SELECT n, kind, body, code, reason, data FROM op ORDER BY n";
+    struct query *a = db_query(store_db(one), sql, ""), *b = db_query(store_db(other), sql, "");
+    for (bool is_same = true; is_same && query_next(a) && query_next(b);) {
+        for (int i = 1; i < 6; i++) {
+            if (strcmp(query_text(a, i), query_text(b, i)) != 0) {
+                printf("op %lld (%s) has %s and %s\n", (long long)query_int(a, 0), query_text(a, 1),
+                       query_text(a, i), query_text(b, i));
+                is_same = false;
+            }
+        }
+    }
+    query_end(a);
+    query_end(b);
+}
+
 int main(int argc, char **argv)
 {
     struct test_clock clock = {.wall = TEST_NOW};
@@ -49,6 +68,7 @@ int main(int argc, char **argv)
         CHECK_INT(transfer_compare(store_db(one), store_db(other), &count, why, sizeof why), OK);
         printf("seed %s in %s: %lld rows; %s\n", argv[i], folder, (long long)count.rows,
                why[0] != '\0' ? why : "equal");
+        print_first_other_op(one, other);
         store_close(one);
         store_close(other);
         if (check_failures == 0) {

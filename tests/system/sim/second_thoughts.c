@@ -14,7 +14,8 @@ static const struct {
 } thoughts[] = {
     {OP_CONCERN_WORDS,
      "SELECT r.ticket || ' \"by\":\"officer-1\",\"zh\":\"Seen to ' || r.op || '\"' FROM concern c"
-     " JOIN request r ON r.op = c.op ORDER BY r.closed_at DESC, r.op LIMIT 1 OFFSET ?1"},
+     " JOIN request r ON r.op = c.op ORDER BY r.closed_at DESC NULLS LAST, r.op"
+     " LIMIT 1 OFFSET ?1"},
     {OP_STRIKE, "SELECT r.ticket || ' \"by\":\"officer-1\",\"what\":\"concern\",\"station\":\"' ||"
                 " c.station || '\",\"ref\":\"' || r.ticket || '\",\"part\":\"words\"'"
                 " FROM concern c JOIN request r ON r.op = c.op WHERE c.words <> ''"
