@@ -239,6 +239,10 @@ const char *people_state_words(enum person_state state, enum lang lang)
 
 const char *people_say_state(struct store *store, const struct person *person, enum lang lang)
 {
+    /* A kiosk cannot tell a move from an erasure. */
+    if (person->state == PERSON_MOVED && !is_hub(store)) {
+        return text_get(lang, MSG_RIGHTS_STATE_OFF_REGISTER);
+    }
     return person->state == PERSON_MOVED && erasure_bars_person(store, person->id)
                ? text_get(lang, MSG_RIGHTS_STATE_ERASED)
                : people_state_words(person->state, lang);

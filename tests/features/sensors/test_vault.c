@@ -430,6 +430,17 @@ static void test_an_upgraded_hub_catches_up(void)
     stop(&stage);
 }
 
+static void test_a_kiosk_does_not_guess_why_she_has_gone(void)
+{
+    struct stage stage;
+    start(&stage);
+    struct person person = {.id = "gone", .state = PERSON_MOVED};
+    CHECK_STR(people_say_state(get_kiosk(&stage), &person, LANG_EN), "No longer on the register");
+    CHECK_STR(people_say_state(stage.hub, &person, LANG_EN),
+              people_state_words(PERSON_MOVED, LANG_EN));
+    stop(&stage);
+}
+
 int main(void)
 {
     fixture_insist_on_sqlite(true);
@@ -443,5 +454,6 @@ int main(void)
     test_a_closed_alarm_loses_its_place();
     test_findings_go_with_an_early_erasure();
     test_an_upgraded_hub_catches_up();
+    test_a_kiosk_does_not_guess_why_she_has_gone();
     return check_done();
 }
