@@ -110,7 +110,7 @@ static void put_community(struct buf *out)
 
 void programme_publish_body(int64_t revision, struct buf *out)
 {
-    buf_printf(out, "{\"revision\":%lld,\"objects\":[", (long long)revision);
+    buf_printf(out, "{\"revision\":%lld,\"retires\":1,\"objects\":[", (long long)revision);
     struct buf name = {0};
     buf_printf(&name, "\"name\":\"驿站 %lld\",\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}",
                (long long)revision);
