@@ -8,12 +8,13 @@ add_test(NAME launcher_browser
 set_tests_properties(launcher_browser PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-foreach(name demo demo_parts)
+foreach(name demo demo_parts script_errors)
   add_test(NAME launcher_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 endforeach()
 set_tests_properties(launcher_demo PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 
-yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts)
+yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts
+  launcher_script_errors)
 yizhan_test_seconds(30 launcher launcher_browser launcher_demo)

@@ -1,22 +1,28 @@
 """A real browser without a window, driven over the pipe of its DevTools protocol."""
 
 import base64
+import contextlib
 import json
 import os
+import select
 import signal
 import subprocess
 import tempfile
+import time
 
 OPTIONS = """--headless=new --no-sandbox --disable-gpu --disable-quic --no-first-run
     --disable-background-networking --disable-component-update --disable-sync --disable-dev-shm-usage
     --hide-scrollbars --remote-debugging-pipe""".split()
+LAST_WORDS_S = 5  # A tab that shows a dialog does not answer.
 
 
 class Chromium:
     """One tab at a time. Positions are pixels of its page. home: whose certificates it trusts.
 
     Chromium's headless shell has the same engine as the whole browser and needs a quarter of the
-    processor time. The whole browser is started for a test that asks for it."""
+    processor time. The whole browser is started for a test that asks for it.
+
+    close() fails if a script has had an uncaught error in any tab or worker."""
 
     def __init__(self, size, log, home=None, is_whole=False):
         program = "chromium" if is_whole else "chromium-headless-shell"
@@ -37,6 +43,7 @@ class Chromium:
         os.close(their_write)
         self._commands, self._answers = open(our_write, "wb"), open(our_read, "rb")
         self._last, self._rest, self._session, self._sessions = 0, b"", None, {}
+        self._script_errors, self._answered = [], set()
         self.use_tab(self.tabs()[0])
         self.resize(size)
 
@@ -46,18 +53,47 @@ class Chromium:
 
     def use_tab(self, tab):
         """Later commands go to this one of tabs()."""
-        self._session = None
-        if tab not in self._sessions:
-            self._sessions[tab] = self.ask("Target.attachToTarget", targetId=tab,
-                                           flatten=True)["sessionId"]
-        self._session = self._sessions[tab]
+        self._attach(tab)
         self.ask("Page.bringToFront")
+
+    def _attach(self, target):
+        self._session = None
+        if target not in self._sessions:
+            self._sessions[target] = self._session = self.ask(
+                "Target.attachToTarget", targetId=target, flatten=True)["sessionId"]
+            self._send("Runtime.enable")  # It also reports the page's earlier errors.
+        self._session = self._sessions[target]
+
+    def _collect_script_errors(self):
+        """Each target's errors arrive before its answer to a last question."""
+        self._session, waiting = None, set()
+        for target in self.ask("Target.getTargets")["targetInfos"]:
+            if target["type"] in ("page", "service_worker"):
+                with contextlib.suppress(RuntimeError):  # It has just closed.
+                    self._attach(target["targetId"])
+                    waiting.add(self._send("Runtime.evaluate", expression="0"))
+        deadline = time.monotonic() + LAST_WORDS_S
+        while True:
+            waiting -= self._answered
+            left = max(0, deadline - time.monotonic())
+            if not waiting or not (b"\0" in self._rest
+                                   or select.select([self._answers], [], [], left)[0]):
+                return
+            self._read()
 
     def resize(self, size):
         self.ask("Emulation.setDeviceMetricsOverride", width=size[0], height=size[1],
                  deviceScaleFactor=1, mobile=False)
 
     def close(self):
+        try:
+            self._collect_script_errors()
+        finally:
+            self._end()
+        if self._script_errors:
+            raise AssertionError("script errors: " + "\n".join(dict.fromkeys(self._script_errors)))
+
+    def _end(self):
         self._commands.close()
         self._answers.close()
         os.killpg(self._process.pid, signal.SIGKILL)
@@ -65,16 +101,20 @@ class Chromium:
         while os.path.exists(self._folder.name):  # its other processes write until they are gone
             self._folder.cleanup()
 
-    def ask(self, method, **params):
+    def _send(self, method, **params):
         self._last += 1
         message = {"id": self._last, "method": method, "params": params}
         if self._session:
             message["sessionId"] = self._session
         self._commands.write(json.dumps(message).encode() + b"\0")
         self._commands.flush()
+        return self._last
+
+    def ask(self, method, **params):
+        asked = self._send(method, **params)
         while True:
             answer = self._read()
-            if answer.get("id") == self._last:
+            if answer.get("id") == asked:
                 if "error" in answer:
                     raise RuntimeError("%s: %s" % (method, answer["error"]))
                 return answer["result"]
@@ -86,7 +126,14 @@ class Chromium:
                 raise ConnectionError("chromium has ended")
             self._rest += more
         line, _, self._rest = self._rest.partition(b"\0")
-        return json.loads(line)
+        message = json.loads(line)
+        self._answered.add(message.get("id"))
+        if message.get("method") == "Runtime.exceptionThrown":
+            details = message["params"]["exceptionDetails"]
+            self._script_errors.append("%s:%d: %s" % (
+                details.get("url", ""), details["lineNumber"] + 1,
+                details.get("exception", {}).get("description", details["text"])))
+        return message
 
     def open(self, address):
         # By way of another page: a change behind the # alone would load nothing.
