@@ -92,11 +92,13 @@ void intake_put_name(struct intake *intake, const struct contact_policy *policy)
     struct html *html = &intake->html;
     bool is_surname = policy->name == NAME_SURNAME;
     intake_put_input(
-        intake,
-        (struct intake_field){
-            .name = PHONE_IN_NAME,
-            .label = text_get(html->lang, is_surname ? MSG_INTAKE_SURNAME : MSG_INTAKE_FULL_NAME),
-            .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST)});
+        intake, (struct intake_field){
+                    .name = PHONE_IN_NAME,
+                    .label = text_get(html->lang, is_surname                  ? MSG_INTAKE_SURNAME
+                                                  : policy->name == NAME_FULL ? MSG_INTAKE_FULL_NAME
+                                                                              : MSG_CONTACT_NAME),
+                    .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
+                    .is_optional = policy->name == NAME_NONE});
     if (is_surname && intake->catalogue->addresses_len > 0) {
         intake_begin_select(
             intake,

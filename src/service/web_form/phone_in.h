@@ -71,6 +71,8 @@ struct outside_readers phone_in_list_readers(const struct phone_in *call);
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);
 /* Staff must say how urgent their own note is, although the content leaves that optional. */
 bool phone_in_requires(const struct phone_in *call, const struct field *field);
+/* The staff's own note takes the caller's name, even if the content asks for none. */
+bool phone_in_takes_name(const struct phone_in *call);
 /* Whether staff may choose this urgency, whatever the answers are. */
 bool phone_in_offers_urgency(const struct phone_in *call, size_t index);
 /* How many characters of any script fit into a text answer. */

@@ -364,7 +364,7 @@ void phone_in_read_contact(struct phone_in *call, struct draft *draft)
         call->kind != NULL ? &call->kind->contact : &call->series->contact;
     struct draft_contact *contact = &draft->contact;
     read_phone(call, policy->phone, contact);
-    if (policy->name != NAME_NONE) {
+    if (phone_in_takes_name(call)) {
         read_text(call, PHONE_IN_NAME, PHONE_IN_NAME_MOST, contact->name, sizeof contact->name);
     }
     for (size_t i = 0; policy->name == NAME_SURNAME && i < catalogue->addresses_len; i++) {

@@ -60,6 +60,12 @@ bool phone_in_requires(const struct phone_in *call, const struct field *field)
                                   field->kind == FIELD_CHOICE && selects(field, 0));
 }
 
+bool phone_in_takes_name(const struct phone_in *call)
+{
+    return call->kind == NULL ? call->series->contact.name != NAME_NONE
+                              : call->kind->contact.name != NAME_NONE || call->kind->visitors == 0;
+}
+
 /* A same-day term is a time that the caller chose, not a degree of urgency. */
 bool phone_in_offers_urgency(const struct phone_in *call, size_t index)
 {

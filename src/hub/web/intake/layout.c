@@ -116,7 +116,7 @@ void intake_end_form(struct intake *intake, const struct contact_policy *policy,
     if (policy->phone != PHONE_NONE) {
         put_phone(intake, policy);
     }
-    if (policy->name != NAME_NONE) {
+    if (phone_in_takes_name(&intake->call)) {
         intake_put_name(intake, policy);
     }
     html_write(html, "</div>");
