@@ -1,4 +1,4 @@
-yizhan_library(features EXCEPT "^stats/writers/" LINKS core messaging)
+yizhan_library(features EXCEPT "^stats/writers/" LINKS core messaging tones)
 
 # A library of its own, so that a kiosk does not load cairo, Pango and libxlsxwriter.
 yizhan_library(writers FOLDER stats/writers LINKS features fonts)

@@ -52,6 +52,8 @@ SEARCHES = (
     ("漏水", "head street", "requests"),
     ("漏水", "greeter", None),
     ("没有这个人", "head street", None),
+    ("wangweiwei", "head", "residents"),
+    ("meiyouzhegeren", "street", None),
 )
 # The pages that the other members keep open.
 OPEN_PAGES = ("", "", "/requests", "/guests")

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
+#include "core/store/search_block.h"
 #include "core/store/typed.h"
 
 #define META_KINDS "typed_kinds"
@@ -78,6 +79,7 @@ static void erase_before(struct store *store, int64_t op, int64_t before)
            "i", op);
     if (db_changes(store->db) > 0) {
         forget(store, op);
+        search_block_drop_texts(store, op);
         erasure_plan_to_empty_log(store);
     }
     for (int64_t part = 0; (part = db_int(store->db, 0,
@@ -197,6 +199,7 @@ static int64_t enter(struct application *a, const struct typed_row *row)
            " SET record = excluded.record, look_at = excluded.look_at"
            " WHERE typed_text.is_erased = 0",
            "iiii", a->n, record, (int64_t)is_typed, look_at);
+    search_block_drop_texts(a->store, a->n);
     if (is_only_texts) {
         db_run(db, "UPDATE envelope SET erase_at = NULL WHERE op = ?1", "i", a->n);
     }

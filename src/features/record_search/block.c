@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "core/store/search_block.h"
+#include "core/store/typed.h"
 #include "features/lending/content.h"
 #include "features/record_search/terms.h"
 #include "features/requests/matter.h"
@@ -68,7 +69,8 @@ int64_t block_digest_subject(struct store *store, const char *key)
 }
 
 /* Begins a line. False: the record is left out. */
-static bool begin_line(struct builder *builder, const struct record *record, struct text *name)
+static bool begin_line(struct builder *builder, const struct record *record, bool is_step,
+                       struct text *name)
 {
     struct block *block = builder->block;
     /* Older ops may hold any text where an id belongs. */
@@ -82,8 +84,8 @@ static bool begin_line(struct builder *builder, const struct record *record, str
     if (!find_name(builder->reader->store, record->kind, record->subject, &builder->arena, name)) {
         return false;
     }
-    buf_printf(&block->text, "%d\t%s\t%s\t%s\t", (int)record->kind, record->id, record->station,
-               record->subject);
+    buf_printf(&block->text, "%c\t%s\t%s\t%s\t", is_step ? BLOCK_STEP : '0' + (int)record->kind,
+               record->id, record->station, record->subject);
     block->cost++;
     return true;
 }
@@ -124,17 +126,20 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
 enum { TICKET, STATION, SUBJECT, BOX, OPEN_PART, MADE_AT };
 
 /* An envelope that is still arriving cannot be opened. Its block is made again when it is whole. */
-static void put_person(struct builder *builder, const char *ticket, struct query *query)
+static json_t *open_box(struct builder *builder, struct query *query)
 {
-    struct buf *out = &builder->block->text;
     size_t box_len = 0, len = 0;
     const unsigned char *box = query_blob(query, BOX, &box_len);
     char *plain = NULL;
-    json_t *person = NULL;
-    if (box_len > 0 &&
-        personal_open(builder->reader->keys, &builder->arena, box, box_len, &plain, &len) == OK) {
-        person = json_loadb(plain, len, 0, NULL);
-    }
+    bool is_open = box_len > 0 && personal_open(builder->reader->keys, &builder->arena, box,
+                                                box_len, &plain, &len) == OK;
+    return is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+}
+
+static void put_person(struct builder *builder, const char *ticket, struct query *query)
+{
+    struct buf *out = &builder->block->text;
+    json_t *person = open_box(builder, query);
     buf_putc(out, '\t');
     terms_fold_phone(row_text(person, "phone"), out);
     buf_putc(out, '\t');
@@ -161,7 +166,7 @@ static void put_tickets(struct builder *builder, enum record_kind kind, struct q
                                 .id = query_text(query, TICKET),
                                 .station = query_text(query, STATION),
                                 .subject = query_text(query, SUBJECT)};
-        if (!begin_line(builder, &record, &name)) {
+        if (!begin_line(builder, &record, false, &name)) {
             continue;
         }
         put_name(name, &block->text);
@@ -203,6 +208,59 @@ static void put_all_tickets(struct builder *builder)
                          "ii", builder->first, builder->last));
 }
 
+/* ---- steps ---- */
+
+/* The columns that follow BOX in the query for steps. */
+enum { AUTHOR = BOX + 1, WORDS, DESK };
+
+static void put_step_text(struct builder *builder, const struct record *request, const char *author,
+                          const char *text)
+{
+    struct text name;
+    if (text[0] != '\0' && begin_line(builder, request, true, &name)) {
+        buf_printf(&builder->block->text, "%s\t\t", strpbrk(author, "\t\n") == NULL ? author : "");
+        terms_fold_text(text, &builder->block->text);
+        buf_putc(&builder->block->text, '\n');
+        builder->block->until = INT64_MAX;
+    }
+}
+
+static const char *read_typed(struct builder *builder, const char *stored)
+{
+    return typed_read(builder->reader->store, builder->reader->keys, stored, &builder->arena).text;
+}
+
+/* It takes the texts that a request's history shows, so neither a password nor the words of a
+ * refused op. The office that a request was passed to is not shown to its author as such. */
+static void put_steps(struct builder *builder)
+{
+    struct query *query =
+        db_query(builder->reader->store->db,
+                 "SELECT r.ticket, k.station, r.kind, e.box, o.body ->> 'by',"
+                 " CASE WHEN t.has_text <> 0 THEN coalesce(nullif(s.note, ''), v.note) END, j.desk"
+                 " FROM typed_text t JOIN op o ON o.n = t.op JOIN request r ON r.op = t.record"
+                 " LEFT JOIN kiosk k ON k.id = r.kiosk"
+                 " LEFT JOIN ticket_event v ON v.ticket = r.ticket AND v.turn = o.turn"
+                 " LEFT JOIN request_note n ON n.ticket = r.ticket AND n.op = t.op"
+                 " LEFT JOIN envelope e ON e.op = n.op"
+                 " LEFT JOIN job_step s ON s.op = t.op LEFT JOIN job j ON j.op = t.op"
+                 " WHERE t.op BETWEEN ?1 AND ?2 AND t.is_erased = 0 ORDER BY t.op DESC",
+                 "ii", builder->first, builder->last);
+    while (query_next(query)) {
+        struct record request = {.kind = RECORD_REQUEST,
+                                 .id = query_text(query, TICKET),
+                                 .station = query_text(query, STATION),
+                                 .subject = query_text(query, SUBJECT)};
+        const char *author = query_text(query, AUTHOR);
+        json_t *internal = open_box(builder, query);
+        put_step_text(builder, &request, author, row_text(internal, "note"));
+        put_step_text(builder, &request, author, read_typed(builder, query_text(query, WORDS)));
+        put_step_text(builder, &request, "", read_typed(builder, query_text(query, DESK)));
+        json_decref(internal);
+        arena_wipe(&builder->arena);
+    }
+}
+
 /* ---- residents ---- */
 
 static void put_resident(struct builder *builder, int64_t op, const json_t *body)
@@ -216,7 +274,7 @@ static void put_resident(struct builder *builder, int64_t op, const json_t *body
                             .station = row_text(body, "station"),
                             .subject = row_text(body, "estate")};
     if (!quick_reader_open(builder->reader, op, arena, &details) ||
-        !begin_line(builder, &record, &estate)) {
+        !begin_line(builder, &record, false, &estate)) {
         return;
     }
     buf_putc(out, '\t');
@@ -262,6 +320,7 @@ void block_make(const struct quick_reader *reader, int64_t id, struct block *out
     buf_reserve(&out->text, TEXT_ROOM);
     buf_puts(&out->text, "");
     buf_putc(&out->subjects, ' ');
+    put_steps(&builder);
     put_all_tickets(&builder);
     put_residents(&builder);
     arena_wipe(&builder.arena);
@@ -285,13 +344,14 @@ bool block_split_line(char *line, struct record *out)
         *tab = i < 4 ? '\0' : '\t';
         parts[i] = tab + 1;
     }
-    *out = (struct record){(enum record_kind)(line[0] - '0'),
-                           parts[0],
-                           parts[1],
-                           parts[2],
-                           parts[3],
-                           parts[4],
-                           parts[5]};
+    *out =
+        (struct record){line[0] == BLOCK_STEP ? RECORD_REQUEST : (enum record_kind)(line[0] - '0'),
+                        parts[0],
+                        parts[1],
+                        parts[2],
+                        parts[3],
+                        parts[4],
+                        parts[5]};
     return out->kind < RECORD_KINDS;
 }
 

@@ -10,6 +10,11 @@
 /* In the order in which results are shown. */
 enum record_kind { RECORD_RESIDENT, RECORD_REQUEST, RECORD_BOOKING, RECORD_LOAN, RECORD_KINDS };
 
+/* A line that begins with this is a text that was typed into a step of a request. Its `id`,
+ * `station` and `subject` are the request's, `text` begins with its author, and `personal` is the
+ * text itself. These lines come first in a block. */
+#define BLOCK_STEP 's'
+
 struct block {
     struct buf text; /* Within each kind of record, the newest comes first. */
     /* The content that the block depends on: keys for block_digest_subject, each between spaces. */
@@ -34,7 +39,7 @@ void block_fini(struct block *block);
 /* It changes when the content would give this subject other lines. */
 int64_t block_digest_subject(struct store *store, const char *key);
 
-/* Cuts a line, which has no newline, into its parts. */
+/* Cuts a line, which has no newline, into its parts. A step's kind is RECORD_REQUEST. */
 bool block_split_line(char *line, struct record *out);
 
 /* Appends the encrypted text. */

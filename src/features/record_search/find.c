@@ -5,11 +5,14 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/crypto/ticket.h"
+#include "core/domain/code.h"
+#include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "features/record_search/index.h"
+#include "features/record_search/steps.h"
 #include "features/record_search/terms.h"
 
 struct finder {
@@ -18,7 +21,12 @@ struct finder {
     struct terms terms;
     struct record_results results;
     struct record_hits namesakes; /* residents with exactly the typed name */
+    struct met_steps steps;       /* those that have one of the terms */
+    struct buf joined;
 };
+
+/* Enough for most requests, so that growing leaves no copies of names behind. */
+enum { JOINED_ROOM = 16384 };
 
 static bool works_at(const struct member *member, const char *station)
 {
@@ -91,6 +99,65 @@ static void find_by_number(struct finder *finder, const char *typed)
     }
 }
 
+/* ---- by the code of an item ---- */
+
+/* Lists show only the body of a code, so staff type that, in either case and with any gaps. */
+static bool parse_item_body(const char *typed, char out[CODE_BODY_SIZE])
+{
+    size_t len = 0;
+    for (const char *at = typed; *at != '\0'; at++) {
+        if (*at == ' ' || *at == '-') {
+            continue;
+        }
+        if (len == CODE_BODY_MOST || (unsigned char)*at >= 0x80) {
+            return false;
+        }
+        out[len++] = (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
+    }
+    out[len] = '\0';
+    return len >= CODE_BODY_LEAST;
+}
+
+static void name_unlent(struct finder *finder, const char *body)
+{
+    const struct catalogue *catalogue = finder->catalogue;
+    for (size_t i = 0; i < catalogue->stations_len && !finder->results.is_by_number; i++) {
+        const char *station = catalogue->stations[i].id;
+        const struct lendable *lendable = catalogue_find_scanned(catalogue, station, body);
+        if (lendable != NULL && may_see_loans(finder->search->member, station)) {
+            finder->results.is_by_number = true;
+            finder->results.unlent_code = arena_strdup(finder->search->arena, body);
+            finder->results.unlent_name = lendable->article.name;
+        }
+    }
+}
+
+/* It finds all loans of the item, also those that name no borrower and so are not in the index. */
+static void find_by_item(struct finder *finder, const char *typed)
+{
+    struct code code;
+    bool is_scanned = code_parse(typed, &code) && code.kind == CODE_THING;
+    if (!is_scanned && !parse_item_body(typed, code.body)) {
+        return;
+    }
+    struct query *query =
+        db_query(finder->search->store->db,
+                 "SELECT l.ticket, l.station FROM thing_act t JOIN loan l ON l.op = t.op"
+                 " WHERE t.thing = ?1 AND t.thing <> '' AND t.act = 'lent'"
+                 " ORDER BY t.at DESC, t.op DESC",
+                 "s", code.body);
+    while (query_next(query)) {
+        if (may_see_loans(finder->search->member, query_text(query, 1))) {
+            finder->results.is_by_number = true;
+            add_hit(finder, RECORD_LOAN, &finder->results.of[RECORD_LOAN],
+                    (struct record_hit){query_text(query, 0), false});
+        }
+    }
+    if (is_scanned) {
+        name_unlent(finder, code.body);
+    }
+}
+
 /* ---- by words ---- */
 
 /* Whether the record matches without its text from `end` on. */
@@ -102,25 +169,63 @@ static bool matches_before(const struct finder *finder, const struct record *rec
     return is_match;
 }
 
-static bool may_find_request(const struct finder *finder, const struct record *record,
+/* Whether the request matches by its text up to `end`, or by all of it if that is NULL, together
+ * with its steps. Unless `author` is NULL, only that member's steps count. */
+static bool matches_with_steps(struct finder *finder, const struct record *record, const char *end,
+                               const char *author)
+{
+    struct buf *joined = &finder->joined;
+    buf_append(joined, record->text,
+               end != NULL ? (size_t)(end - record->text) : strlen(record->text));
+    met_steps_put(&finder->steps, record->id, author, joined);
+    bool is_match = terms_match(&finder->terms, joined->data);
+    keys_wipe(joined->data, joined->len);
+    joined->len = 0;
+    return is_match;
+}
+
+/* Whether the member wrote this request down on the staff's own form. */
+static bool is_own_note(const struct record_search *search, const char *ticket, struct arena *arena)
+{
+    struct query *query =
+        db_query(search->store->db,
+                 "SELECT " REQUEST_FIRST_KIND " FROM request r JOIN op o ON o.n = r.op"
+                 " WHERE r.ticket = ?1 AND o.body ->> 'helper' = ?2",
+                 "ss", ticket, search->member->id);
+    if (!query_next(query)) {
+        return false;
+    }
+    const char *id = arena_strdup(arena, query_text(query, 0));
+    query_end(query);
+    const struct request_kind *form = retired_find_request(search->store, id, arena);
+    return form != NULL && form->visitors == 0;
+}
+
+static bool may_find_request(struct finder *finder, const struct record *record,
                              struct arena *arena)
 {
     const struct record_search *search = finder->search;
+    const struct member *member = search->member;
     const struct request_kind *kind = retired_find_request(search->store, record->subject, arena);
     struct right_matter matter;
     if (kind == NULL || kind->is_confidential ||
-        !member_matter(search->store, search->member, record->id, &matter)) {
+        !member_matter(search->store, member, record->id, &matter)) {
         return false;
     }
+    if (member_may(member->role, RIGHT_OPEN_REQUEST, &matter)) {
+        return true;
+    }
     /* Finding a request that shares a confidential one's title would tell the two apart. */
-    return member_may(search->member->role, RIGHT_OPEN_REQUEST, &matter) ||
-           (member_may(search->member->role, RIGHT_LIST, &matter) &&
-            !request_is_discreet(finder->catalogue, kind) &&
-            matches_before(finder, record, record->personal));
+    if (!member_may(member->role, RIGHT_LIST, &matter) ||
+        request_is_discreet(finder->catalogue, kind)) {
+        return false;
+    }
+    return matches_with_steps(finder, record, record->personal, member->id) ||
+           (is_own_note(search, record->id, arena) &&
+            matches_with_steps(finder, record, NULL, member->id));
 }
 
-static bool may_find_ticket(const struct finder *finder, const struct record *record,
-                            struct arena *arena)
+static bool may_find_ticket(struct finder *finder, const struct record *record, struct arena *arena)
 {
     const struct record_search *search = finder->search;
     if (record->kind == RECORD_LOAN) {
@@ -171,43 +276,92 @@ static bool is_wanted(const struct finder *finder, enum record_kind kind)
     return finder->search->most[kind] > 0 && !hits->has_more;
 }
 
+static void consider_ticket(struct finder *finder, const struct record *record)
+{
+    struct arena arena = {0};
+    bool may_find = may_find_ticket(finder, record, &arena);
+    arena_fini(&arena);
+    if (may_find) {
+        add_hit(finder, record->kind, &finder->results.of[record->kind],
+                (struct record_hit){record->id, !matches_before(finder, record, record->phones)});
+    }
+}
+
+static void consider_request_with_steps(struct finder *finder, const struct record *record)
+{
+    if (matches_with_steps(finder, record, NULL, NULL)) {
+        consider_ticket(finder, record);
+    }
+    met_steps_forget(&finder->steps, record->id);
+}
+
 static void consider_line(struct finder *finder, char *line)
 {
     struct record record;
-    if (!block_split_line(line, &record) || !is_wanted(finder, record.kind) ||
-        !terms_match(&finder->terms, record.text)) {
+    if (!block_split_line(line, &record) || !is_wanted(finder, record.kind)) {
         return;
     }
-    if (record.kind == RECORD_RESIDENT) {
-        consider_resident(finder, &record);
-        return;
+    if (line[0] == BLOCK_STEP) {
+        if (terms_match_any(&finder->terms, record.personal) &&
+            works_at(finder->search->member, record.station)) {
+            met_steps_add(&finder->steps, &record, finder->search->arena);
+        }
+    } else if (record.kind == RECORD_REQUEST && met_steps_has(&finder->steps, record.id)) {
+        consider_request_with_steps(finder, &record);
+    } else if (terms_match(&finder->terms, record.text)) {
+        (record.kind == RECORD_RESIDENT ? consider_resident : consider_ticket)(finder, &record);
     }
-    struct arena arena = {0};
-    bool may_find = may_find_ticket(finder, &record, &arena);
-    arena_fini(&arena);
-    if (may_find) {
-        add_hit(finder, record.kind, &finder->results.of[record.kind],
-                (struct record_hit){record.id, !matches_before(finder, &record, record.phones)});
-    }
+}
+
+/* The words may be spread over a request and its steps, so the needle cannot rule those out. */
+static bool may_match(const struct finder *finder, const char *line)
+{
+    return line[0] == BLOCK_STEP ||
+           (line[0] == '0' + RECORD_REQUEST && finder->steps.all.len > 0) ||
+           strstr(line, finder->terms.needle) != NULL;
 }
 
 static bool search_block(void *ctx, char *text)
 {
     struct finder *finder = ctx;
-    for (char *at; (at = strstr(text, finder->terms.needle)) != NULL;) {
-        char *end = strchr(at, '\n');
-        while (at > text && at[-1] != '\n') {
-            at--;
-        }
+    for (char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
         *end = '\0';
-        consider_line(finder, at);
-        text = end + 1;
+        if (may_match(finder, text)) {
+            consider_line(finder, text);
+        }
     }
     bool wants_more = false;
     for (int kind = 0; kind < RECORD_KINDS; kind++) {
         wants_more = wants_more || is_wanted(finder, (enum record_kind)kind);
     }
     return wants_more;
+}
+
+static bool is_found(const struct record_hits *hits, const char *id)
+{
+    for (size_t i = 0; i < hits->n; i++) {
+        if (str_equal(hits->all[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A step can outlast its request's own line, or have reached the hub before its request. */
+static void consider_steps_alone(struct finder *finder)
+{
+    struct record record;
+    char empty[] = "\t\t";
+    while (is_wanted(finder, RECORD_REQUEST) && met_steps_find_any(&finder->steps, &record)) {
+        record.text = empty;
+        record.phones = empty + 1;
+        record.personal = empty + 2;
+        if (is_found(&finder->results.of[RECORD_REQUEST], record.id)) {
+            met_steps_forget(&finder->steps, record.id);
+        } else {
+            consider_request_with_steps(finder, &record);
+        }
+    }
 }
 
 static void put_namesakes_first(struct finder *finder)
@@ -235,11 +389,18 @@ struct record_results record_search_run(const struct record_search *search, cons
     if (finder.catalogue == NULL) {
         return finder.results;
     }
-    find_by_number(&finder, typed);
+    find_by_item(&finder, typed);
+    if (!finder.results.is_by_number) {
+        find_by_number(&finder, typed);
+    }
     if (!finder.results.is_by_number && finder.terms.n > 0) {
+        buf_reserve(&finder.joined, JOINED_ROOM);
         finder.results.is_whole =
             record_index_read(search->store, search->keys, search->now, search_block, &finder);
+        consider_steps_alone(&finder);
         put_namesakes_first(&finder);
+        met_steps_fini(&finder.steps);
+        buf_fini(&finder.joined);
     }
     return finder.results;
 }

@@ -1,12 +1,14 @@
 /* The staff's one search over residents, requests, bookings and loans. Hub only.
  *
- * A staff member matches only what they may read. The exception is the phone number: as at a kiosk,
- * whoever says it finds the station's tickets. Confidential tickets are found only by their number.
+ * A staff member matches only what they may read, which includes what they typed. The exception is
+ * the phone number: as at a kiosk, whoever says it finds the station's tickets. Confidential
+ * tickets are found only by their number.
  */
 #ifndef FEATURES_RECORD_SEARCH_FIND_H
 #define FEATURES_RECORD_SEARCH_FIND_H
 
 #include "base/arena.h"
+#include "core/content/catalogue/text.h"
 #include "core/domain/member.h"
 #include "features/record_search/block.h"
 
@@ -30,8 +32,12 @@ struct record_hits {
 
 struct record_results {
     struct record_hits of[RECORD_KINDS];
-    bool is_by_number; /* The text was the number, the short number or the code of a slip. */
+    bool is_by_number; /* The text was the number of a slip, or the code of a slip or an item. */
     bool is_whole;     /* false: older records were not searched, because the index is being made */
+    /* The code of an item that was never lent, and its name. NULL: the text was nothing of the
+     * kind. */
+    const char *unlent_code;
+    struct text unlent_name;
 };
 
 struct record_results record_search_run(const struct record_search *search, const char *typed);

@@ -183,7 +183,9 @@ bool record_index_read(struct store *store, const struct hub_keys *keys, instant
         return true;
     }
     quick_reader_init(&reading.reader, store, keys);
-    int64_t known = store_meta_int(store, SEARCH_BLOCK_META_KNOWN, 0);
+    /* The blocks of another release stay until the writer's next batch. */
+    bool is_current = store_meta_int(store, META_VERSION, 0) == terms_version();
+    int64_t known = is_current ? store_meta_int(store, SEARCH_BLOCK_META_KNOWN, 0) : 0;
     for (int64_t id = find_last_block(store); id >= known && reading.wants_more; id--) {
         read_missing(&reading, id);
     }

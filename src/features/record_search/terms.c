@@ -12,7 +12,7 @@
 #define DIGITS "0123456789"
 
 /* Raise it with every change to the folding, or to what block.c writes. */
-enum { TERMS_FORM = 1 };
+enum { TERMS_FORM = 2 };
 enum { PHONE_END = 4, PHONE_SPACED_LEAST = 10 };
 
 /* The words that may follow a number in an address, and the mark that each leaves. */
@@ -153,7 +153,7 @@ static struct sought_term make_term(const char *text, struct arena *arena)
 {
     size_t len = text[0] == '<' ? strspn(text + 1, DIGITS) : 0;
     if (len < PHONE_END || text[len + 2] != '\0') {
-        return (struct sought_term){text, NULL};
+        return (struct sought_term){.text = text, .spelt = spelt_make(text, arena)};
     }
     const char *digits = arena_strndup(arena, text + 1, len);
     char *dialled = arena_alloc(arena, PHONE_SIZE);
@@ -164,7 +164,7 @@ static struct sought_term make_term(const char *text, struct arena *arena)
     const char *compared = len < PHONE_DIGITS            ? digits + len - PHONE_END
                            : phone_dial(digits, dialled) ? dialled
                                                          : digits;
-    return (struct sought_term){text, arena_printf(arena, "%s;", compared)};
+    return (struct sought_term){.text = text, .phone = arena_printf(arena, "%s;", compared)};
 }
 
 /* 3-2-301 is a building, a unit and a room. */
@@ -178,8 +178,8 @@ static void mark_door(const char *typed, struct terms *terms, struct arena *aren
         struct sought_term *three = &terms->all[i];
         if (three[0].text[0] == '<' && three[1].text[0] == '<' && three[2].text[0] == '<' &&
             strpbrk(three[0].text, "#%") == NULL && strpbrk(three[1].text, "#%") == NULL) {
-            three[0] = (struct sought_term){arena_printf(arena, "%s#", three[0].text), NULL};
-            three[1] = (struct sought_term){arena_printf(arena, "%s%%", three[1].text), NULL};
+            three[0] = (struct sought_term){.text = arena_printf(arena, "%s#", three[0].text)};
+            three[1] = (struct sought_term){.text = arena_printf(arena, "%s%%", three[1].text)};
             return;
         }
     }
@@ -194,7 +194,7 @@ static const char *find_needle(const struct terms *terms, struct arena *arena)
             return arena_strndup(arena, term->phone + strlen(term->phone) - 1 - PHONE_END,
                                  PHONE_END);
         }
-        needle = strlen(term->text) > strlen(needle) ? term->text : needle;
+        needle = term->spelt == NULL && strlen(term->text) > strlen(needle) ? term->text : needle;
     }
     return needle;
 }
@@ -232,16 +232,27 @@ bool terms_match(const struct terms *terms, const char *folded)
         }
         bool is_number = term->text[0] == '<';
         const char *at = strstr(is_number ? numbers : folded, term->text);
-        if (at == NULL) {
+        if (at == NULL && (term->spelt == NULL || !spelt_is_in(term->spelt, folded))) {
             return false;
         }
-        numbers = is_number ? at + 1 : numbers;
+        numbers = is_number && at != NULL ? at + 1 : numbers;
     }
     return true;
 }
 
+bool terms_match_any(const struct terms *terms, const char *folded)
+{
+    for (size_t i = 0; i < terms->n; i++) {
+        if (terms_match(&(struct terms){.all = &terms->all[i], .n = 1}, folded)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool terms_begin(const struct terms *terms, const char *folded)
 {
-    const char *first = terms->all[0].text;
-    return str_starts(folded, first) && folded[strlen(first)] == TERMS_TEXT_END;
+    const struct sought_term *first = &terms->all[0];
+    return (str_starts(folded, first->text) && folded[strlen(first->text)] == TERMS_TEXT_END) ||
+           (first->spelt != NULL && spelt_is_whole(first->spelt, folded, TERMS_TEXT_END));
 }

@@ -3,6 +3,7 @@
  * - Letters are lower case, wide forms are ASCII, and punctuation is a space.
  * - A number is written as <3>, so that it matches only as a whole. The number of a building is
  *   followed by #, and that of a unit by %, in whatever words the address said so.
+ * - A word of letters also matches the Chinese that it spells (spelt.h).
  * - A phone number is written as =DIGITS; and matches only by its last four digits or as a whole.
  *   If each further digit narrowed the search, ten tries a digit would reveal a number. */
 #ifndef FEATURES_RECORD_SEARCH_TERMS_H
@@ -14,6 +15,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "features/record_search/spelt.h"
 
 #define TERMS_TEXT_END '|'
 
@@ -27,10 +29,11 @@ int64_t terms_version(void);
 struct terms {
     struct sought_term {
         const char *text;
-        const char *phone; /* NULL: it is too short for a phone number */
+        const char *phone;         /* NULL: it is too short for a phone number */
+        const struct spelt *spelt; /* NULL: it is no pinyin */
     } * all;
     size_t n;
-    const char *needle; /* Every record that matches contains this. */
+    const char *needle; /* Every record that matches contains this. It may be empty. */
 };
 
 /* n is 0 if nothing but punctuation was typed. */
@@ -38,6 +41,7 @@ struct terms terms_parse(const char *typed, struct arena *arena);
 /* Whether the folded text has all terms. Numbers must come in the order in which they were typed.
  */
 bool terms_match(const struct terms *terms, const char *folded);
+bool terms_match_any(const struct terms *terms, const char *folded);
 /* Whether the first text in `folded` is exactly the first term. */
 bool terms_begin(const struct terms *terms, const char *folded);
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/code.h"
 #include "core/domain/number.h"
 #include "core/staff/access.h"
 #include "core/staff/envelope.h"
@@ -196,62 +197,85 @@ static bool index_has(struct stage *stage, const char *text)
     return has;
 }
 
+static const struct {
+    const struct member *member;
+    const char *typed, *found;
+} cases[] = {
+    {&head, "王", "3111"},
+    {&head, "王阿姨", "0100"},
+    {&head, "王秀兰", "2000"},
+    {&head, "王　漏水", "0100"},
+    {&head, "王 着火", "0000"},
+    {&head, "ＶＥＲＹ wet", "0100"},
+    {&head, "乐乐", "0010"},
+    {&head, "轮椅", "0001"},
+    {&head, "李建华", "1000"},
+    {&head, "哪里坏了", "0000"},
+    {&head, "demo", "0000"},
+    {&head, "|;=<>#%", "0000"},
+    /* Pinyin */
+    {&head, "wangxiulan", "2000"},
+    {&head, "Wang Xiu Lan", "2000"},
+    {&head, "wxl", "2000"},
+    {&head, "wangxl", "2000"},
+    {&head, "wxll", "1000"},
+    {&head, "wangxiula", "0000"},
+    {&head, "wang'ayi lshui", "0100"},
+    {&head, "chf", "0100"},
+    {&head, "lele", "0010"},
+    {&head, "yueyue", "0010"},
+    {&head, "lunyi", "0001"},
+    {&head, "fjxc 3-2-501", "1100"},
+    {&head, "lanfang", "0000"}, /* The name and the estate are two texts. */
+    {&head, "lei", "0000"},
+    {&head, "mimi", "0000"},
+    {&greeter, "loushui", "0000"},
+    {&greeter, "ldd", "0100"},
+    /* Phone numbers */
+    {&head, "0021", "1111"},
+    {&head, "0022", "1000"},
+    {&head, "+86 138-0000-0021", "1111"},
+    {&head, "王阿姨 138 0000 0021", "0100"},
+    {&head, "13900000021", "0000"},
+    {&head, "990021", "1111"},
+    {&head, "1380", "0000"},
+    {&head, "021", "0000"},
+    /* Addresses */
+    {&head, "纺机新村3号楼", "1100"},
+    {&head, "纺机 3栋2单元501室", "1100"},
+    {&head, "3-2-501", "1100"},
+    {&head, "2-3-501", "1000"},
+    {&head, "纺机新村 501", "2100"},
+    {&head, "望河3栋", "0000"},
+    {&head, "1201", "1000"},
+    /* Rights */
+    {&greeter, "王", "0011"},
+    {&greeter, "0021", "0111"},
+    {&greeter, "0021 漏水", "0000"},
+    {&greeter, "楼道灯", "0100"},
+    {&officer, "王", "1011"},
+    {&stranger, "0021", "0000"},
+    {&stranger, "楼道灯", "0000"},
+    /* Confidential requests, and the ordinary one that shares their title */
+    {&head, "秘密", "0000"},
+    {&head, "法律", "0000"},
+    {&head, "7777", "0100"},
+    {&greeter, "7777", "0000"},
+    {&greeter, "约个时间", "0000"},
+};
+
 static void check_words(struct stage *stage)
 {
-    static const struct {
-        const struct member *member;
-        const char *typed, *found;
-    } cases[] = {
-        {&head, "王", "3111"},
-        {&head, "王阿姨", "0100"},
-        {&head, "王秀兰", "2000"},
-        {&head, "王　漏水", "0100"},
-        {&head, "王 着火", "0000"},
-        {&head, "ＶＥＲＹ wet", "0100"},
-        {&head, "乐乐", "0010"},
-        {&head, "轮椅", "0001"},
-        {&head, "李建华", "1000"},
-        {&head, "哪里坏了", "0000"},
-        {&head, "demo", "0000"},
-        {&head, "|;=<>#%", "0000"},
-        /* Phone numbers */
-        {&head, "0021", "1111"},
-        {&head, "0022", "1000"},
-        {&head, "+86 138-0000-0021", "1111"},
-        {&head, "王阿姨 138 0000 0021", "0100"},
-        {&head, "13900000021", "0000"},
-        {&head, "990021", "1111"},
-        {&head, "1380", "0000"},
-        {&head, "021", "0000"},
-        /* Addresses */
-        {&head, "纺机新村3号楼", "1100"},
-        {&head, "纺机 3栋2单元501室", "1100"},
-        {&head, "3-2-501", "1100"},
-        {&head, "2-3-501", "1000"},
-        {&head, "纺机新村 501", "2100"},
-        {&head, "望河3栋", "0000"},
-        {&head, "1201", "1000"},
-        /* Rights */
-        {&greeter, "王", "0011"},
-        {&greeter, "0021", "0111"},
-        {&greeter, "0021 漏水", "0000"},
-        {&greeter, "楼道灯", "0100"},
-        {&officer, "王", "1011"},
-        {&stranger, "0021", "0000"},
-        {&stranger, "楼道灯", "0000"},
-        /* Confidential requests, and the ordinary one that shares their title */
-        {&head, "秘密", "0000"},
-        {&head, "法律", "0000"},
-        {&head, "7777", "0100"},
-        {&greeter, "7777", "0000"},
-        {&greeter, "约个时间", "0000"},
-    };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *typed = cases[i].typed;
         CHECK_STR(arena_printf(&stage->arena, "%s %s", typed, count(stage, cases[i].member, typed)),
                   arena_printf(&stage->arena, "%s %s", typed, cases[i].found));
     }
     CHECK_STR(run(stage, &head, "王秀兰").of[RECORD_RESIDENT].all[0].id, stage->wang);
+    CHECK_STR(run(stage, &head, "wxl").of[RECORD_RESIDENT].all[0].id, stage->wang);
+    CHECK_STR(
+        count(stage, &head, "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"),
+        "0000");
     CHECK(run(stage, &head, "漏水").of[RECORD_REQUEST].all[0].is_personal);
     CHECK(!run(stage, &head, "楼道灯").of[RECORD_REQUEST].all[0].is_personal);
     CHECK_STR(run(stage, &head, "小修").of[RECORD_REQUEST].all[0].id, stage->lamp);
@@ -296,6 +320,35 @@ static void test_numbers(void)
     end(&stage);
 }
 
+static const char *print_label(struct stage *stage, const char *body)
+{
+    struct code code = {.kind = CODE_THING};
+    char *shown = arena_alloc(&stage->arena, CODE_SHOWN_SIZE);
+    str_copy(code.body, sizeof code.body, body);
+    code_show(&code, shown);
+    return shown;
+}
+
+static void test_item_codes(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    const char *loan =
+        make_ticket(&stage, OP_LEND, "'item':'chairs','group':'chair','thing':'CHAIR001'", NULL);
+    world_settle(&stage.world);
+    const char *const typed[] = {print_label(&stage, "CHAIR001"), "CHAIR001", "chai-r 001"};
+    for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++) {
+        struct record_results results = run(&stage, &greeter, typed[i]);
+        CHECK(results.of[RECORD_LOAN].n == 1 && results.unlent_code == NULL &&
+              str_equal(results.of[RECORD_LOAN].all[0].id, loan));
+        CHECK_STR(count(&stage, &stranger, typed[i]), "0000");
+    }
+    CHECK_STR(count(&stage, &greeter, "CHAIR002"), "0000");
+    CHECK_STR(run(&stage, &greeter, print_label(&stage, "CHAIR002")).unlent_code, "CHAIR002");
+    CHECK(run(&stage, &stranger, print_label(&stage, "CHAIR002")).unlent_code == NULL);
+    end(&stage);
+}
+
 static void pass_erase_days(struct stage *stage)
 {
     for (int i = 0; i < 2; i++) {
@@ -327,6 +380,78 @@ static void test_erasing(void)
     CHECK(index_has(&stage, "王河") && !index_has(&stage, "漏水") && !index_has(&stage, "乐乐"));
     CHECK_STR(count(&stage, &head, "漏水"), "0000");
     CHECK_STR(count(&stage, &head, "小修"), "0200");
+    end(&stage);
+}
+
+static const char *take_step(struct stage *stage, enum op_kind kind, const char *ticket,
+                             const char *members, const char *personal)
+{
+    return submit(stage, stage->world.hub.store, kind,
+                  arena_printf(&stage->arena, "{'ticket':'%s',%s}", ticket, members), personal);
+}
+
+static void check_steps(struct stage *stage)
+{
+    CHECK_STR(count(stage, &head, "钥匙"), "0100");
+    CHECK_STR(count(stage, &head, "阀门"), "0100");
+    CHECK_STR(count(stage, &head, "旧话"), "0100");
+    CHECK_STR(count(stage, &head, "王阿姨 yaoshi 阀门"), "0100");
+    CHECK_STR(count(stage, &officer, "供电所 梯子"), "0100");
+    CHECK_STR(count(stage, &greeter, "梯子"), "0000");
+    CHECK_STR(count(stage, &head, "楼道灯 阀门"), "0000");
+    CHECK_STR(count(stage, &head, "离婚"), "0000");
+    CHECK(run(stage, &head, "阀门").of[RECORD_REQUEST].all[0].is_personal);
+    /* The greeter has typed only the note. */
+    CHECK_STR(count(stage, &greeter, "小修 钥匙"), "0100");
+    CHECK_STR(count(stage, &greeter, "阀门"), "0000");
+    CHECK_STR(count(stage, &greeter, "钥匙 漏水"), "0000");
+    CHECK_STR(count(stage, &officer, "钥匙"), "0000");
+    CHECK_STR(count(stage, &stranger, "钥匙"), "0000");
+}
+
+/* The steps lie in another block than their request. An earlier release wrote the plain one. */
+static void test_steps(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    struct store *hub = stage.world.hub.store;
+    fill_block(&stage);
+    const char *note =
+        take_step(&stage, OP_REQUEST_NOTE, stage.leak, "'by':'li'", "{'note':'钥匙在邻居家'}");
+    take_step(&stage, OP_REPLY, stage.leak, "'by':'head','note':'[sealed]','only_texts':1",
+              "{'texts':{'note':'明天来换阀门'}}");
+    const char *plain = take_step(&stage, OP_REPLY, stage.lamp, "'by':'head','note':'旧话'", NULL);
+    take_step(&stage, OP_JOB_PASS, stage.lamp,
+              "'by':'head','desk':'[sealed]','words':'[sealed]','only_texts':1",
+              "{'texts':{'desk':'供电所','words':'带梯子'}}");
+    take_step(&stage, OP_REQUEST_NOTE, stage.law, "'by':'head'", "{'note':'离婚'}");
+    check_steps(&stage);
+    fill_block(&stage);
+    CHECK(index_has(&stage, "钥匙") && index_has(&stage, "旧话") && !index_has(&stage, "离婚"));
+    check_steps(&stage);
+    /* The index of an earlier release has no steps. */
+    db_script(
+        store_db(hub),
+        "DELETE FROM search_block WHERE id > 0; UPDATE meta SET value = '1' WHERE key = 'search_version'");
+    check_steps(&stage);
+    let_hub_index(&stage);
+    CHECK(index_has(&stage, "钥匙"));
+    for (int i = 0; i < 2; i++) {
+        const char *words = i == 0 ? "钥匙" : "旧话";
+        submit(&stage, hub, OP_STRIKE,
+               arena_printf(&stage.arena,
+                            "{'by':'head','station':'demo','what':'step','ref':'%s','part':'%s'}",
+                            i == 0 ? stage.leak : stage.lamp, i == 0 ? note : plain),
+               NULL);
+        CHECK(!index_has(&stage, words));
+        let_hub_index(&stage);
+        CHECK_STR(count(&stage, &head, words), "0000");
+        CHECK(index_has(&stage, "阀门"));
+    }
+    take_step(&stage, OP_REFUSE, stage.leak, "'by':'head','note':'N'", NULL);
+    pass_erase_days(&stage);
+    CHECK(!index_has(&stage, "阀门"));
+    CHECK_STR(count(&stage, &head, "阀门"), "0000");
     end(&stage);
 }
 
@@ -421,7 +546,9 @@ int main(void)
 {
     test_words();
     test_numbers();
+    test_item_codes();
     test_erasing();
+    test_steps();
     test_erasing_a_wish();
     test_content();
     test_envelope_in_parts();

@@ -207,10 +207,15 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
     for (int i = 0; i < RECORD_KINDS; i++) {
         has_rows = put_kind(&page, asked, (enum record_kind)i, &results.of[i]) || has_rows;
     }
-    if (!has_rows) {
+    if (results.unlent_code != NULL && search.most[RECORD_LOAN] > 0) {
+        html_write(html, "<ul class=\"rows wraps\" id=\"found-item\">");
+        results_put_unlent(html, &results);
+        html_write(html, "</ul>\n");
+    } else if (!has_rows) {
         html_write(html, "<p class=\"body none\"><b>%s</b> %s</p>\n", html_say(html, MSG_FIND_NONE),
                    html_say(html, MSG_FIND_NONE_HELP));
-    } else if (results.of[RECORD_REQUEST].n == 0 && may_miss_requests(turn, asked)) {
+    } else if (!results.is_by_number && results.of[RECORD_REQUEST].n == 0 &&
+               may_miss_requests(turn, asked)) {
         html_write(html, "<p class=\"body muted\">%s</p>\n", html_say(html, MSG_FIND_NOT_BY_NAME));
     }
     html_write(html, "<footer>");

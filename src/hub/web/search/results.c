@@ -179,6 +179,15 @@ static void put_loan(const struct results_page *page, const char *ticket)
     html_write(html, "<span class=\"tag%s\">%s</span></li>\n", tone, html_say(html, state));
 }
 
+void results_put_unlent(struct html *html, const struct record_results *results)
+{
+    const char *label = arena_printf(
+        html->arena, "%s %s", text_in(results->unlent_name, html->lang), results->unlent_code);
+    begin_row(html, "umbrella", format_link(html, COUNTER_ROOT "/shelf", label),
+              html_format(html, "%s", html_say(html, MSG_WEB_NAV_LENDING)));
+    html_write(html, "</li>\n");
+}
+
 void results_put_row(const struct results_page *page, enum record_kind kind,
                      const struct record_hit *hit)
 {

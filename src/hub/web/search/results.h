@@ -16,5 +16,7 @@ struct results_page {
 /* One <li> of a <ul class="rows wraps">. */
 void results_put_row(const struct results_page *page, enum record_kind kind,
                      const struct record_hit *hit);
+/* The row of an item that has no loan to show. */
+void results_put_unlent(struct html *html, const struct record_results *results);
 
 #endif

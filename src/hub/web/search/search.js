@@ -13,8 +13,9 @@
 
   const holder = document.querySelector("[data-sought]"), typed = holder ? holder.dataset.sought : "";
   if (typed) document.getElementById("search").value = typed;
-  /* Short numbers would mark dates too. Of a phone number, the rows show the last four digits. */
-  const words = (typed.match(/[a-z\u00c0-\u1fff\u3400-\u9fff]+|\d{3,}/gi) || [])
+  /* Short numbers would mark dates too. Of a phone number, the rows show the last four digits.
+     An item's label groups its code in another way than the rows. */
+  const words = (typed.replace(/^yzt-.*/i, "").match(/[a-z\u00c0-\u1fff\u3400-\u9fff]+|\d{3,}/gi) || [])
     .map(word => /^\d/.test(word) ? word.slice(-4) : word);
   const cells = words.length > 0 ? document.querySelectorAll(".results .grow, main .table .open") : [];
   for (const cell of cells) markWords(cell, new RegExp("(" + words.join("|") + ")", "i"));

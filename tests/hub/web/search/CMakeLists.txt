@@ -4,5 +4,9 @@ add_test(NAME counter_search
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_search.py)
 set_tests_properties(counter_search PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
-yizhan_long_tests(counter_search)
+add_test(NAME counter_search_notes
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_notes.py)
+set_tests_properties(counter_search_notes PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(counter_search counter_search_notes)
 yizhan_test_seconds(20 counter_search)

@@ -1,0 +1,54 @@
+"""A greeter finds her own telephone note again, and her colleague does not."""
+
+import os
+import pathlib
+import re
+import sys
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+
+from test_intake import Station, errors, send, text  # noqa: E402
+
+import ending  # noqa: E402
+from sealed import find_in_clear  # noqa: E402
+
+WORDS = ("赵松柏", "装修", "zhaosongbai", "zsb", "zhuangxiu", "孙桂芳", "sgf 半夜")
+
+
+def search(client, typed):
+    form = next(one for one in client.get("/counter/search").forms if "find" in one.fields)
+    return text(client.submit(form, {"token": form.fields["token"][0], "find": typed}))
+
+
+class Notes(Station):
+    def check(self, client, tickets):
+        for typed in WORDS:
+            results = search(client, typed).partition('class="card results"')[2]
+            self.assertEqual(re.findall(r'/matter/(\w+)"', results), tickets, typed)
+
+    def test_own_note(self):
+        self.open_station()
+        author, colleague = self.hire("zhao", "greeter"), self.hire("qian", "greeter")
+        note = {"what": "赵松柏来电：楼上半夜装修", "f.a.how-urgent": "usual"}
+        form = author.get("/counter/new")
+        self.assertEqual(errors(send(author, form, {**note, "f.name": "长" * 21})), {"f.name"})
+        send(author, form, {**note, "f.name": "孙桂芳"})
+        ticket, = (row["ticket"] for row in self.hub.rows("SELECT ticket FROM request"))
+        self.check(author, [ticket])
+        self.check(colleague, [])
+        self.assertIn("孙桂芳", search(self.hire("sun", "head"), "装修"))
+        self.assertEqual(find_in_clear(self.stage.folder, "孙桂芳", "赵松柏"), [])
+
+        label = self.stage.ctl("thing", "--group", "chair", "--last", "1").strip()
+        self.assertRegex(search(colleague, label), r'id="found-item".*/counter/shelf')
+
+        backup = os.path.join(self.stage.folder, "backup.db")
+        self.hub.ctl("backup", backup)
+        self.hub.stop()
+        self.hub.ctl("restore", backup)
+        self.hub.start()
+        self.check(self.hire("zhou", "head"), [ticket])
+
+
+if __name__ == "__main__":
+    ending.main()
