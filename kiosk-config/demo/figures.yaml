@@ -52,7 +52,7 @@ figures:
   - {id: calls, name: {zh: 电话问候, en: Care calls}, unit: {zh: 人次, en: times}, counts: calls}
   - {id: filed, name: {zh: 受理事项, en: Requests received}, unit: {zh: 件, en: items}, counts: filed, found_by: {zh: 受理数 诉求受理, en: matters filed}}
   - {id: settled, name: {zh: 办好的事, en: Requests completed}, unit: {zh: 件, en: items}, counts: settled, found_by: {zh: 办结事项 办结数 解决问题, en: matters settled}}
-  - {id: in-time, name: {zh: 按时办好率, en: Done on time}, counts: settled-in-time, share_of: settled, red: {below: 60}, yellow: {below: 80}, blue: {below: 95}}
+  - {id: in-time, name: {zh: 按时办好率, en: Done on time}, counts: settled-in-time, share_of: settled, red: {below: 60}, yellow: {below: 80}, blue: {below: 95}, found_by: {zh: 按时办结率, en: on time rate}}
   - {id: rated, name: {zh: 居民评价, en: Ratings}, unit: {zh: 件, en: items}, counts: rated}
   - {id: satisfied, name: {zh: 满意率, en: Satisfied}, counts: satisfied, share_of: rated, red: {below: 60}, yellow: {below: 80}, blue: {below: 90}}
   - {id: open, name: {zh: 在办事项, en: Open requests}, unit: {zh: 件, en: items}, counts: open, blue: {from: 1}, found_by: {zh: 在办事项, en: open matters}}
@@ -60,7 +60,7 @@ figures:
   - {id: unanswered, name: {zh: 还没人接, en: Not yet accepted}, unit: {zh: 件, en: items}, counts: unanswered, yellow: {from: 1}, red: {from: 5}, found_by: {zh: 还没人接, en: nobody has it}}
   - {id: ordered, name: {zh: 已派单, en: Assigned to helpers}, unit: {zh: 件, en: items}, counts: ordered, found_by: {zh: 已派单, en: given to a taker}}
   - {id: reported, name: {zh: 上报隐患和问题, en: Problems reported}, unit: {zh: 件, en: items}, counts: filed, of: [report], found_by: {zh: 隐患排查, en: reported}}
-  - {id: mended, name: {zh: 已处理好, en: Problems fixed}, unit: {zh: 件, en: items}, counts: settled, of: [report], found_by: {zh: 已处理好, en: problems mended}}
+  - {id: mended, name: {zh: 已处理好, en: Problems fixed}, unit: {zh: 件, en: items}, counts: settled, of: [report], found_by: {zh: 整改完成, en: problems mended}}
   - {id: unmended, name: {zh: 还没处理好, en: Still to fix}, unit: {zh: 件, en: items}, counts: open, of: [report], blue: {from: 1}, yellow: {from: 3}, red: {from: 8}, found_by: {zh: 还没处理好, en: still to mend}}
   - {id: helped, name: {zh: 上门和代办, en: Help and errands}, unit: {zh: 件, en: items}, counts: settled, of: [home, errand]}
   - {id: voices, name: {zh: 意见和建议, en: Concerns raised}, unit: {zh: 件, en: items}, counts: filed, of: [voice]}

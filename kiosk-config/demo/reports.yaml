@@ -2,7 +2,7 @@
 # for any month.
 #   columns  span is period (the chosen month, quarter or year), before (上月), year-so-far (本年累计) or
 #            year-before (上年同期). grid limits the column to one grid; each_grid: true makes one column per grid
-#   rows     figure, plus the form's own code and name if it has them. A row without a figure is left blank to
+#   rows     figure, plus the form's own code, and a name if it prescribes one. A row without a figure is left blank to
 #            fill in by hand, or is a heading if it has heading: true
 #   across   true swaps the rows and columns
 #   signs    signature lines
@@ -18,16 +18,16 @@ reports:
     rows:
       - {name: {zh: 一、基本情况, en: 1. Population}, heading: true}
       - {code: "01", figure: households}
-      - {code: "02", figure: residents, name: {zh: 常住人口, en: Residents}}
+      - {code: "02", figure: residents}
       - {code: "03", figure: elders}
       - {code: "04", figure: in-need}
       - {name: {zh: 二、为民办事, en: 2. Requests}, heading: true}
       - {code: "05", figure: filed}
-      - {code: "06", figure: settled, name: {zh: 办结事项, en: Requests completed}}
-      - {code: "07", figure: in-time, name: {zh: 按时办结率, en: Done on time}}
+      - {code: "06", figure: settled}
+      - {code: "07", figure: in-time}
       - {code: "08", figure: satisfied}
       - {code: "09", figure: reported}
-      - {code: "10", figure: mended, name: {zh: 整改完成, en: Problems fixed}}
+      - {code: "10", figure: mended}
       - {name: {zh: 三、关爱和活动, en: 3. Care and events}, heading: true}
       - {code: "11", figure: visits}
       - {code: "12", figure: events}
@@ -52,8 +52,8 @@ reports:
       - {figure: households}
       - {figure: residents}
       - {figure: filed}
-      - {figure: settled, name: {zh: 办结事项, en: Requests completed}}
-      - {figure: in-time, name: {zh: 按时办结率, en: Done on time}}
+      - {figure: settled}
+      - {figure: in-time}
       - {figure: reported}
       - {figure: visits}
       - {figure: events}

@@ -45,7 +45,7 @@ static const struct key_station *begin_station(const struct builder *builder, co
     return station;
 }
 
-static bool has_records(const struct key_row *row)
+bool key_row_has_records(const struct key_row *row)
 {
     bool has_any = false;
     for (enum key_figure key = 0; key < KEY_SUMS; key++) {
@@ -68,7 +68,7 @@ static void summarise_station(const struct builder *builder)
     summary->chosen = rows[chosen];
     summary->total = rows[0];
     summary->rows = rows + 1;
-    summary->rows_len = grids + (grids > 0 && has_records(&rows[grids + 1]));
+    summary->rows_len = grids + (grids > 0 && key_row_has_records(&rows[grids + 1]));
     add_trend(builder, station, chosen);
 }
 

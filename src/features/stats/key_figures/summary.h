@@ -35,6 +35,8 @@ struct key_summary {
     } trend[KEY_TREND_MONTHS];
 };
 
+/* Whether any sum of its period is not 0. */
+bool key_row_has_records(const struct key_row *row);
 /* The summary lies in the arena. NULL: a read has failed, and the numbers would be too small. */
 const struct key_summary *
 key_summary_make(struct key_cache *cache, const struct key_question *question, struct arena *arena);

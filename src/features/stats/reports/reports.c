@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
+#include "features/stats/indicators/count.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/reports/order.h"
@@ -44,9 +45,14 @@ static const char *months_of(struct ledger_call *call, const struct paper_order 
 
 static struct months months_asked(const struct ledger_call *call)
 {
-    return call->args[0][0] != '\0'
-               ? figures_months(call, call->args[0])
-               : months_around(day_of_instant(call->now) - HANDING_IN_DAYS, A_MONTH);
+    if (call->args[0][0] != '\0') {
+        return figures_months(call, call->args[0]);
+    }
+    /* A new station has no month before its first. */
+    day_number day = day_of_instant(call->now) - HANDING_IN_DAYS;
+    day_number first = count_first_day(
+        count_begin(call->store, call->keys, call->station, call->now, call->arena));
+    return months_around(day > first ? day : first, A_MONTH);
 }
 
 static void offer_months(struct ledger_call *call, const struct paper_order *order)

@@ -47,7 +47,7 @@ static void put_card(const struct figures_page *page, const struct card *card)
 {
     struct html *html = page->html;
     const struct key_row *row = &page->summary->chosen;
-    const char *name = text_get(html->lang, card->name);
+    const char *name = figures_name(page, card->key, card->name);
     const char *link = figures_detail_link(page, row, card->key);
     struct markup title =
         link != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, name)

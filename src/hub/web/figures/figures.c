@@ -169,14 +169,15 @@ static void put_body(const struct figures_page *page)
 }
 
 /* Returns false if the address names a period or a station that cannot be shown. The question then
- * has the usual one: the last full month, and the street. */
-static bool read_question(const struct turn *turn, struct key_question *out)
+ * has the usual one: the street, and the last full month, which *is_usual_period then says. */
+static bool read_question(const struct turn *turn, struct key_question *out, bool *is_usual_period)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const char *period = turn_query(turn, "period"), *grid = turn_query(turn, "grid");
     day_number today = day_of_instant(out->now);
     bool has_period =
         period != NULL && months_parse(period, &out->months) && out->months.first <= today;
+    *is_usual_period = !has_period;
     if (!has_period) {
         out->months = months_move(months_around(today, A_MONTH), -1);
     }
@@ -188,6 +189,27 @@ static bool read_question(const struct turn *turn, struct key_question *out)
                                                    : "";
     return (period == NULL || has_period) &&
            (turn->station[0] == '\0' || str_equal(turn->station, out->station));
+}
+
+/* A station that had not begun in the last full month, or has nothing in it yet, opens with the
+ * running one. NULL: a read has failed. */
+static const struct key_summary *summarise(struct turn *turn, struct key_question *question,
+                                           bool is_usual_period)
+{
+    struct key_cache *cache = turn->counter->key_figures;
+    const struct key_summary *summary = key_summary_make(cache, question, turn->arena);
+    if (summary == NULL || !is_usual_period || key_row_has_records(&summary->total)) {
+        return summary;
+    }
+    struct key_question running = *question;
+    running.months = months_move(question->months, 1);
+    const struct key_summary *later = key_summary_make(cache, &running, turn->arena);
+    bool had_begun = summary->total.sums.of[KEY_DUE].is_known;
+    if (later != NULL && had_begun && !key_row_has_records(&later->total)) {
+        return summary;
+    }
+    *question = running;
+    return later;
 }
 
 /* The link to the other language keeps what was chosen. */
@@ -216,13 +238,14 @@ enum counter_next figures_show(struct turn *turn)
     }
     struct html html;
     struct key_question question = {.store = turn->store, .now = env->wall(env->ctx)};
-    bool is_understood = read_question(turn, &question);
-    struct figures_page page = {
-        .html = &html,
-        .summary = key_summary_make(turn->counter->key_figures, &question, turn->arena),
-        .reader = request_rows_begin(turn),
-        .months = question.months,
-        .names_station = own[0] == '\0' && catalogue->stations_len > 1};
+    bool is_usual_period = false;
+    bool is_understood = read_question(turn, &question, &is_usual_period);
+    const struct key_summary *summary = summarise(turn, &question, is_usual_period);
+    struct figures_page page = {.html = &html,
+                                .summary = summary,
+                                .reader = request_rows_begin(turn),
+                                .months = question.months,
+                                .names_station = own[0] == '\0' && catalogue->stations_len > 1};
     if (page.summary == NULL) {
         counter_refuse(turn, 503, MSG_FIGURES_FAILED);
         return COUNTER_ANSWERS;

@@ -51,7 +51,7 @@ static const char *name_column(const struct figures_page *page, const struct col
     const struct html *html = page->html;
     return column->source == OF_BEFORE
                ? text_fmt(html->arena, html->lang, MSG_TREND_RATE_BEFORE, figures_before_word(page))
-               : text_get(html->lang, column->name);
+               : figures_name(page, column->key, column->name);
 }
 
 static void begin_table(const struct figures_page *page, const struct table *table)

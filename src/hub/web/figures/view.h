@@ -14,7 +14,10 @@ struct figures_page {
     bool names_station; /* The member works at several stations, so links must name one. */
 };
 
-/* view.c: the number without its unit, and with * if it includes manual entries. */
+/* view.c: the name that the station's tables and reports give this figure, or else the usual one.
+ */
+const char *figures_name(const struct figures_page *page, enum key_figure key, enum msg usual);
+/* … the number without its unit, and with * if it includes manual entries. */
 const char *figures_number(const struct figures_page *page, const struct key_sums *sums,
                            enum key_figure key);
 /* … the same as HTML. A rate has its colour, which is also given as a mark and a word. */

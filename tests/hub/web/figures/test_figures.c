@@ -11,17 +11,20 @@
 
 #define THING(kind, id, members)                                                                   \
     "[\"" kind "\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\"," members "}]"
-#define FIGURE(id, counts, more)                                                                   \
-    THING("figure", id, "\"name\":{\"zh\":\"" id "\"},\"counts\":\"" counts "\"" more) ","
+#define FIGURE(id, name, counts, more)                                                             \
+    THING("figure", id, "\"name\":{\"zh\":\"" name "\"},\"counts\":\"" counts "\"" more) ","
 #define GRID(id, name) THING("grid", id, "\"name\":{\"zh\":\"" name "\"},\"plan\":{\"zh\":\"-\"}")
 
 /* clang-format off */
 static const char demo_content[] =
-    FIGURE("filed", "filed", "") FIGURE("settled", "settled", "") FIGURE("rated", "rated", "")
-    FIGURE("in-time", "settled-in-time", ",\"share_of\":\"settled\",\"yellow\":{\"below\":70}")
-    FIGURE("satisfied", "satisfied", ",\"share_of\":\"rated\"")
+    FIGURE("filed", "来件", "filed", "") FIGURE("settled", "S", "settled", "")
+    FIGURE("rated", "R", "rated", "")
+    FIGURE("in-time", "按时办好率", "settled-in-time",
+           ",\"share_of\":\"settled\",\"yellow\":{\"below\":70}")
+    FIGURE("satisfied", "满意率", "satisfied", ",\"share_of\":\"rated\"")
     THING("report", "monthly", "\"name\":{\"zh\":\"R\"},\"columns\":[{\"name\":{\"zh\":\"C\"}}],"
           "\"rows\":[{\"figure\":\"filed\"},{\"figure\":\"in-time\"},{\"figure\":\"satisfied\"}]") ","
+    "[\"figure\",\"new\",{\"id\":\"new\",\"station\":\"s30\",\"name\":\"N\",\"counts\":\"settled\"}],"
     GRID("g1", "East") "," GRID("g2", "<i>West");
 /* clang-format on */
 
@@ -185,7 +188,7 @@ static void test_station(struct scene *scene)
     struct browser *head = &scene->head;
     look(head, "/figures");
     CHECK(says(head, "<option value=\"2026-11\" selected>"));
-    CHECK_STR(card(scene, head, "受理件数"), "5 上月 — 同期办好 4 件");
+    CHECK_STR(card(scene, head, "来件"), "5 上月 — 同期办好 4 件");
     CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上月 — 到期 5 件，超时 2 件");
     CHECK_STR(card(scene, head, "满意率"), "66.7% 上月 — 3 件有评价，2 件满意");
     CHECK_STR(row(scene, head, "East</a>"), "2 0 100.0%");
@@ -232,11 +235,38 @@ static void test_street(struct scene *scene)
     CHECK_STR(row(scene, street, "&lt;b&gt;3</a>"), "0 0 0 — — 0 0 — 0");
     CHECK_STR(row(scene, street, "&lt;b&gt;30</a>"), "— — — — — 0 — — —");
     CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0");
-    look(street, "/figures?station=s30");
+    look(street, "/figures?station=s30&period=2026-11");
     CHECK_STR(card(scene, street, "按时办好率"), "— 上月 — 这段时间还没有记录");
     CHECK(says(street, "还没有到期的事"));
     look(street, "/figures?station=demo");
     CHECK(says(street, "/ledger/reports/2026-11?station=demo"));
+}
+
+/* The station's own name for a figure is used on its whole page, and the usual one for the street.
+ */
+static void test_one_name(struct scene *scene)
+{
+    look(&scene->head, "/figures");
+    CHECK(says(&scene->head, ">来件</th>") && strstr(scene->head.html, "受理事项") == NULL);
+    look(&scene->street, "/figures");
+    CHECK(says(&scene->street, ">受理事项</th>") && says(&scene->street, ">受理事项</h2>"));
+}
+
+/* Station s30 has not begun. Station s3 began in November, and gets its first request later. */
+static void check_opening(struct scene *scene, const char *station, const char *month)
+{
+    look(&scene->street, arena_printf(&scene->arena, "/figures?station=%s", station));
+    CHECK(says(&scene->street, arena_printf(&scene->arena, "value=\"%s\" selected>", month)));
+}
+
+static void test_a_new_station(struct scene *scene)
+{
+    check_opening(scene, "s30", "2026-12");
+    check_opening(scene, "s3", "2026-11");
+    look(&scene->street, "/ledger/reports?station=s30");
+    CHECK(says(&scene->street, "2026年12月"));
+    look(&scene->street, "/ledger/reports?station=demo");
+    CHECK(says(&scene->street, "2026年11月") && strstr(scene->street.html, "2026年12月") == NULL);
 }
 
 static void test_rights_and_bad_addresses(struct scene *scene)
@@ -246,7 +276,7 @@ static void test_rights_and_bad_addresses(struct scene *scene)
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         look(&scene->head, arena_printf(&scene->arena, "/figures?%s", wrong[i]));
         CHECK(says(&scene->head, "时间或站点看不了"));
-        CHECK_STR(card(scene, &scene->head, "受理件数"), "5 上月 — 同期办好 4 件");
+        CHECK_STR(card(scene, &scene->head, "来件"), "5 上月 — 同期办好 4 件");
     }
     look(&scene->head, "/figures?period=2000");
     CHECK(says(&scene->head, "<option value=\"2000\" selected>"));
@@ -321,10 +351,11 @@ static void test_later_changes_show(struct scene *scene)
     CHECK_STR(row(scene, head, "2026年11月</th>"), "16* 6 2 4 1 33.3% 3 66.7% 0");
     add_entry(scene, "2026-07-01", "2026-09-30", ",\"batch\":\"0123456789abcdef\"");
     look(head, "/figures?period=2026-q4");
-    CHECK_STR(card(scene, head, "受理件数"), "16* 上季 10* 同期办好 3 件");
+    CHECK_STR(card(scene, head, "来件"), "16* 上季 10* 同期办好 3 件");
 
     settle_new(scene, 3, "", 0);
     take_new(scene, 3, "");
+    check_opening(scene, "s3", "2026-12");
     look(&scene->street, "/figures?period=2026-12&station=s3");
     CHECK_STR(card(scene, &scene->street, "按时办好率"), "100.0% 上月 — 到期 1 件，超时 0 件");
     wait_for(scene, 2 * HOUR_S + 1);
@@ -370,6 +401,8 @@ int main(void)
     test_station(&scene);
     test_other_pages_agree(&scene);
     test_street(&scene);
+    test_one_name(&scene);
+    test_a_new_station(&scene);
     test_rights_and_bad_addresses(&scene);
     test_only_changed_months_are_counted(&scene);
     test_later_changes_show(&scene);
