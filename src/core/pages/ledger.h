@@ -28,6 +28,11 @@ struct ledger_asker {
 struct ledger_memory {
     const char *(*recall)(void *ctx, const char *subject, const char *name);
     void *ctx;
+    /* The answer to a field of the form, or NULL if it was left alone. It may be NULL itself. */
+    const char *(*answer)(void *ctx, const char *subject, const struct ledger_field *field);
+    const char *words; /* of the search field; may be NULL */
+    const char *ticks; /* ids joined by ","; may be NULL */
+    bool is_export;
 };
 
 enum { LEDGER_ARGS_MAX = 24 };
@@ -46,7 +51,10 @@ struct ledger_call {
     const char *args[LEDGER_ARGS_MAX];
     /* `up` is the path less its last step unless the ledger says otherwise. */
     struct ledger_page page;
+    bool is_browser; /* else a kiosk will show the page */
+    bool is_export;  /* see ledger_offer_export */
     /* private */
+    struct ledger_steps *steps; /* core/pages/steps.h */
     const struct ledger_place *place;
     const struct ledger_memory *memory;
     struct outline_part *parts;
@@ -74,7 +82,7 @@ struct ledger {
 /* The page at that place, or the nearest one above it. */
 struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
                                struct arena *arena);
-/* The same, with the typed values taken from `memory` instead of the place. */
+/* The same for a browser, with the typed values taken from `memory` instead of the place. */
 struct ledger_page ledger_make_with(const struct ledger_asker *asker,
                                     const struct ledger_place *place,
                                     const struct ledger_memory *memory, struct arena *arena);
@@ -85,7 +93,7 @@ void ledger_answer(const struct ledger_asker *asker, const struct json_t *questi
 /* Appends ,"reminders":… which ledger_page_take reads. */
 void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out);
 
-/* ---- for ledgers ---- */
+/* ---- for ledgers; forms are in core/pages/form.h, and tables in core/pages/table.h ---- */
 
 #define LT(call, msg) text_get((call)->lang, (msg))
 #define LF(call, msg, ...) text_fmt((call)->arena, (call)->lang, (msg), __VA_ARGS__)

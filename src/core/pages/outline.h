@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct ledger_field;
 struct menu_item;
 
 enum outline_part_kind {
@@ -30,6 +31,19 @@ enum outline_part_kind {
     OUTLINE_MAP,
     OUTLINE_PIN,    /* on the map before it: `label` is what stands there, `line` its number */
     OUTLINE_LEGEND, /* behind the pins: what a mark or shade means */
+    /* The rest are for ledgers, and are turned into the kinds above before a kiosk gets them. */
+    /* The head of a column (core/pages/table.h). The ROWs that follow the heads are a table, in
+     * which their `line` is not shown. With `go` it sorts, and is OUTLINE_CHOSEN while it does. */
+    OUTLINE_COLUMN,
+    /* The next cell of the ROW before it, whose own label fills its `column`. `label` has the tone
+     * or mark, `line` is small, and `tag` is a tag. A kiosk shows the values as the row's line, if
+     * that is NULL. */
+    OUTLINE_VALUE,
+    /* A sentence in its tone under the ROW before it, after that row's VALUEs and BUTTONs. BUTTONs
+     * of its own may follow. */
+    OUTLINE_REMARK,
+    OUTLINE_FIELD,  /* added by ledger_field (core/pages/form.h) */
+    OUTLINE_FILTER, /* added by ledger_filter and ledger_search */
 };
 enum outline_state { OUTLINE_PLAIN, OUTLINE_CHOSEN, OUTLINE_DISABLED };
 enum outline_tone { OUTLINE_INFO, OUTLINE_GOOD, OUTLINE_CAUTION, OUTLINE_WRONG };
@@ -51,11 +65,23 @@ struct outline_part {
     const char *go;   /* a path: it only leads there */
     const void *deed; /* … or does something, which its maker knows */
     bool is_final;    /* … that goes out to the terminals */
-    bool is_aside;    /* MAIN: nobody is expected to go on with it */
+    /* MAIN: nobody is expected to go on with it. HEADING: a browser shows it, and all up to the
+     * next heading, in the right column. BUTTON: it is a quiet link. */
+    bool is_aside;
     bool is_personal; /* it tells of somebody: shown, and never said aloud */
     int column;       /* DAY, CELL; TOOL beside tiles: 0 those that change with the choice */
     const struct menu_item *tile; /* TILE */
     bool is_resting;              /* … visitors do not see it at all times; `line` says when */
+    /* ROW, BUTTON, CELL, TOOL, MAIN with `go`: a browser shows that page within this one, under the
+     * row or table, and its deeds return here. In such a page: the link stays in that place. */
+    bool opens_here;
+    bool submits;        /* MAIN, TOOL: it sends the page's form (core/pages/form.h) */
+    bool takes_ticks;    /* TOOL with `go`: that page gets the ticked rows; not shown at a kiosk */
+    bool is_for_browser; /* it is not shown at a kiosk, nor are a ROW's values and buttons */
+    bool is_number;      /* COLUMN: it is aligned to the right */
+    const char *tick;    /* ROW of a table: it can be ticked, and this id then stands for it */
+    int amount, most;    /* VALUE: a bar, if `most` is above 0 */
+    const struct ledger_field *field; /* FIELD, FILTER */
 };
 
 struct outline {

@@ -20,7 +20,8 @@ struct json_t;
 
 enum {
     LEDGER_PATH_SIZE = 256,
-    LEDGER_TYPED_MAX = 8,
+    LEDGER_TYPED_MAX = 16,
+    LEDGER_TYPED_FIRST = 8, /* of kiosks that do not say how many texts they keep */
     LEDGER_TEXT_MOST = 200, /* characters */
     LEDGER_TEXT_SIZE = 4 * LEDGER_TEXT_MOST + 1,
     LEDGER_PARTS_MAX = 240,
@@ -47,6 +48,7 @@ struct ledger_place {
     struct ledger_typed {
         char name[16], text[LEDGER_TEXT_SIZE];
     } typed[LEDGER_TYPED_MAX];
+    bool keeps_few; /* the kiosk that asks keeps only LEDGER_TYPED_FIRST of them */
 };
 
 /* What a touch does: an op that the member signs. */
@@ -55,8 +57,9 @@ struct ledger_deed {
     const char *body;     /* a JSON object, with "by" */
     const char *personal; /* … and one for its envelope; NULL: it has none */
     int32_t erase_days;
-    const char *then; /* the path that follows unless it is refused; NULL: the same */
-    const char *said; /* one sentence that tells what was done */
+    const char *then;         /* the path that follows unless it is refused; NULL: the same */
+    const char *said;         /* one sentence that tells what was done */
+    struct ledger_deed *next; /* see ledger_deed_join */
 };
 
 /* LEDGER_SECRET is for browsers only: a text that is hidden and never shown again. */
@@ -92,6 +95,13 @@ struct ledger_page {
     struct text form_title;   /* see ledger_form; it is not sent to kiosks */
     const char *form_subject; /* likewise */
     bool has_opened;          /* an envelope was opened to make it; a kiosk is not told */
+    /* For browsers: the pages of a long list. A path is NULL where there is no such page. */
+    struct ledger_pager {
+        size_t index, count;
+        const char *previous, *next;
+    } pager;
+    const char *export_label; /* see ledger_offer_export; NULL: there is no export */
+    const char *bare_path;    /* `path` without the steps that features do not see */
 };
 
 bool ledger_path_is_good(const char *path);

@@ -44,8 +44,8 @@ struct ledger_page ledger_page_at(struct turn *turn, const char *path)
                                  .member = &turn->member,
                                  .now = env->wall(env->ctx),
                                  .lang = turn->lang};
-    struct ledger_page page =
-        ledger_make_with(&asker, place, &(struct ledger_memory){recall, turn}, turn->arena);
+    struct ledger_page page = ledger_make_with(
+        &asker, place, &(struct ledger_memory){.recall = recall, .ctx = turn}, turn->arena);
     if (!turn->request->is_by_itself) {
         (void)str_copy(session->station, sizeof session->station, page.station);
     }

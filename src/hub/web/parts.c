@@ -426,6 +426,11 @@ static void put_run(struct html *html, const struct studio_view *view,
         break;
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
+    case OUTLINE_COLUMN:
+    case OUTLINE_VALUE:
+    case OUTLINE_REMARK:
+    case OUTLINE_FIELD:
+    case OUTLINE_FILTER:
         break;
     case OUTLINE_MAIN:
         html_write(html, "<div class=\"last\">");

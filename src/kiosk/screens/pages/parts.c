@@ -355,6 +355,11 @@ static void put_run(const struct canvas *canvas, struct column *column,
         break;
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
+    case OUTLINE_COLUMN:
+    case OUTLINE_VALUE:
+    case OUTLINE_REMARK:
+    case OUTLINE_FIELD:
+    case OUTLINE_FILTER:
     case OUTLINE_HEADING:
     case OUTLINE_BUTTON:
     case OUTLINE_MAIN:

@@ -1,0 +1,82 @@
+/* A form of several fields on a ledger's page. A browser shows it on one page, grouped by headings.
+ * A kiosk asks one question a screen, and then shows the answers as rows with the main button. The
+ * feature sees neither: it makes the whole page each time, from the answers so far.
+ *
+ *     ledger_form(call, MSG_EDIT, LP(call, "person/%s", id));
+ *     ledger_heading(call, LT(call, MSG_WHO));
+ *     const char *phone = ledger_field(
+ *         call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE, .name = "phone",
+ *                                     .label = LT(call, MSG_PHONE), .stored = person.phone});
+ *     if (is_taken(phone)) {
+ *         ledger_field_error(call, "phone", LT(call, MSG_TAKEN));
+ *     }
+ *     ledger_submit(call, "save", LT(call, MSG_FIELDS_SAVE), ledger_deed(call, ...));
+ *
+ * A page has at most one form, and then no ledger_ask. Which fields it has, and their options, may
+ * depend on the values of earlier fields. */
+#ifndef CORE_PAGES_FORM_H
+#define CORE_PAGES_FORM_H
+
+#include "core/pages/ledger.h"
+
+enum ledger_field_kind {
+    LEDGER_FIELD_TEXT,
+    LEDGER_FIELD_LINES,  /* a longer text in a larger box; its value has no line breaks */
+    LEDGER_FIELD_NUMBER, /* digits; `most` counts them */
+    LEDGER_FIELD_PHONE,  /* digits; the feature checks that they are a phone number */
+    LEDGER_FIELD_DATE,   /* the value is "2026-01-20", however it was typed */
+    LEDGER_FIELD_TIME,   /* the value is "09:30" */
+    LEDGER_FIELD_CODE,   /* a scanned or typed code; the value has no spaces */
+    LEDGER_FIELD_SECRET, /* for browsers only: hidden, and never kept in a draft or shown again */
+    LEDGER_FIELD_ONE,    /* the value is the id of one option */
+    LEDGER_FIELD_SEVERAL /* the value is the ids of options, in their order, joined by "," */
+};
+
+/* An id is not empty, and consists of letters, digits and "-_.". */
+struct ledger_option {
+    const char *id, *label;
+    const char *line; /* smaller; may be NULL */
+    bool is_disabled;
+};
+
+struct ledger_field {
+    enum ledger_field_kind kind;
+    const char *name; /* unique on the page: small letters, digits and "_" */
+    const char *label;
+    const char *hint; /* may be NULL */
+    /* The value until somebody changes it; may be NULL. If a colleague changes the record while a
+     * browser shows the form, the fields that were left alone take the colleague's values. */
+    const char *stored;
+    bool is_default; /* `stored` is only a suggestion, so a change to it is not pointed out */
+    int most;        /* characters; 0: LEDGER_TEXT_MOST, or what the kind needs */
+    bool is_optional;
+    /* A kiosk asks for the required fields that have no value, and for optional ones with this. The
+     * others are rows among the answers, which can be touched. */
+    bool is_prompted;
+    bool refreshes; /* other parts depend on it, so a browser makes the page again on a change */
+    int width;      /* in quarters of the form; 0: what suits the kind */
+    const struct ledger_option *options; /* they are copied, but their texts are not */
+    size_t options_len;
+    bool is_menu; /* LEDGER_FIELD_ONE: a browser shows a drop-down menu, as it does for many options
+                   */
+    /* Set by ledger_field. */
+    const char *value; /* as it was typed, if that is not valid */
+    const char *error;
+    bool is_answered;
+};
+
+/* Adds the field and returns its value: valid for its kind and among its options, or else "". */
+const char *ledger_field(struct ledger_call *call, struct ledger_field field);
+/* Whether the value of a LEDGER_FIELD_SEVERAL has this option. */
+bool ledger_value_has(const char *value, const char *id);
+/* Refuses the value of a field that was added before. Its first error is the one that is shown. */
+void ledger_field_error(struct ledger_call *call, const char *name, const char *error);
+/* Whether no field so far has an error or lacks a required value. */
+bool ledger_form_is_good(const struct ledger_call *call);
+/* Adds a button that sends the form; the first is the main button. The deed is done only if the
+ * form is good, and may be NULL while it is not. For a button that leads on to another page with
+ * the same fields, use ledger_add with `submits` and `go`. */
+void ledger_submit(struct ledger_call *call, const char *id, const char *label,
+                   const struct ledger_deed *deed);
+
+#endif
