@@ -50,8 +50,8 @@ struct ledger_field {
     bool is_default; /* `stored` is only a suggestion, so a change to it is not pointed out */
     int most;        /* characters; 0: LEDGER_TEXT_MOST, or what the kind needs */
     bool is_optional;
-    /* A kiosk asks for the required fields that have no value, and for optional ones with this. The
-     * others are rows among the answers, which can be touched. */
+    /* A kiosk asks for the required fields that have no value, and in a new record for optional
+     * ones with this. The others are rows among the answers, which can be touched. */
     bool is_prompted;
     bool refreshes; /* other parts depend on it, so a browser makes the page again on a change */
     int width;      /* in quarters of the form; 0: what suits the kind */
@@ -75,7 +75,7 @@ void ledger_field_error(struct ledger_call *call, const char *name, const char *
 bool ledger_form_is_good(const struct ledger_call *call);
 /* Adds a button that sends the form; the first is the main button. The deed is done only if the
  * form is good, and may be NULL while it is not. For a button that leads on to another page with
- * the same fields, use ledger_add with `submits` and `go`. */
+ * the same subject and fields, use ledger_add with `submits` and `go`. */
 void ledger_submit(struct ledger_call *call, const char *id, const char *label,
                    const struct ledger_deed *deed);
 

@@ -12,6 +12,7 @@
 #include "core/pages/older.h"
 #include "core/pages/paging.h"
 #include "core/pages/privacy.h"
+#include "core/pages/steps.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/vault.h"
@@ -203,6 +204,8 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
                                  .arena = arena,
                                  .catalogue = catalogue,
                                  .place = place};
+    call->steps = arena_alloc(arena, sizeof *call->steps);
+    *call->steps = steps_none();
     call->parts_room = LEDGER_PARTS_MAX;
     call->parts = arena_array(arena, call->parts_room, sizeof *call->parts);
     call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
@@ -304,23 +307,33 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
     bool is_choice = str_starts(place->path, AT_STATION);
     const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
     char *path = arena_strdup(arena, is_choice ? "" : place->path);
-    size_t page = paging_take_step(path);
+    struct ledger_steps steps = steps_take(path);
     cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
     /* A ledger may read the whole register before it finds that a path leads nowhere. */
     struct arena_mark mark = arena_mark(arena);
     while (begin(call, asker, place, station, arena)) {
         call->memory = memory;
+        call->is_browser = memory != NULL;
+        call->is_export = memory != NULL && memory->is_export;
+        *call->steps = steps;
         if (path[0] == '\0') {
             show_all(call);
         } else if (!show_one(call, path)) {
             char *last = strrchr(path, '/');
             *(last != NULL ? last : path) = '\0';
             arena_rewind(arena, mark);
-            page = 0;
+            steps = steps_none();
             continue;
         }
         end_paper(call);
-        paging_select(call, page);
+        steps_keep_filters(call);
+        if (!call->is_browser && !questions_ask(call)) {
+            questions_sum_up(call);
+            rows_flatten(call);
+        }
+        if (!call->is_export) {
+            paging_select(call);
+        }
         if (call->lacks_columns) {
             end_cut(call);
         }

@@ -97,6 +97,7 @@ void ledger_place_put(const struct ledger_place *place, struct buf *out)
     put_text(out, "station", place->station);
     put_text(out, "path", place->path);
     put_int(out, "kinds", KINDS);
+    put_int(out, "typed_most", LEDGER_TYPED_MAX);
     buf_puts(out, ",\"typed\":{");
     for (size_t i = 0; i < LEDGER_TYPED_MAX && place->typed[i].name[0] != '\0'; i++) {
         buf_puts(out, i > 0 ? "," : "");
@@ -114,6 +115,7 @@ void ledger_place_take(const json_t *question, struct ledger_place *out)
     memset(out, 0, sizeof *out);
     (void)str_copy(out->station, sizeof out->station, row_text(question, "station"));
     (void)str_copy(out->path, sizeof out->path, ledger_path_is_good(path) ? path : "");
+    out->keeps_few = row_int(question, "typed_most") < LEDGER_TYPED_MAX;
     json_object_foreach(typed, name, text)
     {
         keep(out, name, json_is_string(text) ? json_string_value(text) : "", LEDGER_TEXT_MOST);

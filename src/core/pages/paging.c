@@ -2,12 +2,9 @@
 
 #include <string.h>
 
-#include "base/str.h"
-
-#define STEP "/_p"
+#include "core/pages/steps.h"
 
 enum {
-    PAGES_MAX = 100000,
     /* Room for the title, the paths and the parts that paging adds. */
     SPARE_BYTES = 12 * 1024,
     SPARE_PARTS = 4,
@@ -18,29 +15,28 @@ struct size {
     size_t parts, cells, bytes;
 };
 
-size_t paging_take_step(char *path)
-{
-    char *last = strrchr(path, '/');
-    int64_t page = 0;
-    if (last == NULL || !str_starts(last, STEP) ||
-        !str_to_int(last + strlen(STEP), 1, PAGES_MAX, &page)) {
-        return 0;
-    }
-    *last = '\0';
-    return (size_t)page;
-}
-
 /* As a member of a JSON object, with its name and a few escapes. */
 static size_t bytes_of(const char *text)
 {
     return text != NULL ? strlen(text) + strlen(text) / 8 + 10 : 0;
 }
 
-static void add_size(struct size *size, const struct outline_part *part)
+static bool belongs_to_row(const struct outline_part *part)
+{
+    return part->kind == OUTLINE_BUTTON || part->kind == OUTLINE_VALUE ||
+           part->kind == OUTLINE_REMARK;
+}
+
+/* A browser counts rows, and has no limit on bytes. */
+static void add_size(struct size *size, const struct outline_part *part, bool is_browser)
 {
     const struct ledger_deed *deed = part->deed;
     bool is_cell = part->kind == OUTLINE_CELL || part->kind == OUTLINE_PIN;
     size->cells += is_cell;
+    if (is_browser) {
+        size->parts += !is_cell && !belongs_to_row(part);
+        return;
+    }
     size->parts += !is_cell;
     size->bytes += 40 + bytes_of(part->id) + bytes_of(part->label) + bytes_of(part->line) +
                    bytes_of(part->icon) + bytes_of(part->tag) + bytes_of(part->go);
@@ -52,16 +48,18 @@ static void add_size(struct size *size, const struct outline_part *part)
 
 static bool is_on_every_page(const struct outline_part *part)
 {
-    return part->kind == OUTLINE_TAB || part->kind == OUTLINE_MAIN;
+    return part->kind == OUTLINE_TAB || part->kind == OUTLINE_MAIN || part->kind == OUTLINE_FIELD ||
+           part->kind == OUTLINE_FILTER || part->takes_ticks || part->submits;
 }
 
 /* A row keeps its buttons, a table row its cells, a map its pins, and a heading its first row. */
 static bool can_begin_page(const struct outline_part *parts, size_t i)
 {
     enum outline_part_kind kind = parts[i].kind;
-    return kind != OUTLINE_BUTTON && kind != OUTLINE_PIN && kind != OUTLINE_LEGEND &&
+    return !belongs_to_row(&parts[i]) && kind != OUTLINE_PIN && kind != OUTLINE_LEGEND &&
            !(kind == OUTLINE_CELL && parts[i].column > 0) && !is_on_every_page(&parts[i]) &&
-           (i == 0 || parts[i - 1].kind != OUTLINE_HEADING);
+           (i == 0 ||
+            (parts[i - 1].kind != OUTLINE_HEADING && parts[i - 1].kind != OUTLINE_COLUMN));
 }
 
 static size_t bytes_for_parts(const struct ledger_paper *paper)
@@ -74,21 +72,27 @@ static size_t bytes_for_parts(const struct ledger_paper *paper)
                                                        : LIST_BYTES_LEAST;
 }
 
-/* Where the page that begins at `from` ends. */
-static size_t end_of_page(const struct ledger_page *page, size_t from)
+static struct size size_on_every_page(const struct ledger_call *call)
 {
-    const struct outline *all = &page->outline;
-    struct size size = {.parts = SPARE_PARTS, .cells = from > 0 ? OUTLINE_COLUMNS_MAX : 0};
-    size_t end = from, bytes = bytes_for_parts(&page->paper);
-    for (size_t i = 0; i < all->n; i++) {
-        if (is_on_every_page(&all->parts[i])) {
-            add_size(&size, &all->parts[i]);
+    struct size size = {.parts = SPARE_PARTS};
+    for (size_t i = 0; i < call->page.outline.n; i++) {
+        if (is_on_every_page(&call->parts[i])) {
+            add_size(&size, &call->parts[i], call->is_browser);
         }
     }
+    return size;
+}
+
+/* Where the page that begins at `from` ends. `size` is that of the parts on every page. */
+static size_t end_of_page(const struct ledger_call *call, struct size size, size_t from)
+{
+    const struct outline *all = &call->page.outline;
+    size_t end = from, bytes = bytes_for_parts(&call->page.paper);
+    size.cells += from > 0 ? OUTLINE_COLUMNS_MAX : 0;
     for (size_t i = from; i < all->n; i++) {
         end = i > from && can_begin_page(all->parts, i) ? i : end;
         if (!is_on_every_page(&all->parts[i])) {
-            add_size(&size, &all->parts[i]);
+            add_size(&size, &all->parts[i], call->is_browser);
         }
         if (end > from && (size.parts > LEDGER_PARTS_MAX || size.cells > LEDGER_CELLS_MAX ||
                            size.bytes > bytes)) {
@@ -108,6 +112,17 @@ static void repeat_heads(struct ledger_call *call, const struct outline_part *pa
     if (heading < from && parts[heading].kind == OUTLINE_HEADING) {
         ledger_add(call, parts[heading]);
     }
+    size_t rows = from;
+    while (rows > 0 && (parts[rows - 1].kind == OUTLINE_ROW || belongs_to_row(&parts[rows - 1]))) {
+        rows--;
+    }
+    size_t columns = rows;
+    while (columns > 0 && parts[columns - 1].kind == OUTLINE_COLUMN) {
+        columns--;
+    }
+    for (; parts[from].kind == OUTLINE_ROW && columns < rows; columns++) {
+        ledger_add(call, parts[columns]);
+    }
     while (head > 0 && parts[head].kind == OUTLINE_CELL && parts[head - 1].kind == OUTLINE_CELL) {
         head--;
     }
@@ -118,7 +133,7 @@ static void repeat_heads(struct ledger_call *call, const struct outline_part *pa
 
 static const char *path_of(struct ledger_call *call, size_t page)
 {
-    return page == 0 ? call->page.path : LP(call, "%s" STEP "%zu", call->page.path, page);
+    return page == 0 ? call->page.path : LP(call, "%s" STEP_PAGE "%zu", call->page.path, page);
 }
 
 static void add_link(struct ledger_call *call, const char *id, const char *icon, const char *label,
@@ -131,24 +146,56 @@ static void add_link(struct ledger_call *call, const char *id, const char *icon,
                                            .go = path_of(call, page)});
 }
 
-void paging_select(struct ledger_call *call, size_t wanted)
+static void set_pager(struct ledger_call *call, size_t index, size_t count)
 {
+    call->page.pager =
+        (struct ledger_pager){.index = index,
+                              .count = count,
+                              .previous = index > 0 ? path_of(call, index - 1) : NULL,
+                              .next = index + 1 < count ? path_of(call, index + 1) : NULL};
+    call->page.path = path_of(call, index);
+}
+
+/* The feature has added only the rows of one page. */
+static void link_window(struct ledger_call *call)
+{
+    struct ledger_pager pager = call->page.pager;
+    if (!call->is_browser && pager.index > 0) {
+        add_link(call, "page.previous", "back", LT(call, MSG_TABLE_PREVIOUS), pager.index - 1);
+    }
+    if (!call->is_browser && pager.index + 1 < pager.count) {
+        add_link(call, "page.next", "next", LT(call, MSG_TABLE_NEXT), pager.index + 1);
+    }
+    set_pager(call, pager.index, pager.count);
+}
+
+void paging_select(struct ledger_call *call)
+{
+    if (call->steps->has_window) {
+        link_window(call);
+        return;
+    }
     const struct outline all = call->page.outline;
-    size_t page = 0, from = 0, until = end_of_page(&call->page, 0);
+    const struct size common = size_on_every_page(call);
+    size_t page = 0, from = 0, until = end_of_page(call, common, 0);
     int64_t more = 0;
-    for (; page < wanted && until < all.n; page++) {
+    for (; page < call->steps->page && until < all.n; page++) {
         from = until;
-        until = end_of_page(&call->page, from);
+        until = end_of_page(call, common, from);
     }
     if (from == 0 && until == all.n) {
         return;
     }
-    call->page.outline.parts = call->parts = arena_array(call->arena, 1, sizeof *call->parts);
-    call->parts_room = 1;
-    call->page.outline.n = 0;
+    size_t count = page + 1;
+    for (size_t at = until; call->is_browser && at < all.n; count++) {
+        at = end_of_page(call, common, at);
+    }
+    (void)steps_restart(call);
     for (size_t i = 0; i < all.n; i++) {
-        if (i == from && page > 0) {
+        if (i == from && page > 0 && !call->is_browser) {
             add_link(call, "page.previous", "back", LT(call, MSG_LIST_PREVIOUS), page - 1);
+        }
+        if (i == from && page > 0) {
             repeat_heads(call, all.parts, from);
         }
         if ((i >= from && i < until) || is_on_every_page(&all.parts[i])) {
@@ -156,8 +203,8 @@ void paging_select(struct ledger_call *call, size_t wanted)
         }
         more += i >= until && can_begin_page(all.parts, i);
     }
-    if (more > 0) {
+    if (more > 0 && !call->is_browser) {
         add_link(call, "page.next", "next", LF(call, MSG_LIST_NEXT, LN(call, more)), page + 1);
     }
-    call->page.path = path_of(call, page);
+    set_pager(call, page, count);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/pages/steps.h"
 #include "lib/db/db.h"
 
 enum { ID_LEN = 2 * OP_ID_SIZE };
@@ -37,7 +38,13 @@ void privacy_describe_reading(const struct ledger_page *page, const struct membe
             last = id;
         }
     }
-    access_describe_reading(member->id, page->station, page->path, &shown, out);
+    /* A form's step holds the choices that were made about the person. */
+    char path[2 * LEDGER_PATH_SIZE];
+    const char *step = strstr(page->path, STEP_FORM);
+    (void)snprintf(path, sizeof path, "%.*s",
+                   (int)(step != NULL ? (size_t)(step - page->path) : strlen(page->path)),
+                   page->path);
+    access_describe_reading(member->id, page->station, path, &shown, out);
 }
 
 static bool is_closed_to(struct store *store, const struct member *member, const char *resident)

@@ -148,7 +148,7 @@ struct counter_job {
         instant starts_at;
         const char *refusal;
     } drill;
-    char onward[DRAFT_LINK_SIZE]; /* the page after signing in, or after a refused form */
+    char onward[SESSION_LINK_SIZE]; /* the page after signing in, or after a refused form */
     /* The form's draft is stored with the change, or erased if `uses_kept` and the op is accepted.
      */
     struct draft_change kept;
@@ -157,7 +157,7 @@ struct counter_job {
         int status;
         const char *type;
         struct buf body;
-        char location[DRAFT_LINK_SIZE + 32];
+        char location[SESSION_LINK_SIZE];
     } later;
     struct access access; /* to be recorded before that answer is sent */
     /* a change */
@@ -174,7 +174,7 @@ struct counter_job {
     struct buf personal; /* for its envelope */
     int32_t erase_days;
     char then[LEDGER_PATH_SIZE];
-    char then_query[DRAFT_LINK_SIZE - LEDGER_PATH_SIZE];
+    char then_query[SESSION_LINK_SIZE - LEDGER_PATH_SIZE];
     /* of 导入表格: the file is in `personal`, its plan's digest in `said`, the station in `origin`
      */
     bool is_import;

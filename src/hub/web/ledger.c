@@ -1,7 +1,6 @@
 /* The ledgers' pages (core/pages/ledger.h) in a browser. The path stands in each address and form,
  * so tabs do not lead each other on; what was typed is in a draft (hub/web/ledger_place.c). */
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -12,13 +11,13 @@
 #include "base/utf8.h"
 #include "core/pages/ledger.h"
 #include "core/pages/privacy.h"
-#include "core/staff/envelope.h"
 #include "features/stats/writers/paper.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/frame.h"
+#include "hub/web/outline/answers.h"
+#include "hub/web/outline/ledger_private.h"
 #include "hub/web/page_studio.h"
-#include "service/staff_api/desk.h"
 
 /* ---- pages ---- */
 
@@ -98,54 +97,196 @@ static const char *describe_page(const struct turn *turn, const struct ledger_pa
                                            : name;
 }
 
-static void show(struct turn *turn, const struct ledger_page *page, const struct outline_part *note)
+/* A page, and the one that is open within it. */
+struct showing {
+    struct ledger_address address;
+    struct ledger_page list, inner;
+    const struct outline_part *note; /* may be NULL */
+    bool has_inner, shows_errors;
+    bool is_note_within;
+};
+
+/* The page whose form the request is about. */
+static const struct ledger_page *page_in_use(const struct showing *showing)
 {
-    struct html html;
+    return showing->has_inner && showing->inner.keeps_typed ? &showing->inner : &showing->list;
+}
+
+static struct studio_view view_of(struct turn *turn, const struct showing *showing, bool is_inner)
+{
+    const struct ledger_page *page = is_inner ? &showing->inner : &showing->list;
     unsigned char nonce[8];
-    char turn_id[2 * sizeof nonce + 1];
+    char *turn_id = arena_alloc(turn->arena, 2 * sizeof nonce + 1);
     turn->counter->env->random(turn->counter->env->ctx, nonce, sizeof nonce);
     hex_encode(nonce, sizeof nonce, turn_id);
-    struct web_draft draft = ledger_draft(turn, page);
-    turn->query = ledger_query(turn, page, true);
     struct studio_view view = {.root = COUNTER_LEDGER,
                                .outline = page->outline,
                                .path = page->path,
                                .turn = turn_id,
-                               .draft = page->keeps_typed ? &draft : NULL,
-                               .query = turn->query,
+                               .query = ledger_query(turn, page, true),
                                .station = page->station,
-                               .tab = ledger_needs_tab(page) ? turn->tab : NULL};
-    turn->path = arena_printf(turn->arena, COUNTER_LEDGER "/%s", page->path);
-    privacy_describe_reading(page, &turn->member, &turn->job->access);
-    counter_begin_page(turn, &html);
-    html_write(&html, "<main id=\"main\" class=\"studio ledger\">\n");
-    page_put_top(&html,
-                 page->up[0] != '\0' ? ledger_link_with(turn->arena, page->up, turn->query) : NULL,
-                 page->outline.title, describe_page(turn, page));
-    if (page->paper.title != NULL) {
-        html_write(&html, "<button class=\"chip print\" hidden>%s</button>",
-                   html_say(&html, MSG_LEDGER_PRINT));
+                               .tab = ledger_needs_tab(page) ? turn->tab : NULL,
+                               .ledger = page,
+                               .address = &showing->address,
+                               .is_inner = is_inner,
+                               .shows_errors =
+                                   showing->shows_errors && page == page_in_use(showing)};
+    if (page->keeps_typed && !answers_have_secret(&page->outline)) {
+        struct web_draft *draft = arena_alloc(turn->arena, sizeof *draft);
+        *draft = ledger_draft(turn, page);
+        view.draft = draft;
     }
-    html_write(&html, "</div>\n");
-    if (note != NULL) {
-        part_put_note(&html, &view, note);
+    return view;
+}
+
+static void put_body(struct turn *turn, struct html *html, struct studio_view view)
+{
+    const struct ledger_page *page = view.ledger;
+    struct web_draft draft;
+    if (view.shows_errors &&
+        !answers_check(turn->arena, turn->lang, ledger_answers(turn, page), &view.outline)) {
+        part_put_note(html, &view,
+                      &(struct outline_part){.tone = OUTLINE_WRONG,
+                                             .label = html_say(html, MSG_FIELDS_HAS_ERRORS)});
+    } else if (view.draft != NULL && turn_query(turn, "refreshed") == NULL) {
+        draft_put_notice(html, view.draft);
     }
-    if (page->keeps_typed) {
-        draft_put_notice(&html, &draft);
+    /* The fields already have the draft's answers, and a colleague's changes among them. */
+    if (view.draft != NULL && answers_are_asked(&view.outline)) {
+        draft = *view.draft;
+        draft.fields = "";
+        view.draft = &draft;
     }
-    /* Other ledgers can take long to make, and do not change from second to second. */
-    bool is_live = page->input.kind == LEDGER_NO_INPUT && navigation_is_live(page->path);
-    html_write(&html, "%s", is_live ? MARKUP("<div id=\"live\" data-live>") : MARKUP(""));
-    parts_put(&html, &view, ~0U);
-    html_write(&html, "%s", is_live ? MARKUP("</div>") : MARKUP(""));
+    html_write(html, "%s", view.is_live ? MARKUP("<div id=\"live\" data-live>") : MARKUP(""));
+    outline_put(html, &view);
+    html_write(html, "%s", view.is_live ? MARKUP("</div>") : MARKUP(""));
     if (page->input.kind != LEDGER_NO_INPUT) {
-        put_input(&html, &view, &page->input);
+        put_input(html, &view, &page->input);
     }
+}
+
+static struct markup make_inner(struct turn *turn, struct html *html, const struct showing *showing)
+{
+    struct studio_view view = view_of(turn, showing, true);
+    struct ledger_address closed = ledger_address_closed(&showing->address);
+    const char *query = ledger_query(turn, &showing->list, true);
+    size_t mark = html_mark(html);
+    html_write(html, "<div class=\"opened\" id=\"open\" tabindex=\"-1\"><header>%s%s",
+               html_some(html, "<h2>%s</h2>", view.outline.title),
+               html_some(html, "<small>%s</small>", view.outline.line));
+    html_button(html,
+                (struct web_button){html_say(html, MSG_FIELDS_CLOSE), .classes = "plain little end",
+                                    .href = ledger_address_link(turn->arena, &closed, query, ""),
+                                    .more = ATTRIBUTES(" data-part=\"-close\"")});
+    html_write(html, "</header>\n");
+    if (showing->note != NULL && showing->is_note_within) {
+        part_put_note(html, &view, showing->note);
+    }
+    put_body(turn, html, view);
+    html_write(html, "</div>\n");
+    return html_cut(html, mark);
+}
+
+static void put_head(struct turn *turn, struct html *html, const struct studio_view *view)
+{
+    const struct ledger_page *page = view->ledger;
+    struct ledger_address closed = ledger_address_closed(view->address);
+    page_put_top(html,
+                 page->up[0] != '\0' ? ledger_link_with(turn->arena, page->up, view->query) : NULL,
+                 page->outline.title, describe_page(turn, page));
+    size_t mark = html_mark(html);
+    if (page->paper.title != NULL) {
+        html_button(html, (struct web_button){html_say(html, MSG_LEDGER_PRINT), "print", "print",
+                                              .more = ATTRIBUTES(" hidden")});
+    }
+    if (page->export_label != NULL) {
+        closed.list = page->path;
+        html_button(html, (struct web_button){page->export_label, "table",
+                                              .href = ledger_address_link(
+                                                  turn->arena, &closed, view->query, EXPORT_QUERY),
+                                              .more = ATTRIBUTES(" data-part=\"-export\"")});
+    }
+    outline_put_tools(html, view);
+    struct markup tools = html_cut(html, mark);
+    html_write(html, "%s</div>\n", html_some(html, "<div class=\"line end\">%s</div>", tools));
+}
+
+/* One record has the people of both pages, under the path of the inner one. */
+static void describe_reading(struct turn *turn, const struct showing *showing)
+{
+    struct ledger_page read = showing->list;
+    if (showing->has_inner && showing->inner.has_opened) {
+        const struct outline *first = &showing->inner.outline, *second = &showing->list.outline;
+        struct outline_part *parts = arena_array(turn->arena, first->n + second->n, sizeof *parts);
+        memcpy(parts, first->parts, first->n * sizeof *parts);
+        memcpy(parts + first->n, second->parts, second->n * sizeof *parts);
+        read = showing->inner;
+        read.outline.parts = parts;
+        read.outline.n += showing->list.has_opened ? second->n : 0;
+    }
+    privacy_describe_reading(&read, &turn->member, &turn->job->access);
+}
+
+static void show(struct turn *turn, struct showing *showing)
+{
+    struct html html;
+    const struct ledger_page *page = &showing->list;
+    showing->address.list = page->path;
+    struct studio_view view = view_of(turn, showing, false);
+    turn->query = ledger_address_query(turn->arena, &showing->address,
+                                       ledger_query(turn, page_in_use(showing), true));
+    turn->path = arena_printf(turn->arena, COUNTER_LEDGER "/%s", page->path);
+    describe_reading(turn, showing);
+    counter_begin_page(turn, &html);
+    struct markup opened = showing->has_inner ? make_inner(turn, &html, showing) : MARKUP("");
+    view.opened = &opened;
+    view.ticked = showing->has_inner ? ledger_find_ticks(turn, &showing->address) : NULL;
+    /* Other ledgers can take long to make, and do not change from second to second. */
+    view.is_live = page->input.kind == LEDGER_NO_INPUT && !answers_are_asked(&page->outline) &&
+                   !showing->has_inner && navigation_is_live(page->path);
+    html_write(&html, "<main id=\"main\" class=\"studio ledger carded\">\n");
+    put_head(turn, &html, &view);
+    if (showing->note != NULL && !(showing->has_inner && showing->is_note_within)) {
+        part_put_note(&html, &view, showing->note);
+    }
+    put_body(turn, &html, view);
     if (page->paper.title != NULL) {
         put_paper(&html, page);
     }
     html_write(&html, "</main>\n");
     counter_answer_page(turn->answer, 200, html_end(&html));
+}
+
+/* A ledger gives a page above one that it does not have, or that the member may not see. */
+static bool is_instead(const struct ledger_page *page, const char *asked)
+{
+    size_t len = page->bare_path != NULL ? strlen(page->bare_path) : 0;
+    return len == 0 ||
+           (str_starts(asked, page->bare_path) && asked[len] == '/' && asked[len + 1] != '_');
+}
+
+void ledger_show_again(struct turn *turn, const struct ledger_sent *sent, enum outline_tone tone,
+                       const char *note, bool shows_errors)
+{
+    struct outline_part part = {.tone = tone, .label = note};
+    struct showing showing = {.address = sent->address,
+                              .list = sent->page,
+                              .note = note != NULL ? &part : NULL,
+                              .shows_errors = shows_errors};
+    if (sent->is_inner) {
+        showing.inner = sent->page;
+        showing.list = ledger_page_for(turn, &sent->address, LEDGER_FOR_LIST);
+        showing.has_inner = !is_instead(&sent->page, sent->address.inner);
+    }
+    show(turn, &showing);
+}
+
+const char *ledger_lead_on(struct turn *turn, const struct ledger_sent *sent, const char *path,
+                           const char *more)
+{
+    struct ledger_address next = sent->address;
+    *(sent->is_inner && !str_starts(path, "out/") ? &next.inner : &next.list) = path;
+    return ledger_address_link(turn->arena, &next, ledger_query(turn, &sent->page, true), more);
 }
 
 /* Of reports/MONTHS/KIND[/ID[/…]]. False: it is no paper's path. */
@@ -198,49 +339,81 @@ static void offer_files(struct turn *turn, struct ledger_page *page)
     page->outline.n = n;
 }
 
-static void note_refusal(struct turn *turn, const struct ledger_page *page)
+static void note_refusal(struct turn *turn, const struct ledger_page *page, const char *asked)
 {
     if (!turn->request->is_by_itself) {
-        privacy_describe_refusal(turn->store, page, &turn->member, turn->request->path,
-                                 &turn->job->access);
+        privacy_describe_refusal(turn->store, page, &turn->member, asked, &turn->job->access);
     }
+}
+
+/* The address gets its tab first, so that the back button finds the same draft. */
+static bool lacks_tab(struct turn *turn, struct showing *showing)
+{
+    const struct ledger_page *page = page_in_use(showing);
+    if (!ledger_needs_tab(page) ||
+        (turn_query(turn, "tab") != NULL && str_equal(turn_query(turn, "tab"), turn->tab))) {
+        return false;
+    }
+    showing->address.list = showing->list.path;
+    counter_redirect(turn->answer, ledger_address_link(turn->arena, &showing->address,
+                                                       ledger_query(turn, page, true), ""));
+    return true;
 }
 
 void ledger_show(struct turn *turn)
 {
     struct ledger_outcome *deed = &turn->session->deed;
-    struct ledger_page page =
-        ledger_page_at(turn, turn->request->path + strlen(COUNTER_LEDGER "/"));
+    struct showing showing = {
+        .address = ledger_address_read(turn, turn->request->path + strlen(COUNTER_LEDGER "/")),
+        .shows_errors = turn_query(turn, "check") != NULL,
+        .is_note_within = true};
+    const struct ledger_page *page = &showing.list;
+    const char *inner = showing.address.inner;
+    showing.list = ledger_page_for(turn, &showing.address, LEDGER_FOR_LIST);
     struct outline_part news = ledger_news(turn->lang, deed->status, &deed->verdict, deed->said);
-    /* The address gets its tab first, so that the back button finds the same draft. */
-    if (ledger_needs_tab(&page) &&
-        (turn_query(turn, "tab") == NULL || !str_equal(turn_query(turn, "tab"), turn->tab))) {
-        counter_redirect(turn->answer,
-                         ledger_link_with(turn->arena, page.path, ledger_query(turn, &page, true)));
+    news.tone = deed->is_partial && news.tone == OUTLINE_GOOD ? OUTLINE_CAUTION : news.tone;
+    showing.note = deed->is_there ? &news : NULL;
+    if (inner[0] != '\0') {
+        showing.inner = ledger_page_for(turn, &showing.address, LEDGER_FOR_INNER);
+        showing.has_inner = !is_instead(&showing.inner, inner);
+    }
+    if (inner[0] != '\0' && !showing.has_inner) {
+        showing.address = ledger_address_closed(&showing.address);
+        news = deed->is_there
+                   ? news
+                   : (struct outline_part){.tone = OUTLINE_CAUTION,
+                                           .label = text_get(turn->lang, MSG_LEDGER_OUTDATED)};
+        showing.note = &news;
+    }
+    if (lacks_tab(turn, &showing)) {
         return;
     }
-    if (page.path[0] == '\0' && !deed->is_there) {
+    if (page->path[0] == '\0' && !deed->is_there) {
         (void)frame_show_more(turn);
-        note_refusal(turn, &page);
+        note_refusal(turn, page, turn->request->path);
         return;
     }
-    if (navigation_find_instead(page.path) != NULL && !deed->is_there) {
-        (void)turn_go(turn, navigation_find_instead(page.path));
+    if (navigation_find_instead(page->path) != NULL && !deed->is_there) {
+        (void)turn_go(turn, navigation_find_instead(page->path));
         return;
     }
-    offer_files(turn, &page);
-    show(turn, &page, deed->is_there ? &news : NULL);
-    note_refusal(turn, &page);
+    offer_files(turn, &showing.list);
+    show(turn, &showing);
+    bool is_inner_refused = inner[0] != '\0' && !showing.has_inner;
+    note_refusal(turn, is_inner_refused ? &showing.inner : page,
+                 is_inner_refused ? inner : turn->request->path);
     deed->is_there = deed->is_there && turn->request->is_by_itself;
+    deed->is_partial = deed->is_partial && deed->is_there;
 }
 
 /* ---- files: a paper's path (features/stats/reports/order.h) with a format's ending ---- */
 
 static void show_refusal(struct turn *turn, const char *path, int status, const char *why)
 {
-    struct ledger_page page = ledger_page_at(turn, path);
-    offer_files(turn, &page);
-    show(turn, &page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = why});
+    struct ledger_sent sent = {.address = {path, "", "", "", ""},
+                               .page = ledger_page_at(turn, path)};
+    offer_files(turn, &sent.page);
+    ledger_show_again(turn, &sent, OUTLINE_WRONG, why, false);
     turn->answer->status = status;
 }
 
@@ -327,8 +500,9 @@ static bool has_other_answers(struct turn *turn, const struct ledger_page *page)
 }
 
 /* What will not do stays in its field. */
-static void take_written(struct turn *turn, struct ledger_page *page)
+static void take_written(struct turn *turn, struct ledger_sent *sent)
 {
+    struct ledger_page *page = &sent->page;
     char *text = form_take_pasted(turn->request->form, "text", false, turn->arena);
     bool is_number = takes_digits(&page->input);
     size_t len = 0;
@@ -355,35 +529,11 @@ static void take_written(struct turn *turn, struct ledger_page *page)
     }
     if (wrong == NULL) {
         ledger_remember(turn, page, text);
-        counter_redirect(turn->answer, ledger_link_with(turn->arena, page->input.then,
-                                                        ledger_query(turn, page, true)));
+        counter_redirect(turn->answer, ledger_lead_on(turn, sent, page->input.then, ""));
         return;
     }
     page->input.text = text;
-    show(turn, page, &(struct outline_part){.tone = OUTLINE_WRONG, .label = wrong});
-}
-
-static void begin_deed(struct turn *turn, const struct ledger_page *page,
-                       const struct ledger_deed *deed)
-{
-    struct counter_job *job = turn->job;
-    const char *then = deed->then != NULL ? deed->then : page->path;
-    bool is_amid = str_starts(then, LEDGER_AMID);
-    if (page->keeps_typed) {
-        struct web_draft draft = ledger_draft(turn, page);
-        counter_keep_draft(turn, &draft);
-    }
-    /* A form with a subject of its own is finished even in the middle of another. */
-    job->uses_kept = !is_amid || page->form_subject != NULL;
-    job->is_deed = true;
-    job->erase_days = deed->erase_days;
-    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
-    (void)str_copy(job->then, sizeof job->then, then);
-    (void)str_copy(job->then_query, sizeof job->then_query, ledger_query(turn, page, is_amid));
-    (void)str_copy(job->onward, sizeof job->onward,
-                   ledger_link_with(turn->arena, page->path, ledger_query(turn, page, true)));
-    (void)str_copy(turn->session->deed.said, sizeof turn->session->deed.said, deed->said);
-    signed_whole(turn, deed->kind, deed->body);
+    ledger_show_again(turn, sent, OUTLINE_WRONG, wrong, false);
 }
 
 enum counter_next ledger_take(struct turn *turn)
@@ -399,60 +549,26 @@ enum counter_next ledger_take(struct turn *turn)
         counter_redirect(turn->answer, arena_strdup(turn->arena, session->deed.link));
         return COUNTER_ANSWERS;
     }
-    struct ledger_page page = ledger_page_at(turn, at);
-    const struct outline_part *part = ledger_page_part(&page, id);
-    bool is_same = str_equal(page.path, at);
-    if (is_same && id[0] == '\0' && page.input.kind != LEDGER_NO_INPUT) {
-        take_written(turn, &page);
+    struct ledger_sent sent = {.address = ledger_address_read(turn, arena_strdup(turn->arena, at))};
+    sent.is_inner = sent.address.open[0] != '\0';
+    sent.page =
+        ledger_page_for(turn, &sent.address, sent.is_inner ? LEDGER_FOR_INNER : LEDGER_FOR_LIST);
+    const struct outline_part *part = ledger_page_part(&sent.page, id);
+    enum counter_next next = COUNTER_ANSWERS;
+    bool is_same = str_equal(sent.page.path, at);
+    if (is_same && id[0] == '\0' && sent.page.input.kind != LEDGER_NO_INPUT) {
+        take_written(turn, &sent);
         return COUNTER_ANSWERS;
+    }
+    if (is_same && ledger_take_several(turn, &sent, id, &next)) {
+        return next;
     }
     if (!is_same || part == NULL || part->deed == NULL ||
         !str_equal(mark, ledger_deed_mark(turn->arena, part))) {
-        show(turn, &page,
-             &(struct outline_part){.tone = OUTLINE_CAUTION,
-                                    .label = text_get(turn->lang, MSG_LEDGER_OUTDATED)});
+        ledger_show_again(turn, &sent, OUTLINE_CAUTION, text_get(turn->lang, MSG_LEDGER_OUTDATED),
+                          false);
         return COUNTER_ANSWERS;
     }
-    begin_deed(turn, &page, part->deed);
+    ledger_begin_deed(turn, &sent, part->deed);
     return COUNTER_CHANGES;
-}
-
-void ledger_change(struct counter_job *job, struct store *store)
-{
-    const struct counter *counter = job->counter;
-    struct envelope envelope;
-    unsigned char *box = NULL;
-    bool has_envelope = job->personal.len > 0;
-    if (has_envelope) {
-        job->status = envelope_seal(store, counter->env, counter->costs->phone, &job->personal, "",
-                                    &box, &envelope);
-        envelope.erase_days = job->erase_days;
-    }
-    if (job->status == OK) {
-        job->status = desk_submit(store, counter->env, job->kind, &job->op, job->said.data,
-                                  has_envelope ? &envelope : NULL, &job->verdict);
-    }
-    free(box);
-}
-
-void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
-                   struct counter_answer *answer)
-{
-    struct session *session = NULL;
-    if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
-        counter_go_to(arena, answer, "", "");
-        return;
-    }
-    session->deed.is_there = true;
-    session->deed.status = is_stored ? job->status : ERR_BUSY;
-    session->deed.verdict = job->verdict;
-    const char *link = arena_strdup(arena, job->onward);
-    if (session->deed.status == OK && job->verdict.code == VERDICT_ACCEPTED) {
-        char path[LEDGER_PATH_SIZE];
-        ledger_path_after(job->then, &job->op, path);
-        link = ledger_link_with(arena, path, job->then_query);
-        session->deed.form = job->form;
-        (void)str_copy(session->deed.link, sizeof session->deed.link, link);
-    }
-    counter_redirect(answer, link);
 }

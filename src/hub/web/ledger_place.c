@@ -7,7 +7,10 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
-#include "hub/web/counter_private.h"
+#include "hub/form/form.h"
+#include "hub/web/outline/answers.h"
+#include "hub/web/outline/ledger_private.h"
+#include "hub/web/typed.h"
 
 /* Only staff of all stations have a choice. */
 static bool chooses_station(const struct turn *turn)
@@ -22,17 +25,103 @@ static const char *key_of(const struct turn *turn, const char *subject)
                            : arena_printf(turn->arena, "ledger/new/%s", turn->tab);
 }
 
-static const char *recall(void *ctx, const char *subject, const char *name)
+/* A form without a subject is told from others in its tab by its path. */
+static const char *form_key_of(const struct turn *turn, const char *subject, const char *path)
 {
-    struct turn *turn = ctx;
-    json_t *typed = json_loads(drafts_find(&turn->author, key_of(turn, subject)).typed, 0, NULL);
+    const char *steps = strstr(path, "/_");
+    int len = (int)(steps != NULL ? (size_t)(steps - path) : strlen(path));
+    return subject != NULL ? arena_printf(turn->arena, "ledger/form/%s", subject)
+                           : arena_printf(turn->arena, "ledger/form/%.*s/%s", len, path, turn->tab);
+}
+
+static const char *find_typed(struct turn *turn, const char *key, const char *name)
+{
+    json_t *typed = json_loads(drafts_find(&turn->author, key).typed, 0, NULL);
     const char *text = arena_strdup(turn->arena, row_text(typed, name));
     json_decref(typed);
     return text;
 }
 
+static const char *read_posted(const struct turn *turn, const char *name)
+{
+    const char *form = turn->request->form;
+    return form != NULL ? form_take_pasted(form, name, false, turn->arena) : "";
+}
+
+/* The request's own form comes before the draft, if it is the form of fields at this path. */
+static const char *find_answers(struct turn *turn, const char *subject, const char *path)
+{
+    bool is_posted = turn->request->form != NULL && str_equal(read_posted(turn, "at"), path) &&
+                     strstr(turn->request->form, "-was=") != NULL;
+    return is_posted ? turn->request->form
+                     : drafts_find(&turn->author, form_key_of(turn, subject, path)).fields;
+}
+
+const char *ledger_answers(struct turn *turn, const struct ledger_page *page)
+{
+    return find_answers(turn, page->form_subject, page->path);
+}
+
+/* One page that is being made. */
+struct recollection {
+    struct turn *turn;
+    const char *path;
+    /* The answers that were read last, and their draft. They are not in the arena, because that is
+     * given back when a path leads nowhere. */
+    struct buf answers, key;
+};
+
+static const char *recall(void *ctx, const char *subject, const char *name)
+{
+    struct recollection *recollection = ctx;
+    return find_typed(recollection->turn, key_of(recollection->turn, subject), name);
+}
+
+static const char *answer(void *ctx, const char *subject, const struct ledger_field *field)
+{
+    struct recollection *recollection = ctx;
+    struct turn *turn = recollection->turn;
+    const char *key = form_key_of(turn, subject, recollection->path);
+    if (recollection->key.len == 0 || !str_equal(recollection->key.data, key)) {
+        buf_clear(&recollection->key);
+        buf_puts(&recollection->key, key);
+        buf_wipe(&recollection->answers);
+        buf_printf(&recollection->answers, "&%s", find_answers(turn, subject, recollection->path));
+    }
+    bool is_sent = turn->request->form != NULL ? read_posted(turn, "part")[0] != '-'
+                                               : turn_query(turn, "check") != NULL;
+    return answers_find(turn->arena, recollection->answers.data, field, is_sent);
+}
+
+const char *ledger_find_ticks(struct turn *turn, const struct ledger_address *address)
+{
+    return address->ticks[0] != '\0'
+               ? find_typed(turn, arena_printf(turn->arena, "ledger/ticks/%s", address->ticks),
+                            "ids")
+               : "";
+}
+
+const char *ledger_keep_ticks(struct turn *turn, const char *ids)
+{
+    const char *name = draft_tab_id(&turn->author, NULL);
+    counter_keep_draft(
+        turn, &(struct web_draft){.key = arena_printf(turn->arena, "ledger/ticks/%s", name),
+                                  .link = "/",
+                                  .title = "",
+                                  .fields = "",
+                                  .typed = arena_printf(turn->arena, "{\"ids\":\"%s\"}", ids)});
+    return name;
+}
+
 struct ledger_page ledger_page_at(struct turn *turn, const char *path)
 {
+    return ledger_page_for(turn, &(struct ledger_address){path, "", "", "", ""}, LEDGER_FOR_LIST);
+}
+
+struct ledger_page ledger_page_for(struct turn *turn, const struct ledger_address *address,
+                                   enum ledger_purpose purpose)
+{
+    const char *path = purpose == LEDGER_FOR_INNER ? address->inner : address->list;
     const struct env *env = turn->counter->env;
     struct session *session = turn->session;
     struct ledger_place *place = arena_alloc(turn->arena, sizeof *place);
@@ -44,8 +133,17 @@ struct ledger_page ledger_page_at(struct turn *turn, const char *path)
                                  .member = &turn->member,
                                  .now = env->wall(env->ctx),
                                  .lang = turn->lang};
-    struct ledger_page page = ledger_make_with(
-        &asker, place, &(struct ledger_memory){.recall = recall, .ctx = turn}, turn->arena);
+    struct recollection recollection = {.turn = turn, .path = place->path};
+    bool has_words = purpose != LEDGER_FOR_INNER && address->find[0] != '\0';
+    struct ledger_memory memory = {.recall = recall,
+                                   .ctx = &recollection,
+                                   .answer = answer,
+                                   .words = has_words ? typed_decrypt(turn, address->find) : NULL,
+                                   .ticks = ledger_find_ticks(turn, address),
+                                   .is_export = purpose == LEDGER_FOR_EXPORT};
+    struct ledger_page page = ledger_make_with(&asker, place, &memory, turn->arena);
+    buf_wipe(&recollection.answers);
+    buf_fini(&recollection.key);
     if (!turn->request->is_by_itself) {
         (void)str_copy(session->station, sizeof session->station, page.station);
     }
@@ -74,6 +172,17 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
 {
     const char *link = arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", page->path,
                                     ledger_query(turn, page, true));
+    if (answers_are_asked(&page->outline)) {
+        const char *key = form_key_of(turn, page->form_subject, page->path);
+        const char *ticks = ledger_address_read(turn, page->path).ticks;
+        if (ticks[0] != '\0') {
+            link =
+                counter_add_query(turn->arena, link, arena_printf(turn->arena, "ticks=%s", ticks));
+        }
+        struct web_draft draft = draft_for_page(&turn->author, key, link, page->form_title);
+        draft.fields = drafts_find(&turn->author, key).fields; /* It may have several pages. */
+        return draft;
+    }
     const char *key = key_of(turn, page->form_subject);
     struct web_draft draft = draft_for_page(&turn->author, key, link, page->form_title);
     /* The path changes with the form's choices, but it is still the same input. */

@@ -117,17 +117,24 @@ void page_studio(struct html *html, const struct studio_view *view)
     const struct station *station =
         catalogue_find_station(store_catalogue(html->store), view->station);
     bool is_wide = page->look != STUDIO_LIST || page->input.kind == STUDIO_LINES;
-    html_write(html, "<main id=\"main\" class=\"studio%s\">\n", is_wide ? " wide" : "");
+    bool has_cards = page->look == STUDIO_LIST && page->input.kind == STUDIO_NO_INPUT;
+    html_write(html, "<main id=\"main\" class=\"studio%s%s\">\n", is_wide ? " wide" : "",
+               has_cards ? " carded" : "");
     page_put_top(html,
                  str_equal(page->up, STUDIO_TO_DESK)
                      ? NULL
                      : studio_link(html->arena, view->station, page->up),
                  page->title, page->line);
+    size_t mark = html_mark(html);
     if (view->names_station && station != NULL) {
         html_write(html, "<a class=\"chip\" href=\"" COUNTER_ROOT COUNTER_STUDIO "\">%s%s</a>",
                    markup_icon_as(html, "pin", "icon"), station->name);
     }
-    html_write(html, "</div>\n");
+    if (has_cards) {
+        outline_put_tools(html, view);
+    }
+    struct markup tools = html_cut(html, mark);
+    html_write(html, "%s</div>\n", html_some(html, "<div class=\"line end\">%s</div>", tools));
     put_outdated(html, view);
     if (has_draft(view)) {
         draft_put_notice(html, view->draft);
@@ -136,6 +143,8 @@ void page_studio(struct html *html, const struct studio_view *view)
         page_arrange(html, view);
     } else if (page->look == STUDIO_PREVIEW) {
         page_preview(html, view);
+    } else if (has_cards) {
+        outline_put(html, view);
     } else {
         parts_put(html, view, ~0U);
     }
@@ -162,7 +171,7 @@ void page_stations(struct html *html)
                                         .icon = "pin",
                                         .label = text_in(station->name, html->lang),
                                         .go = ""},
-                 "line");
+                 "item");
         html_write(html, "</li>\n");
     }
     html_write(html, "</ul></main>\n");

@@ -3,8 +3,11 @@
 #ifndef HUB_WEB_PAGE_STUDIO_H
 #define HUB_WEB_PAGE_STUDIO_H
 
+#include "hub/web/outline/address.h"
 #include "hub/web/sessions/sitting.h"
 #include "hub/web/shell/html.h"
+
+struct ledger_page;
 
 /* No page of the studio: it leads to where the last form has led, once that is known. */
 #define STUDIO_AFTER "after"
@@ -22,6 +25,15 @@ struct studio_view {
     const struct web_draft *draft; /* of the page's form; NULL: it has none */
     const char *query;             /* what a ledger's links need after their path, or NULL */
     const char *tab;               /* what a ledger's forms need of that, or NULL; and `station` */
+    /* Of a ledger's page that is drawn whole; else they are zero. */
+    const struct ledger_page *ledger;
+    const struct ledger_address *address;
+    struct markup *opened; /* the page that is open within this one, until it is written */
+    const char *ticked;    /* ids joined by "," */
+    const char *form_id;   /* for the next form that is begun */
+    bool is_inner;         /* this is that page */
+    bool is_live;          /* the browser replaces all of it but its head */
+    bool shows_errors;     /* its form was sent */
     bool is_outdated;
     struct previews *previews; /* draws the home screen for `member` */
     const char *member;
@@ -47,6 +59,11 @@ void part_put_note(struct html *html, const struct studio_view *view,
                    const struct outline_part *part);
 /* Those whose kind has its bit in `kinds`, one after the other. */
 void parts_put(struct html *html, const struct studio_view *view, unsigned kinds);
+
+/* outline/layout.c: the buttons that belong in the page's head; and all other parts, on cards. The
+ * page's <main> needs the class "carded". */
+void outline_put_tools(struct html *html, const struct studio_view *view);
+void outline_put(struct html *html, const struct studio_view *view);
 
 /* ledger_link with a query, which may be NULL. It is left out if the path leaves the ledgers. */
 const char *ledger_link_with(struct arena *arena, const char *path, const char *query);

@@ -11,6 +11,7 @@
 #include "features/stats/map/picture.h"
 #include "hub/web/alerts.h"
 #include "hub/web/drafts/draft_forms.h"
+#include "hub/web/outline/drawing.h"
 #include "hub/web/page_studio.h"
 
 enum { WEEK_DAYS = 7 };
@@ -54,7 +55,8 @@ void part_end_form(struct html *html, const char *icon, enum msg label)
 
 void part_begin_form(struct html *html, const struct studio_view *view, const char *classes)
 {
-    html_form(html, view->root != NULL ? view->root : COUNTER_STUDIO, classes);
+    html_form_with(html, view->root != NULL ? view->root : COUNTER_STUDIO, classes,
+                   html_attribute(html, "id", view->form_id));
     html_hidden(html, "at",
                 view->root != NULL ? view->path
                                    : arena_printf(html->arena, "%s/%s", view->station, view->path));
@@ -64,6 +66,9 @@ void part_begin_form(struct html *html, const struct studio_view *view, const ch
     }
     if (view->tab != NULL) {
         html_hidden(html, "tab", view->tab);
+    }
+    if (view->address != NULL) {
+        ledger_address_put(html, view->address, view->is_inner);
     }
     if (view->draft != NULL) {
         draft_put_permit(html, view->draft);
@@ -79,9 +84,9 @@ static const char *part_mark_class(enum outline_mark mark)
     return of[mark];
 }
 
-static struct markup make_tag(struct html *html, const struct outline_part *part)
+struct markup part_make_tag(struct html *html, const struct outline_part *part)
 {
-    if (part->mark != OUTLINE_UNMARKED) {
+    if (part->mark != OUTLINE_UNMARKED && (part->tag != NULL || part->kind != OUTLINE_VALUE)) {
         return html_format(html, " <span class=\"tag marked %s\">%s</span>",
                            part_mark_class(part->mark), part->tag);
     }
@@ -100,7 +105,55 @@ static struct markup make_words(struct html *html, const struct outline_part *pa
         html, "%s<span class=\"words\">%s%s</span>%s", markup_icon_as(html, part->icon, "icon"),
         html_some(html, "<b>%s</b>", part->label),
         html_some(html, " <span>%s</span>", part->kind != OUTLINE_DAY ? part->line : NULL),
-        make_tag(html, part));
+        part_make_tag(html, part));
+}
+
+static bool can_open(const struct studio_view *view, const struct outline_part *part)
+{
+    return part->opens_here && part->go != NULL && view->address != NULL &&
+           !str_starts(part->go, "out/");
+}
+
+bool part_is_open(const struct studio_view *view, const struct outline_part *part)
+{
+    return can_open(view, part) && !view->is_inner && str_equal(part->go, view->address->open);
+}
+
+struct markup parts_take_opened(const struct studio_view *view, const struct outline_part *parts,
+                                size_t n)
+{
+    struct markup opened = MARKUP("");
+    for (size_t i = 0; view->opened != NULL && i < n; i++) {
+        if (part_is_open(view, &parts[i])) {
+            opened = *view->opened;
+            *view->opened = MARKUP("");
+            break;
+        }
+    }
+    return opened;
+}
+
+const char *part_link(struct arena *arena, const struct studio_view *view,
+                      const struct outline_part *part)
+{
+    if (view->address == NULL) {
+        return view->root != NULL ? ledger_link_with(arena, part->go, view->query)
+                                  : studio_link(arena, view->station, part->go);
+    }
+    struct ledger_address next = ledger_address_closed(view->address);
+    if (can_open(view, part) && view->is_inner) {
+        next = *view->address;
+        next.inner = part->go;
+    } else if (can_open(view, part) && !part_is_open(view, part)) {
+        next.open = next.inner = part->go;
+    } else if (!can_open(view, part)) {
+        bool is_same_list =
+            !view->is_inner && (part->kind == OUTLINE_TAB || part->kind == OUTLINE_COLUMN);
+        next.list = part->go;
+        next.find = is_same_list ? next.find : "";
+        next.ticks = view->is_inner || view->address->open[0] == '\0' ? view->address->ticks : "";
+    }
+    return ledger_address_link(arena, &next, view->query, "");
 }
 
 void part_put(struct html *html, const struct studio_view *view, const struct outline_part *part,
@@ -115,10 +168,10 @@ void part_put(struct html *html, const struct studio_view *view, const struct ou
     if (part->state == OUTLINE_DISABLED) {
         html_write(html, "<button disabled%a>%s</button>", own, words);
     } else if (part->go != NULL) {
-        html_write(html, "<a href=\"%s\"%a%a>%s</a>",
-                   view->root != NULL ? ledger_link_with(html->arena, part->go, view->query)
-                                      : studio_link(html->arena, view->station, part->go),
-                   html_attribute(html, "aria-current", chosen), own, words);
+        html_write(html, "<a href=\"%s\"%a%a%a>%s</a>", part_link(html->arena, view, part),
+                   html_attribute(html, "aria-current", chosen),
+                   html_attribute(html, "aria-expanded", part_is_open(view, part) ? "true" : NULL),
+                   own, words);
     } else if (part->deed != NULL) {
         part_begin_form(html, view, "deed");
         html_hidden(html, "part", part->id);
@@ -159,19 +212,47 @@ void part_put_note(struct html *html, const struct studio_view *view,
                                               .is_outcome = true, .has_blocks = true});
 }
 
+void parts_put_buttons(struct html *html, const struct studio_view *view,
+                       const struct outline_part *parts, size_t n)
+{
+    for (size_t i = 0; i < n && parts[i].kind != OUTLINE_REMARK; i++) {
+        if (parts[i].kind == OUTLINE_BUTTON) {
+            part_put(html, view, &parts[i], parts[i].is_aside ? "btn little plain" : "btn little");
+        }
+    }
+}
+
+size_t parts_of_row(const struct outline_part *parts, size_t n)
+{
+    size_t len = 1;
+    while (len < n && parts[0].kind == OUTLINE_ROW &&
+           (parts[len].kind == OUTLINE_VALUE || parts[len].kind == OUTLINE_BUTTON ||
+            parts[len].kind == OUTLINE_REMARK)) {
+        len++;
+    }
+    return len;
+}
+
 static void put_rows(struct html *html, const struct studio_view *view,
                      const struct outline_part *parts, size_t n)
 {
     html_write(html, "<ul class=\"lines\">\n");
-    for (size_t i = 0; i < n; i++) {
-        bool is_button = parts[i].kind == OUTLINE_BUTTON;
-        bool has_button = i + 1 < n && parts[i + 1].kind == OUTLINE_BUTTON;
-        html_write(html, "%s", is_button ? MARKUP("") : MARKUP("<li>"));
-        part_put(html, view, &parts[i],
-                 is_button                         ? "chip"
-                 : parts[i].kind == OUTLINE_CHOICE ? "line option"
-                                                   : "line");
-        html_write(html, "%s", has_button ? MARKUP("") : MARKUP("</li>\n"));
+    for (size_t at = 0, len = 0; at < n; at += len) {
+        const struct outline_part *row = &parts[at];
+        len = parts_of_row(row, n - at);
+        html_write(html, "<li>");
+        part_put(html, view, row, row->kind == OUTLINE_CHOICE ? "item option" : "item");
+        parts_put_buttons(html, view, row + 1, len - 1);
+        html_write(html, "</li>\n");
+        for (size_t i = 1; i < len; i++) {
+            if (row[i].kind == OUTLINE_REMARK) {
+                html_write(html, "<li class=\"remark\">%s</li>\n",
+                           table_make_remark(html, view, row + i, len - i));
+            }
+        }
+        html_write(
+            html, "%s",
+            html_some(html, "<li class=\"within\">%s</li>\n", parts_take_opened(view, row, len)));
     }
     html_write(html, "</ul>\n");
 }
@@ -180,17 +261,19 @@ static void put_group(struct html *html, const struct studio_view *view,
                       const struct outline_part *parts, size_t n)
 {
     enum outline_part_kind kind = parts[0].kind;
+    bool is_beside_tiles = view->page != NULL && view->page->look != STUDIO_LIST;
+    bool is_chip = is_beside_tiles || kind == OUTLINE_DAY || kind == OUTLINE_ICON;
     html_write(html, "<div class=\"%s\">",
                kind == OUTLINE_DAY    ? "days"
                : kind == OUTLINE_ICON ? "icons"
-               : kind == OUTLINE_TAB  ? "chips tabs"
+               : kind == OUTLINE_TAB  ? (is_chip ? "chips tabs" : "tabs")
                                       : "chips");
     for (int i = 0; kind == OUTLINE_DAY && i < WEEK_DAYS + parts[0].column; i++) {
         html_write(html, "<span aria-hidden=\"true\">%s</span>",
                    i < WEEK_DAYS ? html_say(html, MSG_DAY_MON + i) : "");
     }
     for (size_t i = 0; i < n; i++) {
-        part_put(html, view, &parts[i], "chip");
+        part_put(html, view, &parts[i], is_chip ? "chip" : kind == OUTLINE_TAB ? "tab" : "btn");
     }
     html_write(html, "</div>\n");
 }
@@ -222,12 +305,10 @@ static size_t put_cells(struct html *html, const struct studio_view *view,
 static void put_table(struct html *html, const struct studio_view *view,
                       const struct outline_part *parts, size_t n)
 {
-    const char *name = parts > view->outline.parts && parts[-1].kind == OUTLINE_HEADING
-                           ? parts[-1].label
-                           : view->outline.title;
     html_write(html, "<div class=\"cells\" tabindex=\"0\">");
     size_t mark = html_mark(html), at = put_cells(html, view, parts, 0, n);
-    html_table_begin(html, (struct web_table){.caption = name, .cells = html_cut(html, mark)});
+    html_table_begin(
+        html, (struct web_table){.caption = view->outline.title, .cells = html_cut(html, mark)});
     while (at < n) {
         html_write(html, "<tr>");
         at = put_cells(html, view, parts, at, n);
@@ -369,28 +450,31 @@ static void put_figure(struct html *html, const struct outline_part *parts, size
 /* ---- all ---- */
 
 /* Tools that change with the choice of a tile stand apart from those that stay. */
-static size_t run_of(const struct studio_view *view, size_t at)
+size_t parts_run(const struct studio_view *view, const struct outline_part *parts, size_t n)
 {
-    const struct outline *page = &view->outline;
-    const struct outline_part *parts = &page->parts[at];
     enum outline_part_kind kind = parts[0].kind;
     size_t len = 1;
     if (kind == OUTLINE_MAP) {
-        len += labels_run(parts + len, page->n - at - len, OUTLINE_PIN);
-        return len + labels_run(parts + len, page->n - at - len, OUTLINE_LEGEND);
+        len += labels_run(parts + len, n - len, OUTLINE_PIN);
+        return len + labels_run(parts + len, n - len, OUTLINE_LEGEND);
     }
-    while (
-        at + len < page->n && kind != OUTLINE_NOTE && kind != OUTLINE_HEADING &&
-        (parts[len].kind == kind || (kind == OUTLINE_ROW && parts[len].kind == OUTLINE_BUTTON)) &&
-        (kind != OUTLINE_TOOL || view->page == NULL || view->page->look == STUDIO_LIST ||
-         parts[len].column == parts[0].column)) {
+    if (kind == OUTLINE_COLUMN || kind == OUTLINE_ROW) {
+        len = labels_run(parts, n, OUTLINE_COLUMN);
+        while (len < n && parts[len].kind == OUTLINE_ROW) {
+            len += parts_of_row(parts + len, n - len);
+        }
+        return len;
+    }
+    while (len < n && kind != OUTLINE_NOTE && kind != OUTLINE_HEADING && parts[len].kind == kind &&
+           (kind != OUTLINE_TOOL || view->page == NULL || view->page->look == STUDIO_LIST ||
+            parts[len].column == parts[0].column)) {
         len++;
     }
     return len;
 }
 
-static void put_run(struct html *html, const struct studio_view *view,
-                    const struct outline_part *parts, size_t n)
+void parts_put_run(struct html *html, const struct studio_view *view,
+                   const struct outline_part *parts, size_t n)
 {
     switch (parts[0].kind) {
     case OUTLINE_NOTE:
@@ -424,13 +508,17 @@ static void put_run(struct html *html, const struct studio_view *view,
     case OUTLINE_MAP:
         put_figure(html, parts, n);
         break;
+    case OUTLINE_COLUMN:
+        table_put_list(html, view, parts, n);
+        break;
+    case OUTLINE_FILTER:
+        table_put_filters(html, view, parts, n);
+        break;
     case OUTLINE_PIN:
     case OUTLINE_LEGEND:
-    case OUTLINE_COLUMN:
     case OUTLINE_VALUE:
     case OUTLINE_REMARK:
     case OUTLINE_FIELD:
-    case OUTLINE_FILTER:
         break;
     case OUTLINE_MAIN:
         html_write(html, "<div class=\"last\">");
@@ -444,9 +532,9 @@ void parts_put(struct html *html, const struct studio_view *view, unsigned kinds
 {
     const struct outline *page = &view->outline;
     for (size_t at = 0, len; at < page->n; at += len) {
-        len = run_of(view, at);
+        len = parts_run(view, &page->parts[at], page->n - at);
         if ((kinds >> page->parts[at].kind & 1U) != 0) {
-            put_run(html, view, &page->parts[at], len);
+            parts_put_run(html, view, &page->parts[at], len);
         }
     }
 }

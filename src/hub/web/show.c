@@ -7,6 +7,7 @@
 #include "features/residents/pages.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/outline/ledger_private.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/shell/html.h"
 #include "service/staff_api/desk.h"
@@ -15,6 +16,9 @@ enum counter_next counter_show_ledger(struct turn *turn)
 {
     if (ledger_is_file(turn->request->path)) {
         return ledger_make_file(turn);
+    }
+    if (turn_query(turn, "export") != NULL) {
+        return ledger_export(turn);
     }
     (str_starts(turn->rest, PEOPLE_IMPORT_PATH) ? counter_import_show : ledger_show)(turn);
     return COUNTER_ANSWERS;

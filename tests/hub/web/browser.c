@@ -203,7 +203,7 @@ void look(struct browser *browser, const char *path)
 
 void follow(struct browser *browser)
 {
-    char path[256];
+    char path[sizeof browser->location];
     CHECK_INT(browser->status, 303);
     snprintf(path, sizeof path, "%s", browser->location + strlen("/counter"));
     path[strcspn(path, "#")] = '\0';

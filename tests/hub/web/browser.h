@@ -24,9 +24,9 @@ struct browser {
     struct counter_world *home;
     char cookies[256];
     int status;
-    char location[256];
+    char location[1024];
     char token[64];
-    char address[256]; /* of the last page that was asked for */
+    char address[1024]; /* of the last page that was asked for */
     char *html;
     size_t body_len; /* of `html`, which may be a file */
     size_t form_len; /* of the next form, if that has a file */

@@ -11,6 +11,7 @@
 #include "core/staff/member.h"
 #include "core/store/typed.h"
 #include "hub/web/administration/parts.h"
+#include "hub/web/outline/ledger_private.h"
 #include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 
@@ -226,7 +227,12 @@ static struct markup markup_ticket(struct html *html, const char *ticket, bool i
 static void put_page(struct html *html, const struct audit_entry *entry)
 {
     char ticket[TICKET_SIZE];
-    const char *path = entry->subject, *last = strrchr(path, '/');
+    const char *path = entry->subject;
+    if (str_starts(path, LEDGER_EXPORTED)) {
+        path += strlen(LEDGER_EXPORTED);
+        html_write(html, "<span class=\"tag yellow\">%s</span> ", html_say(html, MSG_TABLE_EXPORT));
+    }
+    const char *last = strrchr(path, '/');
     const char *first = arena_strndup(html->arena, path, strcspn(path, "/?"));
     const char *label =
         str_equal(first, "requests.xlsx")

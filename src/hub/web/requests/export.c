@@ -6,12 +6,13 @@
 #include "core/staff/member.h"
 #include "features/requests/words.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/outline/ledger_private.h"
 #include "hub/web/requests/choice.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"
 #include "lib/db/db.h"
 
-enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400, UNAVAILABLE = 503 };
+enum { EXPORT_ROWS_MAX = 10000, TOO_LARGE = 422, BAD_REQUEST = 400 };
 
 static const struct {
     enum msg head;
@@ -142,32 +143,12 @@ static struct paper_table *begin_document(const struct request_reader *reader, e
 
 /* ---- the record ---- */
 
-static void record_export(struct counter_job *job, struct store *store)
-{
-    struct access access = {.kind = OP_READ};
-    (void)str_copy(access.body, sizeof access.body, job->said.data);
-    job->status = access_record(store, &access);
-}
-
-static void ask_again(struct counter_job *job, bool is_stored, struct arena *arena,
-                      struct counter_answer *answer)
-{
-    if (is_stored && job->status == OK) {
-        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/%s", job->heard.data));
-    } else {
-        counter_answer_failure(arena, answer, UNAVAILABLE, job->lang, MSG_COUNTER_NOT_RECORDED);
-    }
-}
-
-/* A job either changes the store or writes a file. So an export that is not on record yet is
- * recorded first, and the browser then asks for the same address again. */
 static bool begin_recording(struct turn *turn, const struct request_reader *reader,
                             const struct request_choice *choice)
 {
-    static const struct job_steps steps = {.change = record_export, .finish = ask_again};
     struct access access;
     const char *station = turn->member.station;
-    const char *path = arena_printf(turn->arena, "requests.xlsx%s",
+    const char *path = arena_printf(turn->arena, COUNTER_ROOT "/requests.xlsx%s",
                                     request_choice_query(turn->arena, choice, choice->tab, 1));
     /* The record keeps only enough of the encrypted words to tell two searches apart. */
     struct request_choice recorded = *choice;
@@ -177,13 +158,7 @@ static bool begin_recording(struct turn *turn, const struct request_reader *read
         arena_printf(turn->arena, "requests.xlsx%s",
                      request_choice_query(turn->arena, &recorded, choice->tab, 1)),
         reader->shown, &access);
-    if (!access_is_new(turn->store, &access)) {
-        return false;
-    }
-    turn->job->steps = &steps;
-    buf_puts(&turn->job->said, access.body);
-    buf_puts(&turn->job->heard, path);
-    return true;
+    return export_begin_recording(turn, &access, path);
 }
 
 enum counter_next requests_export(struct turn *turn)

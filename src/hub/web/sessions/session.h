@@ -52,6 +52,9 @@ enum outcome {
     OUTCOME_FAILED,
 };
 
+/* Of a link to a list with a search, and with a page open within it. */
+enum { SESSION_LINK_SIZE = 1344 };
+
 struct session {
     char id[COOKIE_ID_SIZE];
     bool is_in_use; /* a page is being made for it without the lock, so it must not end */
@@ -91,7 +94,8 @@ struct session {
         enum status status;
         struct verdict verdict;
         char said[LEDGER_SAID_SIZE];
-        char link[DRAFT_LINK_SIZE]; /* where it has led */
+        bool is_partial;              /* of several ops, some were refused */
+        char link[SESSION_LINK_SIZE]; /* where it has led */
     } deed;
     struct buf table;         /* a file that was previewed, and waits to be imported */
     char opened[TICKET_SIZE]; /* whose person this is: the answer to “open”

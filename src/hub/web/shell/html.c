@@ -35,13 +35,19 @@ void html_choice(struct html *html, int value, bool is_chosen, enum msg label)
                                           .is_required = true});
 }
 
-void html_form(struct html *html, const char *path, const char *classes)
+void html_form_with(struct html *html, const char *path, const char *classes,
+                    struct attributes more)
 {
     html_write(html,
                "<form method=\"post\" action=\"" COUNTER_ROOT "%s\" class=\"%s\""
-               " autocomplete=\"off\">",
-               ENCODED(path), classes);
+               " autocomplete=\"off\"%a>",
+               ENCODED(path), classes, more);
     html_hidden(html, "token", html->token);
+}
+
+void html_form(struct html *html, const char *path, const char *classes)
+{
+    html_form_with(html, path, classes, ATTRIBUTES(""));
 }
 
 void html_badge_fields(struct html *html)

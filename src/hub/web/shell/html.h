@@ -43,6 +43,8 @@ void html_choice(struct html *html, int value, bool is_chosen, enum msg label);
 /* The beginning of a form that changes something, or that says what no address should keep; path is
  * what follows COUNTER_ROOT. */
 void html_form(struct html *html, const char *path, const char *classes);
+void html_form_with(struct html *html, const char *path, const char *classes,
+                    struct attributes more);
 /* Where a badge is scanned and its PIN typed. */
 void html_badge_fields(struct html *html);
 /* Opens the page's head with its title; the caller closes the <div>. */

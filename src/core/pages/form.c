@@ -1,0 +1,261 @@
+#include "core/pages/form.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/domain/calendar.h"
+#include "core/pages/steps.h"
+
+#define DIGITS "0123456789"
+
+enum { NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64, YEAR_FIRST = 1900, YEAR_LAST = 2199 };
+
+bool ledger_value_has(const char *value, const char *id)
+{
+    size_t len = strlen(id);
+    for (const char *at = value; at != NULL && *at != '\0'; at += *at == ',') {
+        size_t span = strcspn(at, ",");
+        if (span == len && memcmp(at, id, len) == 0) {
+            return true;
+        }
+        at += span;
+    }
+    return false;
+}
+
+/* ---- what was typed ---- */
+
+static char *drop(struct arena *arena, const char *text, const char *letters)
+{
+    char *kept = arena_strdup(arena, text), *to = kept;
+    utf8_tidy_typed(kept);
+    for (const char *at = kept; *at != '\0'; at++) {
+        if (strchr(letters, *at) == NULL) {
+            *to++ = *at;
+        }
+    }
+    *to = '\0';
+    return kept;
+}
+
+static int read_digits(const char *text, size_t len)
+{
+    int number = 0;
+    for (size_t i = 0; i < len; i++) {
+        number = number * 10 + text[i] - '0';
+    }
+    return number;
+}
+
+/* Reads n numbers, of which the first has at most `first` digits and the others two. They are
+ * written without anything between them, or with signs or Chinese characters, but no letters. */
+static bool read_numbers(const char *text, size_t first, int *numbers, size_t n)
+{
+    size_t len = strlen(text), tail = 2 * (n - 1);
+    if (strspn(text, DIGITS) == len) {
+        if (len <= tail || len > tail + first) {
+            return false;
+        }
+        numbers[0] = read_digits(text, len - tail);
+        for (size_t i = 1; i < n; i++) {
+            numbers[i] = read_digits(text + len - tail + 2 * (i - 1), 2);
+        }
+        return true;
+    }
+    for (size_t i = 0; i < n; i++) {
+        size_t digits = strspn(text, DIGITS);
+        if (digits == 0 || digits > (i == 0 ? first : 2)) {
+            return false;
+        }
+        numbers[i] = read_digits(text, digits);
+        for (text += digits;
+             *text != '\0' && ((unsigned char)*text >= 0x80 || strchr(" -./:", *text) != NULL);) {
+            text++;
+        }
+    }
+    return *text == '\0';
+}
+
+static const char *read_date(struct ledger_call *call, const char *text)
+{
+    int n[3];
+    return read_numbers(text, 4, n, 3) && n[0] >= YEAR_FIRST && n[0] <= YEAR_LAST &&
+                   date_is_valid((struct date){.year = n[0], .month = n[1], .day = n[2]})
+               ? LP(call, "%04d-%02d-%02d", n[0], n[1], n[2])
+               : NULL;
+}
+
+static const char *read_time(struct ledger_call *call, const char *text)
+{
+    int n[2];
+    return read_numbers(text, 2, n, 2) && n[0] < 24 && n[1] < 60 ? LP(call, "%02d:%02d", n[0], n[1])
+                                                                 : NULL;
+}
+
+static void read_text(struct ledger_call *call, struct ledger_field *field, const char *typed)
+{
+    typed += strspn(typed, " ");
+    size_t len = strlen(typed);
+    while (len > 0 && typed[len - 1] == ' ') {
+        len--;
+    }
+    const char *value = field->value = arena_strndup(call->arena, typed, len);
+    bool is_number = field->kind == LEDGER_FIELD_NUMBER || field->kind == LEDGER_FIELD_PHONE;
+    if (len == 0) {
+        return;
+    }
+    if (field->kind == LEDGER_FIELD_DATE) {
+        value = read_date(call, drop(call->arena, value, ""));
+        field->error = value == NULL ? LT(call, MSG_FIELDS_BAD_DATE) : NULL;
+    } else if (field->kind == LEDGER_FIELD_TIME) {
+        value = read_time(call, drop(call->arena, value, ""));
+        field->error = value == NULL ? LT(call, MSG_FIELDS_BAD_TIME) : NULL;
+    } else {
+        if (is_number || field->kind == LEDGER_FIELD_CODE) {
+            value = drop(call->arena, value, field->kind == LEDGER_FIELD_PHONE ? " -" : " ");
+        }
+        if (is_number && value[strspn(value, DIGITS)] != '\0') {
+            field->error = LT(call, MSG_LEDGER_DIGITS);
+        } else if (utf8_count(value) > (size_t)field->most) {
+            field->error = LF(call, MSG_COUNTER_STUDIO_MOST, LN(call, field->most));
+        }
+    }
+    field->value = field->error == NULL ? value : field->value;
+}
+
+/* ---- what was chosen ---- */
+
+/* The ids of those options in `value` that can be chosen, in the order of the options. */
+static const char *pick_options(struct ledger_call *call, const struct ledger_field *field,
+                                const char *value)
+{
+    const char *picked = "";
+    for (size_t i = 0; i < field->options_len; i++) {
+        const struct ledger_option *option = &field->options[i];
+        if (!option->is_disabled && ledger_value_has(value, option->id)) {
+            picked = picked[0] != '\0' ? LP(call, "%s,%s", picked, option->id) : option->id;
+        }
+    }
+    return picked;
+}
+
+static void read_choice(struct ledger_call *call, struct ledger_field *field, const char *value)
+{
+    field->value = pick_options(call, field, value);
+    if (field->kind == LEDGER_FIELD_ONE &&
+        (!str_equal(field->value, value) || strchr(value, ',') != NULL)) {
+        field->value = "";
+        field->error = LT(call, MSG_FIELDS_GONE_CHOICE);
+    }
+}
+
+/* A record may keep the option that it has, even if nobody else can choose that. */
+static void copy_options(struct ledger_call *call, struct ledger_field *field)
+{
+    struct ledger_option *options = arena_array(call->arena, field->options_len, sizeof *options);
+    for (size_t i = 0; i < field->options_len; i++) {
+        options[i] = field->options[i];
+        options[i].is_disabled =
+            options[i].is_disabled &&
+            (field->is_default || !ledger_value_has(field->stored, options[i].id));
+    }
+    field->options = options;
+    if (field->kind == LEDGER_FIELD_SEVERAL || field->is_default) {
+        field->stored = pick_options(call, field, field->stored);
+    }
+}
+
+/* ---- fields ---- */
+
+static int most_of(const struct ledger_field *field)
+{
+    if (field->most > 0 &&
+        (field->most <= LEDGER_TEXT_MOST || field->kind == LEDGER_FIELD_SECRET)) {
+        return field->most;
+    }
+    return field->kind == LEDGER_FIELD_NUMBER  ? NUMBER_MOST
+           : field->kind == LEDGER_FIELD_PHONE ? PHONE_MOST
+           : field->kind == LEDGER_FIELD_CODE  ? CODE_MOST
+                                               : LEDGER_TEXT_MOST;
+}
+
+static const char *find_answer(struct ledger_call *call, const struct ledger_field *field)
+{
+    const struct ledger_memory *memory = call->memory;
+    if (memory == NULL) {
+        return field->kind != LEDGER_FIELD_SECRET ? kept_answer(call, field) : NULL;
+    }
+    return memory->answer != NULL ? memory->answer(memory->ctx, call->page.form_subject, field)
+                                  : NULL;
+}
+
+const char *ledger_field(struct ledger_call *call, struct ledger_field wanted)
+{
+    struct ledger_field *field = arena_alloc(call->arena, sizeof *field);
+    bool is_choice = wanted.kind == LEDGER_FIELD_ONE || wanted.kind == LEDGER_FIELD_SEVERAL;
+    *field = wanted;
+    field->name = arena_strdup(call->arena, wanted.name);
+    field->stored = arena_strdup(call->arena, wanted.stored != NULL ? wanted.stored : "");
+    field->most = most_of(field);
+    field->error = NULL;
+    if (is_choice) {
+        copy_options(call, field);
+    }
+    ledger_keep(call);
+    const char *answer = find_answer(call, field);
+    field->is_answered = answer != NULL;
+    field->value = field->stored;
+    if (is_choice) {
+        read_choice(call, field, answer != NULL ? answer : field->stored);
+    } else if (answer != NULL) {
+        read_text(call, field, answer);
+    }
+    if (field->error == NULL && field->value[0] == '\0' && !field->is_optional) {
+        field->error = LT(call, is_choice ? MSG_FIELDS_NEEDS_CHOICE : MSG_FIELDS_NEEDS_TEXT);
+    }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_FIELD,
+                                           .id = LP(call, "field.%s", field->name),
+                                           .label = field->label,
+                                           .field = field});
+    return field->error == NULL ? field->value : "";
+}
+
+void ledger_field_error(struct ledger_call *call, const char *name, const char *error)
+{
+    for (size_t i = 0; i < call->page.outline.n; i++) {
+        struct outline_part *part = &call->parts[i];
+        if (part->kind == OUTLINE_FIELD && str_equal(part->field->name, name) &&
+            part->field->error == NULL) {
+            struct ledger_field *field = arena_alloc(call->arena, sizeof *field);
+            *field = *part->field;
+            field->error = error;
+            part->field = field;
+        }
+    }
+}
+
+bool ledger_form_is_good(const struct ledger_call *call)
+{
+    for (size_t i = 0; i < call->page.outline.n; i++) {
+        if (call->parts[i].kind == OUTLINE_FIELD && call->parts[i].field->error != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void ledger_submit(struct ledger_call *call, const char *id, const char *label,
+                   const struct ledger_deed *deed)
+{
+    bool is_first = true;
+    for (size_t i = 0; i < call->page.outline.n; i++) {
+        is_first = is_first && call->parts[i].kind != OUTLINE_MAIN;
+    }
+    ledger_add(call, (struct outline_part){.kind = is_first ? OUTLINE_MAIN : OUTLINE_TOOL,
+                                           .id = id,
+                                           .icon = is_first ? "check" : NULL,
+                                           .label = label,
+                                           .deed = deed,
+                                           .submits = true});
+}

@@ -1,0 +1,355 @@
+/* A form or a filter as a kiosk shows it: one question a screen, and then the answers as rows. Only
+ * kinds of parts and inputs that every release knows are used. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/steps.h"
+#include "core/pages/table.h"
+
+enum { DATE_DIGITS = 8, TIME_DIGITS = 4, ROOM_FOR_PAGE_STEP = 8 };
+
+/* The form as the feature made it. */
+struct asking {
+    struct ledger_call *call;
+    struct outline form;
+    const char *base; /* its path */
+};
+
+static bool is_choice(const struct ledger_field *field)
+{
+    return field->kind == LEDGER_FIELD_ONE || field->kind == LEDGER_FIELD_SEVERAL;
+}
+
+static const struct ledger_field *field_at(const struct outline *form, size_t i)
+{
+    const struct outline_part *part = &form->parts[i];
+    return part->kind == OUTLINE_FIELD && !part->is_for_browser ? part->field : NULL;
+}
+
+static const char *lead_to(const struct asking *asking, enum form_move move,
+                           const struct ledger_field *to)
+{
+    return kept_path(asking->call, &asking->form, asking->base, move, to, NULL, NULL);
+}
+
+static bool can_ask(struct ledger_call *call, const struct ledger_field *field)
+{
+    if (is_choice(field)) {
+        return field->options_len > 0;
+    }
+    return field->kind != LEDGER_FIELD_SECRET &&
+           kept_has_room(call, kept_name(call, field->name), field->most);
+}
+
+/* Whether it is one of the questions that come by themselves. Somebody who changes a record is not
+ * asked again for all that it lacks. */
+static bool is_prompted(const struct asking *asking, const struct ledger_field *field)
+{
+    bool is_wanted = field->is_prompted;
+    for (size_t i = 0; i < asking->form.n; i++) {
+        const struct ledger_field *one = field_at(&asking->form, i);
+        is_wanted = is_wanted && (one == NULL || one->is_default || one->stored[0] == '\0');
+    }
+    return field->stored[0] == '\0' && (!field->is_optional || is_wanted);
+}
+
+static const struct ledger_field *find_due(const struct asking *asking)
+{
+    for (size_t i = 0; i < asking->form.n; i++) {
+        const struct ledger_field *field = field_at(&asking->form, i);
+        if (field != NULL &&
+            (field->error != NULL || (is_prompted(asking, field) && !field->is_answered)) &&
+            can_ask(asking->call, field)) {
+            return field;
+        }
+    }
+    return NULL;
+}
+
+/* The path of the last question that was asked before `next`, which may be NULL. */
+static const char *lead_back(const struct asking *asking, const struct ledger_field *next)
+{
+    const struct ledger_field *last = NULL;
+    for (size_t i = 0; i < asking->form.n; i++) {
+        const struct ledger_field *field = field_at(&asking->form, i);
+        if (field != NULL && field == next) {
+            break;
+        }
+        last = field != NULL && is_prompted(asking, field) && field->is_answered ? field : last;
+    }
+    return last != NULL ? lead_to(asking, FORM_BACK, last) : asking->call->page.up;
+}
+
+/* ---- one question ---- */
+
+static void begin_question(struct ledger_call *call, const char *title, const char *line,
+                           const char *path, const char *up)
+{
+    (void)steps_restart(call);
+    ledger_title(call, title, line);
+    ledger_keep(call);
+    call->page.path = path;
+    call->page.up = up;
+    call->page.paper.title = NULL;
+    call->steps->has_window = false;
+}
+
+/* The choices so far may leave no room in the path for one more. */
+static void add_option(struct ledger_call *call, const struct ledger_field *field, size_t i,
+                       const char *go)
+{
+    const struct ledger_option *option = &field->options[i];
+    const char *id = LP(call, "%s.%s", field->name, option->id);
+    bool is_chosen = ledger_value_has(field->value, option->id);
+    bool is_tick = field->kind == LEDGER_FIELD_SEVERAL;
+    bool fits = strlen(go) + ROOM_FOR_PAGE_STEP < LEDGER_PATH_SIZE;
+    ledger_add(call, (struct outline_part){
+                         .kind = is_tick ? OUTLINE_ROW : OUTLINE_CHOICE,
+                         .id = strlen(id) < CONTENT_ID_SIZE ? id : LP(call, "option.%zu", i),
+                         .label = option->label,
+                         .line = fits ? option->line : LT(call, MSG_FIELDS_KIOSK_FULL),
+                         .tag = is_tick ? LT(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO) : NULL,
+                         .state = option->is_disabled || !fits ? OUTLINE_DISABLED
+                                  : is_chosen                  ? OUTLINE_CHOSEN
+                                                               : OUTLINE_PLAIN,
+                         .is_personal = call->page.has_opened,
+                         .go = go});
+}
+
+static void add_none(struct ledger_call *call, const struct ledger_field *field, const char *label,
+                     bool is_chosen, const char *go)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                           .id = LP(call, "%s-none", field->name),
+                                           .label = label,
+                                           .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                           .go = go});
+}
+
+static const char *toggle(struct ledger_call *call, const struct ledger_field *field, size_t at)
+{
+    const char *value = "";
+    for (size_t i = 0; i < field->options_len; i++) {
+        const char *id = field->options[i].id;
+        if (ledger_value_has(field->value, id) != (i == at)) {
+            value = value[0] != '\0' ? LP(call, "%s,%s", value, id) : id;
+        }
+    }
+    return value;
+}
+
+static void ask_choice(const struct asking *asking, const struct ledger_field *field,
+                       enum form_move move)
+{
+    struct ledger_call *call = asking->call;
+    bool is_several = field->kind == LEDGER_FIELD_SEVERAL;
+    for (size_t i = 0; i < field->options_len; i++) {
+        add_option(call, field, i,
+                   kept_path(call, &asking->form, asking->base, is_several ? move : FORM_NEXT,
+                             is_several ? field : NULL, field,
+                             is_several ? toggle(call, field, i) : field->options[i].id));
+    }
+    const char *on = kept_path(call, &asking->form, asking->base, FORM_NEXT, NULL, field,
+                               is_several ? field->value : "");
+    if (is_several) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = LP(call, "%s-done", field->name),
+                                               .icon = "check",
+                                               .label = LT(call, MSG_FIELDS_NEXT),
+                                               .go = on});
+    } else if (field->is_optional) {
+        add_none(call, field, LT(call, MSG_FIELDS_NONE),
+                 field->is_answered && field->value[0] == '\0', on);
+    }
+}
+
+static const char *keep_digits(struct ledger_call *call, const char *text)
+{
+    char *digits = arena_strdup(call->arena, text), *to = digits;
+    for (; *text != '\0'; text++) {
+        if (*text >= '0' && *text <= '9') {
+            *to++ = *text;
+        }
+    }
+    *to = '\0';
+    return digits;
+}
+
+static void ask_text(const struct asking *asking, const struct ledger_field *field)
+{
+    struct ledger_call *call = asking->call;
+    struct ledger_input input = {.kind = field->kind == LEDGER_FIELD_NUMBER  ? LEDGER_NUMBER
+                                         : field->kind == LEDGER_FIELD_PHONE ? LEDGER_PHONE
+                                                                             : LEDGER_TEXT,
+                                 .name = kept_name(call, field->name),
+                                 .text = field->value,
+                                 .most = field->most,
+                                 .is_optional = field->is_optional,
+                                 .then = lead_to(asking, FORM_NEXT, NULL)};
+    if (field->kind == LEDGER_FIELD_DATE || field->kind == LEDGER_FIELD_TIME) {
+        bool is_date = field->kind == LEDGER_FIELD_DATE;
+        input.kind = LEDGER_NUMBER;
+        input.most = is_date ? DATE_DIGITS : TIME_DIGITS;
+        input.text = keep_digits(call, field->value);
+        call->page.outline.line = LT(call, is_date ? MSG_FIELDS_DATE_HINT : MSG_FIELDS_TIME_HINT);
+    }
+    call->page.input = input;
+}
+
+static void ask_field(const struct asking *asking, const struct ledger_field *field,
+                      enum form_move move)
+{
+    struct ledger_call *call = asking->call;
+    /* That something is still missing is no news when it is first asked for. */
+    bool is_wrong = field->error != NULL && (field->is_answered || field->stored[0] != '\0');
+    /* A wrong answer may have to be mended in another field. */
+    if (move == FORM_NEXT) {
+        move = is_wrong ? FORM_EDIT : FORM_BACK;
+    }
+    const char *up =
+        move == FORM_EDIT ? lead_to(asking, FORM_ANSWERS, NULL) : lead_back(asking, field);
+    const char *line = field->hint == NULL && field->is_optional && !is_choice(field)
+                           ? LT(call, MSG_FIELDS_OPTIONAL)
+                           : field->hint;
+    begin_question(call, field->label, line, lead_to(asking, move, field), up);
+    if (is_wrong) {
+        ledger_add(call, (struct outline_part){.tone = OUTLINE_WRONG,
+                                               .label = field->error,
+                                               .is_personal = call->page.has_opened});
+    }
+    if (is_choice(field)) {
+        ask_choice(asking, field, move);
+    } else {
+        ask_text(asking, field);
+    }
+}
+
+static void ask_filter(struct ledger_call *call, const struct ledger_field *field)
+{
+    const char *list = call->page.path, *bare = call->page.bare_path;
+    if (!is_choice(field)) {
+        begin_question(call, field->label, NULL, LP(call, "%s" STEP_SEARCH, list), list);
+        call->page.input = (struct ledger_input){.kind = LEDGER_TEXT,
+                                                 .name = field->name,
+                                                 .text = field->value,
+                                                 .most = field->most,
+                                                 .is_optional = true,
+                                                 .then = list};
+        return;
+    }
+    begin_question(call, field->label, NULL, LP(call, "%s" STEP_CHOOSE "%s", list, field->name),
+                   list);
+    add_none(call, field, field->hint, field->value[0] == '\0',
+             ledger_filtered(call, bare, field->name, ""));
+    for (size_t i = 0; i < field->options_len; i++) {
+        add_option(call, field, i, ledger_filtered(call, bare, field->name, field->options[i].id));
+    }
+}
+
+bool questions_ask(struct ledger_call *call)
+{
+    const struct ledger_steps *steps = call->steps;
+    struct asking asking = {call, call->page.outline, call->page.path};
+    for (size_t i = 0; i < asking.form.n; i++) {
+        const struct ledger_field *field = asking.form.parts[i].field;
+        if (asking.form.parts[i].kind == OUTLINE_FILTER && steps->chosen_filter != NULL &&
+            str_equal(steps->chosen_filter, is_choice(field) ? field->name : "")) {
+            ask_filter(call, field);
+            return true;
+        }
+        if (field_at(&asking.form, i) != NULL && str_equal(field->name, steps->field) &&
+            (steps->move == FORM_EDIT || steps->move == FORM_BACK) && can_ask(call, field)) {
+            ask_field(&asking, field, steps->move);
+            return true;
+        }
+    }
+    const struct ledger_field *due = steps->move != FORM_ANSWERS ? find_due(&asking) : NULL;
+    if (due != NULL) {
+        ask_field(&asking, due, FORM_NEXT);
+    }
+    return due != NULL;
+}
+
+/* ---- the answers ---- */
+
+static const char *say_value(struct ledger_call *call, const struct ledger_field *field)
+{
+    const char *said = is_choice(field) ? "" : field->value;
+    for (size_t i = 0; i < field->options_len; i++) {
+        const char *label = field->options[i].label;
+        if (ledger_value_has(field->value, field->options[i].id)) {
+            said = said[0] != '\0' ? LP(call, "%s \xc2\xb7 %s", said, label) : label;
+        }
+    }
+    return said;
+}
+
+static void turn_field(const struct asking *asking, struct outline_part *part)
+{
+    struct ledger_call *call = asking->call;
+    const struct ledger_field *field = part->field;
+    const char *value = field->kind != LEDGER_FIELD_SECRET ? say_value(call, field) : "";
+    bool is_open = can_ask(call, field);
+    const char *remark = is_open || is_choice(field)          ? field->error
+                         : field->kind == LEDGER_FIELD_SECRET ? LT(call, MSG_FIELDS_AT_PC)
+                                                              : LT(call, MSG_FIELDS_KIOSK_FULL);
+    part->kind = OUTLINE_ROW;
+    part->is_personal = value[0] != '\0' || field->error != NULL;
+    part->icon = field->error != NULL ? "alert" : NULL;
+    part->line = remark == NULL     ? (value[0] != '\0' ? value : LT(call, MSG_FIELDS_EMPTY))
+                 : value[0] == '\0' ? remark
+                                    : LP(call, "%s \xc2\xb7 %s", value, remark);
+    part->go = is_open ? lead_to(asking, FORM_EDIT, field) : NULL;
+}
+
+static void turn_filter(struct ledger_call *call, struct outline_part *part)
+{
+    const struct ledger_field *field = part->field;
+    bool is_set = field->value[0] != '\0';
+    part->kind = OUTLINE_TOOL;
+    part->icon = is_choice(field) ? "down" : "search";
+    part->label = is_set ? say_value(call, field) : is_choice(field) ? field->hint : field->label;
+    part->is_personal = is_set && (!is_choice(field) || call->page.has_opened);
+    part->state = is_set ? OUTLINE_CHOSEN : OUTLINE_PLAIN;
+    part->go = is_choice(field) ? LP(call, "%s" STEP_CHOOSE "%s", call->page.path, field->name)
+                                : LP(call, "%s" STEP_SEARCH, call->page.path);
+}
+
+static void turn_submit(const struct asking *asking, struct outline_part *part, bool is_good)
+{
+    const struct ledger_deed *deed = part->deed;
+    if (!is_good) {
+        part->deed = NULL;
+        part->go = find_due(asking) != NULL ? lead_to(asking, FORM_NEXT, NULL) : NULL;
+    } else if (part->go != NULL) {
+        part->go = kept_path(asking->call, &asking->form, part->go, FORM_NEXT, NULL, NULL, NULL);
+    } else if (deed != NULL && deed->then == NULL) { /* The next form begins without choices. */
+        struct ledger_deed *copy = arena_alloc(asking->call->arena, sizeof *copy);
+        *copy = *deed;
+        copy->then = asking->base;
+        part->deed = copy;
+    }
+    part->state = part->go == NULL && part->deed == NULL ? OUTLINE_DISABLED : part->state;
+}
+
+void questions_sum_up(struct ledger_call *call)
+{
+    bool is_good = ledger_form_is_good(call), has_field = false;
+    struct asking asking = {call, steps_restart(call), call->page.path};
+    for (size_t i = 0; i < asking.form.n; i++) {
+        struct outline_part part = asking.form.parts[i];
+        has_field = has_field || part.kind == OUTLINE_FIELD;
+        if (part.kind == OUTLINE_FIELD) {
+            turn_field(&asking, &part);
+        } else if (part.kind == OUTLINE_FILTER) {
+            turn_filter(call, &part);
+        } else if (part.submits) {
+            turn_submit(&asking, &part, is_good);
+        }
+        ledger_add(call, part);
+    }
+    if (has_field) {
+        call->page.up = lead_back(&asking, NULL);
+        call->page.path = lead_to(&asking, FORM_ANSWERS, NULL);
+    }
+}

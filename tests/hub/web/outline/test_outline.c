@@ -1,0 +1,356 @@
+/* Tables and forms of several fields, in a browser and at kiosks of this and of earlier releases.
+ */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/staff/access.h"
+#include "core/staff/member.h"
+#include "hub/web/browser.h"
+#include "hub/web/outline/sample.h"
+#include "lib/db/db.h"
+#include "support/check.h"
+
+#define FORM "card several"
+#define EDIT_LI "/ledger/sample/edit/li"
+
+static bool lacks(const struct browser *browser, const char *text)
+{
+    return strstr(browser->html, text) == NULL;
+}
+
+static void send_form(struct browser *browser, const char *mark, const char *fields)
+{
+    submit(browser, mark, fields);
+    follow(browser);
+}
+
+/* Follows the link of that part. */
+static void click(struct browser *browser, const char *id)
+{
+    struct arena arena = {0};
+    struct buf link = {0};
+    const char *at = strstr(browser->html, arena_printf(&arena, " data-part=\"%s\"", id));
+    CHECK_STR(at != NULL ? id : "no such link", id);
+    while (at != NULL && !str_starts(at, "href=\"/counter")) {
+        at--;
+    }
+    for (at = at != NULL ? at + strlen("href=\"/counter") : "/\""; *at != '"' && *at != '#'; at++) {
+        buf_putc(&link, *at);
+        at += str_starts(at, "&amp;") ? strlen("amp;") : 0;
+    }
+    look(browser, link.data);
+    buf_fini(&link);
+    arena_fini(&arena);
+}
+
+/* ---- a browser ---- */
+
+static void test_errors_and_saving(struct browser *head)
+{
+    look(head, EDIT_LI);
+    CHECK(says(head, "split narrow") && lacks(head, "class=\"error\""));
+    send_form(head, FORM, "part=save&f.phone=138&f.born=1946-02-30&f.at=25:00&f.needs.rides=1");
+    CHECK(says(head, "Eleven digits") && says(head, "日期不对") && says(head, "时间不对") &&
+          says(head, "请选一项") && says(head, "value=\"1946-02-30\""));
+    /* A choice brings a further field, which is not yet called missing. */
+    send_form(head, FORM, "part=-refresh&f.phone=13800000001&f.side=west");
+    CHECK(says(head, "name=\"f.gate\"") && lacks(head, "class=\"error\""));
+    send_form(head, FORM, "part=save&f.phone=13800000001&f.side=west");
+    CHECK(says(head, "这一项要填"));
+    send_form(head, FORM, "part=save&f.phone=13800000001&f.side=north");
+    CHECK(says(head, "现在不能选了"));
+    send_form(head, FORM,
+              "part=save&f.phone=138+0000-000１&f.born=1946年6月2日&f.at=930&f.side=east"
+              "&f.needs.baths=1&f.needs.meals=1&f.needs.rides=1");
+    CHECK(says(head, "[13800000001|1946-06-02|09:30|east|meals,baths]"));
+    look(head, EDIT_LI);
+    CHECK(says(head, "value=\"1946-06-02\"") && lacks(head, "class=\"draft\""));
+}
+
+#define AS_SAVED "&f.side=east&f.needs.meals=1&f.needs.baths=1"
+
+static void test_two_clerks(struct browser *head, struct browser *li)
+{
+    look(head, EDIT_LI);
+    look(li, EDIT_LI);
+    send_form(li, FORM, "part=save&f.phone=13800000002&f.born=1946-06-02&f.at=09:30" AS_SAVED);
+    /* She leaves the number alone, and empties two other fields. */
+    send_form(head, FORM, "part=save&f.phone=13800000001&f.born=&f.at=09:30&f.side=east");
+    CHECK(says(head, "[13800000002||09:30|east|]"));
+
+    look(head, EDIT_LI);
+    look(li, EDIT_LI);
+    send_form(li, FORM, "part=save&f.phone=13800000003&f.at=09:30&f.side=east");
+    send_form(head, FORM, "part=save&f.phone=13800000004&f.at=09:30&f.side=east");
+    CHECK(says(head, "同事刚把这一项改成了“13800000003”"));
+    send_form(head, FORM, "part=save&f.phone=13800000004&f.at=09:30&f.side=east");
+    CHECK(says(head, "[13800000004||09:30|east|]"));
+}
+
+static void test_draft(struct browser *head)
+{
+    look(head, EDIT_LI);
+    submit_to(head, "/draft", FORM, "f.phone=13800000005&f.side=east");
+    look(head, "/ledger/sample/edit/wang");
+    CHECK(says(head, FORM) && lacks(head, "13800000005"));
+    look(head, EDIT_LI);
+    CHECK(says(head, "value=\"13800000005\"") && says(head, "原来是 13800000004") &&
+          says(head, "原来是 09:30"));
+    send_form(head, FORM, "part=-cancel&f.phone=13800000005");
+    look(head, EDIT_LI);
+    CHECK(says(head, "value=\"13800000004\"") && lacks(head, "13800000005"));
+}
+
+static void test_filters_and_pages(struct browser *head)
+{
+    look(head, "/ledger/sample");
+    CHECK(says(head, "Name 49.") && lacks(head, "Name 50.") && says(head, "第 1 页，共 3 页") &&
+          says(head, "A doubt"));
+    send_form(head, "-filter", "filter.side=west&filter.find=Name");
+    CHECK(str_starts(head->address, "/ledger/sample/_side.west?words=") &&
+          strstr(head->address, "Name") == NULL);
+    click(head, "page.next");
+    CHECK(says(head, "Name 119.") && lacks(head, "Name 118.") && says(head, "value=\"Name\""));
+    click(head, "tab.all");
+    CHECK(says(head, "Name 1.") && lacks(head, "Name 2.") && says(head, "value=\"Name\""));
+    send_form(head, "-filter", "filter.side=../x&filter.find=nobody");
+    CHECK(says(head, "没有符合条件的"));
+    look(head, "/ledger/sample/_side.north/_other.x/_p99");
+    CHECK(says(head, "Name 118.") && says(head, "name=\"at\" value=\"sample/_p2\""));
+}
+
+static void test_page_in_a_row(struct browser *head)
+{
+    look(head, "/ledger/sample");
+    send_form(head, "-filter", "filter.side=west&filter.find=Name+1");
+    click(head, "edit.wang");
+    const char *form = strstr(head->html, FORM);
+    CHECK(form > strstr(head->html, "Name 1.") && form < strstr(head->html, "Name 11."));
+    send_form(head, FORM, "part=save&f.phone=1");
+    CHECK(says(head, "Eleven digits") && says(head, "Name 11."));
+    send_form(head, FORM, "part=save&f.phone=13800000006&f.side=east");
+    CHECK(says(head, "[13800000006|") && lacks(head, FORM) && says(head, "Name 11.") &&
+          lacks(head, "Name 10.") && lacks(head, "Name 3."));
+    /* The ledger has no such page, and gives its list instead. */
+    click(head, "edit.n11");
+    CHECK(says(head, "这一页已经变了") && lacks(head, "id=\"open\""));
+}
+
+static void test_ticks(struct browser *head)
+{
+    look(head, "/ledger/sample");
+    submit(head, "id=\"ticks\"", "part=all");
+    CHECK(says(head, "请先在左边勾选"));
+    send_form(head, "id=\"ticks\"", "part=all&tick.n5=1&tick.li=1&tick.wang=1&tick.li=1");
+    CHECK(says(head, "3 ticked"));
+    send_form(head, "value=\"give\"", "");
+    CHECK(says(head, "办好了 2 项，有 1 项没办成") && says(head, "notice caution"));
+    look(head, "/ledger/sample/edit/wang");
+    CHECK(says(head, "value=\"13800000009\""));
+    look(head, "/ledger/sample");
+    send_form(head, "id=\"ticks\"", "part=all&tick.li=1&tick.wang=1");
+    send_form(head, "value=\"give\"", "");
+    CHECK(says(head, "All done") && says(head, "notice good"));
+}
+
+static int64_t count_exports(const struct browser *browser)
+{
+    return db_int(store_db(browser->home->world.hub.store), -1,
+                  "SELECT count(*) FROM op WHERE kind = 'read'"
+                  " AND body LIKE '%\"export/sample/_side.east\"%'",
+                  "");
+}
+
+static void test_export(struct browser *head, struct browser *li)
+{
+    look(li, "/ledger/sample/_side.east?export=xlsx");
+    CHECK_INT(li->status, 403);
+    look(head, "/ledger/sample/_side.east?export=xlsx&words=00");
+    CHECK_INT(head->status, 400);
+    look(head, "/ledger/sample/_side.east");
+    head->is_writer_busy = true;
+    click(head, "-export");
+    head->is_writer_busy = false;
+    CHECK_INT(head->status, 503);
+    CHECK_INT(count_exports(head), 0);
+    look(head, "/ledger/sample/_side.east");
+    click(head, "-export");
+    follow(head);
+    CHECK(head->status == 200 && str_starts(head->html, "PK"));
+    CHECK_INT(count_exports(head), 1);
+}
+
+/* ---- a kiosk ---- */
+
+struct kiosk {
+    struct ledger_asker asker;
+    struct ledger_place place;
+    struct ledger_page page;
+    struct access access;
+    struct arena arena;
+    bool is_older;
+};
+
+/* The question and the answer travel as JSON. A kiosk of the first release says nothing of itself.
+ */
+static void go(struct kiosk *kiosk, const char *path)
+{
+    struct buf text = {0};
+    (void)str_copy(kiosk->place.path, sizeof kiosk->place.path, path);
+    buf_puts(&text, "{\"what\":\"ledger\"");
+    ledger_place_put(&kiosk->place, &text);
+    buf_putc(&text, '}');
+    json_t *question = json_loads(text.data, 0, NULL);
+    if (kiosk->is_older) {
+        json_object_del(question, "kinds");
+        json_object_del(question, "typed_most");
+    }
+    buf_clear(&text);
+    ledger_answer(&kiosk->asker, question, &kiosk->access, &text);
+    json_t *answer = json_loads(text.data, 0, NULL);
+    const json_t *parts = json_object_get(json_object_get(answer, "page"), "parts");
+    for (size_t i = 0; i < json_array_size(parts); i++) {
+        CHECK(json_integer_value(json_object_get(json_array_get(parts, i), "kind")) < 9);
+    }
+    kiosk->page = ledger_page_take(json_object_get(answer, "page"), &kiosk->arena);
+    ledger_place_arrive(&kiosk->place, &kiosk->page);
+    json_decref(answer);
+    json_decref(question);
+    buf_fini(&text);
+}
+
+static const struct outline_part *find(const struct kiosk *kiosk, const char *id)
+{
+    static const struct outline_part none = {.line = "", .label = ""};
+    for (size_t i = 0; i < kiosk->page.outline.n; i++) {
+        const struct outline_part *part = &kiosk->page.outline.parts[i];
+        if (part->id != NULL && str_equal(part->id, id)) {
+            return part;
+        }
+    }
+    return &none;
+}
+
+static void touch(struct kiosk *kiosk, const char *id)
+{
+    const struct outline_part *part = ledger_page_part(&kiosk->page, id);
+    CHECK_STR(part != NULL && part->go != NULL ? id : "no such link", id);
+    go(kiosk, part != NULL && part->go != NULL ? part->go : "");
+}
+
+static void type(struct kiosk *kiosk, const char *title, const char *text)
+{
+    CHECK_STR(kiosk->page.outline.title, title);
+    CHECK(ledger_place_type(&kiosk->place, &kiosk->page.input, text));
+    go(kiosk, kiosk->page.input.then);
+}
+
+static void test_kiosk_list(struct kiosk *kiosk)
+{
+    go(kiosk, "sample");
+    CHECK_STR(find(kiosk, "row.wang")->line, "West · Age 1");
+    CHECK(find(kiosk, "edit.li")->kind == OUTLINE_BUTTON &&
+          find(kiosk, "long")->kind == OUTLINE_ROW);
+    CHECK(find(kiosk, "all")->id == NULL);
+    touch(kiosk, "filter.side");
+    touch(kiosk, "side.west");
+    touch(kiosk, "filter.find");
+    type(kiosk, "Name", "Name");
+    touch(kiosk, "page.next");
+    CHECK(find(kiosk, "row.n119")->id != NULL && find(kiosk, "row.n118")->id == NULL);
+    CHECK_STR(find(kiosk, "filter.find")->label, "Name");
+    CHECK_STR(kiosk->page.path, "sample/_side.west/_p1");
+    go(kiosk, "");
+}
+
+static void test_kiosk_form(struct kiosk *kiosk)
+{
+    go(kiosk, "sample/edit/li");
+    type(kiosk, "phone", "138");
+    CHECK_STR(kiosk->page.outline.parts[0].label, "Eleven digits");
+    type(kiosk, "phone", "13800000007");
+    CHECK(kiosk->page.input.kind == LEDGER_NUMBER && kiosk->page.input.most == 8);
+    type(kiosk, "born", "19460602");
+    go(kiosk, kiosk->page.up);
+    CHECK_STR(kiosk->page.input.text, "19460602");
+    type(kiosk, "born", "");
+    touch(kiosk, "side.west");
+    type(kiosk, "gate", "A 1");
+    CHECK_STR(find(kiosk, "field.gate")->line, "A1");
+    touch(kiosk, "field.needs");
+    CHECK(ledger_page_part(&kiosk->page, "needs.rides") == NULL);
+    touch(kiosk, "needs.baths");
+    touch(kiosk, "needs.meals");
+    touch(kiosk, "needs.baths");
+    touch(kiosk, "needs-done");
+    const struct ledger_deed *deed = find(kiosk, "save")->deed;
+    CHECK_STR(deed != NULL ? deed->said : "", "[13800000007|||west|meals]");
+    /* What was typed about one person is not an answer about another. */
+    go(kiosk, "sample/edit/wang");
+    CHECK_STR(kiosk->page.input.text, "");
+    go(kiosk, "");
+}
+
+static void test_kiosk_room(struct kiosk *kiosk)
+{
+    int asked = 0;
+    for (go(kiosk, "sample/long"); kiosk->page.input.kind != LEDGER_NO_INPUT && asked < 20;
+         asked++) {
+        const char *name = arena_printf(&kiosk->arena, "t%d", asked);
+        type(kiosk, name, name);
+    }
+    CHECK_INT(asked, kiosk->is_older ? LEDGER_TYPED_FIRST : 10);
+    CHECK_STR(find(kiosk, "field.t7")->line, "t7");
+    CHECK_INT(strstr(find(kiosk, "field.t9")->line, "到电脑上") != NULL, kiosk->is_older);
+    go(kiosk, "");
+}
+
+/* A stored record is shown at once, and the record of that keeps none of the choices. */
+static void test_kiosk_change(struct kiosk *kiosk)
+{
+    go(kiosk, "sample/edit/li");
+    touch(kiosk, "side.east");
+    CHECK_STR(find(kiosk, "field.phone")->line, "13800000009");
+    CHECK(strstr(kiosk->page.path, "/_F") != NULL);
+    CHECK(strstr(kiosk->access.body, "\"path\":\"sample/edit/li\"") != NULL);
+}
+
+int main(void)
+{
+    static struct counter_world home;
+    static struct kiosk kiosk;
+    const struct mechanism *mechanisms[SAMPLE_MECHANISMS_MAX];
+    struct browser head = {.home = &home}, li = {.home = &home};
+    struct member member;
+    char badge[BADGE_CODE_SIZE];
+    start(&home);
+    hire(&home, "wang", MEMBER_HEAD, badge);
+    sample_install(home.world.hub.store, mechanisms);
+    CHECK(member_find(home.world.hub.store, "wang", &member));
+    kiosk.asker = (struct ledger_asker){home.world.hub.store, &home.world.hub.keys, &member,
+                                        home.world.clock.wall, LANG_ZH};
+    for (int i = 0; i < 2; i++) {
+        kiosk.is_older = i == 1;
+        test_kiosk_list(&kiosk);
+        test_kiosk_form(&kiosk);
+        test_kiosk_room(&kiosk);
+    }
+    sign_in(&head, badge, pin);
+    sign_in(&li, home.badge, pin);
+    test_errors_and_saving(&head);
+    test_two_clerks(&head, &li);
+    test_draft(&head);
+    test_filters_and_pages(&head);
+    test_page_in_a_row(&head);
+    test_ticks(&head);
+    test_export(&head, &li);
+    test_kiosk_change(&kiosk);
+    arena_fini(&kiosk.arena);
+    close_browser(&head);
+    close_browser(&li);
+    stop(&home);
+    return check_done();
+}
