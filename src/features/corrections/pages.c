@@ -166,6 +166,7 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
         } else {
             row.go = LP(call, "corrections/%s/one/%s", op_kind_word(kind->kind),
                         query_text(query, ENTRY_TARGET));
+            row.opens_here = true;
         }
         ledger_add(call, row);
     }

@@ -10,6 +10,7 @@
 
 #include "base/str.h"
 #include "core/fleet/name.h"
+#include "core/pages/table.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
@@ -140,8 +141,13 @@ static void show_all(struct ledger_call *call, const struct emergency *emergency
     for (size_t i = 0; i < n; i++) {
         if (i == 0) {
             ledger_heading(call, LT(call, MSG_ALARM_PAST));
+            ledger_column(call, LT(call, MSG_TABLE_WHAT));
+            ledger_column(call, LT(call, MSG_TABLE_WHEN));
+            ledger_column(call, LT(call, MSG_TABLE_WHO));
         }
         ledger_add(call, row_of(call, &past[i], LP(call, "past.%zu", i + 1)));
+        ledger_value(call, moment(call, past[i].raised_at));
+        ledger_value(call, past[i].taken_at != 0 ? name_of(call, past[i].taken_by) : NULL);
     }
 }
 

@@ -3,9 +3,9 @@
  *   messages[/before/ROW]          the station's messages, newest first
  *   messages/about/TOPIC/REF       those about one record
  *   messages/channels[/ID[/…]]     the channels, and one of them
- *   messages/add/KIND[/STEP]       the form for a new channel
+ *   messages/add/KIND              the form for a new channel
  *   messages/parties[/PARTNER]     how each partner is told; its form has KIND.PARTNER
- *   messages/renew/ID[/STEP]       the same form, for a channel's new URL or keys
+ *   messages/renew/ID              the same form, for a channel's new URL or keys
  *   messages/phones[/MEMBER[/…]]   staff phone numbers */
 #ifndef FEATURES_NOTIFICATIONS_PAGES_H
 #define FEATURES_NOTIFICATIONS_PAGES_H

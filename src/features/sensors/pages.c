@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/care/file.h"
 #include "features/emergency/alarm.h"
@@ -259,6 +260,10 @@ static void put_row(struct ledger_call *call, const struct sensor_device *device
         row.line = LP(call, "%s · %s", device->code, unfiled);
     }
     ledger_add(call, row);
+    ledger_value(call, device->code);
+    ledger_value(call, describe_time(call, device->heard_at));
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_VALUE, .tone = OUTLINE_CAUTION, .label = unfiled});
 }
 
 static void show_list(struct ledger_call *call)
@@ -279,6 +284,10 @@ static void show_list(struct ledger_call *call)
     }
     size_t n = sensor_device_list(call->store, call->station, call->arena, &devices);
     const char **unfiled = arena_array(call->arena, n, sizeof *unfiled);
+    ledger_column(call, LT(call, MSG_TABLE_WHERE));
+    ledger_column(call, LT(call, MSG_SENSOR_DEVICE));
+    ledger_column(call, LT(call, MSG_SENSOR_HEARD));
+    ledger_column(call, LT(call, MSG_SENSOR_UNFILED));
     for (size_t i = 0; i < n; i++) {
         unfiled[i] = may_manage(call, &devices[i]) ? describe_unfiled(call, &devices[i]) : NULL;
         if (unfiled[i] != NULL && unfiled[i][0] != '\0') {

@@ -521,7 +521,7 @@ void parts_put_run(struct html *html, const struct studio_view *view,
     case OUTLINE_FIELD:
         break;
     case OUTLINE_MAIN:
-        html_write(html, "<div class=\"last\">");
+        html_write(html, "<div class=\"%s\">", view->is_inner ? "chips" : "last");
         part_put(html, view, parts, parts[0].is_aside ? "chip large" : "chip large filled");
         html_write(html, "</div>\n");
         break;

@@ -417,12 +417,20 @@ static void test_the_reason_for_a_removal_is_private(struct stage *stage)
     CHECK_INT(count_envelopes(stage->world.hub.store), 0);
 }
 
-static const char *enter_amount(struct stage *stage, const char *source, const char *was)
+/* A new entry is asked for its amount and its source. A correction has both already. */
+static const char *enter_amount(struct stage *stage, const char *was)
 {
-    press(stage, &stage->head,
-          look(stage, &stage->head, P("supplement/new/leaflets/_/2026-11-23/%s/0/%s", source, was),
-               TYPED("amount", "5", "source", SECRET)),
-          "supplement.save");
+    struct ledger_page form =
+        look(stage, &stage->head, P("supplement/new/leaflets/_/2026-11-23/_/0/%s", was), NULL);
+    if (form.input.kind != LEDGER_NO_INPUT) {
+        const char *amount = form.input.name;
+        form = look(stage, &stage->head, form.input.then, TYPED(amount, "5"));
+        form = look(stage, &stage->head, ledger_page_part(&form, "source.own")->go,
+                    TYPED(amount, "5"));
+        form =
+            look(stage, &stage->head, form.input.then, TYPED(amount, "5", form.input.name, SECRET));
+    }
+    press(stage, &stage->head, form, "supplement.save");
     const char *page = P("supplement/one/%s", stage->last);
     CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);
     return page;
@@ -431,14 +439,14 @@ static const char *enter_amount(struct stage *stage, const char *source, const c
 static void test_the_source_of_a_manual_entry(struct stage *stage)
 {
     struct store *hub = stage->world.hub.store;
-    const char *page = enter_amount(stage, "typed", "_");
+    const char *page = enter_amount(stage, "_");
     CHECK(!is_anywhere(stage) && !has_plain(hub, true) &&
           !has_plain(stage->world.kiosks[0].store, true));
     struct ledger_page of_other_grid = look(stage, &stage->officer, page, NULL);
     CHECK(str_equal(of_other_grid.path, page) && find_part(of_other_grid, SECRET) == NULL);
 
     /* A correction keeps the source in an envelope of its own. */
-    page = enter_amount(stage, "_", P("%s", stage->last));
+    page = enter_amount(stage, P("%s", stage->last));
     CHECK_INT(count_envelopes(hub), 1);
     pass_days(stage, SUPPLEMENT_SOURCE_DAYS - 40);
     CHECK(find_part(look(stage, &stage->head, page, NULL), SECRET) != NULL);

@@ -178,6 +178,15 @@ class ChannelTest(PageTest):
         browser.follow(".write button")
         self.assertNotIn(SECRET, browser.value("document.documentElement.outerHTML"))
 
+    def save(self, browser, **fields):
+        for name, text in fields.items():
+            browser.click(part("field." + name))
+            browser.run("document.activeElement.value = ''")
+            browser.type(text)
+        self.assertNotIn(SECRET, browser.value("JSON.stringify({...sessionStorage})"))
+        browser.follow(part("channel.save"))
+        self.assertNotIn(SECRET, browser.value("document.documentElement.outerHTML"))
+
     def test_the_pages(self):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
@@ -230,24 +239,21 @@ class ChannelTest(PageTest):
         # templates, so it sends nothing and no request leaves this machine.
         for name in ("tab.channels", "add.wecom"):
             browser.follow(part(name))
-        self.enter(browser, self.url + SECRET)
-        self.assertIn("https://qyapi.weixin.qq.com/", browser.text())
+        self.save(browser, url=self.url + SECRET)
+        self.assertIn("https://qyapi.weixin.qq.com/", browser.value("document.querySelector('.error').innerText"))
         self.check_page(browser, "channel-address")
         browser.open(self.page + "/counter/ledger/messages/add/aliyun")
-        browser.wait_for("[name=text]")
-        for text in (SECRET, SECRET, "驿站", "0571-8800"):
-            self.enter(browser, text)
+        self.save(browser, key_id=SECRET, secret=SECRET, sign_name="驿站", caller="0571-8800")
         self.assertIn("外呼号码只能填数字", browser.text())
         self.check_page(browser, "channel-caller")
-        self.enter(browser, "057188000001")
         self.check_nothing_is_stored_in_plain(SECRET)
-        browser.follow(part("channel.save"))
+        self.save(browser, key_id=SECRET, secret=SECRET, caller="057188000001")
         added = self.hub.rows("SELECT station, added_by FROM channel WHERE id = 'aliyun-1'")
         self.assertEqual(added, [{"station": "demo", "added_by": "wang"}])
 
         greeter = Form(self.page, browser_authority(self.hub))
         greeter.sign_in(self.li)
-        for path, absent in (("channels", "add.wecom"), ("add/wecom", 'name="text"'),
+        for path, absent in (("channels", "add.wecom"), ("add/wecom", "field.url"),
                              ("channels/texts/remove", "channel.confirm"),
                              ("phones/wang", "0000 0002")):
             status, page = greeter.ask("/counter/ledger/messages/" + path)
@@ -277,8 +283,8 @@ class ChannelTest(PageTest):
         self.assertIn("有机器人", manager.ask(pages + "parties")[1])
         self.assertIn("channel.theirs", manager.ask(pages + "parties/" + partner)[1])
         tab = Tab(manager, pages + "add/wecom." + partner)
-        tab.write("https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=" + SECRET)
-        tab.submit("channel.save")
+        tab.submit("channel.save", part="channel.save", **{
+            "secret.url": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=" + SECRET})
         self.assertEqual(self.hub.rows("SELECT party FROM channel"), [{"party": partner}] * 2)
         self.check_nothing_is_stored_in_plain(SECRET)
 

@@ -25,7 +25,7 @@ class Tab:
 
     def submit(self, mark, address=None, **typed):
         form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S) if mark in one)
-        hidden = re.findall(r'<input type="hidden" name="(\w+)" value="([^"]*)"', form)
+        hidden = re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)"', form)
         fields = {name: html.unescape(value) for name, value in hidden}
         address = address or re.search(r'action="([^"]*)"', form)[1]
         self.page = self.client.ask(address, fields | typed)[1]

@@ -33,6 +33,18 @@ class SheetTest(PageTest):
             button.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}));
             return "leaves" in button.form.dataset; })()"""))
 
+        # A form of several fields: a choice brings another field at once, and nothing typed is lost.
+        browser.open(self.page + "/counter/ledger/supplement/new/leaflets")
+        browser.click('[data-part="field.amount"]')
+        browser.type("12")
+        browser.follow('[data-part="source.own"]')
+        browser.follow('[data-part="supplement.save"]')
+        browser.wait("document.activeElement.dataset.part === 'field.words'")
+        self.check_page(browser, "form-error")
+        browser.type("楼长报的")
+        browser.follow('[data-part="supplement.save"]')
+        self.assertRegex(browser.text(), r"(?s)12 份.*楼长报的")
+
 
 if __name__ == "__main__":
     ending.main()

@@ -163,9 +163,10 @@ def type_as_staff(typist):
     typist.go("staff.jot")
     typist.fill()
     typist.sign_in()
-    tree = typist.go("staff.ledgers", "supplement", "supplement.add", r"add\..*", "source.own")
+    tree = typist.go("staff.ledgers", "supplement", "supplement.add", r"add\..*", "key.7",
+                     "write.done", "source.own")
     typist.write(tree, "field.text")
-    typist.go("key.done", "supplement.enter", "key.7", "write.done", "supplement.save")
+    typist.go("key.done", "supplement.save")
     typist.sign_in()
     typist.write(typist.go("staff.ledgers", "volunteers", "volunteers.add"), "field.text")
     typist.go("key.done", "volunteer.resident")

@@ -1,22 +1,22 @@
-/* The form for an amount that passed no terminal:
- * supplement/new/FIGURE[/GRID/DATE/SOURCE/HALF/WAS[/STEP[/UNTIL]]]. SOURCE is a ready phrase's
- * number or "typed"; FIGURE "_" asks for it; a DATE to come is today; HALF is 1 for half an hour
- * more; WAS is the supplement that is corrected. */
+/* The form for an amount that passed no terminal: supplement/new/FIGURE[/GRID/DATE[/_/0/WAS]].
+ * FIGURE "_" asks for it. GRID and DATE are suggestions, and a DATE to come is today. WAS is the
+ * supplement that is corrected. Earlier releases had two answers in the steps before it. */
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/form.h"
 #include "core/store/typed.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/manual_entry/pages.h"
 #include "features/teams/pages.h"
 
-#define NONE "_" /* no grid, source or former supplement */
-#define SOURCE_TYPED "typed"
+#define NONE "_" /* no figure, grid or former supplement */
+#define SOURCE_OWN "own"
 
-enum { FIGURE = 1, GRID, DATE, SOURCE, HALF, WAS, STEP, UNTIL };
+enum { FIGURE = 1, GRID, DATE, WAS = 6 };
 enum { AMOUNT_DIGITS = 5, AMOUNT_MOST = 99999, HOUR_MINUTES = 60 };
 
 /* They are kept in Chinese. */
@@ -28,18 +28,8 @@ struct form {
     const struct figure *figure;
     const char *grid; /* NULL: the member has none */
     day_number day;
-    const char *source;
-    bool has_half;
     struct supplement was; /* id NULL: it is new */
 };
-
-static const char *path_of(struct ledger_call *call, struct form form, const char *step)
-{
-    return LP(call, "supplement/new/%s/%s/%s/%s/%d/%s%s%s", form.figure->id,
-              form.grid != NULL && form.grid[0] != '\0' ? form.grid : NONE,
-              teams_date(call, form.day), form.source, form.has_half,
-              form.was.id != NULL ? form.was.id : NONE, step[0] != '\0' ? "/" : "", step);
-}
 
 static bool is_of_hours(const struct form *form)
 {
@@ -48,14 +38,8 @@ static bool is_of_hours(const struct form *form)
 
 const char *supplement_form_path(struct ledger_call *call, const struct supplement *one)
 {
-    struct form form = {catalogue_find_figure(call->catalogue, call->station, one->figure),
-                        one->grid,
-                        one->first,
-                        NONE,
-                        false,
-                        *one};
-    form.has_half = is_of_hours(&form) && one->n % HOUR_MINUTES != 0;
-    return path_of(call, form, "");
+    return LP(call, "supplement/new/%s/%s/%s/" NONE "/0/%s", one->figure,
+              one->grid[0] != '\0' ? one->grid : NONE, teams_date(call, one->first), one->id);
 }
 
 /* "" where the member may leave it open, else their first. */
@@ -82,13 +66,10 @@ static day_number day_asked(const struct ledger_call *call)
 static bool fill(struct ledger_call *call, struct form *form)
 {
     const char *const *args = call->args;
-    *form = (struct form){
-        .figure = catalogue_find_figure(call->catalogue, call->station, args[FIGURE]),
-        .grid = args[GRID],
-        .day = day_asked(call),
-        .source = args[SOURCE][0] != '\0' && strlen(args[SOURCE]) < sizeof SOURCE_TYPED
-                      ? args[SOURCE]
-                      : NONE};
+    *form =
+        (struct form){.figure = catalogue_find_figure(call->catalogue, call->station, args[FIGURE]),
+                      .grid = args[GRID],
+                      .day = day_asked(call)};
     if (form->figure == NULL || !supplement_is_by_hand(form->figure)) {
         return false;
     }
@@ -96,42 +77,13 @@ static bool fill(struct ledger_call *call, struct form *form)
         !ledger_may(call, RIGHT_CARE, form->grid)) {
         form->grid = grid_offered(call);
     }
-    form->has_half = is_of_hours(form) && str_equal(args[HALF], "1");
     return args[WAS][0] == '\0' || str_equal(args[WAS], NONE) ||
            (supplement_find(call->store, call->station, args[WAS], call->arena, &form->was) &&
             form->was.batch[0] == '\0' && str_equal(form->was.figure, form->figure->id) &&
             ledger_may(call, RIGHT_CARE, form->was.grid));
 }
 
-/* As it is typed: pieces, or whole hours. */
-static int64_t number_of(struct ledger_call *call, const struct form *form)
-{
-    int64_t n = is_of_hours(form) ? form->was.n / HOUR_MINUTES : form->was.n;
-    (void)str_to_int(ledger_typed(call, "amount"), 0, AMOUNT_MOST, &n);
-    return n;
-}
-
-static const char *words_of(struct ledger_call *call, const struct form *form)
-{
-    int64_t n = 0;
-    return str_to_int(form->source, 1, SOURCES, &n) ? text_get(LANG_ZH, sources[n - 1])
-           : str_equal(form->source, SOURCE_TYPED)  ? ledger_typed(call, "source")
-           : form->was.id != NULL
-               ? typed_read(call->store, call->keys, form->was.words, call->arena).text
-               : "";
-}
-
-static void put_choice(struct ledger_call *call, const char *id, const char *label, bool is_chosen,
-                       const char *go)
-{
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
-                                           .id = id,
-                                           .label = label,
-                                           .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                           .go = go});
-}
-
-/* ---- its steps ---- */
+/* ---- which figure ---- */
 
 const char *supplement_new_path(struct ledger_call *call, day_number day)
 {
@@ -161,57 +113,6 @@ static bool show_figures(struct ledger_call *call)
     return true;
 }
 
-static void show_grids(struct ledger_call *call, const struct form *form)
-{
-    struct form next = *form;
-    ledger_title(call, LT(call, MSG_SUPPLEMENT_GRID), NULL);
-    for (size_t i = 0, n = 0; i < call->catalogue->grids_len; i++) {
-        const struct grid *grid = &call->catalogue->grids[i];
-        next.grid = grid->id;
-        if (str_equal(grid->station, call->station) && ledger_may(call, RIGHT_CARE, grid->id)) {
-            put_choice(call, LP(call, "grid.%zu", ++n), text_in(grid->name, call->lang),
-                       str_equal(form->grid, grid->id), path_of(call, next, ""));
-        }
-    }
-    next.grid = "";
-    if (ledger_may(call, RIGHT_CARE, "")) {
-        put_choice(call, "grid.none", LT(call, MSG_SUPPLEMENT_NO_GRID), form->grid[0] == '\0',
-                   path_of(call, next, ""));
-    }
-}
-
-static const char *to_day(struct ledger_call *call, day_number day)
-{
-    struct form form;
-    bool is_filled = fill(call, &form);
-    form.day = day;
-    return is_filled && date_of_day(day).year >= SUPPLEMENT_FIRST_YEAR ? path_of(call, form, "")
-                                                                       : NULL;
-}
-
-static void ask_amount(struct ledger_call *call, const struct form *form)
-{
-    int64_t n = number_of(call, form);
-    const char *unit = figure_unit_words(form->figure, call->lang);
-    ledger_title(call, text_in(form->figure->name, call->lang),
-                 unit[0] != '\0' ? LF(call, MSG_SUPPLEMENT_HOW_MANY_IN, unit) : NULL);
-    ledger_ask(call, (struct ledger_input){.kind = LEDGER_NUMBER,
-                                           .name = "amount",
-                                           .text = n > 0 ? LN(call, n) : NULL,
-                                           .most = AMOUNT_DIGITS,
-                                           .then = path_of(call, *form, "")});
-}
-
-static void ask_source(struct ledger_call *call, struct form form)
-{
-    form.source = SOURCE_TYPED;
-    ledger_title(call, LT(call, MSG_SUPPLEMENT_SOURCE), LT(call, MSG_SUPPLEMENT_SOURCE_HINT));
-    ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
-                                           .name = "source",
-                                           .most = SUPPLEMENT_WORDS_MOST,
-                                           .then = path_of(call, form, "")});
-}
-
 /* ---- the form ---- */
 
 /* So that nobody adds what the terminals have counted. */
@@ -230,96 +131,151 @@ static void put_counted(struct ledger_call *call, const struct form *form)
     }
 }
 
-static void put_answer(struct ledger_call *call, const struct form *form, const char *step,
-                       enum msg label, const char *answer)
+/* It is typed as pieces, or as whole hours with a tick for a half. */
+static int64_t ask_amount(struct ledger_call *call, const struct form *form)
 {
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = LP(call, "supplement.%s", step),
-                                           .label = LT(call, label),
-                                           .line = answer,
-                                           .go = path_of(call, *form, step)});
-}
-
-static void put_sources(struct ledger_call *call, const struct form *form, const char *words)
-{
-    struct form next = *form;
-    bool is_own = words[0] != '\0';
-    ledger_heading(call, LT(call, MSG_SUPPLEMENT_SOURCE));
-    for (size_t i = 0; i < SOURCES; i++) {
-        bool is_chosen = str_equal(text_get(LANG_ZH, sources[i]), words);
-        is_own = is_own && !is_chosen;
-        next.source = LP(call, "%zu", i + 1);
-        put_choice(call, LP(call, "source.%zu", i + 1), LT(call, sources[i]), is_chosen,
-                   path_of(call, next, ""));
+    const char *unit = figure_unit_words(form->figure, call->lang);
+    int64_t each = is_of_hours(form) ? HOUR_MINUTES : 1, n = 0;
+    const char *typed = ledger_field(
+        call, (struct ledger_field){
+                  .kind = LEDGER_FIELD_NUMBER,
+                  .name = "amount",
+                  .label = LT(call, MSG_SUPPLEMENT_HOW_MANY),
+                  .hint = unit[0] != '\0' ? LF(call, MSG_SUPPLEMENT_HOW_MANY_IN, unit) : NULL,
+                  .stored = form->was.id != NULL ? LP(call, "%d", (int)(form->was.n / each)) : NULL,
+                  .most = AMOUNT_DIGITS});
+    (void)str_to_int(typed + strspn(typed, "0"), 0, AMOUNT_MOST, &n);
+    n *= each;
+    if (is_of_hours(form)) {
+        const struct ledger_option half = {.id = "yes", .label = LT(call, MSG_SUPPLEMENT_HALF)};
+        const char *ticked = ledger_field(
+            call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
+                                        .name = "half",
+                                        .label = half.label,
+                                        .stored = form->was.n % each != 0 ? half.id : NULL,
+                                        .is_optional = true,
+                                        .options = &half,
+                                        .options_len = 1});
+        n += ticked[0] != '\0' ? HOUR_MINUTES / 2 : 0;
     }
-    put_choice(call, "source.own", is_own ? words : LT(call, MSG_RECAP_WORDS_OWN), is_own,
-               path_of(call, *form, "source"));
-}
-
-static void put_deed(struct ledger_call *call, const struct form *form, int64_t n,
-                     const char *words)
-{
-    struct outline_part save = {
-        .kind = OUTLINE_MAIN, .id = "supplement.save", .label = LT(call, MSG_RECAP_SAVE)};
     if (n == 0) {
-        teams_lead(call, OUTLINE_MAIN, "supplement.enter", MSG_SUPPLEMENT_ENTER,
-                   path_of(call, *form, "amount"));
-        return;
+        ledger_field_error(call, "amount", LT(call, MSG_SUPPLEMENT_NEEDS_AMOUNT));
     }
-    if (words[0] == '\0') {
-        save.state = OUTLINE_DISABLED;
-        save.label = LT(call, MSG_SUPPLEMENT_SOURCE_FIRST);
-    } else {
-        json_t *body =
-            supplement_body(call->station, &(struct supplement){.figure = form->figure->id,
-                                                                .grid = form->grid,
-                                                                .first = form->day,
-                                                                .last = form->day,
-                                                                .n = n,
-                                                                .words = words,
-                                                                .batch = ""});
-        if (form->was.id != NULL) {
-            json_object_set_new(body, "op", json_string(form->was.id));
-        }
-        save.deed = ledger_deed(call, OP_SUPPLEMENT, body, NULL, "supplement/one/" LEDGER_OP,
-                                LT(call, MSG_SUPPLEMENT_SAVED));
-    }
-    ledger_add(call, save);
+    return n;
 }
 
-static void show_form(struct ledger_call *call, const struct form *form)
+static void ask_day(struct ledger_call *call, struct form *form)
 {
-    int64_t n = number_of(call, form);
-    n = is_of_hours(form) ? n * HOUR_MINUTES + (form->has_half ? HOUR_MINUTES / 2 : 0) : n;
+    day_number day = form->day;
+    const char *date =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                 .name = "day",
+                                                 .label = LT(call, MSG_RECAP_WHEN),
+                                                 .stored = teams_date(call, day),
+                                                 .is_default = form->was.id == NULL});
+    if (teams_day_parse(date, &day) && day <= day_of_instant(call->now) &&
+        date_of_day(day).year >= SUPPLEMENT_FIRST_YEAR) {
+        form->day = day;
+    } else {
+        ledger_field_error(call, "day",
+                           LF(call, MSG_SUPPLEMENT_BAD_DAY, LP(call, "%d", SUPPLEMENT_FIRST_YEAR)));
+    }
+}
+
+static void ask_grid(struct ledger_call *call, struct form *form)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    struct ledger_option *options =
+        arena_array(call->arena, catalogue->grids_len + 1, sizeof *options);
+    size_t n = 0;
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        const struct grid *grid = &catalogue->grids[i];
+        if (str_equal(grid->station, call->station) && ledger_may(call, RIGHT_CARE, grid->id)) {
+            options[n++] =
+                (struct ledger_option){.id = grid->id, .label = text_in(grid->name, call->lang)};
+        }
+    }
+    if (ledger_may(call, RIGHT_CARE, "")) {
+        options[n++] =
+            (struct ledger_option){.id = NONE, .label = LT(call, MSG_SUPPLEMENT_NO_GRID)};
+    }
+    const char *id = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                    .name = "grid",
+                                    .label = LT(call, MSG_SUPPLEMENT_GRID),
+                                    .stored = form->grid[0] != '\0' ? form->grid : NONE,
+                                    .is_default = form->was.id == NULL,
+                                    .options = options,
+                                    .options_len = n,
+                                    .is_menu = true});
+    form->grid = str_equal(id, NONE) ? "" : id;
+}
+
+static const char *ask_source(struct ledger_call *call, const struct form *form)
+{
+    struct ledger_option options[SOURCES + 1] = {
+        [SOURCES] = {.id = SOURCE_OWN, .label = LT(call, MSG_RECAP_WORDS_OWN)}};
+    const char *former =
+        form->was.id != NULL
+            ? typed_read(call->store, call->keys, form->was.words, call->arena).text
+            : "";
+    const char *stored = former[0] != '\0' ? SOURCE_OWN : NULL;
+    int64_t ready = 0;
+    for (size_t i = 0; i < SOURCES; i++) {
+        options[i] =
+            (struct ledger_option){.id = LP(call, "%zu", i + 1), .label = LT(call, sources[i])};
+        if (str_equal(text_get(LANG_ZH, sources[i]), former)) {
+            stored = options[i].id;
+            former = "";
+        }
+    }
+    call->page.has_opened = call->page.has_opened || former[0] != '\0';
+    const char *id =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "source",
+                                                 .label = LT(call, MSG_SUPPLEMENT_SOURCE),
+                                                 .stored = stored,
+                                                 .refreshes = true,
+                                                 .options = options,
+                                                 .options_len = SOURCES + 1});
+    if (!str_equal(id, SOURCE_OWN)) {
+        return str_to_int(id, 1, SOURCES, &ready) ? text_get(LANG_ZH, sources[ready - 1]) : "";
+    }
+    return ledger_field(call, (struct ledger_field){.name = "words",
+                                                    .label = LT(call, MSG_RECAP_WORDS_OWN),
+                                                    .hint = LT(call, MSG_SUPPLEMENT_SOURCE_HINT),
+                                                    .stored = former,
+                                                    .most = SUPPLEMENT_WORDS_MOST});
+}
+
+static void show_form(struct ledger_call *call, struct form *form)
+{
     ledger_title(call, text_in(form->figure->name, call->lang), LT(call, MSG_SUPPLEMENT_TITLE));
     call->page.up = form->was.id != NULL ? LP(call, "supplement/one/%s", form->was.id)
                                          : supplement_new_path(call, form->day);
+    int64_t n = ask_amount(call, form);
+    ask_day(call, form);
+    ask_grid(call, form);
     put_counted(call, form);
-    put_answer(call, form, "amount", MSG_SUPPLEMENT_HOW_MANY,
-               n > 0 ? supplement_amount_words(form->figure, n, call->lang, call->arena)
-                     : LT(call, MSG_SUPPLEMENT_NOT_YET));
-    if (is_of_hours(form)) {
-        struct form next = *form;
-        next.has_half = !form->has_half;
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_TOOL,
-                                         .id = "supplement.half",
-                                         .label = LT(call, MSG_SUPPLEMENT_HALF),
-                                         .state = form->has_half ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                         .go = path_of(call, next, "")});
+    const char *words = ask_source(call, form);
+    json_t *body = supplement_body(call->station, &(struct supplement){.figure = form->figure->id,
+                                                                       .grid = form->grid,
+                                                                       .first = form->day,
+                                                                       .last = form->day,
+                                                                       .n = n,
+                                                                       .words = words,
+                                                                       .batch = ""});
+    if (form->was.id != NULL) {
+        json_object_set_new(body, "op", json_string(form->was.id));
     }
-    put_answer(call, form, "day", MSG_RECAP_WHEN, teams_day(call, form->day));
-    put_answer(call, form, "grid", MSG_SUPPLEMENT_GRID,
-               form->grid[0] != '\0' ? teams_grid_name(call, form->grid)
-                                     : LT(call, MSG_SUPPLEMENT_NO_GRID));
-    put_sources(call, form, words_of(call, form));
-    put_deed(call, form, n, words_of(call, form));
+    ledger_submit(call, "supplement.save", LT(call, MSG_RECAP_SAVE),
+                  ledger_deed(call, OP_SUPPLEMENT, body, NULL, "supplement/one/" LEDGER_OP,
+                              LT(call, MSG_SUPPLEMENT_SAVED)));
 }
 
 bool supplement_form_show(struct ledger_call *call)
 {
     struct form form;
-    const char *step = call->args[STEP];
     if (grid_offered(call) == NULL) {
         ledger_title(call, LT(call, MSG_SUPPLEMENT_TITLE), NULL);
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_SUPPLEMENT_OWN_GRIDS), NULL);
@@ -335,19 +291,6 @@ bool supplement_form_show(struct ledger_call *call)
     if (!fill(call, &form)) {
         return false;
     }
-    ledger_keep(call);
-    call->page.up = path_of(call, form, "");
-    if (str_equal(step, "amount")) {
-        ask_amount(call, &form);
-    } else if (str_equal(step, "source")) {
-        ask_source(call, form);
-    } else if (str_equal(step, "grid")) {
-        show_grids(call, &form);
-    } else if (str_equal(step, "day")) {
-        ledger_title(call, LT(call, MSG_RECAP_WHEN), NULL);
-        teams_put_days(call, path_of(call, form, "day"), call->args[UNTIL], to_day);
-    } else {
-        show_form(call, &form);
-    }
+    show_form(call, &form);
     return true;
 }

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 #include "features/residents/pages.h"
@@ -77,6 +78,10 @@ static bool show_months(struct ledger_call *call)
     figures_offer_months(call, months, "supplement", "");
     teams_lead(call, OUTLINE_TOOL, "supplement.imports", MSG_SUPPLEMENT_IMPORTS,
                SUPPLEMENT_IMPORTS_PATH);
+    ledger_column(call, LT(call, MSG_TABLE_WHAT));
+    ledger_column(call, LT(call, MSG_SUPPLEMENT_WHEN));
+    ledger_column(call, LT(call, MSG_SUPPLEMENT_GRID));
+    ledger_column(call, LT(call, MSG_SUPPLEMENT_BY));
     struct query *query =
         db_query(call->store->db,
                  SUPPLEMENT_COLUMNS " WHERE station = ?1 AND last_day >= ?2 AND last_day <= ?3"
@@ -94,9 +99,11 @@ static bool show_months(struct ledger_call *call)
                              .kind = OUTLINE_ROW,
                              .id = LP(call, "supplement.%zu", ++n),
                              .label = name_of(call, &one),
-                             .line = LP(call, "%s · %s · %s", parts[0], parts[1], parts[2]),
                              .tag = one.batch[0] != '\0' ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
                              .go = LP(call, "supplement/one/%s", one.id)});
+        for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+            ledger_value(call, parts[i]);
+        }
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_SUPPLEMENT_NONE),
