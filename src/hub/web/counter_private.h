@@ -144,7 +144,7 @@ enum counter_next editing_show(struct turn *turn);
 enum counter_next editing_take(struct turn *turn);
 enum counter_next editing_try(struct turn *turn);
 
-/* ledger.c: the same under COUNTER_LEDGER; and the two further steps of a job that is a deed. */
+/* ledger.c: the same under COUNTER_LEDGER. ledger_deeds.c: the two further steps of a deed. */
 void ledger_show(struct turn *turn);
 enum counter_next ledger_take(struct turn *turn);
 void ledger_change(struct counter_job *job, struct store *store);

@@ -15,9 +15,10 @@
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/frame.h"
-#include "hub/web/outline/answers.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_answers.h"
+#include "hub/web/ledger_private.h"
 #include "hub/web/page_studio.h"
+#include "hub/web/typed.h"
 
 /* ---- pages ---- */
 
@@ -232,6 +233,10 @@ static void show(struct turn *turn, struct showing *showing)
     struct html html;
     const struct ledger_page *page = &showing->list;
     showing->address.list = page->path;
+    if (typed_decrypt(turn, showing->address.find) ==
+        NULL) { /* They ended with an earlier login. */
+        showing->address.find = "";
+    }
     struct studio_view view = view_of(turn, showing, false);
     turn->query = ledger_address_query(turn->arena, &showing->address,
                                        ledger_query(turn, page_in_use(showing), true));

@@ -8,8 +8,8 @@
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "hub/form/form.h"
-#include "hub/web/outline/answers.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_answers.h"
+#include "hub/web/ledger_private.h"
 #include "hub/web/typed.h"
 
 /* Only staff of all stations have a choice. */

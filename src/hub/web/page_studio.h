@@ -3,7 +3,7 @@
 #ifndef HUB_WEB_PAGE_STUDIO_H
 #define HUB_WEB_PAGE_STUDIO_H
 
-#include "hub/web/outline/address.h"
+#include "hub/web/ledger_address.h"
 #include "hub/web/sessions/sitting.h"
 #include "hub/web/shell/html.h"
 
@@ -60,7 +60,7 @@ void part_put_note(struct html *html, const struct studio_view *view,
 /* Those whose kind has its bit in `kinds`, one after the other. */
 void parts_put(struct html *html, const struct studio_view *view, unsigned kinds);
 
-/* outline/layout.c: the buttons that belong in the page's head; and all other parts, on cards. The
+/* outline_layout.c: the buttons that belong in the page's head; and all other parts, on cards. The
  * page's <main> needs the class "carded". */
 void outline_put_tools(struct html *html, const struct studio_view *view);
 void outline_put(struct html *html, const struct studio_view *view);

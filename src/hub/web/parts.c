@@ -11,7 +11,7 @@
 #include "features/stats/map/picture.h"
 #include "hub/web/alerts.h"
 #include "hub/web/drafts/draft_forms.h"
-#include "hub/web/outline/drawing.h"
+#include "hub/web/outline_drawing.h"
 #include "hub/web/page_studio.h"
 
 enum { WEEK_DAYS = 7 };

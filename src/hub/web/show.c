@@ -7,7 +7,7 @@
 #include "features/residents/pages.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_private.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/shell/html.h"
 #include "service/staff_api/desk.h"

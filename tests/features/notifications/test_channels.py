@@ -240,7 +240,8 @@ class ChannelTest(PageTest):
         for name in ("tab.channels", "add.wecom"):
             browser.follow(part(name))
         self.save(browser, url=self.url + SECRET)
-        self.assertIn("https://qyapi.weixin.qq.com/", browser.value("document.querySelector('.error').innerText"))
+        self.assertIn("https://qyapi.weixin.qq.com/",
+                      browser.value("document.querySelector('.error').innerText"))
         self.check_page(browser, "channel-address")
         browser.open(self.page + "/counter/ledger/messages/add/aliyun")
         self.save(browser, key_id=SECRET, secret=SECRET, sign_name="驿站", caller="0571-8800")

@@ -33,7 +33,7 @@ class SheetTest(PageTest):
             button.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}));
             return "leaves" in button.form.dataset; })()"""))
 
-        # A form of several fields: a choice brings another field at once, and nothing typed is lost.
+        # In a form of several fields, a choice brings another field and keeps what was typed.
         browser.open(self.page + "/counter/ledger/supplement/new/leaflets")
         browser.click('[data-part="field.amount"]')
         browser.type("12")

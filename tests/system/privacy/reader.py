@@ -15,7 +15,7 @@ ATTRIBUTE = re.compile(r'([\w-]+)(?:="([^"]*)")?')
 # Other languages, pictures, and the pages that edit the content, all of which is published.
 NOT_FOLLOWED = re.compile(r"lang=|\.(css|js|svg|png|pdf|webp)\b|/(preview|photo|screen)/"
                           r"|^/counter/(content|studio|guide)\b")
-EXPORT = re.compile(r"\.(xlsx|csv|ics)\b")
+EXPORT = re.compile(r"[.=](xlsx|csv|ics)\b")
 ID = re.compile(r"\b[0-9a-f]{32}\b|\b[0-9A-Z]{10}\b")
 # A page on which a ledger's record is ended.
 ENDING = re.compile(r"^/counter/ledger/.*/(end|close|remove|drop|detach)(/|$)")

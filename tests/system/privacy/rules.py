@@ -41,6 +41,8 @@ MAY_READ = {
 # Not even a manager is shown these: a provider's account, and numbers that are only compared.
 NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")
 
-# Fields that make no op, as patterns for "PAGE FIELD": searches, and a robot's address, which must
-# be on its provider's host.
-NOT_STORED = ("* find", "* who", "/counter/rights* *", "/counter/ledger/messages/* url")
+# Fields that make no op, as patterns for "PAGE FIELD": searches, and a robot's form, whose address
+# must be on its provider's host.
+NOT_STORED = ("* find", "* filter.find", "* who", "/counter/rights* *",
+              "/counter/ledger/messages/* secret.url",
+              "/counter/ledger/messages/*/dingtalk* *", "/counter/ledger/messages/*/feishu* *")

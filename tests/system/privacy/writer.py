@@ -6,11 +6,13 @@ import re
 import struct
 import zlib
 
+from clocks import MORNING
 from reader import ID, Walk, part_of
 
 # These would end the writer's login or the kiosk's, or discard what was typed.
 NOT_SENT = re.compile(r"/(out|in|link|unlink|draft)$|/admin/(end|retire|renew|kiosk|badge)\b")
 NUMBERS = ("1", "101", "1950", "19500101")
+MOMENTS = {"____-__-__": MORNING.date().isoformat(), "__:__": "09:30"}
 TEXT_TYPES = ("textarea", "input", "text", "tel", "search", "password", "email", "url", "file")
 MAIN_BUTTON = re.compile(r"\b(filled|primary)\b")
 WAITING_BUTTON = re.compile(r"<button disabled[^>]*" + MAIN_BUTTON.pattern)
@@ -41,6 +43,11 @@ def takes_text(control):
 
 def has_text(form):
     return any(map(takes_text, form.controls))
+
+
+def has_several(form):
+    """Whether it is a ledger's form of several fields."""
+    return any(name.endswith("-was") for name in form.fields)
 
 
 def name_field(form, control):
@@ -106,7 +113,9 @@ class Writer:
             steps = form.action.split("/")
             where = (*steps[:3], str(self.station.is_confidential(steps[-1])))
         moves = form.fields.get("move", []) + [one[1] for one in form.buttons if one[0] == "move"]
-        fields = sorted(name_field(form, one) for one in form.controls if takes_text(one))
+        # The fields of a form of several depend on its answers.
+        fields = ["several"] if has_several(form) else sorted(
+            name_field(form, one) for one in form.controls if takes_text(one))
         return (ID.sub("*", " ".join(where)), *moves, *fields)
 
     def type(self, page, form, control, attempt):
@@ -114,6 +123,9 @@ class Writer:
         markers, field = self.station.markers, name_field(form, control)
         if control.get("type") == "file" and "image" in control.get("accept", ""):
             return make_png()
+        if control.get("placeholder") in MOMENTS:
+            needed = MOMENTS[control["placeholder"]] if "aria-required" in control else ""
+            return control.get("value") or needed
         if control.get("inputmode") == "numeric" and (attempt > 0 or "input" not in form.fields):
             return "101" if field.endswith("room") else NUMBERS[max(attempt - 1, 0) % len(NUMBERS)]
         is_phone = attempt > 0 or control.get("type") == "tel" or "inputmode" in control
@@ -124,8 +136,19 @@ class Writer:
             return TABLE % (text, markers.new("table phone", page.path, True))
         return text
 
+    def refresh(self, page, form):
+        """Makes the choices of a form of several fields, since they may bring further fields."""
+        for _ in range(3):
+            if not any("data-refreshes" in one for one in form.controls):
+                break
+            kept = {one["name"]: one.get("value", "") for one in filter(takes_text, form.controls)}
+            page = self.reader.press(page, form, **{**kept, **choose(form), "part": "-refresh"})
+            form = next(filter(has_several, list_forms(page)))
+        return page, form
+
     def send(self, page, form, attempt=0, **chosen):
         self.sent.add(self.key(form))
+        page, form = self.refresh(page, form)
         typed = {one["name"]: self.type(page, form, one, attempt)
                  for one in form.controls if takes_text(one)}
         if "formaction" in form.controls[-1]:  # Photos go to an address of their own.
@@ -150,6 +173,7 @@ class Writer:
     def step(self, page, within, tries):
         """One step of an entry: a text, else an optional text, else a button, else a choice."""
         forms = list_forms(page)
+        forms = [form for form in forms if part_of(form) != "-filter"]
         for form in filter(has_text, forms):
             key = self.key(form)
             tries[key] += 1
@@ -178,6 +202,8 @@ class Writer:
         within = "/".join(page.path.partition("?")[0].split("/")[:5])
         first = len(self.station.markers)
         page = self.send(page, form)
+        if part_of(form) == "-filter":
+            return
         for _ in range(STEPS_MAX):
             self.note(page)
             log.catch_up()
@@ -193,7 +219,7 @@ class Writer:
     def note(self, page):
         self.walk.add_links(page)
         for form in list_forms(page):
-            if not has_text(form) and not PUBLISHES.match(part_of(form)):
+            if not has_text(form) and not has_several(form) and not PUBLISHES.match(part_of(form)):
                 self.buttons.setdefault(self.key(form), page.path)
 
     def visit(self, path):
@@ -202,7 +228,8 @@ class Writer:
             page = self.reader.get(path)
             self.note(page)
             form = next((form for form in list_forms(page)
-                         if has_text(form) and self.key(form) not in self.sent), None)
+                         if (has_text(form) or has_several(form))
+                         and self.key(form) not in self.sent), None)
             if form is None:
                 return page
             self.finish(page, form)

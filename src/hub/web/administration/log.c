@@ -11,7 +11,7 @@
 #include "core/staff/member.h"
 #include "core/store/typed.h"
 #include "hub/web/administration/parts.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_private.h"
 #include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 

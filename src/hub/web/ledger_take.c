@@ -4,9 +4,9 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "hub/form/form.h"
-#include "hub/web/outline/answers.h"
-#include "hub/web/outline/drawing.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_answers.h"
+#include "hub/web/ledger_private.h"
+#include "hub/web/outline_drawing.h"
 #include "hub/web/typed.h"
 
 #define TICK "tick."

@@ -1,8 +1,8 @@
 /* The answers to a ledger's form (core/pages/form.h), in a request or in its draft. Each field
  * comes with a mark of the value that was stored when it was shown. So the hub can tell which
  * fields the clerk has changed, and which a colleague has changed meanwhile. */
-#ifndef HUB_WEB_OUTLINE_ANSWERS_H
-#define HUB_WEB_OUTLINE_ANSWERS_H
+#ifndef HUB_WEB_LEDGER_ANSWERS_H
+#define HUB_WEB_LEDGER_ANSWERS_H
 
 #include "core/pages/form.h"
 

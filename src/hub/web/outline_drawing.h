@@ -1,5 +1,5 @@
 /* How the files that draw an outline share the work: hub/web/parts.c draws single parts and plain
- * runs of them, and this folder arranges them. */
+ * runs of them, and outline_layout.c arranges them. */
 #ifndef HUB_WEB_OUTLINE_DRAWING_H
 #define HUB_WEB_OUTLINE_DRAWING_H
 
@@ -30,7 +30,7 @@ void parts_put_buttons(struct html *html, const struct studio_view *view,
 /* How many parts the row that is the first has, with its values, buttons and remarks. */
 size_t parts_of_row(const struct outline_part *parts, size_t n);
 
-/* ---- table.c ---- */
+/* ---- outline_table.c ---- */
 /* COLUMNs and the rows that follow them. */
 void table_put_list(struct html *html, const struct studio_view *view,
                     const struct outline_part *parts, size_t n);
@@ -43,7 +43,7 @@ void table_put_filters(struct html *html, const struct studio_view *view,
 void table_put_footer(struct html *html, const struct studio_view *view,
                       const struct outline *tools);
 
-/* ---- form.c ---- */
+/* ---- outline_form.c ---- */
 /* `parts` are fields with their headings and what is said among them. */
 void form_put(struct html *html, const struct studio_view *view, const struct outline *parts,
               const struct outline *submits);

@@ -3,8 +3,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "hub/web/outline/answers.h"
-#include "hub/web/outline/drawing.h"
+#include "hub/web/ledger_answers.h"
+#include "hub/web/outline_drawing.h"
 
 enum { QUARTERS = 4, BUTTONS_MOST = 10, SHORT_TEXT = 20, QUARTER_EM = 12 };
 

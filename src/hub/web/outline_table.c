@@ -1,6 +1,6 @@
 /* A list as a table, with its filters above and its ticks and pages below. */
 #include "base/str.h"
-#include "hub/web/outline/drawing.h"
+#include "hub/web/outline_drawing.h"
 
 enum { METER_WIDTH = 100 };
 

@@ -1,6 +1,6 @@
 /* What the address of a ledger's page holds besides its path. Its forms hold the same. */
-#ifndef HUB_WEB_OUTLINE_ADDRESS_H
-#define HUB_WEB_OUTLINE_ADDRESS_H
+#ifndef HUB_WEB_LEDGER_ADDRESS_H
+#define HUB_WEB_LEDGER_ADDRESS_H
 
 #include "hub/html/markup.h"
 

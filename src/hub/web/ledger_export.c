@@ -5,8 +5,8 @@
 #include "base/utf8.h"
 #include "core/domain/calendar.h"
 #include "core/pages/privacy.h"
-#include "hub/web/outline/drawing.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_private.h"
+#include "hub/web/outline_drawing.h"
 #include "hub/web/typed.h"
 
 enum { UNAVAILABLE = 503, EM_LEAST = 4, EM_MOST = 30, NUMBER_DIGITS = 9 };

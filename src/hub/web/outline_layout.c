@@ -1,6 +1,6 @@
 /* Where the parts of an outline go on a wide page: tools into its head, each heading's parts onto a
  * card, fields into one form, and what is aside into the right column. */
-#include "hub/web/outline/drawing.h"
+#include "hub/web/outline_drawing.h"
 
 enum { HEAD_TOOLS_MOST = 5 };
 

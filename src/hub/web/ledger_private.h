@@ -1,9 +1,9 @@
 /* What the files that answer the requests for a ledger's pages share. */
-#ifndef HUB_WEB_OUTLINE_LEDGER_PRIVATE_H
-#define HUB_WEB_OUTLINE_LEDGER_PRIVATE_H
+#ifndef HUB_WEB_LEDGER_PRIVATE_H
+#define HUB_WEB_LEDGER_PRIVATE_H
 
 #include "hub/web/counter_private.h"
-#include "hub/web/outline/address.h"
+#include "hub/web/ledger_address.h"
 
 /* In an address: the form was sent, so its errors are shown; it was only made again, so it is not
  * called unfinished; and the page is wanted as a file. */
@@ -38,16 +38,16 @@ const char *ledger_lead_on(struct turn *turn, const struct ledger_sent *sent, co
 void ledger_show_again(struct turn *turn, const struct ledger_sent *sent, enum outline_tone tone,
                        const char *note, bool shows_errors);
 
-/* ---- take.c ---- */
+/* ---- ledger_take.c ---- */
 /* Takes a form of fields, filters or ticks. False: the request is none of these. */
 bool ledger_take_several(struct turn *turn, struct ledger_sent *sent, const char *id,
                          enum counter_next *next);
 
-/* ---- deeds.c ---- */
+/* ---- ledger_deeds.c ---- */
 void ledger_begin_deed(struct turn *turn, const struct ledger_sent *sent,
                        const struct ledger_deed *deed);
 
-/* ---- export.c ---- */
+/* ---- ledger_export.c ---- */
 enum counter_next ledger_export(struct turn *turn);
 /* A job either changes the store or writes a file. So an export that is not on record yet is
  * recorded first, and the browser then asks for `link` again. False: it is on record. */

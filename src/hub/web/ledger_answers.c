@@ -1,4 +1,4 @@
-#include "hub/web/outline/answers.h"
+#include "hub/web/ledger_answers.h"
 
 #include <inttypes.h>
 #include <string.h>

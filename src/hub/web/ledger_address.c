@@ -1,4 +1,4 @@
-#include "hub/web/outline/address.h"
+#include "hub/web/ledger_address.h"
 
 #include <string.h>
 

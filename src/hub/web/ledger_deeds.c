@@ -5,8 +5,8 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/staff/envelope.h"
-#include "hub/web/outline/answers.h"
-#include "hub/web/outline/ledger_private.h"
+#include "hub/web/ledger_answers.h"
+#include "hub/web/ledger_private.h"
 #include "hub/web/page_studio.h"
 #include "service/staff_api/desk.h"
 

@@ -1,0 +1,248 @@
+/* Has a ledger make its page, and finishes that for a browser or a kiosk. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/clerk.h"
+#include "core/pages/ledger.h"
+#include "core/pages/older.h"
+#include "core/pages/paging.h"
+#include "core/pages/privacy.h"
+#include "core/pages/steps.h"
+#include "core/store/internal.h"
+
+/* Of the page of all ledgers, for who works at all stations. */
+#define AT_STATION "at/"
+
+/* False: there is no content yet, or none of the member's station. */
+static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
+                  const struct ledger_place *place, const char *station, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(asker->store);
+    *call = (struct ledger_call){.store = asker->store,
+                                 .keys = asker->keys,
+                                 .member = asker->member,
+                                 .now = asker->now,
+                                 .lang = asker->lang,
+                                 .arena = arena,
+                                 .catalogue = catalogue,
+                                 .place = place};
+    call->steps = arena_alloc(arena, sizeof *call->steps);
+    *call->steps = steps_none();
+    call->parts_room = LEDGER_PARTS_MAX;
+    call->parts = arena_array(arena, call->parts_room, sizeof *call->parts);
+    call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
+    call->page =
+        (struct ledger_page){.station = "",
+                             .path = "",
+                             .up = LEDGER_TO_DESK,
+                             .outline = {.title = LT(call, MSG_LEDGER_TITLE), .parts = call->parts},
+                             .paper.lines = call->lines};
+    for (size_t i = 0; i < LEDGER_ARGS_MAX; i++) {
+        call->args[i] = "";
+    }
+    if (catalogue == NULL || catalogue->stations_len == 0) {
+        return false;
+    }
+    if (asker->member->station[0] != '\0') {
+        station = asker->member->station;
+    } else if (catalogue_find_station(catalogue, station) == NULL) {
+        station = catalogue->stations[0].id;
+    }
+    call->station = call->page.station = arena_strdup(arena, station);
+    return catalogue_find_station(catalogue, station) != NULL;
+}
+
+static void show_all(struct ledger_call *call)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    bool has_choice = call->member->station[0] == '\0' && call->keys != NULL;
+    for (size_t i = 0; has_choice && catalogue->stations_len > 1 && i < catalogue->stations_len;
+         i++) {
+        const struct station *station = &catalogue->stations[i];
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TAB,
+                             .id = LP(call, "at.%s", station->id),
+                             .label = arena_strdup(call->arena, text_in(station->name, call->lang)),
+                             .state = str_equal(station->id, call->station) ? OUTLINE_CHOSEN
+                                                                            : OUTLINE_PLAIN,
+                             .go = LP(call, AT_STATION "%s", station->id)});
+    }
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
+        if ((*one)->ledger != NULL) {
+            (*one)->ledger->offer(call);
+        }
+    }
+}
+
+static const char *above(const char *path, struct arena *arena)
+{
+    const char *last = strrchr(path, '/');
+    return arena_strndup(arena, path, last != NULL ? (size_t)(last - path) : 0);
+}
+
+static bool show_one(struct ledger_call *call, const char *path)
+{
+    char *step = arena_strdup(call->arena, path);
+    const char *word = step;
+    for (size_t i = 0; i < LEDGER_ARGS_MAX && (step = strchr(step, '/')) != NULL; i++) {
+        *step++ = '\0';
+        call->args[i] = step;
+    }
+    call->page.path = path;
+    call->page.up = above(path, call->arena);
+    for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
+        if ((*one)->ledger != NULL && str_equal((*one)->ledger->word, word)) {
+            return (*one)->ledger->show(call);
+        }
+    }
+    return false;
+}
+
+/* Paging cannot help with too many columns, or with one part that is too large. */
+static void end_cut(struct ledger_call *call)
+{
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_LEDGER_TOO_MANY), NULL);
+}
+
+static void end_paper(struct ledger_call *call)
+{
+    if (call->lines_left_out > 0 && call->page.paper.n == LEDGER_PAPER_LINES_MAX) {
+        call->lines[LEDGER_PAPER_LINES_MAX - 1] = (struct ledger_line){
+            "", LF(call, MSG_LIST_PAPER_MORE, LN(call, (int64_t)call->lines_left_out + 1))};
+    }
+}
+
+static void cut_to_steps(char *path, size_t most)
+{
+    for (char *at = path; (at = strchr(at, '/')) != NULL; at++) {
+        if (--most == 0) {
+            *at = '\0';
+            return;
+        }
+    }
+}
+
+static void make(struct ledger_call *call, const struct ledger_asker *asker,
+                 const struct ledger_place *place, const struct ledger_memory *memory,
+                 struct arena *arena)
+{
+    bool is_choice = str_starts(place->path, AT_STATION);
+    const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
+    char *path = arena_strdup(arena, is_choice ? "" : place->path);
+    struct ledger_steps steps = steps_take(path);
+    cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
+    /* A ledger may read the whole register before it finds that a path leads nowhere. */
+    struct arena_mark mark = arena_mark(arena);
+    while (begin(call, asker, place, station, arena)) {
+        call->memory = memory;
+        call->is_browser = memory != NULL;
+        call->is_export = memory != NULL && memory->is_export;
+        *call->steps = steps;
+        if (path[0] == '\0') {
+            show_all(call);
+        } else if (!show_one(call, path)) {
+            char *last = strrchr(path, '/');
+            *(last != NULL ? last : path) = '\0';
+            arena_rewind(arena, mark);
+            steps = steps_none();
+            continue;
+        }
+        end_paper(call);
+        steps_keep_filters(call);
+        if (!call->is_browser && !questions_ask(call)) {
+            questions_sum_up(call);
+            rows_flatten(call);
+        }
+        if (!call->is_export) {
+            paging_select(call);
+        }
+        if (call->lacks_columns) {
+            end_cut(call);
+        }
+        return;
+    }
+}
+
+struct ledger_page ledger_make_with(const struct ledger_asker *asker,
+                                    const struct ledger_place *place,
+                                    const struct ledger_memory *memory, struct arena *arena)
+{
+    struct ledger_call call;
+    make(&call, asker, place, memory, arena);
+    return call.page;
+}
+
+struct ledger_page ledger_make(const struct ledger_asker *asker, const struct ledger_place *place,
+                               struct arena *arena)
+{
+    return ledger_make_with(asker, place, NULL, arena);
+}
+
+void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct access *access,
+                   struct buf *out)
+{
+    struct arena arena = {0};
+    struct ledger_call call;
+    struct ledger_place *place = arena_alloc(&arena, sizeof *place);
+    ledger_place_take(question, place);
+    make(&call, asker, place, NULL, &arena);
+    privacy_describe_reading(&call.page, asker->member, access);
+    if (asker->keys != NULL) {
+        privacy_describe_refusal(asker->store, &call.page, asker->member, place->path, access);
+    }
+    privacy_move_title(&call);
+    if (!ledger_asker_knows(question, OUTLINE_CELL)) {
+        call.page.outline.n = older_parts(call.parts, call.page.outline.n, &arena);
+    }
+    buf_puts(out, "{\"page\":");
+    while (!ledger_page_put(&call.page, out)) {
+        if (call.page.outline.n <= 2) {
+            call.page.paper.title = NULL;
+        }
+        size_t all = call.page.outline.n;
+        call.page.outline.n /= 3;
+        while (call.page.outline.n > 0 && call.parts[call.page.outline.n].kind == OUTLINE_CELL &&
+               call.parts[call.page.outline.n].column > 0) {
+            call.page.outline.n--; /* a table ends with a whole row */
+        }
+        for (size_t i = call.page.outline.n; all > 3 && i < all; i++) {
+            if (call.parts[i].kind == OUTLINE_MAIN) {
+                call.parts[call.page.outline.n++] = call.parts[i];
+            }
+        }
+        end_cut(&call);
+    }
+    buf_putc(out, '}');
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out)
+{
+    static const struct ledger_place nowhere;
+    struct arena arena = {0};
+    struct ledger_call call;
+    bool is_there = begin(&call, asker, &nowhere, station, &arena);
+    for (const struct mechanism *const *one = asker->store->mechanisms; is_there && *one; one++) {
+        if ((*one)->ledger != NULL && (*one)->ledger->remind != NULL) {
+            (*one)->ledger->remind(&call);
+        }
+    }
+    if (call.page.outline.n > LEDGER_REMINDERS_MAX) {
+        int64_t more = (int64_t)call.page.outline.n - (LEDGER_REMINDERS_MAX - 1);
+        call.page.outline.n = LEDGER_REMINDERS_MAX - 1;
+        ledger_add(&call, (struct outline_part){
+                              .kind = OUTLINE_ROW,
+                              .id = "reminders.more",
+                              .icon = "book",
+                              .label = LF(&call, MSG_LIST_REMINDERS_MORE, LN(&call, more)),
+                              .go = ""});
+    }
+    buf_puts(out, ",\"reminders\":");
+    if (!ledger_page_put(&call.page, out)) {
+        buf_puts(out, "null");
+    }
+    arena_fini(&arena);
+}
