@@ -45,6 +45,9 @@
     if (refresh) refresh.hidden = !form.querySelector("[data-refreshes]:not(select, .choice *)");
 
     for (const group of form.querySelectorAll("fieldset[data-optional]")) {
+      /* A second click clears a choice, so the button for that is needed only with a keyboard. */
+      const none = group.querySelector("[type=radio][value='']");
+      if (none) none.parentNode.classList.add("for-keys");
       let chosen = group.querySelector("[type=radio]:checked");
       group.addEventListener("click", event => {
         if (event.target.type !== "radio") return;
