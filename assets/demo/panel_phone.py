@@ -47,6 +47,7 @@ TEMPLATES = {
     "request_refused": "您在驿站登记的“${what}”这次没能办成，很抱歉，原因可向驿站查询。",
     "request_finished": "您在驿站登记的“${what}”，承办单位说做完了。是不是办好了，请告诉驿站。",
     "request_referred": "您在驿站登记的“${what}”要由别的单位办理，该找谁请向驿站查询。",
+    "session_relocated": "您报名的“${what}”（${date}的${time}）改在${place}，请以这条通知为准。",
     "party_job": "${station}有一件事派给您：${what}。接不接，请尽快联系驿站。",
     "party_reminder": "${station}派给您的事（${what}）还没办好，请尽快处理，并联系驿站。",
     "party_off": "${station}派给您的事（${what}）不用再办了。有疑问请联系驿站。",
@@ -60,6 +61,7 @@ TEMPLATES = {
     "session_held_short_call": "您报名的“${what}”照常举行，时间是${when}，请以这条通知为准。",
     "session_reminder_short_call": "您报名的“${what}”在${when}开始。来不了请告诉驿站。",
     "loan_due_short_call": "您在驿站借的“${what}”请在${when}前归还，谢谢。",
+    "session_relocated_short_call": "您报名的“${what}”，${when}这一场换了地方，请向驿站询问。",
 }
 
 

@@ -42,6 +42,8 @@ static void print_row(const struct change_row *row)
     minute_write(row->starts_at, now);
     if (row->was_at == 0) {
         printf("%s %s waited, now booked %s", number, row->programme, now);
+    } else if (row->is_relocated && !row->is_called_off) {
+        printf("%s %s was %s, now %s in another place", number, row->programme, was, now);
     } else if (row->was_at == row->starts_at && !row->is_called_off) {
         /* Who was told of the change has to hear that it is no more. */
         printf("%s %s as planned again, %s", number, row->programme, now);

@@ -189,7 +189,7 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
                                  const struct change_row *old, const struct change_row *row)
 {
     if (old != NULL && old->starts_at == row->starts_at &&
-        old->is_called_off == row->is_called_off) {
+        old->is_called_off == row->is_called_off && old->is_relocated == row->is_relocated) {
         return NULL;
     }
     struct wording wording = telling_wording(publishing, copy);
@@ -198,11 +198,13 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
     instant at = row->was_at == 0 || row->is_called_off ? row->starts_at
                  : old != NULL                          ? old->starts_at
                                                         : row->was_at;
-    const char *what = row->was_at == 0       ? SAY_PLAIN(publishing, MSG_LOAD_PROMOTED)
-                       : row->is_called_off   ? SAY_PLAIN(publishing, MSG_LOAD_CALLED_OFF)
-                       : at == row->starts_at ? SAY_PLAIN(publishing, MSG_LOAD_HELD)
-                                              : SAY(publishing, MSG_LOAD_MOVED,
-                                                    words_of_moment(publishing, row->starts_at));
+    const char *what =
+        row->was_at == 0                            ? SAY_PLAIN(publishing, MSG_LOAD_PROMOTED)
+        : row->is_called_off                        ? SAY_PLAIN(publishing, MSG_LOAD_CALLED_OFF)
+        : at == row->starts_at && row->is_relocated ? SAY_PLAIN(publishing, MSG_EVENT_RELOCATED)
+        : at == row->starts_at
+            ? SAY_PLAIN(publishing, MSG_LOAD_HELD)
+            : SAY(publishing, MSG_LOAD_MOVED, words_of_moment(publishing, row->starts_at));
     return arena_printf(
         &publishing->arena, "[%s] %s %s\n%s",
         telling_station(publishing, copy, json_word(series, "station")),

@@ -53,7 +53,7 @@
  *   open      ticket by [note]        (staff read what is sealed; note: why)
  *   printed   slip                  (a kiosk has put on paper at the counter what one does for all,
  *                                         features/order_slips/desk_order.h)
- *   tell      ticket by note          (staff tried to tell who booked of a change: told …, or
+ *   tell      ticket by note [seen_at] (staff tried to tell who booked of a change: told …, or
  *                                         what they said to it, features/booking/guest.h)
  *   session_off  session by note [en]   (staff: it does not take place; note: why, for visitors,
  *                                         en: the same in English)
@@ -69,7 +69,7 @@
  *   forgive   ticket by               (kept too long, and nothing follows from it)
  *   hand_out  item group n [for_other] [is_given](1: no hub was asked; features/lending/hand_out.h)
  *   condition amenity how           (full, free, mended: features/riders/amenity.h)
- *   change    session [starts_at ends_at]             (made by time: content in force has it then,
+ *   change    session [starts_at ends_at [relocated]] (made by time: content in force has it then,
  *                                                      or, without times, not any more)
  * The mechanisms that have a ledger tell their ops' bodies in their own headers. */
 #ifndef CORE_DOMAIN_OP_H

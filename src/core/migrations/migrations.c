@@ -580,6 +580,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_31_jobs},
     {format_32_merged},
     {format_33_party_channels},
+    {format_34_heard},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

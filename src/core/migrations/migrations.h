@@ -84,6 +84,8 @@ extern const char format_31_jobs[];
 extern const char format_32_merged[];
 /* The parts of format 33. */
 extern const char format_33_party_channels[];
+/* The parts of format 34. */
+extern const char format_34_heard[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -4,6 +4,8 @@
  *
  * Another time: the session and its tickets move there.
  *
+ * Another place: its tickets get the event "relocated".
+ *
  * It falls out, or its series takes place on other days by now: its tickets are cancelled, with the
  * event "called_off". Nobody is moved to a date that they did not choose.
  *
@@ -22,11 +24,12 @@
 /* A party that was told another time than is true now. */
 struct change_row {
     char ticket[TICKET_SIZE];
-    char programme[CONTENT_ID_SIZE];
+    char programme[CONTENT_ID_SIZE], session[CONTENT_ID_SIZE];
     instant was_at; /* as their slip says */
-    instant starts_at;
+    instant starts_at, ends_at;
     bool is_called_off;
-    bool has_phone; /* and may be called */
+    bool is_relocated; /* Their slip has another place. */
+    bool has_phone;    /* and may be called */
     int32_t seats;
     bool is_offered;   /* they have yet to say whether they come … */
     instant answer_by; /* … by then; 0: no time runs */
@@ -39,5 +42,9 @@ size_t change_list(struct store *store, instant now, struct change_row *out, siz
 size_t change_list_promoted(struct store *store, instant now, struct change_row *out, size_t max);
 /* Both lists whole, one after the other. The caller frees *out. */
 size_t change_list_all(struct store *store, instant now, struct change_row **out);
+/* The same for the sessions that end after `since`, with the people who did not come to them. */
+size_t change_list_since(struct store *store, instant since, struct change_row **out);
+/* Whether the session's bookings have yet to follow the content, so that these lists lack them. */
+bool change_is_pending(struct store *store, const char *session, instant now);
 
 #endif

@@ -12,10 +12,13 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "features/booking/change.h"
+#include "features/booking/heard.h"
 #include "features/booking/places.h"
 
 /* A request may have a spoken note in its envelope, so not as many are held in memory. */
 enum { REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
+/* Staff get this long to apologise to somebody who was never told. */
+enum { UNTOLD_KEPT_S = 7 * DAY_S };
 
 #define BOOKING_COLUMNS                                                                            \
     "SELECT 0, b.ticket, b.programme, b.state, b.starts_at, b.ends_at, b.seats, e.box, b.session," \
@@ -168,15 +171,6 @@ static void read_told(struct store *store, const struct change_row *row, struct 
     }
 }
 
-/* It takes place as their slip says: only who was told otherwise has to hear of it. */
-static bool is_as_they_know(struct store *store, const struct change_row *row)
-{
-    return !row->is_called_off && row->was_at == row->starts_at &&
-           db_int(store->db, 0,
-                  "SELECT 1 FROM told WHERE ticket = ?1 AND result = 'told' AND about <> ?2", "si",
-                  row->ticket, row->starts_at) == 0;
-}
-
 /* Of an offer; at least one, should content give them no time any more. */
 static int32_t answer_hours_of(struct store *store, const struct change_row *row)
 {
@@ -188,26 +182,87 @@ static int32_t answer_hours_of(struct store *store, const struct change_row *row
                                                          : 1;
 }
 
+/* False: they know what is true without having been told. */
+static bool read_concerned(struct store *store, const struct change_row *row, instant now,
+                           struct concerned_row *out)
+{
+    struct heard heard = heard_read(store, row->ticket);
+    bool is_promoted = row->was_at == 0;
+    instant known_at = heard.is_off && !row->is_called_off ? row->starts_at : heard.starts_at;
+    *out = (struct concerned_row){.was_at = is_promoted ? 0 : known_at,
+                                  .starts_at = row->starts_at,
+                                  .lacks_place = heard.lacks_place && !row->is_called_off,
+                                  .is_over = row->ends_at <= now &&
+                                             known_at + row->ends_at - row->starts_at <= now,
+                                  .is_called_off = row->is_called_off,
+                                  .has_phone = row->has_phone,
+                                  .seats = row->seats};
+    bool is_asked = row->is_offered && !out->is_over;
+    out->is_told =
+        !is_asked && (is_promoted ? heard.at != 0 && !heard.lacks_promotion
+                                  : heard_is_true(&heard, row->is_called_off, row->starts_at));
+    str_copy(out->ticket, sizeof out->ticket, row->ticket);
+    str_copy(out->programme, sizeof out->programme, row->programme);
+    str_copy(out->session, sizeof out->session, row->session);
+    if (is_asked) {
+        out->answer_hours = answer_hours_of(store, row);
+        out->answer_by = row->answer_by;
+    }
+    if (!out->is_told) {
+        read_told(store, row, out);
+    }
+    if (str_equal(out->result, "told") && out->answer_by == 0) {
+        out->result[0] = '\0'; /* They were told something else. */
+    }
+    return !out->is_told || heard.at != 0;
+}
+
+/* Somebody who moved up may be listed for a change too. The call about the place says both. */
+static size_t add_once(struct concerned_row *rows, size_t n, const struct concerned_row *row)
+{
+    for (size_t i = 0; row->was_at == 0 && i < n; i++) {
+        if (str_equal(rows[i].ticket, row->ticket)) {
+            rows[i] = row->is_told ? rows[i] : *row;
+            return n;
+        }
+    }
+    rows[n] = *row;
+    return n + 1;
+}
+
+size_t guest_changed(struct store *store, const char *station, instant now,
+                     struct concerned_row **out)
+{
+    struct change_row *rows = NULL;
+    size_t n = 0, all = change_list_since(store, now - UNTOLD_KEPT_S, &rows);
+    struct concerned_row *found = xalloc((all + 1) * sizeof *found);
+    for (size_t i = 0; i < all; i++) {
+        struct concerned_row row;
+        if (member_expects(store, rows[i].ticket, rows[i].programme, station) &&
+            read_concerned(store, &rows[i], now, &row)) {
+            n = add_once(found, n, &row);
+        }
+    }
+    *out = xalloc((n + 1) * sizeof **out);
+    for (size_t i = 0, sorted = 0; i < 2 * n; i++) {
+        if (found[i % n].is_over == (i >= n)) {
+            (*out)[sorted++] = found[i % n];
+        }
+    }
+    free(found);
+    free(rows);
+    return n;
+}
+
 size_t guest_concerned(struct store *store, const char *station, instant now,
                        struct concerned_row *out, size_t max)
 {
-    struct change_row *rows = NULL;
-    size_t n = 0, all = change_list_all(store, now, &rows);
+    struct concerned_row *rows = NULL;
+    size_t n = 0, all = guest_changed(store, station, now, &rows);
     for (size_t i = 0; i < all && n < max; i++) {
-        struct concerned_row *row = &out[n];
-        *row = (struct concerned_row){.was_at = rows[i].was_at,
-                                      .starts_at = rows[i].starts_at,
-                                      .is_called_off = rows[i].is_called_off,
-                                      .has_phone = rows[i].has_phone,
-                                      .seats = rows[i].seats,
-                                      .answer_hours = answer_hours_of(store, &rows[i]),
-                                      .answer_by = rows[i].answer_by};
-        str_copy(row->ticket, sizeof row->ticket, rows[i].ticket);
-        str_copy(row->programme, sizeof row->programme, rows[i].programme);
-        read_told(store, &rows[i], row);
-        bool has_to_hear = !str_equal(row->result, "told") || rows[i].is_offered;
-        n += member_expects(store, row->ticket, row->programme, station) && has_to_hear &&
-             !is_as_they_know(store, &rows[i]);
+        if (!rows[i].is_told) {
+            out[n++] = rows[i];
+        }
     }
     free(rows);
     return n;
@@ -253,6 +308,9 @@ static void tell_effect(struct application *a)
                " result = excluded.result",
                "siss", a->body.ticket, a->judged_at, a->body.by,
                has_answered ? "told" : a->body.note);
+        if (has_answered || str_equal(a->body.note, "told")) {
+            heard_note(a);
+        }
     }
 }
 

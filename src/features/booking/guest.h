@@ -47,9 +47,14 @@ bool guest_find(struct store *store, const char *ticket, struct arena *arena,
 
 struct concerned_row {
     char ticket[TICKET_SIZE];
-    char programme[CONTENT_ID_SIZE];
-    instant was_at;    /* as their slip says; 0: they waited for a place and have one now */
+    char programme[CONTENT_ID_SIZE], session[CONTENT_ID_SIZE];
+    /* The start that they know (heard.h). It is `starts_at` if they believe that the session is
+     * off, and 0 if they waited for a place and have one now. */
+    instant was_at;
     instant starts_at; /* as it is now */
+    bool lacks_place;  /* They would go to another place. */
+    bool is_over;      /* The session has passed, and so has the time that they know. */
+    bool is_told;      /* Nothing is left to tell them. */
     bool is_called_off, has_phone;
     int32_t seats;
     char result[12]; /* of the last try to tell them, "" none */
@@ -57,10 +62,14 @@ struct concerned_row {
     int32_t answer_hours; /* so long they have to say whether they come, once told; 0: not asked */
     instant answer_by;    /* they were told, and have until then; 0: not yet */
 };
-/* Whom nobody has told yet what is true now, or who has yet to answer; the earliest first. */
+/* Everybody whose booking has changed and who was told or has to be, each once. People who were
+ * never told stay for a week after their session, at the end. The caller frees *out. */
+size_t guest_changed(struct store *store, const char *station, instant now,
+                     struct concerned_row **out);
+/* Those of them whom nobody has told yet what is true now, or who have yet to answer. */
 size_t guest_concerned(struct store *store, const char *station, instant now,
                        struct concerned_row *out, size_t max);
-/* A `max` that is large enough for any of these lists to be whole. */
+/* A `max` that is large enough for a list of guests to be whole. */
 size_t guest_room(struct store *store, instant now);
 
 #endif

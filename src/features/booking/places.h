@@ -103,6 +103,8 @@ bool session_lookup(struct store *store, const char *id, struct session_plan *ou
 instant session_miss_at(const struct session_plan *plan);
 /* Makes the rows of a session that nobody used yet (hub). */
 void session_ensure(struct store *store, const char *id, const struct session_plan *plan);
+/* Records the place that the session's bookings have followed (hub). */
+void session_keep_place(struct store *store, const char *id, const struct session_plan *plan);
 /* Has time look for who can move up, where a verdict cannot say it (hub). */
 void session_promote_later(struct application *application, const char *session);
 int32_t pool_balance(struct store *store, const char *session, const char *owner,

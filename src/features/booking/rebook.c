@@ -94,10 +94,12 @@ static void drop_calls(struct application *a, bool is_moved)
     if (!a->store->is_rebuilding) {
         db_run(
             a->store->db,
-            "DELETE FROM staff_item WHERE ref = ?1 AND (?2 <> 0 AND kind IN('changed', 'promoted')"
+            "DELETE FROM staff_item WHERE ref = ?1 AND (?2 <> 0 AND kind IN('changed', 'promoted', 'relocated')"
             " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
             "  AND kind = 'promoted' AND at > ?3))",
             "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
+        db_run(a->store->db, "DELETE FROM heard WHERE ticket = ?1 AND ?2 <> 0", "si",
+               a->body.ticket, (int64_t)is_moved);
     }
 }
 

@@ -25,6 +25,17 @@ void session_ensure(struct store *store, const char *id, const struct session_pl
     db_run(db, "INSERT INTO pool(session, owner, granted) VALUES(?1, 'hub', ?2)", "si", id,
            (int64_t)plan->series->bookable.capacity);
     due_set(store, "miss", id, session_miss_at(plan));
+    session_keep_place(store, id, plan);
+}
+
+void session_keep_place(struct store *store, const char *id, const struct session_plan *plan)
+{
+    if (!store->is_rebuilding) {
+        db_run(store->db,
+               "INSERT INTO session_place(session, place) VALUES(?1, ?2)"
+               " ON CONFLICT(session) DO UPDATE SET place = excluded.place",
+               "ss", id, text_in(plan->where, LANG_ZH));
+    }
 }
 
 int32_t pool_balance(struct store *store, const char *session, const char *owner, int32_t otherwise)

@@ -196,7 +196,7 @@ static void forget(struct store *store, instant before)
 struct list {
     struct store *store;
     const struct catalogue *catalogue;
-    instant now;
+    struct session_range range;
     struct coming_session *out;
     size_t n, room;
     struct arena *arena;
@@ -223,8 +223,8 @@ static void add(struct list *list, const struct series *series, const struct ses
 {
     struct session_plan plan;
     struct coming_session session = {.is_partial = !is_hub(list->store), .zh = "", .en = ""};
-    if (!catalogue_plan_session(list->catalogue, series, ref, &plan) || plan.ends_at <= list->now ||
-        day_of_instant(plan.starts_at) >= day_of_instant(list->now) + OFF_DAYS) {
+    if (!catalogue_plan_session(list->catalogue, series, ref, &plan) ||
+        plan.ends_at <= list->range.from || day_of_instant(plan.starts_at) >= list->range.until) {
         return;
     }
     session_id_make(series->id, ref->day, ref->start_s, session.id);
@@ -252,10 +252,10 @@ static void add(struct list *list, const struct series *series, const struct ses
 static void add_series(struct list *list, const struct series *series)
 {
     const struct bookable *bookable = &series->bookable;
-    day_number today = day_of_instant(list->now);
+    day_number first = day_of_instant(list->range.from) - 1, until = list->range.until;
     struct session_ref ref = {.start_s = -1};
     str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    for (ref.day = today - 1; ref.day < today + OFF_DAYS; ref.day++) {
+    for (ref.day = first; ref.day < until; ref.day++) {
         if (bookable->slot_s == 0) {
             add(list, series, &ref);
             continue;
@@ -269,7 +269,7 @@ static void add_series(struct list *list, const struct series *series)
     for (size_t i = 0; i < list->catalogue->changes_len; i++) {
         const struct session_change *change = &list->catalogue->changes[i];
         if (session_id_parse(change->session, &ref) && str_equal(ref.bookable, series->id) &&
-            (ref.day < today - 1 || ref.day >= today + OFF_DAYS)) {
+            (ref.day < first || ref.day >= until)) {
             add(list, series, &ref);
         }
     }
@@ -282,14 +282,14 @@ static int by_start(const void *a, const void *b)
                                         : strcmp(x->id, y->id);
 }
 
-size_t session_off_coming(struct store *store, const char *station, instant now,
-                          struct arena *arena, struct coming_session **out)
+static struct list list_range(struct store *store, const char *station, struct session_range range,
+                              struct arena *arena)
 {
     enum { FIRST_ROOM = 64 };
     const struct catalogue *catalogue = store_catalogue(store);
     struct list list = {.store = store,
                         .catalogue = catalogue,
-                        .now = now,
+                        .range = range,
                         .out = arena_array(arena, FIRST_ROOM, sizeof *list.out),
                         .room = FIRST_ROOM,
                         .arena = arena};
@@ -297,13 +297,68 @@ size_t session_off_coming(struct store *store, const char *station, instant now,
         const struct series *series = i < catalogue->series_len
                                           ? &catalogue->series[i]
                                           : &catalogue->rooms[i - catalogue->series_len];
-        if (station[0] == '\0' || catalogue_is_for(series->station, station)) {
+        if ((station[0] == '\0' || catalogue_is_for(series->station, station)) &&
+            (range.programme == NULL || str_equal(range.programme, series->id))) {
             add_series(&list, series);
         }
     }
-    qsort(list.out, list.n, sizeof *list.out, by_start);
-    *out = list.out;
-    return list.n;
+    return list;
+}
+
+static size_t end_list(struct list *list, struct coming_session **out)
+{
+    qsort(list->out, list->n, sizeof *list->out, by_start);
+    *out = list->out;
+    return list->n;
+}
+
+size_t session_off_between(struct store *store, const char *station, struct session_range range,
+                           struct arena *arena, struct coming_session **out)
+{
+    struct list list = list_range(store, station, range, arena);
+    return end_list(&list, out);
+}
+
+static struct session_range week_from(instant now)
+{
+    return (struct session_range){.from = now, .until = day_of_instant(now) + OFF_DAYS};
+}
+
+size_t session_off_coming(struct store *store, const char *station, instant now,
+                          struct arena *arena, struct coming_session **out)
+{
+    return session_off_between(store, station, week_from(now), arena, out);
+}
+
+size_t session_off_with_later(struct store *store, const char *station, instant now,
+                              struct arena *arena, struct coming_session **out)
+{
+    struct list list = list_range(store, station, week_from(now), arena);
+    instant later = instant_of_day(list.range.until, 0);
+    struct buf ids = {0};
+    /* The || keeps SQLite from reading all bookings in the order of their sessions. */
+    struct query *query =
+        db_query(store->db,
+                 "SELECT session || '' FROM booking WHERE ends_at > ?1"
+                 " AND state IN('booked', 'waiting', 'provisional')"
+                 " UNION SELECT session FROM session_off WHERE is_off <> 0 AND ends_at > ?1",
+                 "i", later);
+    while (query_next(query)) {
+        buf_append(&ids, query_text(query, 0), strlen(query_text(query, 0)) + 1);
+    }
+    list.range.until = INT32_MAX;
+    for (size_t at = 0; at < ids.len; at += strlen(ids.data + at) + 1) {
+        struct session_ref ref;
+        struct session_plan plan;
+        if (session_id_parse(ids.data + at, &ref) &&
+            catalogue_find_session(list.catalogue, ids.data + at, &plan) &&
+            plan.starts_at >= later &&
+            (station[0] == '\0' || catalogue_is_for(plan.series->station, station))) {
+            add(&list, plan.series, &ref);
+        }
+    }
+    buf_fini(&ids);
+    return end_list(&list, out);
 }
 
 /* ---- the mechanism ---- */

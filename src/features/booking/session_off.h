@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "core/domain/calendar.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
 
@@ -35,6 +36,17 @@ struct coming_session {
  * hours that somebody has booked. The earliest first, in the arena. */
 size_t session_off_coming(struct store *store, const char *station, instant now,
                           struct arena *arena, struct coming_session **out);
+/* The same, with the later sessions that somebody has booked or staff have called off. */
+size_t session_off_with_later(struct store *store, const char *station, instant now,
+                              struct arena *arena, struct coming_session **out);
+/* The same for any days. */
+struct session_range {
+    instant from;          /* They end after this, */
+    day_number until;      /* and begin before this day. */
+    const char *programme; /* NULL: all */
+};
+size_t session_off_between(struct store *store, const char *station, struct session_range range,
+                           struct arena *arena, struct coming_session **out);
 /* Whether the member may call it off. */
 bool session_off_may(struct store *store, const struct member *member, const char *session);
 

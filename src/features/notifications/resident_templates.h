@@ -27,7 +27,8 @@
     X(REQUEST_LATE##SUFFIX, "request_late" ending, "what")                                         \
     X(PLACE_LAPSED##SUFFIX, "place_lapsed" ending, "what date")                                    \
     X(REQUEST_FINISHED##SUFFIX, "request_finished" ending, "what")                                 \
-    X(REQUEST_REFERRED##SUFFIX, "request_referred" ending, "what")
+    X(REQUEST_REFERRED##SUFFIX, "request_referred" ending, "what")                                 \
+    X(SESSION_RELOCATED##SUFFIX, "session_relocated" ending, "what date time place")
 
 /* Calls for the texts that have more than two variables (templates.h). */
 #define RESIDENT_SHORT_CALL_LIST(X)                                                                \
@@ -38,7 +39,8 @@
     X(SESSION_OFF_SHORT_CALL, "session_off_short_call", "what when")                               \
     X(SESSION_HELD_SHORT_CALL, "session_held_short_call", "what when")                             \
     X(SESSION_REMINDER_SHORT_CALL, "session_reminder_short_call", "what when")                     \
-    X(LOAN_DUE_SHORT_CALL, "loan_due_short_call", "what when")
+    X(LOAN_DUE_SHORT_CALL, "loan_due_short_call", "what when")                                     \
+    X(SESSION_RELOCATED_SHORT_CALL, "session_relocated_short_call", "what when")
 
 #define RESIDENT_TEXT_LIST(X) RESIDENT_TEMPLATES_WITH(X, , "")
 #define RESIDENT_TEMPLATE_LIST(X)                                                                  \

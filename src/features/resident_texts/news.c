@@ -12,6 +12,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
+#include "features/booking/heard.h"
 #include "features/lending/content.h"
 #include "lib/messaging/variable.h"
 
@@ -56,14 +57,14 @@ const char *news_template_name(enum news_kind kind, enum messaging_way way)
 bool news_replaces_call(enum news_kind kind)
 {
     return kind == NEWS_PLACE_GIVEN || kind == NEWS_SESSION_MOVED || kind == NEWS_SESSION_OFF ||
-           kind == NEWS_SESSION_HELD;
+           kind == NEWS_SESSION_HELD || kind == NEWS_SESSION_RELOCATED;
 }
 
 bool news_may_be_neutral(enum news_kind kind)
 {
     return kind == NEWS_VISIT_OFF || kind == NEWS_REQUEST_DELAYED || kind == NEWS_REQUEST_REFUSED ||
            kind == NEWS_PLACE_LAPSED || kind == NEWS_REQUEST_FINISHED ||
-           kind == NEWS_REQUEST_REFERRED;
+           kind == NEWS_REQUEST_REFERRED || kind == NEWS_SESSION_RELOCATED;
 }
 
 instant news_daytime_from(instant at)
@@ -354,7 +355,7 @@ static void gather_request(struct gathering *g, struct subject subject)
 /* ---- bookings ---- */
 
 /* Of table ticket_event as e: what the station did to a booking. */
-#define IS_CHANGE "e.kind IN('moved', 'called_off', 'held', 'promoted')"
+#define IS_CHANGE "e.kind IN('moved', 'called_off', 'held', 'promoted', 'relocated')"
 
 struct booked {
     struct subject subject;
@@ -363,7 +364,8 @@ struct booked {
     bool has_place, is_waiting, is_called_off, is_offered;
     instant changed_at; /* 0 if nothing changed, or if the resident has acted on it since */
     bool is_held;       /* the last change took a cancellation back */
-    instant told_at, told_about; /* when they last heard, and which start; 0: it was called off */
+    bool is_relocated;  /* … or gave it another place */
+    const char *where;
 };
 
 static void read_history(const struct gathering *g, struct booked *b)
@@ -378,29 +380,9 @@ static void read_history(const struct gathering *g, struct booked *b)
         bool has_acted = str_equal(kind, "rebook") || str_equal(kind, "accept");
         b->changed_at = has_acted ? 0 : query_int(query, 0);
         b->is_held = str_equal(kind, "held");
+        b->is_relocated = str_equal(kind, EVENT_RELOCATED);
         query_end(query);
     }
-    query =
-        db_query(g->store->db, "SELECT at, about FROM told WHERE ticket = ?1 AND result = 'told'",
-                 "s", b->subject.ticket);
-    if (query_next(query)) {
-        b->told_at = query_int(query, 0);
-        b->told_about = query_int(query, 1);
-        query_end(query);
-    }
-}
-
-/* The start that the slip shows. */
-static instant read_printed_start(const struct gathering *g, const struct booked *b)
-{
-    instant at = 0;
-    struct query *query = db_query(
-        g->store->db,
-        "SELECT detail FROM staff_item WHERE kind = 'changed' AND ref = ?1 ORDER BY n LIMIT 1", "s",
-        b->subject.ticket);
-    bool is_read = query_next(query) && minute_read(query_text(query, 0), &at);
-    query_end(query);
-    return is_read ? at : b->starts_at;
 }
 
 /* Whether a message about an earlier change may have reached the resident. */
@@ -412,11 +394,11 @@ static bool may_have_heard(const struct gathering *g, const struct booked *b)
                   "ssi", NEWS_TOPIC, g->slip, b->changed_at) != 0;
 }
 
-static bool has_unheard_place(const struct gathering *g, const struct booked *b)
+static bool has_unheard_place(const struct gathering *g, const struct booked *b, instant told_at)
 {
     const char *ticket = b->subject.ticket;
     instant promoted_at = last_event_at(g, ticket, "promoted");
-    return b->has_place && promoted_at > b->told_at &&
+    return b->has_place && promoted_at > told_at &&
            promoted_at > last_event_at(g, ticket, "accept") &&
            promoted_at > last_event_at(g, ticket, "rebook");
 }
@@ -433,25 +415,28 @@ static bool has_changed_with_others(const struct gathering *g, const struct book
 
 static void gather_change(struct gathering *g, const struct booked *b)
 {
-    instant about = b->is_called_off ? 0 : b->starts_at;
-    if (b->changed_at == 0 || (b->told_at >= b->changed_at && b->told_about == about)) {
+    struct heard heard = heard_read(g->store, b->subject.ticket);
+    bool knows = heard_is_true(&heard, b->is_called_off, b->starts_at);
+    if (b->changed_at == 0 || (heard.at >= b->changed_at && knows)) {
         return;
     }
-    instant printed = read_printed_start(g, b);
-    instant known = b->told_about != 0 ? b->told_about : printed;
-    instant shown = b->comes_at;
+    instant printed = heard.printed_at, known = heard.starts_at, shown = b->comes_at;
     struct news news = {.key = make_key(g, "change", g->slip, b->changed_at),
                         .happened_at = b->changed_at,
-                        .useful_until = b->ends_at};
+                        .useful_until = b->ends_at,
+                        .lacks_place = heard.lacks_place && !b->is_called_off};
     if (b->is_called_off) {
         news.kind = NEWS_SESSION_OFF;
         shown = known;
-    } else if (b->is_offered || has_unheard_place(g, b)) {
+    } else if (b->is_offered || has_unheard_place(g, b, heard.at)) {
         news.kind = b->is_offered ? NEWS_PLACE_OFFERED : NEWS_PLACE_GIVEN;
-    } else if (printed != b->starts_at && !b->is_held) {
+    } else if (b->where[0] != '\0' &&
+               (heard.lacks_place || (b->is_relocated && may_have_heard(g, b)))) {
+        news.kind = NEWS_SESSION_RELOCATED;
+        news.lacks_place = utf8_count(b->where) > VARIABLE_TENCENT_TEXT_MAX;
+    } else if (printed != b->starts_at && known != b->starts_at && !b->is_held) {
         news.kind = NEWS_SESSION_MOVED;
-    } else if (printed != b->starts_at || (b->told_at != 0 && b->told_about != about) ||
-               may_have_heard(g, b)) {
+    } else if (printed != b->starts_at || !knows || may_have_heard(g, b)) {
         news.kind = NEWS_SESSION_HELD;
     } else {
         return; /* It takes place as the slip says, and nobody has said otherwise. */
@@ -465,7 +450,7 @@ static void gather_change(struct gathering *g, const struct booked *b)
         add_news(g, &b->subject, news,
                  is_same_day ? text_clock(g->arena, known) : date_words(g, known), date, time);
     } else {
-        add_news(g, &b->subject, news, date, time, "");
+        add_news(g, &b->subject, news, date, time, b->where);
     }
 }
 
@@ -490,7 +475,8 @@ static void gather_booking(struct gathering *g, struct subject subject)
         g->store->db,
         "SELECT b.programme, b.created_at, b.starts_at, b.ends_at, b.turn_s, b.state = 'booked',"
         " b.state IN('waiting', 'provisional'), " BOOKING_IS_CALLED_OFF ", b.is_offered,"
-        " b.state = 'cancelled' FROM booking b WHERE b.op = ?1",
+        " b.state = 'cancelled', coalesce(p.place, '') FROM booking b"
+        " LEFT JOIN session_place p ON p.session = b.session WHERE b.op = ?1",
         "i", subject.op);
     if (!query_next(query)) {
         return;
@@ -503,7 +489,8 @@ static void gather_booking(struct gathering *g, struct subject subject)
                        .has_place = query_int(query, 5) != 0,
                        .is_waiting = query_int(query, 6) != 0,
                        .is_called_off = query_int(query, 7) != 0,
-                       .is_offered = query_int(query, 8) != 0};
+                       .is_offered = query_int(query, 8) != 0,
+                       .where = shorten(g->arena, query_text(query, 10))};
     b.comes_at = b.starts_at + (query_int(query, 4) > 0 ? query_int(query, 4) : 0);
     bool is_cancelled = query_int(query, 9) != 0;
     query_end(query);

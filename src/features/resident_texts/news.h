@@ -24,6 +24,7 @@ struct news {
     int64_t envelope_op;
     instant happened_at; /* in the future for a reminder that is not due yet */
     instant useful_until;
+    bool lacks_place; /* The session has a new place, which the text does not give in full. */
     const struct news *next;
 };
 

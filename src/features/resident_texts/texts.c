@@ -65,7 +65,7 @@ static void queue(struct store *store, const char *slip, const struct news *news
 /* A call does not count, because the provider does not say whether anybody answered it. */
 static void tick_off(struct store *store, const struct news *news, instant now)
 {
-    if (news_replaces_call(news->kind) &&
+    if (news_replaces_call(news->kind) && !news->lacks_place &&
         db_int(store->db, 0,
                "SELECT 1 FROM notification WHERE key = ?1 AND state = 'sent'"
                " AND template = ?2 AND variables = ?3",

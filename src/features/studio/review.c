@@ -370,7 +370,8 @@ static bool moves_nothing(const struct studio *studio, const struct edit *edit)
         return false;
     }
     const json_t *series = copy_object(studio->copy, "series", ref.bookable);
-    return json_day(json_object_get(edit->now, "date")) == ref.day &&
+    return json_object_get(edit->now, "where") == NULL &&
+           json_day(json_object_get(edit->now, "date")) == ref.day &&
            str_equal(json_word(edit->now, "starts"), json_word(series, "starts")) &&
            str_equal(json_word(edit->now, "ends"), json_word(series, "ends"));
 }

@@ -146,6 +146,19 @@ static void take_ready(const char *form, struct draft *draft)
     }
 }
 
+void counter_return_to_session(struct turn *turn, const char *sheet)
+{
+    struct counter_job *job = turn->job;
+    char session[CONTENT_ID_SIZE];
+    struct session_ref ref;
+    if (form_take(turn->request->form, "session", session, sizeof session) &&
+        session_id_parse(session, &ref) &&
+        draft_link_is_good(arena_printf(turn->arena, "/%s", session))) {
+        (void)snprintf(job->link, sizeof job->link, "/sessions/tell/%s", session);
+        (void)snprintf(job->onward, sizeof job->onward, "/sessions/%s/%s", sheet, session);
+    }
+}
+
 /* False: it is none of this page's. */
 static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID_SIZE + 1])
 {
@@ -177,6 +190,7 @@ static bool take_draft(struct turn *turn, struct draft *out, char call[2 * OP_ID
     bool has_page = form_take(form, "page", page, sizeof page);
     if (kind == OP_TELL || (has_page && str_equal(page, "tell"))) {
         turn->job->page = "/tell";
+        counter_return_to_session(turn, "tell");
     } else if (kind == OP_QUEUE_CALL) {
         turn->job->page = has_page && str_equal(page, "today") ? "" : "/guests";
     }
@@ -189,6 +203,7 @@ enum counter_next counter_take_session(struct turn *turn)
     char own[OFF_OWN_SIZE], why[4];
     int64_t ready = 0;
     turn->job->page = "/sessions";
+    counter_return_to_session(turn, "off");
     /* No op is made, because the log would keep the number. */
     if (form_take(turn->request->form, "note", own, sizeof own) && public_words_have_phone(own) &&
         form_take(turn->request->form, "why", why, sizeof why) &&
@@ -196,8 +211,9 @@ enum counter_next counter_take_session(struct turn *turn)
         turn->session->outcome = OUTCOME_REFUSED;
         str_copy(turn->session->outcome_word, sizeof turn->session->outcome_word,
                  reason_word(REASON_OFFER_PHONE));
-        counter_go_to(turn->arena, turn->answer, "", "/sessions");
-        return COUNTER_ANSWERS;
+        return turn_go(turn,
+                       arena_printf(turn->arena, "%s#here",
+                                    turn->job->link[0] != '\0' ? turn->job->onward : "/sessions"));
     }
     if (!signed_session(turn)) {
         counter_refuse(turn, 400, MSG_COUNTER_TOO_LONG);

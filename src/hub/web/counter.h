@@ -183,7 +183,7 @@ struct counter_job {
     uint64_t sitting; /* its serial; 0: the job is none of these */
     struct buf draft; /* to be kept; empty: it is as it was */
     enum status draft_status;
-    char link[SITTING_AT_SIZE + 32]; /* where the page goes on */
+    char link[SITTING_AT_SIZE + 32]; /* where the page goes on; also counter_return_to_session */
     /* COUNTER_WRITES */
     struct arena paper_arena;
     struct document paper;

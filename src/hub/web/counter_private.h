@@ -82,6 +82,10 @@ turn_handler counter_take_move;
 turn_handler counter_take_receiver, counter_take_hand_over, counter_take_session,
     counter_take_there, counter_take_cancel, counter_take_rebook;
 
+/* … has the job end at the form's `session` in the list of sessions: at its people, or after a
+ * refusal at `sheet`. It does nothing if the form names none. */
+void counter_return_to_session(struct turn *turn, const char *sheet);
+
 /* limits.c: calls `route`, unless the request is none that a browser would send. If the page
  * outgrows its memory, a refusal takes the place of the answer and of the job. */
 enum counter_next turn_run(struct turn *turn, enum counter_next (*route)(struct turn *turn));
@@ -112,7 +116,7 @@ const char *counter_add_query(struct arena *arena, const char *link, const char 
 
 /* desk_pages.c: the pages of the front desk. */
 turn_handler counter_show_guests, counter_show_slip, counter_show_tell, counter_show_shelf,
-    counter_show_receipts, counter_show_sessions, counter_show_hand_over;
+    counter_show_receipts, counter_show_hand_over;
 /* show.c: a ledger's page or file. */
 turn_handler counter_show_ledger;
 /* import_page.c: the page that imports a table, and its forms. */

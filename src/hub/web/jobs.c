@@ -157,6 +157,11 @@ static void finish_change(struct counter_job *job, bool is_stored, struct arena 
     struct session *session = NULL;
     const char *page = page_after(job, is_stored, arena);
     counter_go_to(arena, answer, page != NULL ? "" : job->ticket, page != NULL ? page : "");
+    if (job->link[0] != '\0') {
+        bool is_taken = is_stored && job->status == OK && job->verdict.code == VERDICT_ACCEPTED;
+        counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s#here",
+                                              is_taken ? job->link : job->onward));
+    }
     if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
         return;
     }

@@ -34,11 +34,6 @@ const struct nav_label nav_labels[NAV_ENTRIES] = {
     [NAV_ADMIN] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_ADMIN, "key"},
 };
 
-static bool may_call_off(const struct turn *turn)
-{
-    return page_has_sessions(&turn->member);
-}
-
 static bool may_see_figures(const struct turn *turn)
 {
     return key_figures_may(&turn->member);
@@ -70,8 +65,7 @@ static const struct {
     {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
     {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer},
     {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL},
-    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/participants", NULL},
-    {NAV_ACTIVITIES, MSG_STAFF_OFF, "/sessions", may_call_off},
+    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL},
     {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit},
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit},
@@ -116,6 +110,10 @@ static size_t find_ledger(const char *path)
 
 const char *navigation_find_instead(const char *path)
 {
+    const char *last = strrchr(path, '/');
+    if (is_at_or_below(path, "reports") && last != NULL && str_equal(last, "/coming")) {
+        return "/sessions";
+    }
     return str_equal(path, "loans") ? "/shelf" : NULL;
 }
 

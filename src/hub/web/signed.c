@@ -44,6 +44,8 @@ static void add_times(const struct turn *turn, struct buf *body)
 {
     if (turn->job->kind == OP_DELAY) {
         put_int(body, "number", take_number(turn, "number", INT64_MAX));
+    } else if (turn->job->kind == OP_TELL && take_number(turn, "seen_at", INT64_MAX) != 0) {
+        put_int(body, "seen_at", take_number(turn, "seen_at", INT64_MAX));
     } else if (turn->job->kind == OP_AGREE) {
         struct coming coming = times_coming((day_number)take_number(turn, "day", DAYS_MAX),
                                             (int)take_number(turn, "time", COMING_TIMES - 1));

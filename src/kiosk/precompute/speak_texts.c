@@ -147,6 +147,7 @@ static void add_pages(struct speak_texts *out, const struct catalogue *catalogue
     }
     for (size_t i = 0; i < catalogue->changes_len; i++) {
         add(out, catalogue->changes[i].why);
+        add(out, catalogue->changes[i].where);
     }
     for (size_t i = 0; i < catalogue->texts_len; i++) {
         add(out, catalogue->texts[i].text);

@@ -25,7 +25,7 @@ static json_t *make_session(const struct session_info *info)
     json_t *session = json_pack("{ss ss sb ss}", "id", info->id, "series", series->id, "room",
                                 series->is_room, "state", state_words[info->mark]);
     api_set_text(session, "title", series->name);
-    api_set_text(session, "place", series->facts.where);
+    api_set_text(session, "place", info->where);
     api_set_time(session, "starts_at", info->starts_at);
     api_set_time(session, "ends_at", info->ends_at);
     api_set_time(session, "moved_from", info->was_at);

@@ -20,6 +20,7 @@ static void put_book(const struct intent *intent, const char *pool, struct buf *
     }
     const struct booking_extras *extras = &intent->book.extras;
     body_add_if_there(out, "lead", intent->book.lead);
+    body_add_if_there(out, "where", intent->book.where);
     body_add_if_there(out, "purpose", extras->purpose);
     if (extras->slots > 1) {
         body_add_int(out, "slots", extras->slots);

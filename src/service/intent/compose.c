@@ -291,6 +291,10 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
         struct session_plan plan;
         if (catalogue_find_session(catalogue, draft->ref, &plan)) {
             out->book.starts_at = plan.starts_at;
+            /* A slip with several dates shows the usual place. */
+            if (plan.is_elsewhere && draft->extras.dates_n == 0) {
+                (void)str_copy(out->book.where, sizeof out->book.where, plan.where.zh);
+            }
         }
     }
     struct buf personal = {0};

@@ -34,6 +34,7 @@
 #include "features/riders/sighting.h"
 
 enum {
+    INTENT_WHERE_SIZE = 4 * 72 + 1, /* the longest place in the content */
     INTENT_HUB_WAIT_MS = 1500,
     INTENT_JSON_MAX = 8 * 1024,
     INTENT_SHOWN_MAX = 7 * 1024,
@@ -79,8 +80,10 @@ struct intent {
             char session[CONTENT_ID_SIZE];
             int32_t seats;
             instant starts_at; /* as the visitor read it; 0: not known */
-            bool is_there;     /* staff let them in now: the helper */
-            bool was_open;     /* the visitor read that there is room */
+            /* The place that the visitor read, in Chinese, if that is not the usual one. */
+            char where[INTENT_WHERE_SIZE];
+            bool is_there; /* staff let them in now: the helper */
+            bool was_open; /* the visitor read that there is room */
             struct booking_extras extras;
             char lead[TICKET_SIZE]; /* of a further date, as it is submitted */
         } book;

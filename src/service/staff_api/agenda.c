@@ -96,6 +96,8 @@ static bool session_fill(const struct agenda_source *source, const struct series
     info.ends_at = plan.ends_at;
     info.was_at = plan.was_at;
     info.user = plan.user;
+    info.where = plan.where;
+    info.is_elsewhere = plan.is_elsewhere;
     bool is_running = info.starts_at <= source->now && source->now < info.ends_at;
     info.day = day_of_instant(is_running ? source->now : info.starts_at);
     session_id_make(bookable->id, ref->day, ref->start_s, info.id);

@@ -30,6 +30,8 @@ struct session_info {
     instant was_at; /* when it would be by its series' rhythm, if it was moved; else 0 */
     day_number day; /* under which it is looked for: its first, today while it runs over midnight */
     const struct series *user; /* the activity that needs this hour of a room, or NULL */
+    struct text where;
+    bool is_elsewhere; /* A change gives it another place than its series has. */
     int32_t capacity;
     int32_t left;           /* a party of so many, if parties may be so large, is promised places */
     int32_t party_most;     /* the largest party that gets what the mark says; 0: nobody */

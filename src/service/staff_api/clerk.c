@@ -343,6 +343,7 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
                                        .tried_at = row_int(row, "tried_at"),
                                        .is_called_off = row_int(row, "is_called_off") != 0,
                                        .has_phone = row_int(row, "has_phone") != 0,
+                                       .is_over = row_int(row, "is_over") != 0,
                                        .seats = (int32_t)row_int(row, "seats"),
                                        .answer_hours = (int32_t)row_int(row, "answer_hours"),
                                        .answer_by = row_int(row, "answer_by")};

@@ -86,7 +86,7 @@ struct clerk_concerned {
     char zh[96], en[96];
     char result[12]; /* of the last try */
     instant was_at, starts_at, tried_at;
-    bool is_called_off, has_phone;
+    bool is_called_off, has_phone, is_over;
     int32_t seats;
     int32_t answer_hours; /* of an offer from the waiting list (features/booking/guest.h), else 0 */
     instant answer_by;

@@ -6,12 +6,15 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/personal.h"
 #include "core/domain/number.h"
+#include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "core/store/retired.h"
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "service/staff_api/token.h"
@@ -303,26 +306,69 @@ void guests_put_slip(const struct desk *desk, const char *ticket, struct access 
     buf_puts(out, "}}");
 }
 
+/* The caller frees *out. */
+static size_t list_untold(const struct desk *desk, struct concerned_row **out)
+{
+    size_t n = 0, all = guest_changed(desk->store, desk->member.station, desk->now, out);
+    for (size_t i = 0; i < all; i++) {
+        if (!(*out)[i].is_told) {
+            (*out)[n++] = (*out)[i];
+        }
+    }
+    return n;
+}
+
 size_t guests_count_concerned(const struct desk *desk)
 {
-    size_t room = guest_room(desk->store, desk->now);
-    struct concerned_row *rows = xalloc(room * sizeof *rows);
-    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, room);
+    struct concerned_row *rows = NULL;
+    size_t n = list_untold(desk, &rows);
     free(rows);
     return n;
 }
 
+/* The place is a part of the title, so that kiosks of every release show it. */
+static void put_title_with_place(const struct desk *desk, const struct concerned_row *row,
+                                 struct buf *out)
+{
+    enum { TITLE_BYTES = 95 }; /* that a kiosk has room for */
+    struct arena arena = {0};
+    struct session_plan plan;
+    struct text title = retired_find_title(desk->store, false, row->programme, &arena);
+    bool may_know = catalogue_find_session(store_catalogue(desk->store), row->session, &plan) &&
+                    (!plan.series->is_confidential || may(desk, RIGHT_OPEN_BOOKING, row->ticket));
+    const enum lang langs[] = {LANG_ZH, LANG_EN};
+    for (size_t i = 0; i < 2; i++) {
+        enum lang lang = langs[i];
+        const char *name = text_in(title, lang);
+        char *words = arena_strdup(
+            &arena, may_know ? text_fmt(&arena, lang, MSG_SESSIONS_TITLE_NOW_IN, name,
+                                        text_in(plan.where, lang))
+                             : text_fmt(&arena, lang, MSG_SESSIONS_TITLE_ELSEWHERE, name));
+        while (strlen(words) > TITLE_BYTES) {
+            utf8_drop_last(words);
+        }
+        buf_puts(out, lang == LANG_ZH ? ",\"title\":{\"zh\":" : ",\"en\":");
+        buf_put_json(out, words);
+    }
+    buf_putc(out, '}');
+    arena_fini(&arena);
+}
+
 void guests_put_concerned(const struct desk *desk, struct buf *out)
 {
-    size_t room = guest_room(desk->store, desk->now);
-    struct concerned_row *rows = xalloc(room * sizeof *rows);
-    size_t n = guest_concerned(desk->store, desk->member.station, desk->now, rows, room);
+    struct concerned_row *rows = NULL;
+    size_t n = list_untold(desk, &rows);
     size_t shown = n < SHOWN_MAX ? n : SHOWN_MAX;
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {
         buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
         buf_put_json(out, rows[i].ticket);
-        put_title(desk, rows[i].programme, false, out);
+        if (rows[i].lacks_place) {
+            put_title_with_place(desk, &rows[i], out);
+        } else {
+            put_title(desk, rows[i].programme, false, out);
+        }
+        put_int(out, "is_over", rows[i].is_over);
         put_int(out, "was_at", rows[i].was_at);
         put_int(out, "starts_at", rows[i].starts_at);
         put_int(out, "is_called_off", rows[i].is_called_off);

@@ -26,7 +26,7 @@ bool guests_may_give_slip(const struct desk *desk, const struct guest_row *row);
 void guests_put_slip(const struct desk *desk, const char *ticket, struct access *access,
                      struct buf *out);
 /* {"concerned":[{ticket title was_at starts_at is_called_off seats has_phone result tried_at
- *                answer_hours answer_by}…],
+ *                answer_hours answer_by is_over}…],
  *  "more":N} */
 void guests_put_concerned(const struct desk *desk, struct buf *out);
 /* As many as these are, those that are left out too. */

@@ -1,6 +1,5 @@
 #include "service/staff_api/participants.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -10,7 +9,7 @@
 #include "core/store/internal.h"
 #include "features/booking/session_off.h"
 
-static bool may_read(const struct member *member, const struct series *series)
+bool participants_may_read(const struct member *member, const struct series *series)
 {
     struct right_matter matter = {.is_booking = true,
                                   .is_confidential = series->is_confidential,
@@ -45,49 +44,43 @@ static bool read_session(struct store *store, const char *id, struct arena *aren
 
 /* ---- the sessions ---- */
 
-static int by_start(const void *one, const void *other)
+bool participants_find_session(const struct desk *desk, const char *id, struct arena *arena,
+                               struct listed_session *out)
 {
-    const struct listed_session *a = one, *b = other;
-    return a->plan.starts_at != b->plan.starts_at ? (a->plan.starts_at < b->plan.starts_at ? -1 : 1)
-                                                  : strcmp(a->id, b->id);
+    return read_session(desk->store, id, arena, out) &&
+           participants_may_read(&desk->member, out->plan.series);
 }
 
-static void add_session(const struct desk *desk, const char *station, const char *id,
-                        struct arena *arena, struct buf *sessions)
+struct session_list participants_list_sessions(const struct desk *desk, const char *station,
+                                               instant from, const char *programme,
+                                               struct arena *arena)
 {
-    struct listed_session one;
-    if (read_session(desk->store, id, arena, &one) &&
-        catalogue_is_for(one.plan.series->station, station) &&
-        may_read(&desk->member, one.plan.series)) {
-        buf_append(sessions, &one, sizeof one);
+    enum { DAYS = 14, DAYS_OF_ONE = 366, ENOUGH = 100 };
+    struct buf found = {0};
+    day_number first = day_of_instant(from), day = first;
+    day_number end = first + (programme != NULL ? DAYS_OF_ONE : DAYS);
+    for (; day < end && found.len < ENOUGH * sizeof(struct listed_session); day++) {
+        struct coming_session *all = NULL;
+        struct session_range range = {day > first ? instant_of_day(day, 0) : from, day + 1,
+                                      programme};
+        struct arena scratch = {0};
+        size_t n = session_off_between(desk->store, station, range, &scratch, &all);
+        for (size_t i = 0; i < n; i++) {
+            struct listed_session one;
+            if ((day == first || all[i].starts_at >= range.from) &&
+                participants_find_session(desk, all[i].id, arena, &one)) {
+                buf_append(&found, &one, sizeof one);
+            }
+        }
+        arena_fini(&scratch);
     }
-}
-
-size_t participants_list_sessions(const struct desk *desk, const char *station, struct arena *arena,
-                                  struct listed_session **out)
-{
-    struct coming_session *soon = NULL;
-    struct buf sessions = {0};
-    size_t n = session_off_coming(desk->store, station, desk->now, arena, &soon);
-    for (size_t i = 0; i < n; i++) {
-        add_session(desk, station, soon[i].id, arena, &sessions);
+    struct session_list list = {.n = found.len / sizeof *list.all, .next = day};
+    list.all = arena_array(arena, list.n + 1, sizeof *list.all);
+    if (list.n > 0) {
+        memcpy(list.all, found.data, found.len);
     }
-    /* The || keeps SQLite from reading all bookings in the order of their sessions. */
-    struct query *query =
-        db_query(store_db(desk->store),
-                 "SELECT DISTINCT session || '' FROM booking WHERE ends_at > ?1 AND starts_at >= ?1"
-                 " AND state IN('booked', 'waiting', 'provisional')",
-                 "i", instant_of_day(day_of_instant(desk->now) + OFF_DAYS, 0));
-    while (query_next(query)) {
-        add_session(desk, station, query_text(query, 0), arena, &sessions);
-    }
-    n = sessions.len / sizeof **out;
-    *out = arena_array(arena, n + 1, sizeof **out);
-    if (n > 0) {
-        qsort(memcpy(*out, sessions.data, sessions.len), n, sizeof **out, by_start);
-    }
-    buf_fini(&sessions);
-    return n;
+    buf_fini(&found);
+    return list;
 }
 
 /* ---- the people ---- */
@@ -119,8 +112,16 @@ static bool read_participant(const struct desk *desk, const struct series *serie
     return is_open;
 }
 
-enum status participants_read(const struct desk *desk, const char *session, struct arena *arena,
-                              struct participants *out)
+static bool is_among(const char *ticket, const char *const *tickets)
+{
+    while (*tickets != NULL && !str_equal(*tickets, ticket)) {
+        tickets++;
+    }
+    return *tickets != NULL;
+}
+
+enum status participants_read(const struct desk *desk, const char *session, const char *const *only,
+                              struct arena *arena, struct participants *out)
 {
     struct access_shown shown = {.n = 0};
     *out = (struct participants){.n = 0};
@@ -128,7 +129,7 @@ enum status participants_read(const struct desk *desk, const char *session, stru
         return ERR_NOT_FOUND;
     }
     const struct series *series = out->session.plan.series;
-    if (!may_read(&desk->member, series)) {
+    if (!participants_may_read(&desk->member, series)) {
         return ERR_AUTH;
     }
     size_t most = (size_t)db_int(store_db(desk->store), 0,
@@ -144,6 +145,9 @@ enum status participants_read(const struct desk *desk, const char *session, stru
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",
         "s", session);
     while (out->n < most && query_next(query)) {
+        if (only != NULL && !is_among(query_text(query, AT_TICKET), only)) {
+            continue;
+        }
         struct participant *one = &out->all[out->n++];
         if (read_participant(desk, series, query, arena, one)) {
             access_add_shown(&shown, one->ticket);

@@ -11,11 +11,23 @@ struct listed_session {
     int32_t booked, waiting; /* places */
 };
 
-/* The sessions whose participants the member may read, the earliest first: all of the coming week,
- * and the later ones that somebody has booked. A room has only the hours at which a booking
- * begins. `station` is one at which the member works. */
-size_t participants_list_sessions(const struct desk *desk, const char *station, struct arena *arena,
-                                  struct listed_session **out);
+/* Whether the member may read who has booked its sessions. */
+bool participants_may_read(const struct member *member, const struct series *series);
+/* False: the content has no such session, or the member may not read its participants. */
+bool participants_find_session(const struct desk *desk, const char *id, struct arena *arena,
+                               struct listed_session *out);
+
+struct session_list {
+    struct listed_session *all; /* the earliest first */
+    size_t n;
+    day_number next; /* the first day that is not listed */
+};
+/* Such sessions that end after `from`: two weeks of them, or a year of one `programme`. A long list
+ * ends earlier, after a whole day. A room has only the hours at which a booking begins. `station`
+ * is one at which the member works. */
+struct session_list participants_list_sessions(const struct desk *desk, const char *station,
+                                               instant from, const char *programme,
+                                               struct arena *arena);
 
 struct participant {
     const char *ticket;
@@ -34,8 +46,9 @@ struct participants {
 };
 
 /* Describes the reading in desk->access. ERR_NOT_FOUND: the content has no such session. ERR_AUTH:
- * the member may not read who has booked it. The arena receives personal data. */
-enum status participants_read(const struct desk *desk, const char *session, struct arena *arena,
-                              struct participants *out) MUST_CHECK;
+ * the member may not read who has booked it. `only` is NULL, or the wanted tickets with a NULL
+ * after them. The arena receives personal data. */
+enum status participants_read(const struct desk *desk, const char *session, const char *const *only,
+                              struct arena *arena, struct participants *out) MUST_CHECK;
 
 #endif

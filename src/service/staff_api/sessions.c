@@ -46,8 +46,8 @@ void sessions_put(const struct desk *desk, const struct json_t *question, struct
 {
     struct arena arena = {0};
     struct coming_session *all = NULL;
-    size_t n = 0,
-           coming = session_off_coming(desk->store, desk->member.station, desk->now, &arena, &all);
+    size_t n = 0, coming = session_off_with_later(desk->store, desk->member.station, desk->now,
+                                                  &arena, &all);
     for (size_t i = 0; i < coming; i++) {
         if (session_off_may(desk->store, &desk->member, all[i].id)) {
             all[n++] = all[i];

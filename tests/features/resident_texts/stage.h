@@ -10,7 +10,7 @@
 #define LANDLINE "02885550101"
 #define YOGA "yoga.2026-11-27"
 
-enum { TEXTS = 1, CALLS = 2, DELIVERIES_MAX = 8, TEMPLATES_MAX = 64 };
+enum { TEXTS = 1, CALLS = 2, DELIVERIES_MAX = 8, TEMPLATES_MAX = 96 };
 
 struct stage {
     struct world world;

@@ -100,8 +100,6 @@ class Browser(Chromium):
             self.click(".own summary")
         if path == "/studio":
             self.go("/content")
-        if path == "/sessions":
-            self.go("/participants")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
 
     def stop_pulse(self):

@@ -397,24 +397,22 @@ static void test_called_off(void)
     link_book(&home.world.kiosks[0], small, 1, "hub", 1, ticket);
     world_settle(&home.world);
     sign_in(&browser, home.badge, pin); /* who greets does not */
-    look(&browser, "/participants");
-    CHECK(strstr(browser.html, "/counter/sessions") == NULL);
+    (void)snprintf(fields, sizeof fields, "/participants/%s", small);
     look(&browser, "/sessions");
-    CHECK_INT(browser.status, 303);
+    CHECK(says(&browser, fields) && strstr(browser.html, "/off/") == NULL);
     post(&browser, "/out", "");
 
     hire(&home, "wang", MEMBER_HEAD, badge);
     sign_in(&browser, badge, pin);
-    look(&browser, "/participants");
-    CHECK(says(&browser, "/counter/sessions"));
-    look(&browser, "/sessions");
-    CHECK(says(&browser, "已有 1 人报名，其中 1 人留了电话。"));
+    (void)snprintf(fields, sizeof fields, "/sessions/off/%s", small);
+    look(&browser, fields);
+    CHECK(says(&browser, "要通知 1 人"));
     (void)snprintf(fields, sizeof fields,
                    "session=%s&move=session_off&turn=1&why=0&note=%%3Cb%%3EX%%26", small);
     post(&browser, "/session", fields);
-    CHECK_STR(browser.location, "/counter/sessions#matter");
+    CHECK(str_starts(browser.location, "/counter/sessions/tell/small."));
     follow(&browser);
-    CHECK(says(&browser, "这一场取消了") && says(&browser, "&lt;b&gt;X&amp;"));
+    CHECK(says(&browser, "已取消") && says(&browser, "&lt;b&gt;X&amp;"));
     world_hub_time(&home.world);
     CHECK_STR(world_state(hub, ticket), "cancelled");
     (void)snprintf(fields, sizeof fields, "session=%s&move=session_on&turn=2", small);

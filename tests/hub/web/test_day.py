@@ -150,11 +150,11 @@ class DayTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         with self.quick(browser):
-            browser.go("/participants")
-            browser.follow(".days section:nth-child(3) [href*='#off-']")
+            browser.go("/sessions")
+            browser.follow(".sessions [href*='/off/']")
             self.show(browser, "call-off")
-            browser.click(".sessions details[open] [value='1']")
-            browser.click(".sessions details[open] .primary")
+            browser.click(".sessions .opened [value='1']")
+            browser.click(".sessions .opened .primary")
             browser.wait_for(".notice.good")
 
     def test_why_it_is_opened(self):

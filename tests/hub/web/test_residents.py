@@ -175,8 +175,9 @@ class Residents(Station):
         self.assertIn("约好了", text(later))
         first, secret, last = (row["session"] for row in
                                self.hub.rows("SELECT session FROM booking ORDER BY op"))
-        self.assertIn("/counter/participants", self.greeter.get("/counter").links)
-        links = self.greeter.get("/counter/participants").links
+        self.assertIn("/counter/sessions", self.greeter.get("/counter").links)
+        links = [link for query in ("", "?of=calligraphy")
+                 for link in self.greeter.get("/counter/sessions" + query).links]
         self.assertEqual(["/counter/participants/" + one in links for one in (first, secret, last)],
                          [True, False, True])
         page = text(self.greeter.get("/counter/participants/" + first))

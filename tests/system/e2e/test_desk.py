@@ -140,7 +140,7 @@ class DeskTest(MemberTest):
         kiosk.tap("nav.home")
         self.hub.stop()
         kiosk.wait(lambda tree: "网络断了" in tree.text(), "the line to be gone")
-        self.assertNotIn("都通知到了", kiosk.tap("staff.tell").text())
+        self.assertNotIn("没有要通知的人", kiosk.tap("staff.tell").text())
 
     def test_who_is_let_in(self):
         """Without a booking: no paper tells staff what they did, and calling off counts whoever is there."""

@@ -64,7 +64,7 @@ class ResidentTextsTest(MemberTest):
                    "the hub to record the provider's answer")
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *self.badge)
-        self.assertIn("都通知到了", self.kiosk.tap("staff.tell").text())
+        self.assertIn("没有要通知的人", self.kiosk.tap("staff.tell").text())
 
         self.assertEqual([(text.way, text.phone, text.template) for text in self.texts.messages],
                          [("text", PHONE, name) for name in TEMPLATES])

@@ -162,6 +162,7 @@ class OperatingTest(StageTest):
              "DROP TABLE drill; DROP INDEX notification_called; DROP INDEX op_waits_for_step;"
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words;"
+             "DROP TABLE heard, session_place;"
              "DROP TABLE vault_row, vault_key, vault_reader;"
              "ALTER TABLE request DROP COLUMN merged_into CASCADE, DROP COLUMN first_kind CASCADE;"
              "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"

@@ -17,7 +17,7 @@
 
 enum {
     CLAIM_MAX = 16,
-    TEMPLATES_MAX = 64,
+    TEMPLATES_MAX = 96,
     KEY_MAX = 160,
     KEYS_MAX = 12 * KEY_MAX,
     TIMEOUT_MS = 15000

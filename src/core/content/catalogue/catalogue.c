@@ -279,10 +279,29 @@ struct text catalogue_session_why(const struct catalogue *catalogue, const char 
     return notice != NULL ? notice->title : change != NULL ? change->why : (struct text){0};
 }
 
+/* Empty if the change, which may be NULL, leaves the place alone. */
+static struct text find_new_place(const struct catalogue *catalogue,
+                                  const struct session_change *change)
+{
+    if (change == NULL) {
+        return (struct text){"", ""};
+    }
+    const struct series *room = catalogue_find_room(catalogue, change->room);
+    return room != NULL && text_is_empty(change->where) ? room->name : change->where;
+}
+
+struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,
+                                    const char *session_id)
+{
+    struct text where = find_new_place(catalogue, find_change(catalogue, session_id));
+    return text_is_empty(where) ? series->facts.where : where;
+}
+
 bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
                             const struct session_ref *ref, struct session_plan *out)
 {
-    struct session_plan plan = {.series = series};
+    struct session_plan plan = {
+        .series = series, .where = series->facts.where, .room = series->room};
     char id[CONTENT_ID_SIZE];
     if (!session_times(&series->bookable, &catalogue->calendar, ref, &plan.starts_at,
                        &plan.ends_at)) {
@@ -294,6 +313,10 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
         plan.was_at = change->starts_at != plan.starts_at ? plan.starts_at : 0;
         plan.starts_at = change->starts_at;
         plan.ends_at = change->ends_at;
+        struct text where = find_new_place(catalogue, change);
+        plan.is_elsewhere = !text_is_empty(where);
+        plan.where = plan.is_elsewhere ? where : plan.where;
+        plan.room = plan.is_elsewhere ? change->room : plan.room;
     }
     plan.user = series->is_room
                     ? catalogue_room_user(catalogue, series->id, plan.starts_at, plan.ends_at)

@@ -295,6 +295,8 @@ struct session_change {
     const char *session;
     instant starts_at, ends_at;
     struct text why;
+    struct text where; /* With neither this nor a room, the session stays in its usual place. */
+    const char *room;
 };
 
 /* Who may help at a terminal (帮办). */
@@ -530,6 +532,9 @@ struct session_plan {
     instant was_at;            /* when it is by its series' rhythm, if a change moves it; else 0 */
     bool is_withdrawn;         /* a notice lets it fall out, or staff do, or `user` */
     const struct series *user; /* the activity that needs this hour of a room, or NULL */
+    struct text where;
+    const char *room;  /* that it needs, or "" */
+    bool is_elsewhere; /* A change gives it another place than its series has. */
 };
 /* False: there is no such session, be it that there never was or that its series takes place on
  * other days by now. */
@@ -538,6 +543,9 @@ bool catalogue_find_session(const struct catalogue *catalogue, const char *sessi
 /* The same for one whose series is known. */
 bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
                             const struct session_ref *ref, struct session_plan *out);
+/* Where that session of the series takes place. */
+struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,
+                                    const char *session_id);
 /* The notice that lets this session fall out, or NULL. */
 const struct notice *catalogue_find_session_notice(const struct catalogue *catalogue,
                                                    const char *session_id);

@@ -26,28 +26,31 @@ bool catalogue_has_queues(const struct catalogue *catalogue, const char *station
     return false;
 }
 
+/* `room` NULL: in any place. */
 static bool meets(const struct catalogue *catalogue, const struct series *series,
-                  const struct session_ref *ref, instant from, instant until)
+                  const struct session_ref *ref, const char *room, instant from, instant until)
 {
     struct session_plan plan;
     return catalogue_plan_session(catalogue, series, ref, &plan) && !plan.is_withdrawn &&
-           plan.starts_at < until && from < plan.ends_at;
+           plan.starts_at < until && from < plan.ends_at &&
+           (room == NULL || str_equal(plan.room, room));
 }
 
 /* Whether one of its sessions takes place between these two of one day, moved ones too. */
-static bool is_on(const struct catalogue *catalogue, const struct series *series, instant from,
-                  instant until)
+static bool is_on(const struct catalogue *catalogue, const struct series *series, const char *room,
+                  instant from, instant until)
 {
     struct session_ref ref = {.start_s = -1};
     str_copy(ref.bookable, sizeof ref.bookable, series->id);
     for (ref.day = day_of_instant(from) - 1; ref.day <= day_of_instant(until); ref.day++) {
-        if (meets(catalogue, series, &ref, from, until)) {
+        if (meets(catalogue, series, &ref, room, from, until)) {
             return true;
         }
     }
     for (size_t i = 0; i < catalogue->changes_len; i++) {
         if (session_id_parse(catalogue->changes[i].session, &ref) &&
-            str_equal(ref.bookable, series->id) && meets(catalogue, series, &ref, from, until)) {
+            str_equal(ref.bookable, series->id) &&
+            meets(catalogue, series, &ref, room, from, until)) {
             return true;
         }
     }
@@ -59,7 +62,7 @@ bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct que
 {
     if (queue->during[0] != '\0') {
         const struct series *series = catalogue_find_series(catalogue, queue->during);
-        return series != NULL && is_on(catalogue, series, at, at + QUEUE_BEFORE_S + 1);
+        return series != NULL && is_on(catalogue, series, NULL, at, at + QUEUE_BEFORE_S + 1);
     }
     int32_t second = second_of_instant(at);
     return recurrence_has_day(&queue->recurrence, &catalogue->calendar, day_of_instant(at)) &&
@@ -118,7 +121,18 @@ const struct series *catalogue_room_user(const struct catalogue *catalogue, cons
 {
     for (size_t i = 0; i < catalogue->series_len; i++) {
         const struct series *series = &catalogue->series[i];
-        if (str_equal(series->room, room) && is_on(catalogue, series, from, until)) {
+        if (str_equal(series->room, room) && is_on(catalogue, series, room, from, until)) {
+            return series;
+        }
+    }
+    for (size_t i = 0; i < catalogue->changes_len; i++) {
+        struct session_ref ref;
+        const struct session_change *change = &catalogue->changes[i];
+        const struct series *series =
+            str_equal(change->room, room) && session_id_parse(change->session, &ref)
+                ? catalogue_find_series(catalogue, ref.bookable)
+                : NULL;
+        if (series != NULL && meets(catalogue, series, &ref, room, from, until)) {
             return series;
         }
     }

@@ -147,6 +147,8 @@ void read_change(struct reader *reader, const json_t *row, void *out)
     change->station = read_string(reader, row, "station");
     change->session = read_string(reader, row, "session");
     change->why = read_text(reader, row, "why");
+    change->where = read_text(reader, row, "where");
+    change->room = read_string(reader, row, "room");
     if (!session_id_parse(change->session, &ref)) {
         read_fail(reader, "session", "a session's id");
         return;

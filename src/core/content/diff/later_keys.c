@@ -11,10 +11,16 @@
  * of them they know, so add a new one at the end and never remove one. test_later_keys fails
  * until a new key is here. */
 static const struct later_key keys[] = {
-    {"amenity", "subjects"},       {"gift", "closes"},         {"series", "subjects"},
-    {"series", "by_phone"},        {"series", "kiosk_places"}, {"station", "not_on_phone"},
+    {"amenity", "subjects"},
+    {"gift", "closes"},
+    {"series", "subjects"},
+    {"series", "by_phone"},
+    {"series", "kiosk_places"},
+    {"station", "not_on_phone"},
     {"station", "confirm_phones"},
     /* Release 78d5200c ends here. */
+    {"change", "where"},
+    {"change", "room"},
 };
 
 size_t later_keys_count(void)

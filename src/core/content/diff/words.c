@@ -275,9 +275,11 @@ static struct edit_words words_of_whole(const struct wording *wording, const str
             words_of_span(wording, object)};
     }
     day_number day = json_day(json_object_get(object, "date"));
+    const char *where = json_text(json_object_get(object, "where"), wording->lang);
     const char *when =
-        arena_printf(wording->arena, "%s%s%s–%s", day != 0 ? words_of_day(wording, day) : "",
-                     day != 0 ? " " : "", json_word(object, "starts"), json_word(object, "ends"));
+        arena_printf(wording->arena, "%s%s%s–%s%s%s", day != 0 ? words_of_day(wording, day) : "",
+                     day != 0 ? " " : "", json_word(object, "starts"), json_word(object, "ends"),
+                     where[0] != '\0' ? " " : "", where);
     return (struct edit_words){edit->now != NULL ? SAY(wording, MSG_EDIT_MOVED, name, when)
                                                  : SAY(wording, MSG_EDIT_UNMOVED, name),
                                name_of(wording, object, "why")};

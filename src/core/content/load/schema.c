@@ -395,6 +395,8 @@ static const struct rule change_rules[] = {
     CLOCK("ends", REQUIRED),
     FLAG("overnight"),
     TEXT("why", REQUIRED, LINE),
+    TEXT("where", OPTIONAL, FACT),
+    REF("room", OPTIONAL, KIND(ROOM)),
 };
 DAILY_SHAPE(change, "a change", check_change, "date starts ends overnight why");
 

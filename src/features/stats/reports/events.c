@@ -177,18 +177,19 @@ static bool read_event(struct making *making, const char *id, struct event *even
     bool is_planned = series != NULL && catalogue_find_session(making->catalogue, id, &plan) &&
                       !plan.is_withdrawn &&
                       catalogue_is_for(series->station, making->order->station);
-    *event = (struct event){.id = arena_strdup(making->arena, id),
-                            .programme = "",
-                            .name = is_known ? making_copy(making, subject.name)
-                                             : MT(making, MSG_RECAP_UNNAMED),
-                            .where = series != NULL ? making_copy(making, series->facts.where) : "",
-                            .who = series != NULL ? making_copy(making, series->facts.who) : "",
-                            .grid_id = "",
-                            .teams = "",
-                            .words = "",
-                            .day = day_of_instant(plan.starts_at),
-                            .is_confidential = subject.is_confidential,
-                            .capacity = series != NULL ? series->bookable.capacity : 0};
+    *event = (struct event){
+        .id = arena_strdup(making->arena, id),
+        .programme = "",
+        .name = is_known ? making_copy(making, subject.name) : MT(making, MSG_RECAP_UNNAMED),
+        .where = series != NULL ? making_copy(making, is_planned ? plan.where : series->facts.where)
+                                : "",
+        .who = series != NULL ? making_copy(making, series->facts.who) : "",
+        .grid_id = "",
+        .teams = "",
+        .words = "",
+        .day = day_of_instant(plan.starts_at),
+        .is_confidential = subject.is_confidential,
+        .capacity = series != NULL ? series->bookable.capacity : 0};
     read_recap(making, &subject, event);
     event->programme = is_known ? event->programme : ""; /* it may have been confidential */
     const struct subject *then = find_programme(making->count, id, event->day, making->arena);

@@ -4,7 +4,7 @@
  *   reports/MONTHS                      what there is
  *   reports/MONTHS/form/ID[/PART]       a form with its figures; a large one has parts
  *   reports/MONTHS/overview/ID
- *   reports/MONTHS/events, …/coming     what was noted; what takes place in the next days
+ *   reports/MONTHS/events, …/coming     what was noted; where the sign-in sheets are
  *   reports/MONTHS/event/EVENT
  *   reports/MONTHS/outcomes             how requests ended, and the outside parties
  *   reports/MONTHS/rows[/FIGURE] */
@@ -97,7 +97,7 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
     lead(call, order, "coming",
          (struct outline_part){.icon = "calendar",
                                .label = LT(call, MSG_PAPER_COMING),
-                               .line = LT(call, MSG_PAPER_COMING_LINE)});
+                               .line = LT(call, MSG_SESSIONS_SHEETS_LINE)});
     lead(call, order, OUTCOMES_WORD,
          (struct outline_part){.icon = "check",
                                .label = LT(call, MSG_OUTCOMES_TITLE),
@@ -152,20 +152,11 @@ static bool show_events(struct ledger_call *call, const struct paper_order *orde
     return true;
 }
 
-static bool show_coming(struct ledger_call *call, const struct paper_order *order)
+/* The list of sessions has the sign-in sheets, and a browser is sent there. */
+static bool show_coming(struct ledger_call *call)
 {
-    struct event_list list = events_coming(order, call->arena);
-    ledger_title(call, LT(call, MSG_PAPER_COMING), LT(call, MSG_PAPER_COMING_LINE));
-    for (size_t i = 0; i < list.n; i++) {
-        lead(call, order, LP(call, "event/%s", list.all[i].id),
-             (struct outline_part){
-                 .id = LP(call, "paper.event.%zu", i + 1),
-                 .label = list.all[i].name,
-                 .line = text_moment(call->arena, call->lang, list.all[i].at, call->now)});
-    }
-    if (list.n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_PAPER_COMING_NONE), NULL);
-    }
+    ledger_title(call, LT(call, MSG_PAPER_COMING), NULL);
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_SESSIONS_SHEETS_LINE), NULL);
     return true;
 }
 
@@ -367,7 +358,7 @@ static bool show(struct ledger_call *call)
         return page[0] == '\0'                  ? show_all(call, &order)
                : str_equal(page, "events")      ? show_events(call, &order)
                : str_equal(page, OUTCOMES_WORD) ? show_outcomes(call, &order)
-               : str_equal(page, "coming")      ? show_coming(call, &order)
+               : str_equal(page, "coming")      ? show_coming(call)
                                            : str_equal(page, "rows") && show_figures(call, &order);
     }
     return paper_order_parse(LP(call, "%s/%s", page, id), &order) &&

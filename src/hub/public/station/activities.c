@@ -82,8 +82,8 @@ static void put_session(struct station_visit *page, const struct session_info *i
                "<li>%s<span class=\"grow\"><b>%s</b>"
                "<small>%s<b class=\"%s\">%s</b></small></span>%s</li>\n",
                html_some(html, "<span class=\"time\">%s</span>", clock), title,
-               html_some(html, "%s · ", info->series->facts.where), tone,
-               describe_places(page, info), markup_button(html, open));
+               html_some(html, "%s · ", info->where), tone, describe_places(page, info),
+               markup_button(html, open));
 }
 
 /* ---- by day ---- */
@@ -260,6 +260,7 @@ static enum route_next show_session(struct station_visit *page, const struct ses
     }
     struct facts facts = series->facts;
     facts.when = (struct text){0};
+    facts.where = info->where;
     station_begin(page, SAY_TEXT(page, series->name), describe_time(page, info));
     entry_put_refusal(page);
     put_state(page, info);

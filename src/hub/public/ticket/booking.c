@@ -19,6 +19,25 @@ static void put_times(struct html *html, const struct ticket_view *view)
     }
 }
 
+static void put_new_place(struct html *html, const struct ticket_view *view)
+{
+    struct session_plan plan;
+    if (!catalogue_find_session(store_catalogue(html->store), view->session, &plan) ||
+        plan.is_withdrawn || plan.ends_at <= html->now || str_equal(view->state, "cancelled")) {
+        return;
+    }
+    bool is_relocated = plan.is_elsewhere;
+    for (size_t i = 0; i < view->events_len; i++) {
+        is_relocated = is_relocated || str_equal(view->events[i].kind, "relocated");
+    }
+    if (is_relocated) {
+        html_notice(html, "warn",
+                    plan.series->is_confidential
+                        ? html_say(html, MSG_SESSIONS_ELSEWHERE)
+                        : html_say(html, MSG_SESSIONS_RELOCATED, text_in(plan.where, html->lang)));
+    }
+}
+
 void ticket_put_booking(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -31,7 +50,10 @@ void ticket_put_booking(struct ticket_work *work)
     html_write(html, "<div class=\"body stack close\"><dl class=\"facts\">");
     put_times(html, view);
     if (series != NULL && !series->is_confidential) {
-        html_fact(html, html_say(html, MSG_PHONES_WHERE), text_in(series->facts.where, html->lang));
+        html_fact(
+            html, html_say(html, MSG_PHONES_WHERE),
+            text_in(catalogue_session_where(store_catalogue(html->store), series, view->session),
+                    html->lang));
         html_fact(html, html_say(html, MSG_PHONES_BRING), text_in(series->facts.bring, html->lang));
     }
     html_fact(html, html_say(html, MSG_PAGE_SEATS),
@@ -42,6 +64,7 @@ void ticket_put_booking(struct ticket_work *work)
                            text_number(html->arena, view->rank)));
     }
     html_write(html, "</dl>");
+    put_new_place(html, view);
     if (work->ticket.access == ACCESS_CODE) {
         struct text why = catalogue_session_why(store_catalogue(html->store), view->session);
         html_notice(html, "warn", text_in(why, html->lang));

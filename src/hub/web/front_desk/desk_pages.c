@@ -91,12 +91,6 @@ enum counter_next counter_show_tell(struct turn *turn)
     return show_answer(turn, "concerned", page_tell);
 }
 
-enum counter_next counter_show_sessions(struct turn *turn)
-{
-    return page_has_sessions(&turn->member) ? show_answer(turn, "sessions", page_sessions)
-                                            : turn_go(turn, "");
-}
-
 enum counter_next counter_show_shelf(struct turn *turn)
 {
     return show_answer(turn, "shelf", put_shelf);

@@ -8,19 +8,21 @@
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
 
-/* What they do not know yet. */
-static const char *say_news(struct html *html, const json_t *who)
+const char *page_say_news(struct html *html, instant was_at, instant starts_at, bool is_called_off)
 {
-    instant was_at = row_int(who, "was_at");
     const char *was = text_moment(html->arena, html->lang, was_at, html->now);
-    const char *is = text_moment(html->arena, html->lang, row_int(who, "starts_at"), html->now);
-    return row_int(who, "is_called_off") != 0 ? html_say(html, MSG_STAFF_CALLED_OFF, was)
-           : was_at == 0                      ? html_say(html, MSG_STAFF_PROMOTED, is)
-                                              : html_say(html, MSG_STAFF_MOVED, was, is);
+    const char *is = text_moment(html->arena, html->lang, starts_at, html->now);
+    return is_called_off         ? html_say(html, MSG_STAFF_CALLED_OFF, was)
+           : was_at == 0         ? html_say(html, MSG_STAFF_PROMOTED, is)
+           : was_at == starts_at ? html_say(html, MSG_SESSIONS_HELD, is)
+                                 : html_say(html, MSG_STAFF_MOVED, was, is);
 }
 
 static struct markup format_progress(struct html *html, const json_t *who)
 {
+    if (row_int(who, "is_over") != 0) {
+        return html_format(html, " · %s", html_say(html, MSG_SESSIONS_TOO_LATE));
+    }
     if (row_int(who, "answer_by") != 0) {
         const char *by = text_moment(html->arena, html->lang, row_int(who, "answer_by"), html->now);
         return html_format(html, " · %s", html_say(html, MSG_STAFF_OFFER_TOLD, by));
@@ -33,7 +35,8 @@ static struct markup format_progress(struct html *html, const json_t *who)
                      row_int(who, "has_phone") == 0 ? html_say(html, MSG_STAFF_NO_PHONE) : NULL);
 }
 
-static void put_result(struct html *html, const char *ticket, const char *result, bool is_offer)
+void page_put_told(struct html *html, const char *ticket, const char *result, const char *label,
+                   const char *session)
 {
     html_form(html, "/move", "");
     html_hidden(html, "ticket", ticket);
@@ -41,10 +44,9 @@ static void put_result(struct html *html, const char *ticket, const char *result
     html_hidden(html, "note", result);
     /* Whoever was not reached is tried again from a page of its own. */
     html_hidden(html, "turn", text_number(html->arena, html->now));
-    const char *label = is_offer && str_equal(result, "told")
-                            ? html_say(html, MSG_STAFF_OFFER_THINKS)
-                            : html_say_word(html, "staff_told", result);
-    html_submit(html, label, "little");
+    html_hidden(html, "seen_at", text_number(html->arena, html->now));
+    html_hidden(html, "session", session);
+    html_submit(html, label != NULL ? label : html_say_word(html, "staff_told", result), "little");
 }
 
 /* To who moved up from a waiting list: until when they may answer if they are told now. */
@@ -68,7 +70,9 @@ static void put_results(struct html *html, const json_t *who)
     size_t first = row_int(who, "answer_hours") != 0 ? 0 : ANSWERS;
     size_t end = row_int(who, "answer_by") != 0 ? ANSWERS : WORDS;
     for (size_t i = first; i < end; i++) {
-        put_result(html, row_text(who, "ticket"), words[i], first == 0);
+        bool thinks = first == 0 && str_equal(words[i], "told");
+        page_put_told(html, row_text(who, "ticket"), words[i],
+                      thinks ? html_say(html, MSG_STAFF_OFFER_THINKS) : NULL, "");
     }
 }
 
@@ -78,7 +82,10 @@ static void put_one(struct html *html, const struct session *session, const json
     bool is_open = str_equal(session->opened, ticket);
     html_write(html, "<li%a><div class=\"grow\"><b>%s</b><small>%s%s</small>",
                html_attribute(html, "class", is_open ? "rung" : NULL),
-               matter_title(who, html->lang), say_news(html, who), format_progress(html, who));
+               matter_title(who, html->lang),
+               page_say_news(html, row_int(who, "was_at"), row_int(who, "starts_at"),
+                             row_int(who, "is_called_off") != 0),
+               format_progress(html, who));
     if (is_open) {
         page_person(html, session);
         put_offer(html, who);

@@ -144,7 +144,9 @@ enum counter_next intake_show_booked(struct turn *turn)
     html_fact(html, html_say(html, MSG_SESSION_PARTY_SHORT),
               text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));
     if (series != NULL && !series->is_confidential) {
-        html_fact(html, html_say(html, MSG_INTAKE_WHERE), text_in(series->facts.where, turn->lang));
+        html_fact(
+            html, html_say(html, MSG_INTAKE_WHERE),
+            text_in(catalogue_session_where(intake.catalogue, series, view.session), turn->lang));
         html_fact(html, html_say(html, MSG_INTAKE_BRING), text_in(series->facts.bring, turn->lang));
     }
     html_fact(html, html_say(html, MSG_INTAKE_NUMBER), number);

@@ -1,9 +1,8 @@
-/* The coming sessions, and the list of each one's participants for the screen and for paper. */
+/* The list of a session's participants, for the screen and as its sign-in sheet. */
 #include <string.h>
 
 #include "base/str.h"
 #include "core/domain/number.h"
-#include "features/booking/session_off.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
@@ -26,63 +25,6 @@ static const char *count_words(const struct html *html, const struct listed_sess
                                     text_number(html->arena, session->waiting))};
     return text_join(html->arena, html->lang, parts, session->waiting > 0 ? 2 : 1);
 }
-
-/* ---- the sessions ---- */
-
-static void put_session(struct html *html, const struct listed_session *session, bool may_call_off)
-{
-    bool is_near = day_of_instant(session->plan.starts_at) < day_of_instant(html->now) + OFF_DAYS;
-    html_write(html,
-               "<li><span class=\"time\">%s</span><span class=\"grow\">"
-               "<a class=\"open\" href=\"" COUNTER_ROOT
-               "/participants/%s\">%s</a><small%a>%s</small></span>",
-               text_clock(html->arena, session->plan.starts_at), ENCODED(session->id),
-               session->plan.series->shown,
-               html_attribute(html, "class", session->plan.is_withdrawn ? "red" : NULL),
-               count_words(html, session));
-    if (may_call_off && is_near && !session->plan.is_withdrawn &&
-        session->plan.ends_at > html->now) {
-        residents_put_button(html, "little plain",
-                             arena_printf(html->arena, "/sessions#off-%s", session->id),
-                             text_get(html->lang, MSG_STAFF_OFF_DO));
-    }
-    html_write(html, "%s</li>\n", markup_icon_as(html, "next", "i caret"));
-}
-
-enum counter_next residents_show_sessions(struct turn *turn)
-{
-    struct html html;
-    struct listed_session *all = NULL;
-    const char *station = residents_find_station(turn),
-               *title = text_get(turn->lang, MSG_PARTICIPANTS_TITLE);
-    size_t n = station[0] != '\0' ? participants_list_sessions(residents_make_desk(turn), station,
-                                                               turn->arena, &all)
-                                  : 0;
-    turn->query = residents_query_station(turn, station);
-    frame_begin(turn, &html, title, "participants");
-    html_begin_head(&html, title);
-    html_write(&html, "<span class=\"small\">%s</span>", html_say(&html, MSG_PARTICIPANTS_LINE));
-    residents_put_button(&html, "primary end",
-                         arena_printf(turn->arena, "/new/book%s", turn->query),
-                         text_get(turn->lang, MSG_INTAKE_TAB_BOOKING));
-    html_write(&html, "</div><div class=\"days\" id=\"days\" data-live>");
-    for (size_t i = 0; i < n;) {
-        instant at = all[i].plan.starts_at;
-        const char *day = text_day_near(turn->arena, turn->lang, at, html.now);
-        html_card_begin(&html, (struct web_card){.title = day});
-        html_write(&html, "<ul class=\"rows\">\n");
-        for (; i < n && day_of_instant(all[i].plan.starts_at) == day_of_instant(at); i++) {
-            put_session(&html, &all[i], page_has_sessions(&turn->member));
-        }
-        html_write(&html, "</ul>");
-        html_card_end(&html);
-    }
-    html_notice(&html, "", n == 0 ? html_say(&html, MSG_PARTICIPANTS_NO_SESSION) : NULL);
-    html_write(&html, "</div>");
-    return frame_end(turn, &html);
-}
-
-/* ---- one session ---- */
 
 /* A sheet may lie on a table, so it has only the end of a phone number. */
 static struct markup markup_phone(struct html *html, const struct participant *one)
@@ -163,7 +105,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     struct html html;
     struct participants list;
     enum status status =
-        participants_read(residents_make_desk(turn), turn->rest, turn->arena, &list);
+        participants_read(residents_make_desk(turn), turn->rest, NULL, turn->arena, &list);
     if (status != OK) {
         counter_refuse(turn, status == ERR_AUTH ? 403 : 404,
                        status == ERR_AUTH ? MSG_PARTICIPANTS_NOT_YOURS
@@ -175,7 +117,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     const char *query =
         series->station[0] != '\0' ? residents_query_station(turn, series->station) : "";
     frame_begin(turn, &html, text_get(turn->lang, MSG_PARTICIPANTS_LIST), "participants");
-    const char *where = series->is_confidential ? NULL : text_in(series->facts.where, turn->lang);
+    const char *where = series->is_confidential ? NULL : text_in(plan->where, turn->lang);
     html_write(&html,
                "<div class=\"head\"><div class=\"who\"><h1>%s</h1><p>%s %s%s</p></div>"
                "<div class=\"line end\">",

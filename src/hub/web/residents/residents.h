@@ -7,7 +7,7 @@
 /* turn->rest is the resident's id. */
 turn_handler residents_show_one;
 turn_handler residents_show_new_files, residents_take_new_files;
-/* The coming sessions, and the participants of the one in turn->rest. */
-turn_handler residents_show_sessions, residents_show_participants;
+/* The participants of the session in turn->rest. */
+turn_handler residents_show_participants;
 
 #endif

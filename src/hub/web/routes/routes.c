@@ -31,6 +31,7 @@
 #include "hub/web/residents/residents.h"
 #include "hub/web/search/search.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/timetable/timetable.h"
 #include "hub/web/today/today.h"
 #include "hub/web/warden/warden.h"
 #include "service/setup/station.h"
@@ -104,7 +105,8 @@ static const struct route {
     {"/tell", counter_show_tell, NULL, NAV_TELL, 0},
     {"/shelf", counter_show_shelf, NULL, NAV_LENDING, 0},
     {"/receipts/*", counter_show_receipts, NULL, NAV_LENDING, 0},
-    {"/sessions", counter_show_sessions, NULL, NAV_ACTIVITIES, 0},
+    {"/sessions", timetable_show, timetable_take_move, NAV_ACTIVITIES, 0},
+    {"/sessions/*", timetable_show, NULL, NAV_ACTIVITIES, 0},
     {"/session", NULL, counter_take_session, NAV_ACTIVITIES, 0},
     {"/hand_over", counter_show_hand_over, counter_take_receiver, NAV_NONE, 0},
     {COUNTER_RECEIVES, counter_show_hand_over, NULL, NAV_NONE, 0},
@@ -115,7 +117,7 @@ static const struct route {
     {"/rights", rights_show, rights_take, NAV_RESIDENTS, ROUTE_NO_DRAFT},
     {"/rights/*", rights_show, rights_take, NAV_RESIDENTS, ROUTE_NO_DRAFT},
     {"/care_files", residents_show_new_files, residents_take_new_files, NAV_CARE, 0},
-    {"/participants", residents_show_sessions, NULL, NAV_ACTIVITIES, 0},
+    {"/participants", timetable_redirect, NULL, NAV_ACTIVITIES, 0},
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
 

@@ -68,9 +68,3 @@ void html_begin_head(struct html *html, const char *title)
 {
     html_write(html, "<div class=\"head\"><h1>%s</h1>", title);
 }
-
-bool page_has_sessions(const struct member *member)
-{
-    static const struct right_matter own_station = {.is_of_station = true};
-    return member_may(member->role, RIGHT_CALL_OFF, &own_station);
-}

@@ -34,8 +34,6 @@ static inline enum msg open_why(int why)
     return why == OPEN_WHY_TO_RING ? MSG_STAFF_WHY_TO_RING : (enum msg)(MSG_STAFF_WHY_1 + why - 1);
 }
 
-/* Whether the member may call off sessions. The navigation asks this too. */
-bool page_has_sessions(const struct member *member);
 /* The address of a ledger's path. */
 const char *ledger_link(struct arena *arena, const char *path);
 /* One of the reasons or results to choose from; 0 is one's own, in the field `note`. */

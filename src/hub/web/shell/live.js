@@ -14,8 +14,8 @@
 /* Some things change without news, such as a request that becomes late. They wait for STILL_MS. */
 const PULSE_MS = 1000, PULSE_WAIT_MS = 35000, SIGNED_OUT_MS = 4000, STILL_MS = 60000, LEAVING_MS = 3000;
 const regions = () => [...document.querySelectorAll("[data-live][id]")];
-/* A form's field "turn" is different on every copy. */
-const essenceOf = region => region.outerHTML.replace(/name="turn" value="\w*"/g, "");
+/* The fields "turn" and "seen_at" of a form are different on every copy. */
+const essenceOf = region => region.outerHTML.replace(/name="(turn|seen_at)" value="\w*"/g, "");
 const essences = new Map(regions().map(region => [region.id, essenceOf(region)]));
 const liveFacts = member ? document.getElementById("stale").dataset : {};
 let after = liveFacts.after, isBehind = false, isLocking = false;

@@ -45,7 +45,7 @@ enum row_lead { LEAD_CLOCK, LEAD_DAY, LEAD_DAY_ONLY };
 static const char *row_line(const struct canvas *canvas, const struct session_info *info,
                             enum row_lead lead)
 {
-    const char *where = canvas_text(canvas, info->series->facts.where);
+    const char *where = canvas_text(canvas, info->where);
     if (lead == LEAD_CLOCK) {
         return where;
     }

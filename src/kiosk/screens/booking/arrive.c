@@ -104,8 +104,9 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
         if (series->bookable.capacity > 1) {
             parts[n++] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats));
         }
-        if (!series->is_confidential && !text_is_empty(series->facts.where)) {
-            parts[n++] = canvas_text(canvas, series->facts.where);
+        struct text where = catalogue_session_where(app->setup.catalogue, series, ticket->session);
+        if (!series->is_confidential && !text_is_empty(where)) {
+            parts[n++] = canvas_text(canvas, where);
         }
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                text_join(canvas->arena, canvas->lang, parts, n),

@@ -320,6 +320,10 @@ static void column_moved(const struct canvas *canvas, struct column *column)
                                                       canvas->app->setup.now)),
                                        canvas_text(canvas, why)});
     }
+    if (info->is_elsewhere && info->mark != SESSION_WITHDRAWN) {
+        const char *words = TF(canvas, MSG_SESSIONS_RELOCATED, canvas_text(canvas, info->where));
+        column_banner(column, &(struct banner){TONE_YELLOW, "pin", words, NULL});
+    }
 }
 
 static void body(const struct canvas *canvas, struct column *column)
@@ -327,6 +331,7 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct session_info *info = &canvas->app->model.session;
     struct fact facts[FACTS_MAX];
     struct facts known = info->series->facts;
+    known.where = info->where;
     if (info->was_at != 0) {
         known.when = (struct text){"", ""}; /* its series' usual time, which is not this one's */
     }

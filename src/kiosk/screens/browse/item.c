@@ -73,7 +73,7 @@ static void put_next_sessions(const struct canvas *canvas, struct column *column
                     .action = {ACT_GO, SCREEN_SESSION, info->id}},
             .lead = text_date(canvas->arena, canvas->lang, info->starts_at),
             .title = text_span(canvas->arena, info->starts_at, info->ends_at),
-            .line = canvas_text(canvas, info->series->facts.where),
+            .line = canvas_text(canvas, info->where),
             .tag = session_tag(canvas, info),
             .end = ROW_CHEVRON,
         };

@@ -145,9 +145,9 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     if (use != NULL) {
         add_line(canvas, lines, "users", T(canvas, MSG_HOURS_USE), use, EDIT_SESSION);
     }
-    if (!text_is_empty(info->series->facts.where)) {
-        add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE),
-                 canvas_text(canvas, info->series->facts.where), EDIT_NONE);
+    if (!text_is_empty(info->where)) {
+        add_line(canvas, lines, "pin", T(canvas, MSG_FIELD_WHERE), canvas_text(canvas, info->where),
+                 EDIT_NONE);
         lines->is_advice[lines->n - 1] = true;
     }
     if (!session_is_whole(info)) {

@@ -51,7 +51,7 @@ static struct plan plan_of(const struct canvas *canvas, size_t most)
             plan.rows[plan.n++] = (struct row){
                 .lead = text_clock(canvas->arena, info->starts_at),
                 .title = canvas_text(canvas, info->series->shown),
-                .line = canvas_text(canvas, info->series->facts.where),
+                .line = canvas_text(canvas, info->where),
                 .tag = session_tag(canvas, info),
             };
         }

@@ -80,7 +80,7 @@ static bool has_today(const struct app *app)
 static struct row session_row(const struct canvas *canvas, const struct session_info *info)
 {
     bool is_today = has_today(canvas->app);
-    const char *where = canvas_text(canvas, info->series->facts.where);
+    const char *where = canvas_text(canvas, info->where);
     instant now = canvas->app->setup.now;
     const char *at = info->day == day_of_instant(now) + 1
                          ? text_moment(canvas->arena, canvas->lang, info->starts_at, now)

@@ -100,8 +100,7 @@ static void begin_booking(const struct canvas *canvas, const struct intent *inte
         return;
     }
     out->title = canvas_text(canvas, info.series->shown);
-    out->where = (struct slip_field){T(canvas, MSG_FIELD_WHERE),
-                                     canvas_text(canvas, info.series->facts.where)};
+    out->where = (struct slip_field){T(canvas, MSG_FIELD_WHERE), canvas_text(canvas, info.where)};
     put_person(canvas, out);
     if (intent->book.seats > 1) {
         out->asked[0] =

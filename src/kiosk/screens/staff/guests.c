@@ -432,12 +432,16 @@ static const char *news_of(const struct canvas *canvas, const struct clerk_conce
            : who->was_at == 0
                ? arena_printf(canvas->arena, "%s · %s", TF(canvas, MSG_STAFF_PROMOTED, is),
                               TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, who->seats)))
-               : TF(canvas, MSG_STAFF_MOVED, was, is);
+           : who->was_at == who->starts_at ? TF(canvas, MSG_SESSIONS_HELD, is)
+                                           : TF(canvas, MSG_STAFF_MOVED, was, is);
 }
 
 static const char *tried(const struct canvas *canvas, const struct clerk_concerned *who)
 {
     const char *word = text_word(canvas->lang, "staff_told", who->result);
+    if (who->is_over) {
+        return T(canvas, MSG_SESSIONS_TOO_LATE);
+    }
     const char *offer = work_offer_told(canvas, who);
     return offer ? offer
            : who->result[0] != '\0' && word

@@ -87,8 +87,12 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     }
     const struct facts *facts = &series->facts;
     enum lang lang = canvas->lang;
+    struct text where =
+        submission->answer.dates_n > 1
+            ? facts->where
+            : catalogue_session_where(canvas->app->setup.catalogue, series, intent->book.session);
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
-                                     slip_place_words(canvas->arena, lang, facts->where)};
+                                     slip_place_words(canvas->arena, lang, where)};
     out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
     out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
 }

@@ -271,6 +271,7 @@ static void put_change(const struct canvas *canvas, struct column *column)
                           TONE_YELLOW, "alert",
                           TF(canvas, MSG_TICKET_MOVED, moment_words(canvas, ticket->was_at)), why});
     }
+    ticket_put_new_place(canvas, column, ticket->was_at == 0 ? why : NULL);
 }
 
 /* Whether they come; or that they have said so, which the hub has yet to hear. */
@@ -374,40 +375,6 @@ void ticket_put_promise(const struct canvas *canvas, struct column *column)
         }
     } else {
         put_booking_start(canvas, column);
-    }
-}
-
-/* ---- what it is about ---- */
-
-/* Empty where it is not known here, or confidential. */
-static struct facts facts_known(const struct canvas *canvas)
-{
-    const struct lookup_ticket *ticket = ticket_of(canvas);
-    const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    const struct request_kind *kind = ticket->kind == TICKET_REQUEST
-                                          ? catalogue_find_request(catalogue, ticket->programme)
-                                          : NULL;
-    const struct series *series = ticket->kind == TICKET_REQUEST
-                                      ? NULL
-                                      : catalogue_find_bookable(catalogue, ticket->programme);
-    if (kind && !request_is_discreet(catalogue, kind)) {
-        return kind->facts;
-    }
-    if (series && !series->is_confidential) {
-        return series->facts;
-    }
-    return (struct facts){0};
-}
-
-void ticket_put_facts(const struct canvas *canvas, struct column *column)
-{
-    struct facts known = facts_known(canvas);
-    /* It is theirs already, and its own time stands above. */
-    known.whom = known.when = (struct text){"", ""};
-    struct fact facts[FACTS_MAX];
-    size_t n = facts_of(canvas, &known, facts);
-    if (n > 0 && ticket_is_open(ticket_of(canvas))) {
-        column_facts_if_room(column, FACTS_BESIDE, facts, n);
     }
 }
 
@@ -521,7 +488,7 @@ static size_t booking_ahead(const struct canvas *canvas, struct moment *out)
     if (str_equal(ticket->state, "waiting")) {
         out[n++] = moment_next(event_words(canvas, "promoted"));
     }
-    const char *where = canvas_text(canvas, facts_known(canvas).where);
+    const char *where = canvas_text(canvas, ticket_find_facts(canvas).where);
     out[n] = moment_at(canvas, ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
                        T(canvas, MSG_TICKET_STEP_COME), where);
     out[n++].state = MOMENT_NEXT;

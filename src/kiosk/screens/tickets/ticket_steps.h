@@ -22,5 +22,11 @@ void reopen_put_question(const struct canvas *canvas, struct column *column);
 const char *reopen_note(const struct app *app);
 /* Where, who, what to bring: as far as there is room. */
 void ticket_put_facts(const struct canvas *canvas, struct column *column);
+/* ticket_place.c: empty where it is not known here, or confidential. */
+struct facts ticket_find_facts(const struct canvas *canvas);
+/* … whether its session has got another place since it was booked. */
+bool ticket_is_relocated(const struct lookup_ticket *ticket);
+/* … nothing unless the session has another place. `why` may be NULL. */
+void ticket_put_new_place(const struct canvas *canvas, struct column *column, const char *why);
 
 #endif

@@ -38,9 +38,9 @@ class PapersTest(PageTest):
         browser.follow(part("ending.referred"))
         self.check_page(browser, "figure-referred")
         browser.list_pages()
-        for name in ("reports", "paper.coming", "paper.event.1"):
+        for name in ("reports", "paper.coming"):
             browser.follow(part(name))
-        self.check_page(browser, "paper-event")
+        browser.wait_for(".timetable")
 
 
 if __name__ == "__main__":

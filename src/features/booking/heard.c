@@ -1,0 +1,107 @@
+#include "features/booking/heard.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+#define FROM_BOOKING                                                                               \
+    " FROM booking b LEFT JOIN heard h ON h.ticket = b.ticket"                                     \
+    " LEFT JOIN session_place p ON p.session = b.session WHERE b.ticket = ?1"
+/* The first staff item of each kind has what the slip says. */
+#define ON_SLIP(kind)                                                                              \
+    "(SELECT i.detail FROM staff_item i WHERE i.kind = '" kind "' AND i.ref = b.ticket"            \
+    " ORDER BY i.n LIMIT 1)"
+#define PRINTED_START ON_SLIP("changed")
+#define PRINTED_PLACE ON_SLIP(EVENT_RELOCATED)
+
+struct heard heard_read(struct store *store, const char *ticket)
+{
+    struct heard heard = {.at = 0};
+    struct query *query = db_query(
+        store->db,
+        "SELECT coalesce(h.at, 0), coalesce(" PRINTED_START ", ''), b.starts_at, h.starts_at,"
+        " coalesce(h.is_off, 0), CASE WHEN " PRINTED_PLACE " IS NOT NULL AND p.place <> ''"
+        "  AND p.place <> coalesce(h.place, " PRINTED_PLACE ") THEN 1 ELSE 0 END,"
+        " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
+        "  AND e.turn > coalesce(h.turn, 0))" FROM_BOOKING,
+        "s", ticket);
+    if (!query_next(query)) {
+        return heard;
+    }
+    heard.at = query_int(query, 0);
+    if (!minute_read(query_text(query, 1), &heard.printed_at)) {
+        heard.printed_at = query_int(query, 2);
+    }
+    heard.starts_at = heard.at != 0 ? query_int(query, 3) : heard.printed_at;
+    heard.is_off = query_int(query, 4) != 0;
+    heard.lacks_place = query_int(query, 5) != 0;
+    heard.lacks_promotion = query_int(query, 6) != 0;
+    query_end(query);
+    return heard;
+}
+
+bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts_at)
+{
+    return is_called_off ? heard->is_off
+                         : !heard->is_off && heard->starts_at == starts_at && !heard->lacks_place;
+}
+
+struct state {
+    instant starts_at;
+    bool is_off, has_other_place;
+};
+
+/* Takes the ticket's later events back, the last one first. */
+static struct state read_state_at(struct store *store, const char *ticket, instant at)
+{
+    struct state state = {.starts_at = 0};
+    struct query *query =
+        db_query(store->db,
+                 "SELECT b.starts_at, CASE WHEN b.state = 'cancelled' THEN 1 ELSE 0 END"
+                 " FROM booking b WHERE b.ticket = ?1",
+                 "s", ticket);
+    if (query_next(query)) {
+        state = (struct state){query_int(query, 0), query_int(query, 1) != 0, false};
+        query_end(query);
+    }
+    query = db_query(
+        store->db,
+        "SELECT kind, note FROM ticket_event WHERE ticket = ?1 AND at > ?2 ORDER BY turn DESC",
+        "si", ticket, at);
+    while (query_next(query)) {
+        const char *kind = query_text(query, 0);
+        if (str_equal(kind, "moved")) {
+            (void)minute_read(query_text(query, 1), &state.starts_at);
+        } else if (str_equal(kind, "called_off") || str_equal(kind, "held")) {
+            state.is_off = str_equal(kind, "held");
+        } else if (str_equal(kind, EVENT_RELOCATED)) {
+            state.has_other_place = true;
+        }
+    }
+    return state;
+}
+
+void heard_note(struct application *a)
+{
+    if (a->store->is_rebuilding) {
+        return;
+    }
+    const char *ticket = a->body.ticket;
+    instant seen_at = row_int(a->body.json, "seen_at");
+    seen_at = seen_at > 0 && seen_at < a->judged_at ? seen_at : a->judged_at;
+    struct state state = read_state_at(a->store, ticket, seen_at);
+    /* Nobody is told the time or the place of a session that is off. A place that has changed again
+     * is no longer known, and no real place is empty. */
+    db_run(a->store->db,
+           "INSERT INTO heard(ticket, at, turn, starts_at, is_off, place)"
+           " SELECT b.ticket, ?2, coalesce((SELECT max(e.turn) FROM ticket_event e"
+           "  WHERE e.ticket = b.ticket AND e.at <= ?2), 0), ?3, ?4,"
+           " CASE WHEN ?5 <> 0 THEN '' WHEN ?4 <> 0"
+           "  THEN coalesce(h.place, " PRINTED_PLACE ", p.place, '')"
+           "  ELSE coalesce(p.place, '') END" FROM_BOOKING
+           " ON CONFLICT(ticket) DO UPDATE SET at = excluded.at, turn = excluded.turn,"
+           " starts_at = excluded.starts_at, is_off = excluded.is_off, place = excluded.place"
+           " WHERE excluded.at >= heard.at",
+           "siiii", ticket, seen_at,
+           state.is_off ? heard_read(a->store, ticket).starts_at : state.starts_at,
+           (int64_t)state.is_off, (int64_t)state.has_other_place);
+}

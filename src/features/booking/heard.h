@@ -1,0 +1,31 @@
+/* What the holder of a booking knows of its session: what they were last told, or else what their
+ * slip says. The hub keeps this like the staff's items: a rebuild neither clears nor writes it. */
+#ifndef FEATURES_BOOKING_HEARD_H
+#define FEATURES_BOOKING_HEARD_H
+
+#include <stdbool.h>
+
+#include "core/store/store.h"
+
+struct application;
+
+/* The event of a ticket whose session has got another place, and the kind of its staff item. */
+#define EVENT_RELOCATED "relocated"
+
+struct heard {
+    instant at;         /* when they were last told; 0: never */
+    instant printed_at; /* the start that their slip shows */
+    instant starts_at;  /* the start that they know */
+    bool is_off;        /* They believe that it is called off. */
+    bool lacks_place;   /* They would go to another place. */
+    bool lacks_promotion;
+};
+struct heard heard_read(struct store *store, const char *ticket);
+/* Whether they know what is true of a session with this start. */
+bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts_at);
+
+/* In the effect of OP_TELL: the holder was reached. They have heard what was true when staff read
+ * the list, which is at the body's `seen_at` or else at the time of the op. */
+void heard_note(struct application *application);
+
+#endif

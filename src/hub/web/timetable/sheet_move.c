@@ -1,0 +1,145 @@
+/* The form that gives a session another time or place. */
+#include "base/str.h"
+#include "features/publishing/publication.h"
+#include "hub/web/timetable/parts.h"
+
+enum { DAYS_OFFERED = 7, DAYS_BEFORE = 2, STEP_S = 15 * MINUTE_S };
+
+bool timetable_may_move(const struct turn *turn, const struct session_plan *plan)
+{
+    const struct env *env = turn->counter->env;
+    return !plan->series->is_room && !plan->is_withdrawn && plan->ends_at > env->wall(env->ctx) &&
+           publication_may(turn->store, &turn->member, plan->series->station);
+}
+
+const char *timetable_make_version(struct arena *arena, const struct session_plan *plan)
+{
+    return arena_printf(arena, "%lld %lld %s", (long long)plan->starts_at, (long long)plan->ends_at,
+                        text_in(plan->where, LANG_ZH));
+}
+
+/* The days around the session take one click, and any other is typed. */
+static void put_days(struct html *html, const struct session_plan *plan, day_number chosen)
+{
+    char value[DATE_TEXT_SIZE];
+    day_number today = day_of_instant(html->now), own = day_of_instant(plan->starts_at);
+    day_number first = own - DAYS_BEFORE > today ? own - DAYS_BEFORE : today;
+    html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
+               html_say(html, MSG_SESSIONS_DAY));
+    for (day_number day = first; day < first + DAYS_OFFERED; day++) {
+        date_write(day, value);
+        html_choose(html, (struct web_choice){text_day_near(html->arena, html->lang,
+                                                            instant_of_day(day, 0), html->now),
+                                              "day", value, "little", .is_chosen = day == chosen});
+    }
+    html_write(html, "</div></fieldset><div class=\"cols\">");
+    date_write(chosen, value);
+    bool is_offered = chosen >= first && chosen < first + DAYS_OFFERED;
+    html_input(html,
+               (struct web_field){html_say(html, MSG_SESSIONS_OTHER_DAY), "date",
+                                  is_offered ? "" : value, .more = ATTRIBUTES(" type=\"date\"")});
+}
+
+static void put_times(struct html *html, const struct session_plan *plan, int32_t chosen_s)
+{
+    struct web_field field = {.label = html_say(html, MSG_SESSIONS_TIME), .name = "starts"};
+    int32_t own_s = second_of_instant(plan->starts_at);
+    html_select_begin(html, &field);
+    for (int32_t second = 0; second < DAY_S; second += MINUTE_S) {
+        if (second % STEP_S == 0 || second == own_s || second == chosen_s) {
+            instant at = plan->starts_at - own_s + second;
+            html_option(html, text_number(html->arena, second),
+                        text_span(html->arena, at, at + plan->ends_at - plan->starts_at),
+                        second == chosen_s);
+        }
+    }
+    html_select_end(html, &field);
+    html_write(html, "</div>");
+}
+
+static void put_places(struct timetable *page, const struct session_plan *plan,
+                       const struct move_form *form)
+{
+    struct html *html = &page->html;
+    const struct series *series = plan->series;
+    struct web_field field = {.label = html_say(html, MSG_SESSIONS_WHERE), .name = "place"};
+    const char *usual = text_in(series->facts.where, html->lang);
+    html_write(html, "<div class=\"cols\">");
+    html_select_begin(html, &field);
+    if (plan->is_elsewhere) {
+        html_option(html, PLACE_NOW, text_in(plan->where, html->lang),
+                    str_equal(form->place, PLACE_NOW));
+    }
+    html_option(html, PLACE_USUAL,
+                usual[0] != '\0' ? usual : html_say(html, MSG_SESSIONS_USUAL_PLACE),
+                str_equal(form->place, PLACE_USUAL));
+    for (size_t i = 0; i < page->catalogue->rooms_len; i++) {
+        const struct series *room = &page->catalogue->rooms[i];
+        if (catalogue_is_for(room->station, page->station) && !str_equal(room->id, series->room) &&
+            !str_equal(room->id, plan->room)) {
+            html_option(html, room->id, text_in(room->name, html->lang),
+                        str_equal(form->place, room->id));
+        }
+    }
+    html_select_end(html, &field);
+    html_input(html, (struct web_field){
+                         html_say(html, MSG_SESSIONS_OTHER_PLACE), "text", form->own_place,
+                         .more = html_attributes(html, " maxlength=\"%d\"", MOVE_PLACE_MAX)});
+    html_write(html, "</div>");
+}
+
+static void put_problem(struct html *html, const struct move_form *form)
+{
+    html_outcome(html, "bad", form->error);
+    html_outcome(html, "warn", form->clash);
+    if (form->clash != NULL) {
+        html_write(html, "<div class=\"choices\">");
+        html_choose(html, (struct web_choice){html_say(html, MSG_SESSIONS_ANYWAY), "anyway",
+                                              form->clash, .is_tick = true});
+        html_write(html, "</div>");
+    }
+}
+
+void timetable_put_move(struct timetable *page, const struct listed_session *session)
+{
+    struct html *html = &page->html;
+    const struct session_plan *plan = &session->plan;
+    bool is_move = page->sheet == SHEET_MOVE;
+    const char *word = is_move ? "move" : "place";
+    struct web_draft draft =
+        draft_for_page(html->author, arena_printf(html->arena, "session-%s/%s", word, session->id),
+                       arena_printf(html->arena, "/sessions/%s/%s", word, session->id),
+                       draft_title_of(is_move ? MSG_SESSIONS_MOVE : MSG_SESSIONS_RELOCATE));
+    struct move_form fresh = {.day = day_of_instant(plan->starts_at),
+                              .starts_s = second_of_instant(plan->starts_at),
+                              .place = plan->is_elsewhere ? PLACE_NOW : PLACE_USUAL,
+                              .own_place = draft_field(&draft, "text", html->arena),
+                              .why = draft_field(&draft, "note", html->arena)};
+    const struct move_form *form = page->sent != NULL ? page->sent : &fresh;
+    html_form(html, "/sessions", "card");
+    draft_put_permit(html, &draft);
+    html_hidden(html, "session", session->id);
+    html_hidden(html, "sheet", word);
+    html_hidden(html, "version", timetable_make_version(html->arena, plan));
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+    html_write(html, "<div class=\"sides\"><div class=\"stack close\"><h2>%s</h2>",
+               html_say(html, is_move ? MSG_SESSIONS_MOVE_TITLE : MSG_SESSIONS_RELOCATE_TITLE));
+    put_problem(html, form);
+    if (is_move) {
+        put_days(html, plan, form->day);
+        put_times(html, plan, form->starts_s);
+    }
+    put_places(page, plan, form);
+    html_input(
+        html, (struct web_field){html_say(html, MSG_SESSIONS_WHY), "note", form->why,
+                                 .beside = html_format(html, "<small>%s</small>",
+                                                       html_say(html, MSG_SESSIONS_WHY_HINT)),
+                                 .more = html_attributes(html, " maxlength=\"%d\"", MOVE_WHY_MAX)});
+    html_write(html, "</div>");
+    timetable_put_reach(page, session, is_move ? "session_moved" : "session_relocated");
+    struct web_button save = {
+        html_say(html, is_move ? MSG_SESSIONS_MOVE_DO : MSG_SESSIONS_RELOCATE_DO), "check",
+        .classes = "primary"};
+    html_write(html, "</div><footer>%s%s</footer></form>", markup_button(html, save),
+               timetable_markup_close(page, MSG_SESSIONS_LEAVE));
+}

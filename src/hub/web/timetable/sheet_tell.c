@@ -1,0 +1,272 @@
+/* Calling a session off, and telling its people of any change: how they can be reached, whom to
+ * ring, and a notice for the door. */
+#include "base/str.h"
+#include "core/domain/phone.h"
+#include "features/booking/change.h"
+#include "features/notifications/notification.h"
+#include "hub/web/frame.h"
+#include "hub/web/front_desk/front_desk.h"
+#include "hub/web/residents/parts.h"
+#include "hub/web/timetable/parts.h"
+
+struct markup timetable_markup_close(struct timetable *page, enum msg label)
+{
+    const char *link = arena_printf(page->html.arena, "/sessions%s", page->filters);
+    return residents_markup_link(&page->html, "btn plain", link, html_say(&page->html, label));
+}
+
+/* ---- before a change ---- */
+
+static void put_way(struct html *html, enum msg way, int32_t n, enum msg hint)
+{
+    if (n > 0) {
+        html_fact_markup(html, html_say(html, way),
+                         html_format(html, "<b>%s</b> <small>%s</small>",
+                                     html_say(html, MSG_SESSION_PARTY_COUNT, n),
+                                     html_say(html, hint)));
+    }
+}
+
+static bool takes_texts(const struct participant *one)
+{
+    char dialled[PHONE_SIZE];
+    return phone_dial(one->phone, dialled) && phone_is_mobile(dialled) &&
+           (one->notify[0] == '\0' || str_equal(one->notify, "text") ||
+            str_equal(one->notify, "family"));
+}
+
+void timetable_put_reach(struct timetable *page, const struct listed_session *session,
+                         const char *template_name)
+{
+    struct html *html = &page->html;
+    struct participants list = {.n = 0};
+    struct desk desk = *residents_make_desk(page->turn);
+    desk.access = arena_alloc(html->arena, sizeof *desk.access); /* Only numbers are shown. */
+    bool can_text =
+        !session->plan.series->is_confidential &&
+        notification_can_send(html->store, page->station, MESSAGING_TEXT, template_name);
+    bool is_read = participants_read(&desk, session->id, NULL, html->arena, &list) == OK;
+    int32_t texts = 0, calls = 0, others = 0;
+    for (size_t i = 0; is_read && i < list.n; i++) {
+        const struct participant *one = &list.all[i];
+        if (!str_equal(one->state, "checked_in") && !str_equal(one->state, "missed")) {
+            (*(one->phone[0] == '\0' ? &others : can_text && takes_texts(one) ? &texts : &calls))++;
+        }
+    }
+    html_write(html, "<div class=\"stack close\"><h2>%s</h2>",
+               texts + calls + others > 0
+                   ? html_say(html, MSG_SESSIONS_TO_TELL, texts + calls + others)
+                   : html_say(html, MSG_SESSIONS_NOBODY_TO_TELL));
+    if (texts + calls + others > 0) {
+        html_write(html, "<p class=\"small\">%s</p><dl class=\"facts\">",
+                   html_say(html, page->sheet == SHEET_OFF ? MSG_STAFF_OFF_EFFECT_HINT
+                                                           : MSG_SESSIONS_KEPT));
+        put_way(html, MSG_SESSIONS_BY_TEXT, texts, MSG_SESSIONS_BY_TEXT_HINT);
+        put_way(html, MSG_SESSIONS_BY_CALL, calls, MSG_SESSIONS_BY_CALL_HINT);
+        put_way(html, MSG_SESSIONS_NO_WAY, others, MSG_SESSIONS_NO_WAY_HINT);
+        html_write(html, "</dl>");
+    }
+    html_write(html, "</div>");
+}
+
+/* `turn` is when the page was made, so that a form that is sent twice is one op, and the same one
+ * said anew later is another. */
+static void begin_form(struct html *html, const char *session, const char *move,
+                       const char *classes)
+{
+    html_form(html, "/session", classes);
+    html_hidden(html, "session", session);
+    html_hidden(html, "move", move);
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+}
+
+void timetable_put_call_on(struct html *html, const char *session)
+{
+    begin_form(html, session, "session_on", "");
+    html_submit(html, html_say(html, MSG_STAFF_OFF_UNDO), "plain little");
+}
+
+void timetable_put_call_off(struct timetable *page, const struct listed_session *session)
+{
+    struct html *html = &page->html;
+    struct web_draft draft = draft_for_page(
+        html->author, arena_printf(html->arena, "session/%s", session->id),
+        arena_printf(html->arena, "/sessions/off/%s", session->id), draft_title_of(MSG_STAFF_OFF));
+    const char *note = draft_field(&draft, "note", html->arena);
+    const char *hint = html_say(html, MSG_COUNTER_OFF_OWN_HINT);
+    begin_form(html, session->id, "session_off", "card");
+    draft_put_permit(html, &draft);
+    html_write(html,
+               "<div class=\"sides\"><div class=\"stack close\"><fieldset><legend>%s</legend>"
+               "<div class=\"choices\">\n",
+               html_say(html, MSG_STAFF_OFF_WHY));
+    for (int i = 0; i < OFF_WHYS; i++) {
+        html_choice(html, i + 1, false, (enum msg)(MSG_STAFF_OFF_WHY_1 + i));
+    }
+    html_choice(html, 0, note[0] != '\0', MSG_COUNTER_OFF_OWN);
+    html_write(html,
+               "</div><input name=\"note\" maxlength=\"%d\" aria-label=\"%s\"%a placeholder=\"%s\">"
+               "</fieldset></div>",
+               (OFF_OWN_SIZE - 1) / 3, hint, html_attribute(html, "value", note), hint);
+    timetable_put_reach(page, session, "session_off");
+    struct web_button button = {html_say(html, MSG_STAFF_OFF_DO), .classes = "primary"};
+    html_write(html, "</div><footer>%s%s</footer></form>", markup_button(html, button),
+               timetable_markup_close(page, MSG_SESSIONS_LEAVE));
+}
+
+/* ---- after it ---- */
+
+struct told_count timetable_count_told(const struct timetable *page, const char *session)
+{
+    struct told_count count = {.told = 0};
+    for (size_t i = 0; i < page->changed_n; i++) {
+        if (str_equal(page->changed[i].session, session)) {
+            (*(page->changed[i].is_told ? &count.told : &count.untold))++;
+        }
+    }
+    count.is_pending = (count.told > 0 || str_equal(session, page->opened)) &&
+                       change_is_pending(page->html.store, session, page->html.now);
+    return count;
+}
+
+static void put_results(struct html *html, const struct concerned_row *row)
+{
+    html_write(html, "<div class=\"line\">");
+    if (row->answer_hours != 0) { /* An offer of a place has more answers. */
+        residents_put_button(html, "little", "/tell", html_say(html, MSG_STAFF_TELL));
+    } else {
+        page_put_told(html, row->ticket, "told", NULL, row->session);
+        page_put_told(html, row->ticket, "unreached", NULL, row->session);
+        if (!row->is_called_off && row->starts_at > html->now) {
+            residents_put_button(html, "plain little",
+                                 arena_printf(html->arena, "/slip/%s", row->ticket),
+                                 html_say(html, MSG_SESSIONS_NOT_COMING));
+        }
+    }
+    html_write(html, "</div>");
+}
+
+static void put_call(struct html *html, const struct participants *list,
+                     const struct concerned_row *row)
+{
+    struct participant one = {.name = "", .phone = "", .notify = ""};
+    for (size_t i = 0; i < list->n; i++) {
+        one = str_equal(list->all[i].ticket, row->ticket) ? list->all[i] : one;
+    }
+    const char *place = row->lacks_place ? html_say(html, MSG_SESSIONS_NOW_IN,
+                                                    text_in(list->session.plan.where, html->lang))
+                                         : NULL;
+    const char *tried =
+        row->result[0] != '\0'
+            ? arena_printf(html->arena, "%s %s",
+                           text_moment(html->arena, html->lang, row->tried_at, html->now),
+                           html_say_word(html, "staff_told", row->result))
+            : NULL;
+    html_write(
+        html,
+        "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s"
+        "<small>%s%s%s%s</small></span>",
+        row->ticket, one.name[0] != '\0' ? one.name : html_say(html, MSG_PARTICIPANTS_NO_NAME),
+        one.phone[0] != '\0' ? residents_markup_phone(html, "whole", one.phone)
+                             : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
+        html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
+        page_say_news(html, row->was_at, row->starts_at, row->is_called_off),
+        html_some(html, " · %s", place),
+        html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL),
+        html_some(html, " · %s", tried));
+    put_results(html, row);
+    html_write(html, "</li>\n");
+}
+
+static void put_untold(struct timetable *page, const char *session)
+{
+    struct html *html = &page->html;
+    struct participants list;
+    const char **tickets = arena_array(html->arena, page->changed_n + 1, sizeof *tickets);
+    const struct concerned_row **rows =
+        arena_array(html->arena, page->changed_n + 1, sizeof(const struct concerned_row *));
+    size_t n = 0;
+    for (size_t i = 0; i < page->changed_n; i++) {
+        if (!page->changed[i].is_told && str_equal(page->changed[i].session, session)) {
+            rows[n] = &page->changed[i];
+            tickets[n++] = page->changed[i].ticket;
+        }
+    }
+    tickets[n] = NULL;
+    if (participants_read(residents_make_desk(page->turn), session, tickets, html->arena, &list) !=
+        OK) {
+        return;
+    }
+    html_write(html, "<ul class=\"rows\">\n");
+    for (size_t i = 0; i < n; i++) {
+        put_call(html, &list, rows[i]);
+    }
+    html_write(html, "</ul>");
+}
+
+void timetable_put_calls(struct timetable *page, const struct listed_session *session)
+{
+    struct html *html = &page->html;
+    const struct session_plan *plan = &session->plan;
+    struct told_count count = timetable_count_told(page, session->id);
+    const char *title = count.is_pending   ? html_say(html, MSG_SESSIONS_PENDING)
+                        : count.untold > 0 ? html_say(html, MSG_SESSIONS_UNTOLD, count.untold)
+                        : count.told > 0   ? html_say(html, MSG_SESSIONS_ALL_TOLD)
+                                           : html_say(html, MSG_SESSIONS_NOBODY_TO_TELL);
+    const char *why = text_in(catalogue_session_why(page->catalogue, session->id), html->lang);
+    html_card_begin(html, (struct web_card){
+                              title, "calls", .is_live = true,
+                              .beside = html_some(html, "<span class=\"reason\">%s</span>", why)});
+    if (count.untold > 0 && !count.is_pending) {
+        put_untold(page, session->id);
+    }
+    html_write(html, "<footer>");
+    if (count.told > 0 && !count.is_pending) {
+        html_write(html, "<span class=\"green whole\">%s %s</span>",
+                   markup_icon_as(html, "check", "i caret"),
+                   html_say(html, MSG_SESSIONS_TOLD, count.told));
+    }
+    residents_put_button(html, "plain little end",
+                         arena_printf(html->arena, "/participants/%s", session->id),
+                         html_say(html, MSG_SESSIONS_WHOLE_LIST));
+    if (!plan->series->is_confidential &&
+        (plan->is_withdrawn || plan->is_elsewhere || plan->was_at != 0)) {
+        residents_put_button(html, "little",
+                             arena_printf(html->arena, "/sessions/notice/%s", session->id),
+                             html_say(html, MSG_SESSIONS_PRINT_NOTICE));
+    }
+    html_write(html, "%s</footer>", timetable_markup_close(page, MSG_SESSIONS_CLOSE));
+    html_card_end(html);
+}
+
+/* Paper stays on the door for days, so it never says "today". */
+static const char *say_date(struct html *html, instant at)
+{
+    return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, at),
+                        text_clock(html->arena, at));
+}
+
+enum counter_next timetable_show_notice(struct turn *turn, const struct listed_session *session)
+{
+    struct html html;
+    const struct session_plan *plan = &session->plan;
+    const char *title = text_get(turn->lang, MSG_SESSIONS_NOTICE);
+    frame_begin(turn, &html, title, "timetable door-notice");
+    const char *is = say_date(&html, plan->starts_at);
+    bool has_place = plan->is_elsewhere && !plan->is_withdrawn && !plan->series->is_confidential;
+    html_begin_head(&html, title);
+    html_button(&html, (struct web_button){html_say(&html, MSG_SESSIONS_PRINT_NOTICE), "print",
+                                           "primary print end", .more = ATTRIBUTES(" hidden")});
+    html_write(
+        &html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>", plan->series->shown,
+        plan->is_withdrawn  ? html_say(&html, MSG_STAFF_CALLED_OFF, is)
+        : plan->was_at != 0 ? html_say(&html, MSG_STAFF_MOVED, say_date(&html, plan->was_at), is)
+                            : is,
+        html_some(&html, "<p>%s</p>",
+                  has_place ? html_say(&html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html.lang))
+                            : NULL),
+        html_some(
+            &html, "<p>%s</p>",
+            text_in(catalogue_session_why(store_catalogue(turn->store), session->id), html.lang)));
+    return frame_end(turn, &html);
+}

@@ -1,0 +1,278 @@
+/* Checks the form of sheet_move.c, and publishes it as a change of the content. Kiosks of every
+ * release follow such a change, and the studio's history can take it back. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/diff/edit.h"
+#include "core/domain/public_words.h"
+#include "core/store/internal.h"
+#include "hub/form/form.h"
+#include "hub/web/residents/parts.h"
+#include "hub/web/timetable/parts.h"
+#include "hub/web/timetable/timetable.h"
+
+enum { FIELD_SIZE = 1024, AHEAD_DAYS = 366 };
+
+struct move {
+    struct turn *turn;
+    const struct catalogue *catalogue;
+    const char *station;
+    instant now;
+    struct listed_session session;
+    struct move_form form;
+    struct session_plan wanted;
+};
+
+static const char *take(const struct turn *turn, const char *name)
+{
+    char *text = form_take_pasted(turn->request->form, name, false, turn->arena);
+    if (text == NULL) {
+        return "";
+    }
+    utf8_tidy_typed(text);
+    return text;
+}
+
+static void read_form(struct move *move)
+{
+    const struct turn *turn = move->turn;
+    const struct session_plan *plan = &move->session.plan;
+    const char *day = take(turn, take(turn, "date")[0] != '\0' ? "date" : "day");
+    struct date date;
+    int64_t starts_s = 0;
+    if (!str_to_int(take(turn, "starts"), 0, DAY_S - 1, &starts_s)) {
+        starts_s = second_of_instant(plan->starts_at);
+    }
+    move->form = (struct move_form){.day = day_of_instant(plan->starts_at),
+                                    .starts_s = (int32_t)(starts_s - starts_s % MINUTE_S),
+                                    .place = take(turn, "place"),
+                                    .own_place = take(turn, "text"),
+                                    .why = take(turn, "note")};
+    if (date_parse(day, &date)) {
+        move->form.day = day_of_date(date);
+    } else if (day[0] != '\0') {
+        move->form.error = text_get(turn->lang, MSG_SESSIONS_BAD_DAY);
+    }
+}
+
+/* A place that is typed goes before one that is chosen. */
+static void make_plan(struct move *move)
+{
+    const struct move_form *form = &move->form;
+    const struct series *series = move->session.plan.series;
+    const struct series *room = catalogue_find_room(move->catalogue, form->place);
+    struct session_plan *plan = &move->wanted;
+    *plan = move->session.plan;
+    plan->starts_at = instant_of_day(form->day, form->starts_s);
+    plan->ends_at += plan->starts_at - move->session.plan.starts_at;
+    if (form->own_place[0] != '\0') {
+        plan->where = (struct text){form->own_place, ""};
+        plan->room = "";
+        plan->is_elsewhere = true;
+    } else if (room != NULL && catalogue_is_for(room->station, move->station)) {
+        plan->where = room->name;
+        plan->room = room->id;
+        plan->is_elsewhere = true;
+    } else if (str_equal(form->place, PLACE_USUAL)) {
+        plan->where = series->facts.where;
+        plan->room = series->room;
+        plan->is_elsewhere = false;
+    }
+}
+
+/* ---- checks ---- */
+
+static bool is_same(const struct move *move)
+{
+    struct arena *arena = move->turn->arena;
+    return str_equal(timetable_make_version(arena, &move->wanted),
+                     timetable_make_version(arena, &move->session.plan)) &&
+           str_equal(move->wanted.room, move->session.plan.room);
+}
+
+static bool is_stale(const struct move *move)
+{
+    char seen[FIELD_SIZE];
+    return !form_take(move->turn->request->form, "version", seen, sizeof seen) ||
+           !str_equal(seen, timetable_make_version(move->turn->arena, &move->session.plan));
+}
+
+static const char *find_error(const struct move *move)
+{
+    struct arena *arena = move->turn->arena;
+    enum lang lang = move->turn->lang;
+    const struct move_form *form = &move->form;
+    instant starts_at = move->wanted.starts_at;
+    if (utf8_count(form->why) > MOVE_WHY_MAX || utf8_count(form->own_place) > MOVE_PLACE_MAX) {
+        return text_fmt(arena, lang, MSG_SESSIONS_TOO_LONG, text_number(arena, MOVE_WHY_MAX),
+                        text_number(arena, MOVE_PLACE_MAX));
+    }
+    if (public_words_have_phone(form->why) || public_words_have_phone(form->own_place)) {
+        return text_get(lang, MSG_REASON_OFFER_PHONE);
+    }
+    if (is_stale(move) || is_same(move)) {
+        return text_get(lang, is_stale(move) ? MSG_SESSIONS_STALE : MSG_SESSIONS_SAME);
+    }
+    if (starts_at == move->session.plan.starts_at) {
+        return NULL;
+    }
+    return starts_at <= move->now ? text_get(lang, MSG_SESSIONS_PAST)
+           : form->day > day_of_instant(move->now) + AHEAD_DAYS
+               ? text_get(lang, MSG_SESSIONS_BAD_DAY)
+               : NULL;
+}
+
+/* Another activity that needs the room then. The session's own present hours are left out. */
+static const struct series *find_user(const struct move *move)
+{
+    const struct session_plan *old = &move->session.plan, *plan = &move->wanted;
+    bool is_own = str_equal(old->room, plan->room) && old->starts_at < plan->ends_at &&
+                  plan->starts_at < old->ends_at;
+    bool is_later = plan->starts_at > old->starts_at;
+    return catalogue_room_user(move->catalogue, plan->room,
+                               is_own && is_later ? old->ends_at : plan->starts_at,
+                               is_own && !is_later ? old->starts_at : plan->ends_at);
+}
+
+static const char *find_clash(const struct move *move)
+{
+    struct arena *arena = move->turn->arena;
+    enum lang lang = move->turn->lang;
+    const struct session_plan *plan = &move->wanted;
+    const struct series *room = catalogue_find_room(move->catalogue, plan->room);
+    if (room == NULL) {
+        return NULL;
+    }
+    if (db_int(store_db(move->turn->store), 0,
+               "SELECT 1 FROM booking WHERE ends_at > ?1 AND starts_at < ?2 AND programme = ?3"
+               " AND state IN('booked', 'waiting', 'provisional') LIMIT 1",
+               "iis", plan->starts_at, plan->ends_at, room->id) != 0) {
+        return text_fmt(arena, lang, MSG_SESSIONS_ROOM_BOOKED, text_in(room->name, lang));
+    }
+    const struct series *user = find_user(move);
+    return user != NULL ? text_fmt(arena, lang, MSG_SESSIONS_ROOM_USED, text_in(room->name, lang),
+                                   text_in(user->shown, lang))
+                        : NULL;
+}
+
+/* The tick carries the warning that it was given for. */
+static bool is_overruled(const struct move *move, const char *clash)
+{
+    char ticked[FIELD_SIZE];
+    return form_take(move->turn->request->form, "anyway", ticked, sizeof ticked) &&
+           str_equal(ticked, clash);
+}
+
+/* ---- the publication ---- */
+
+static const char *write_clock(struct arena *arena, instant at)
+{
+    int32_t second = second_of_instant(at);
+    return arena_printf(arena, "%02d:%02d", (int)(second / HOUR_S), (int)(second / MINUTE_S % 60));
+}
+
+/* NULL: the session is to be as its series says, and needs no change. */
+static json_t *make_change(const struct move *move, const char *id)
+{
+    struct arena *arena = move->turn->arena;
+    const struct session_plan *plan = &move->wanted;
+    struct session_ref ref;
+    instant starts_at = 0, ends_at = 0;
+    bool is_on_time = session_id_parse(move->session.id, &ref) &&
+                      session_times(&plan->series->bookable, &move->catalogue->calendar, &ref,
+                                    &starts_at, &ends_at) &&
+                      starts_at == plan->starts_at && ends_at == plan->ends_at;
+    if (is_on_time && !plan->is_elsewhere) {
+        return NULL;
+    }
+    enum msg usual = is_on_time ? MSG_SESSIONS_WHY_PLACE : MSG_STUDIO_MOVE_WHY;
+    bool is_overnight = day_of_instant(plan->ends_at) > move->form.day;
+    return json_pack(
+        "{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*}", "id", id, "station", move->station,
+        "session", move->session.id, "date", json_make_day(move->form.day), "starts",
+        write_clock(arena, plan->starts_at), "ends", write_clock(arena, plan->ends_at), "overnight",
+        is_overnight ? json_true() : NULL, "why",
+        move->form.why[0] != '\0'
+            ? json_make_text(move->form.why, "")
+            : json_make_text(text_get(LANG_ZH, usual), text_get(LANG_EN, usual)),
+        "where", plan->is_elsewhere ? json_make_text(plan->where.zh, plan->where.en) : NULL, "room",
+        plan->is_elsewhere && plan->room[0] != '\0' ? plan->room : NULL);
+}
+
+/* An earlier change is replaced as a whole, because kiosks cannot edit a change's place. If two
+ * members do that at once, the session would have two changes, and the hub refuses the second. */
+static json_t *make_edits(const struct move *move)
+{
+    struct turn *turn = move->turn;
+    struct content_row *rows = NULL;
+    char id[CONTENT_NAME_MAX + 1];
+    size_t n = store_content(turn->store, move->station, turn->arena, &rows);
+    json_t *copy = copy_of_rows(rows, n), *changes = copy_list(copy, "change");
+    json_t *edits = json_array();
+    const char *old_id = "";
+    for (size_t i = 0; i < json_array_size(changes); i++) {
+        const json_t *old = json_array_get(changes, i);
+        if (str_equal(json_word(old, "session"), move->session.id)) {
+            old_id = json_word(old, "id");
+            edit_append(edits, &(struct edit){{"change", old_id, "", ""}, old, NULL});
+        }
+    }
+    edit_make_id("change", move->session.id,
+                 arena_printf(turn->arena, "%s %s", old_id,
+                              timetable_make_version(turn->arena, &move->wanted)),
+                 id);
+    json_t *change = make_change(move, id);
+    if (change != NULL) {
+        edit_append(edits, &(struct edit){{"change", id, "", ""}, NULL, change});
+    }
+    json_decref(change);
+    json_decref(changes);
+    json_decref(copy);
+    return edits;
+}
+
+static void publish(const struct move *move, const char *sheet)
+{
+    struct turn *turn = move->turn;
+    json_t *body = json_pack("{s:s, s:s, s:o, s:b}", "by", turn->member.id, "station",
+                             move->station, "edits", make_edits(move), "keeps_draft", 1);
+    char *text = json_dumps(body, JSON_COMPACT);
+    signed_whole(turn, OP_EDIT, text);
+    counter_return_to_session(turn, sheet);
+    free(text);
+    json_decref(body);
+}
+
+enum counter_next timetable_take_move(struct turn *turn)
+{
+    const struct desk *desk = residents_make_desk(turn);
+    struct move move = {.turn = turn, .now = desk->now};
+    bool is_place = str_equal(take(turn, "sheet"), "place");
+    if (!participants_find_session(desk, take(turn, "session"), turn->arena, &move.session)) {
+        counter_refuse(turn, 404, MSG_REASON_UNKNOWN_SESSION);
+        return COUNTER_ANSWERS;
+    }
+    if (!timetable_may_move(turn, &move.session.plan)) {
+        counter_refuse(turn, 409, MSG_REASON_NOT_ALLOWED_NOW);
+        return COUNTER_ANSWERS;
+    }
+    move.station = move.session.plan.series->station;
+    move.station = move.station[0] != '\0' ? move.station : residents_find_station(turn);
+    move.catalogue = store_catalogue(turn->store);
+    read_form(&move);
+    make_plan(&move);
+    if (is_stale(&move) && is_same(&move)) { /* The form was sent twice. */
+        return turn_go(turn, arena_printf(turn->arena, "/sessions/tell/%s#here", move.session.id));
+    }
+    move.form.error = move.form.error != NULL ? move.form.error : find_error(&move);
+    move.form.clash = move.form.error == NULL ? find_clash(&move) : NULL;
+    if (move.form.error != NULL ||
+        (move.form.clash != NULL && !is_overruled(&move, move.form.clash))) {
+        (void)str_copy(turn->station, sizeof turn->station, move.station);
+        return timetable_answer(turn, is_place ? SHEET_PLACE : SHEET_MOVE, move.session.id,
+                                &move.form);
+    }
+    publish(&move, is_place ? "place" : "move");
+    return COUNTER_CHANGES;
+}

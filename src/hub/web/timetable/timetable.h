@@ -1,0 +1,16 @@
+/* 活动和预约: the list of sessions. Moving one, calling it off and telling its people open in its
+ * row. */
+#ifndef HUB_WEB_TIMETABLE_TIMETABLE_H
+#define HUB_WEB_TIMETABLE_TIMETABLE_H
+
+#include "hub/web/counter_private.h"
+
+/* The query may have `from` (a date), `of` (an activity) or `untold`. The rest of the path is "" or
+ * WHAT/SESSION, where WHAT is move, place, off, tell or notice. */
+turn_handler timetable_show;
+/* The address that the list had in earlier releases. */
+turn_handler timetable_redirect;
+/* Publishes another time or place for one session, as a change of the content. */
+turn_handler timetable_take_move;
+
+#endif
