@@ -2,7 +2,8 @@
 "use strict";
 
 const studio = document.querySelector(".studio");
-const writing = document.querySelector(".write");
+/* A ledger's forms have this class too, but nothing to count. */
+const writing = document.querySelector(".studio .write:has(.objection)");
 
 /* ---- one tile is dropped on another ---- */
 
