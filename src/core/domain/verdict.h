@@ -81,7 +81,8 @@ enum verdict_code {
     X(NEED_ORDERED, "need_ordered")             /* it has a taker already */                       \
     X(RECAP_CONFIDENTIAL, "recap_confidential") /* nothing is told in public of such an event */   \
     X(VOLUNTEER_GONE, "volunteer_gone")         /* not on the list any more */                     \
-    X(NOT_ON_ROSTER, "not_on_roster")           /* never was, or has left */
+    X(NOT_ON_ROSTER, "not_on_roster")           /* never was, or has left */                       \
+    X(FIRE_ALARM_OPEN, "fire_alarm_open") /* the content must go on saying that it is a fire */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,

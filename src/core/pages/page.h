@@ -34,7 +34,8 @@ enum {
 #define LEDGER_TO_DESK "out/desk"
 #define LEDGER_TO_JOT "out/jot"
 #define LEDGER_TO_HAND_OVER "out/hand_over"
-#define LEDGER_TO_MATTER "out/matter/" /* and its ticket */
+#define LEDGER_TO_CONTENT "out/content/" /* and a page of the content editor, in a browser */
+#define LEDGER_TO_MATTER "out/matter/"   /* and its ticket */
 /* In a deed's `then`: the id of its op, hexadecimal. */
 #define LEDGER_OP "{op}"
 /* … at its beginning: the deed is done in the middle of an entry, whose typing stays. */

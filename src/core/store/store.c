@@ -420,7 +420,8 @@ size_t store_content(struct store *store, const char *station, struct arena *are
             ? db_query(store->db, "SELECT kind, id, body FROM content ORDER BY kind, id", "")
             : db_query(store->db,
                        "SELECT kind, id, body FROM content WHERE (kind = 'station' AND id = ?1)"
-                       " OR " CONTENT_STATION_SQL " IN('', ?1) ORDER BY +kind, id",
+                       " OR " CONTENT_STATION_SQL " IN('', ?1)"
+                       " OR kind = 'sounds' ORDER BY +kind, id", /* a recording names a station */
                        "s", station);
     while (query_next(query)) {
         if (len == room) {

@@ -15,7 +15,6 @@ enum care_escape care_escape_of(struct store *store, const char *person)
                                                                  : CARE_CALL;
 }
 
-/* Publications need no such guard, because only a load changes a station's care. */
 static void judge_load(struct application *a, const struct catalogue *next)
 {
     if (care_would_lose_alert(a->store, next, a->judged_at)) {

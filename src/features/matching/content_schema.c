@@ -126,13 +126,13 @@ static void check_answers(struct checker *checker, const struct node *form,
                           const struct object *const *objects, size_t len)
 {
     const char *id = node_word(form, "request");
+    const struct object *named = check_find(objects, len, CONTENT_REQUEST, id);
     for (const struct node *one = first_of(form, "answers"); one != NULL; one = one->next) {
-        bool is_there = one->kind != NODE_SCALAR;
-        for (size_t i = 0; i < len && !is_there; i++) {
-            const struct object *request = objects[i];
-            is_there = request->kind == CONTENT_REQUEST &&
-                       (id[0] == '\0' || str_equal(request->id, id)) &&
-                       can_answer(object_node(request), one->text);
+        bool is_there = one->kind != NODE_SCALAR ||
+                        (named != NULL && can_answer(object_node(named), one->text));
+        for (size_t i = 0; id[0] == '\0' && i < len && !is_there; i++) {
+            is_there = objects[i]->kind == CONTENT_REQUEST &&
+                       can_answer(object_node(objects[i]), one->text);
         }
         if (!is_there) {
             check_say(checker, one->at, MSG_MATCHING_NO_ANSWER, check_quote(checker, one->text));
@@ -169,14 +169,12 @@ static const char *name_of(struct checker *checker, const struct object *object)
 static void check_route(struct checker *checker, const struct object *partner,
                         const struct node *route, const struct object *const *objects, size_t len)
 {
-    for (size_t i = 0; i < len; i++) {
-        const struct object *kind = objects[i];
-        if (kind->kind == CONTENT_REQUEST && str_equal(kind->id, node_word(route, "request")) &&
-            node_flag(object_node(kind), "confidential")) {
-            checker->file = partner->file;
-            check_say(checker, yaml_get(route, "request")->at, MSG_ROUTING_CONFIDENTIAL,
-                      name_of(checker, kind), name_of(checker, partner));
-        }
+    const struct object *kind =
+        check_find(objects, len, CONTENT_REQUEST, node_word(route, "request"));
+    if (kind != NULL && node_flag(object_node(kind), "confidential")) {
+        checker->file = partner->file;
+        check_say(checker, yaml_get(route, "request")->at, MSG_ROUTING_CONFIDENTIAL,
+                  name_of(checker, kind), name_of(checker, partner));
     }
 }
 

@@ -7,7 +7,8 @@ enum { WARNING_DAYS = 31, WARNINGS_MAX = 3 };
 
 struct warning {
     const char *label;
-    enum msg line, help;
+    enum msg line, help, open;
+    enum content_kind kind; /* that answers it */
 };
 
 static const char *format_day(struct ledger_call *call, day_number day)
@@ -97,9 +98,12 @@ static size_t list_warnings(struct ledger_call *call, struct warning out[WARNING
 {
     day_number today = day_of_instant(call->now);
     const struct warning all[WARNINGS_MAX] = {
-        {check_calendar(call, today), MSG_EXPIRY_CALENDAR_LINE, MSG_EXPIRY_CALENDAR_HELP},
-        {check_terms(call, today), MSG_EXPIRY_TERM_LINE, MSG_EXPIRY_TERM_HELP},
-        {check_rota(call, today), MSG_EXPIRY_ROTA_LINE, MSG_EXPIRY_ROTA_HELP}};
+        {check_calendar(call, today), MSG_EXPIRY_CALENDAR_LINE, MSG_EXPIRY_CALENDAR_HELP,
+         MSG_EXPIRY_OPEN_CALENDAR, CONTENT_CALENDAR},
+        {check_terms(call, today), MSG_EXPIRY_TERM_LINE, MSG_EXPIRY_TERM_HELP,
+         MSG_EXPIRY_OPEN_CALENDAR, CONTENT_CALENDAR},
+        {check_rota(call, today), MSG_EXPIRY_ROTA_LINE, MSG_EXPIRY_ROTA_HELP, MSG_EXPIRY_OPEN_ROTA,
+         CONTENT_DUTY}};
     size_t n = 0;
     for (size_t i = 0; i < WARNINGS_MAX; i++) {
         if (all[i].label != NULL) {
@@ -141,6 +145,15 @@ static bool show(struct ledger_call *call)
     call->page.up = LEDGER_TO_DESK;
     for (size_t i = 0; i < n; i++) {
         ledger_note(call, OUTLINE_CAUTION, warnings[i].label, LT(call, warnings[i].help));
+        if (call->memory != NULL) { /* only a browser has the editor */
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .id = LP(call, "open.%zu", i),
+                                                   .icon = "calendar",
+                                                   .label = LT(call, warnings[i].open),
+                                                   .go = LP(call, LEDGER_TO_CONTENT "%s?station=%s",
+                                                            content_kind_word(warnings[i].kind),
+                                                            call->station)});
+        }
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_EXPIRY_NONE), NULL);

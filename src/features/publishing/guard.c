@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/diff/editable.h"
 #include "core/content/diff/privacy.h"
 #include "core/store/internal.h"
 #include "core/store/parts.h"
@@ -47,7 +48,7 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
 static bool lacks_picture(struct store *store, const struct thing *thing, const json_t *after)
 {
     const json_t *object = copy_object(after, thing->kind, thing->id);
-    return thing_kind(thing) == CONTENT_PHOTO && object != NULL && is_hub(store) &&
+    return editable_has_picture(thing_kind(thing)) && object != NULL && is_hub(store) &&
            !picture_is_here(store, json_word(object, "picture"));
 }
 

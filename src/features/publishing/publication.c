@@ -11,6 +11,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/publishing/guard.h"
+#include "features/publishing/live_guard.h"
 #include "features/publishing/publication_row.h"
 #include "features/publishing/publish.h"
 #include "features/publishing/unpublished.h"
@@ -153,6 +154,9 @@ static enum reason judge_edits(struct application *a, const struct member *membe
                                      .errors > 0
                              ? REASON_UNSOUND
                              : guard_judge(a->store, edits, copy, after);
+    if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= now_of(a)) {
+        reason = live_guard_judge(a->store, edits, now_of(a));
+    }
     json_decref(after);
     json_decref(unfit);
     json_decref(edits);
@@ -493,7 +497,7 @@ static void back_judge(struct application *a)
             json_t *copy = copy_of_station(a->store, row->station);
             bool may = has_rank(a->store, &member, row->edits) &&
                        (!touches_all(copy, row->edits) || publication_may(a->store, &member, ""));
-            reason = may ? REASON_NONE : REASON_NO_RIGHT;
+            reason = may ? live_guard_judge_turn(a->store, id, true, now_of(a)) : REASON_NO_RIGHT;
             json_decref(copy);
         }
     }
@@ -555,8 +559,12 @@ static void run_due(struct store *store, const struct due_row *due, instant now)
     query_end(query);
     (void)snprintf(body, sizeof body, "{\"op\":\"%s\"}", id);
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_KIND, id);
-    due_submit(store, ends_at != 0 && ends_at <= now ? OP_EDIT_END : OP_EDIT_BEGIN, id, due->at,
-               body, now);
+    bool ends = ends_at != 0 && ends_at <= now;
+    if (live_guard_judge_turn(store, id, ends, now) != REASON_NONE) {
+        due_set(store, DUE_KIND, id, now + (instant)5 * MINUTE_S); /* it waits for the alarm */
+        return;
+    }
+    due_submit(store, ends ? OP_EDIT_END : OP_EDIT_BEGIN, id, due->at, body, now);
 }
 
 /* Kiosk: the hub has not taken what counted here. */

@@ -57,10 +57,15 @@ static const char *editor_path(const struct finder *finder, enum content_kind ki
                                const char *station)
 {
     const struct editable_kind *editable = editable_find(kind);
-    return editable == NULL ? NULL
-                            : arena_printf(finder->search->arena, "/content/%s/edit/%s%s%s",
-                                           content_kind_word(editable->kind), id,
-                                           station[0] != '\0' ? "?station=" : "", station);
+    if (editable == NULL) {
+        const char *at = station[0] != '\0' ? station : finder->search->station;
+        return arena_printf(finder->search->arena, "/studio/%s/%s/%s/%s", at,
+                            kind == CONTENT_MENU || kind == CONTENT_SEASON ? "tiles" : "thing",
+                            content_kind_word(kind), id);
+    }
+    return arena_printf(finder->search->arena, "/content/%s/edit/%s%s%s",
+                        content_kind_word(editable->kind), id,
+                        station[0] != '\0' ? "?station=" : "", station);
 }
 
 /* The station's phone takes her place, which is of no use if it is her own. */

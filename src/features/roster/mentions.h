@@ -24,7 +24,7 @@ struct mention {
     const char *member, *name; /* her id and her name */
     const char *label;         /* says what names her */
     const char *line;          /* says what happens until it is changed */
-    const char *path; /* after /counter, and encoded; NULL: only a content file can change it */
+    const char *path;          /* after /counter, and encoded */
     const struct mention *next;
 };
 

@@ -2,6 +2,7 @@
 #ifndef FEATURES_SENSORS_CONTENT_H
 #define FEATURES_SENSORS_CONTENT_H
 
+#include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/text.h"
 #include "core/domain/content.h"
@@ -44,5 +45,11 @@ const struct sensor_type *catalogue_find_sensor_type(const struct catalogue *cat
 
 extern const struct schema sensor_schema;
 extern const struct catalogue_part sensor_catalogue;
+
+/* An alarm is a fire or a gas leak if the id of its event says so. */
+static inline bool sensor_event_id_is_fire(const char *id)
+{
+    return str_starts(id, "smoke") || str_starts(id, "fire") || str_starts(id, "gas");
+}
 
 #endif

@@ -9,9 +9,7 @@
 
 static bool is_fire(const struct sensor_event *event)
 {
-    return event->meaning == SENSOR_ALARM &&
-           (str_starts(event->id, "smoke") || str_starts(event->id, "fire") ||
-            str_starts(event->id, "gas"));
+    return event->meaning == SENSOR_ALARM && sensor_event_id_is_fire(event->id);
 }
 
 /* Kiosks get only the event's name with an alarm, so the event is found by that. */
@@ -53,7 +51,7 @@ void sensor_judge_load(struct application *a, const struct catalogue *next)
             (sensor_alarm_is_fire(present, &alarm) > sensor_alarm_is_fire(next, &alarm) ||
              sensor_alarm_is_inside(present, &alarm, alarm.station) >
                  sensor_alarm_is_inside(next, &alarm, alarm.station))) {
-            verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
+            verdict_set(a, VERDICT_REFUSED, REASON_FIRE_ALARM_OPEN);
         }
     }
 }

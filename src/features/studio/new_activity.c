@@ -549,9 +549,11 @@ void new_activity_put_elsewhere(struct maker *maker)
     const char *names[CONTENT_KIND_COUNT];
     size_t n = 0;
     for (size_t i = 0, kinds_n = objects_kinds(maker->studio, kinds); i < kinds_n; i++) {
-        /* A picture is edited with its page, and has no name of its own here. */
+        /* The common ones will do. An officer has all of her part of the station on this page. */
+        const struct editable_kind *editable = editable_find(kinds[i]);
         names[n] = text_word(maker->lang, "editor_kind", content_kind_word(kinds[i]));
-        n += names[n] != NULL;
+        n += editable->shelf <= SHELF_STATION &&
+             (!editable->is_for_heads || maker->studio->member.role == MEMBER_HEAD);
     }
     maker_put_note(maker, OUTLINE_INFO,
                    T(maker, maker->studio->is_alone ? MSG_NEW_ACTIVITY_ELSEWHERE_ALONE

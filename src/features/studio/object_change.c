@@ -97,9 +97,9 @@ static void create(struct attempt *attempt, json_t *object)
 {
     const struct studio *studio = attempt->studio;
     enum content_kind kind = attempt->change->kind;
-    bool is_shared =
-        editable_can_belong(studio->features, kind, true) &&
-        (attempt->change->is_shared || !editable_can_belong(studio->features, kind, false));
+    bool is_shared = editable_can_belong(studio->features, kind, true) &&
+                     (attempt->change->is_shared || kind == CONTENT_TEXT ||
+                      !editable_can_belong(studio->features, kind, false));
     add_problem(attempt, CONTENT_ERROR, "",
                 objects_refuse(studio, kind, is_shared, attempt->wording.lang));
     objects_name_new(studio, kind, object);
@@ -112,9 +112,9 @@ static void create(struct attempt *attempt, json_t *object)
         (struct thing){content_kind_word(is_for_staff ? CONTENT_JOT : kind),
                        arena_strdup(attempt->wording.arena, json_word(object, "id")), "", ""};
     if (!editable_is_id(attempt->thing.id)) {
-        refuse(attempt, "id", MSG_FILE_NO_YEAR);
+        refuse(attempt, "id", kind == CONTENT_TEXT ? MSG_LEDGER_MISSING : MSG_FILE_NO_YEAR);
     } else if (copy_holder(studio->copy, &attempt->thing) != NULL) {
-        refuse(attempt, "id", MSG_OBJECTS_YEAR_TWICE);
+        refuse(attempt, "id", kind == CONTENT_TEXT ? MSG_OBJECTS_ONLY_ONE : MSG_OBJECTS_YEAR_TWICE);
     } else {
         (void)copy_set(attempt->after, &attempt->thing, object);
     }
@@ -133,7 +133,9 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
         if (is_same(wanted, theirs.was) || is_same(wanted, theirs.now)) {
             continue;
         }
-        if (!is_same(theirs.was, theirs.now)) {
+        if (!objects_may_edit_key(attempt->studio, attempt->change->kind, keys[i].name)) {
+            refuse(attempt, keys[i].name, MSG_OBJECTS_HEADS_ONLY);
+        } else if (!is_same(theirs.was, theirs.now)) {
             add_problem(attempt, CONTENT_ERROR, keys[i].name,
                         SAY(attempt, MSG_OBJECTS_CHANGED_MEANWHILE,
                             words_of_edit(&attempt->wording, &theirs).what));
@@ -169,7 +171,10 @@ static bool apply(struct attempt *attempt)
                                attempt->wording.lang));
     if (attempt->errors == 0 &&
         (is_new ? !objects_may_create(studio, change->kind) : current == NULL)) {
-        refuse(attempt, "", is_new ? MSG_OBJECTS_FILES_ONLY : MSG_OBJECTS_GONE);
+        refuse(attempt, "",
+               !is_new                                              ? MSG_OBJECTS_GONE
+               : editable_is_single(studio->features, change->kind) ? MSG_OBJECTS_ONLY_ONE
+                                                                    : MSG_OBJECTS_NOT_MADE_HERE);
     }
     if (attempt->errors > 0) {
         return false;

@@ -84,7 +84,7 @@ void objects_name_new(const struct studio *studio, enum content_kind kind, json_
         (void)snprintf(id, sizeof id, "%.12s-%010" PRIx64, content_kind_word(kind),
                        draw(studio, object, attempt++) >> 24);
     } while (is_taken(studio, "id", id));
-    if (kind != CONTENT_CALENDAR) {
+    if (!editable_has_chosen_id(kind)) {
         json_object_set_new(object, "id", json_string(id));
     }
     if (kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY) {

@@ -17,6 +17,8 @@ struct retiring {
     struct thing thing;
     json_t *after; /* owned */
     struct sentences obstacles, also;
+    struct object_user *users;
+    size_t users_len;
 };
 
 #define SAY(retiring, ...)                                                                         \
@@ -62,6 +64,22 @@ static void list_released(struct retiring *retiring)
     json_decref(edits);
 }
 
+static void add_user(struct retiring *retiring, const struct content_problem *error,
+                     const char *name)
+{
+    const struct wording *wording = &retiring->wording;
+    enum content_kind kind = thing_kind(&(struct thing){.kind = error->kind});
+    size_t n = retiring->obstacles.n;
+    struct object_entry entry;
+    kind = kind == CONTENT_JOT ? CONTENT_REQUEST : kind;
+    add_once(&retiring->obstacles, SAY(retiring, MSG_OBJECTS_USED_BY, name));
+    if (retiring->obstacles.n > n &&
+        objects_find(retiring->studio, kind, error->id, wording->lang, wording->arena, &entry) &&
+        entry.may_edit) {
+        retiring->users[retiring->users_len++] = (struct object_user){kind, entry.id, name};
+    }
+}
+
 static void list_errors(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
@@ -74,7 +92,7 @@ static void list_errors(struct retiring *retiring)
         const struct content_problem *error = &problems.all[i];
         const char *name = name_holder(retiring, error->kind, error->id);
         if (str_equal(error->target, retiring->thing.id)) {
-            add_once(&retiring->obstacles, SAY(retiring, MSG_OBJECTS_USED_BY, name));
+            add_user(retiring, error, name);
         } else if (!objects_has_error(studio, error, wording->lang)) {
             add_once(&retiring->obstacles, SAY(retiring, MSG_OBJECTS_ELSEWHERE, name, error->text));
         }
@@ -93,7 +111,8 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         .wording = {studio->features, studio->copy, lang, studio_today(studio), arena},
         .after = json_copy(studio->copy),
         .obstacles = {arena_array(arena, SENTENCES_MAX, sizeof(const char *)), 0},
-        .also = {arena_array(arena, SENTENCES_MAX, sizeof(const char *)), 0}};
+        .also = {arena_array(arena, SENTENCES_MAX, sizeof(const char *)), 0},
+        .users = arena_array(arena, SENTENCES_MAX, sizeof(struct object_user))};
     if (!objects_find(studio, kind, id, lang, arena, &entry)) {
         add_once(&retiring.obstacles, text_get(lang, MSG_OBJECTS_GONE));
     } else if (!entry.may_retire) {
@@ -104,6 +123,7 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         (void)objects_locate(studio, kind, entry.id, &retiring.thing);
         (void)copy_set(retiring.after, &retiring.thing, NULL);
         release_references(studio->features, studio->copy, retiring.after, retiring.wording.today);
+        objects_release(&retiring.wording, retiring.after, &retiring.thing);
         page_photos_settle(studio->copy, retiring.after, studio->station);
         list_released(&retiring);
         list_errors(&retiring);
@@ -119,7 +139,9 @@ static struct object_retirement finish(struct retiring *retiring)
 {
     json_decref(retiring->after);
     return (struct object_retirement){{retiring->obstacles.all, retiring->obstacles.n},
-                                      {retiring->also.all, retiring->also.n}};
+                                      {retiring->also.all, retiring->also.n},
+                                      retiring->users,
+                                      retiring->users_len};
 }
 
 struct object_retirement objects_try_retire(const struct studio *studio, enum content_kind kind,

@@ -1,6 +1,8 @@
 /* Reading the draft's objects, and the member's rights to them. */
 #include "features/studio/objects.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "features/studio/objects_private.h"
 
@@ -11,9 +13,10 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
 {
     const struct editable_kind *editable = editable_find(kind);
     if (editable == NULL) {
-        return text_get(lang, MSG_OBJECTS_FILES_ONLY);
+        return text_get(lang, MSG_OBJECTS_NOT_MADE_HERE);
     }
-    if (editable->is_for_heads && studio->member.role != MEMBER_HEAD) {
+    /* An officer edits the station's hours and phones. */
+    if (editable->is_for_heads && kind != CONTENT_STATION && studio->member.role != MEMBER_HEAD) {
         return text_get(lang, MSG_OBJECTS_HEADS_ONLY);
     }
     return (is_shared || !editable_can_belong(studio->features, kind, false)) &&
@@ -34,22 +37,50 @@ bool objects_may_edit(const struct studio *studio, enum content_kind kind)
 
 bool objects_may_create(const struct studio *studio, enum content_kind kind)
 {
-    return objects_may_edit(studio, kind) && editable_find(kind)->comes_and_goes;
+    /* A recording reaches the hub only with a load. */
+    return objects_may_edit(studio, kind) && editable_find(kind)->comes_and_goes &&
+           kind != CONTENT_SOUNDS &&
+           !(editable_is_single(studio->features, kind) && objects_count(studio, kind) > 0);
 }
 
-bool objects_may_edit_key(enum content_kind kind, const char *key)
+bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, const char *key)
 {
     const struct editable_kind *editable = editable_find(kind);
-    return editable != NULL && !editable_is_fixed(editable, key);
+    if (editable == NULL || editable_is_fixed(editable, key)) {
+        return false;
+    }
+    if (!editable->is_for_heads || studio->member.role == MEMBER_HEAD) {
+        return true;
+    }
+    struct content_key daily[CONTENT_KEYS_MAX];
+    size_t len = strlen(key);
+    for (size_t i = 0, n = content_keys(studio->features, kind, NULL, daily); i < n; i++) {
+        if (str_starts(daily[i].name, key) &&
+            (daily[i].name[len] == '\0' || daily[i].name[len] == '.')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+size_t objects_count(const struct studio *studio, enum content_kind kind)
+{
+    const char *word = content_kind_word(kind), *for_staff = content_kind_word(CONTENT_JOT), *name;
+    json_t *object;
+    size_t n = 0;
+    json_object_foreach(studio->copy, name, object)
+    {
+        n += copy_is_of_kind(name, word) ||
+             (kind == CONTENT_REQUEST && copy_is_of_kind(name, for_staff));
+    }
+    return n;
 }
 
 size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_KIND_COUNT])
 {
     size_t n = 0;
     for (size_t i = 0; editable_at(i) != NULL; i++) {
-        /* A photo is edited with the page that shows it. */
-        if (editable_at(i)->kind != CONTENT_PHOTO &&
-            objects_may_edit(studio, editable_at(i)->kind)) {
+        if (objects_may_edit(studio, editable_at(i)->kind)) {
             out[n++] = editable_at(i)->kind;
         }
     }
@@ -97,7 +128,7 @@ static bool describe(const struct studio *studio, const struct object_menus *men
                                  .homes = objects_find_homes(studio, menus, &thing)};
     out->may_edit = objects_refuse(studio, kind, out->is_shared, lang) == NULL;
     out->may_retire =
-        out->may_edit && objects_may_create(studio, kind) && !is_calendar_in_use(studio, &thing);
+        out->may_edit && editable_find(kind)->comes_and_goes && !is_calendar_in_use(studio, &thing);
     return true;
 }
 

@@ -19,11 +19,15 @@
  * number. */
 size_t objects_kinds(const struct studio *studio, enum content_kind out[CONTENT_KIND_COUNT]);
 bool objects_may_edit(const struct studio *studio, enum content_kind kind);
-/* False also for a kind that is only changed, such as the station itself. */
+/* False also for a kind that is only changed, such as the station itself, and for one of which the
+ * draft has the only one that there can be. */
 bool objects_may_create(const struct studio *studio, enum content_kind kind);
-/* Whether this outermost key can be edited. An object keeps its values of the other keys, such as a
- * station's printer, whatever is put. The id is never editable, except that of a new calendar. */
-bool objects_may_edit_key(enum content_kind kind, const char *key);
+/* Whether the member can edit this outermost key. An object keeps its values of the keys that
+ * nobody can edit, such as a station's printer, whatever is put. The id is never editable, except
+ * that of a new calendar or text. */
+bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, const char *key);
+/* Counts what objects_list would list. */
+size_t objects_count(const struct studio *studio, enum content_kind kind);
 
 enum object_state { OBJECT_PUBLISHED, OBJECT_NEW, OBJECT_CHANGED };
 struct object_entry {
@@ -67,7 +71,7 @@ struct object_place {
 struct object_change {
     enum content_kind kind;
     const char
-        *id; /* NULL or "" creates an object. A new calendar has its year as object's "id". */
+        *id; /* NULL or "" creates an object. A new calendar or text has its "id" in object. */
     /* Keys that are left out are removed. Entries of lists that need an id and have none get one,
      * and so do a stock item's `group` and a queue's `letter`. Free text is made personal. */
     const json_t *object;
@@ -117,9 +121,15 @@ struct object_sentences {
     const char *const *all;
     size_t n;
 };
+struct object_user {
+    enum content_kind kind;
+    const char *id, *name;
+};
 struct object_retirement {
     struct object_sentences obstacles; /* it cannot be retired while there is one */
     struct object_sentences also;      /* the changes that go with it, such as its tiles */
+    const struct object_user *users;   /* the obstacles that the member can edit or retire */
+    size_t users_len;
 };
 /* Says what retiring the object would do, and changes nothing. */
 struct object_retirement objects_try_retire(const struct studio *studio, enum content_kind kind,

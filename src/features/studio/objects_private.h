@@ -47,6 +47,11 @@ size_t objects_advise(const struct wording *wording, const json_t *after, const 
 /* Gives a new object its id, and its stock group or queue letter. */
 void objects_name_new(const struct studio *studio, enum content_kind kind, json_t *object);
 
+/* ---- object_release.c ---- */
+
+/* Takes the retired thing out of the lists and optional keys in `after` that only mention it. */
+void objects_release(const struct wording *wording, json_t *after, const struct thing *retired);
+
 /* ---- object_tiles.c ---- */
 
 /* The draft's usual menu for each kind of visitor, or NULL. Finding one reads all the content, so a

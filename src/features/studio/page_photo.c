@@ -7,21 +7,22 @@
 
 #define ID_PREFIX "upload"
 
-static bool is_shown(const json_t *copy, const char *photo)
+/* Returns the set of the ids of the photos that pages and maps show. The caller owns it. */
+static json_t *find_shown(const json_t *copy)
 {
     const char *name;
-    json_t *object;
+    json_t *object, *shown = json_object();
     json_object_foreach((json_t *)copy, name, object)
     {
-        if (str_starts(name, "page/") && str_equal(json_word(object, "photo"), photo)) {
-            return true;
+        if (copy_is_of_kind(name, "page") || copy_is_of_kind(name, "map")) {
+            json_object_set_new(shown, json_word(object, "photo"), json_true());
         }
     }
-    return false;
+    return shown;
 }
 
 /* The id follows from what the photo is, so saving the same picture again changes nothing. */
-static void add_photo(json_t *copy, const json_t *page, const char *station)
+static void add_photo(json_t *copy, const char *kind, const json_t *page, const char *station)
 {
     char id[CONTENT_NAME_MAX + 1];
     json_t *photo = json_deep_copy(json_object_get(page, "photo"));
@@ -34,27 +35,38 @@ static void add_photo(json_t *copy, const json_t *page, const char *station)
     if (copy_object(copy, "photo", id) == NULL) {
         (void)copy_set(copy, &(struct thing){"photo", id, "", ""}, photo);
     }
-    (void)copy_set(copy, &(struct thing){"page", json_word(page, "id"), "", ""}, changed);
+    (void)copy_set(copy, &(struct thing){kind, json_word(page, "id"), "", ""}, changed);
     free(text);
     json_decref(changed);
     json_decref(photo);
 }
 
-void page_photos_settle(const json_t *before, json_t *after, const char *station)
+static void add_photos(json_t *after, const char *kind, const char *station)
 {
-    json_t *pages = copy_list(after, "page"), *photos = copy_list(before, "photo");
+    json_t *pages = copy_list(after, kind);
     for (size_t i = 0; i < json_array_size(pages); i++) {
         const json_t *page = json_array_get(pages, i);
         if (json_is_object(json_object_get(page, "photo"))) {
-            add_photo(after, page, station);
+            add_photo(after, kind, page, station);
         }
     }
+    json_decref(pages);
+}
+
+void page_photos_settle(const json_t *before, json_t *after, const char *station)
+{
+    json_t *photos = copy_list(before, "photo");
+    add_photos(after, "page", station);
+    add_photos(after, "map", station);
+    json_t *shown = find_shown(before), *still_shown = find_shown(after);
     for (size_t i = 0; i < json_array_size(photos); i++) {
         const char *id = json_word(json_array_get(photos, i), "id");
-        if (str_starts(id, ID_PREFIX "-") && is_shown(before, id) && !is_shown(after, id)) {
+        if (json_object_get(shown, id) != NULL && json_object_get(still_shown, id) == NULL &&
+            str_starts(id, ID_PREFIX "-")) {
             (void)copy_set(after, &(struct thing){"photo", id, "", ""}, NULL);
         }
     }
+    json_decref(still_shown);
+    json_decref(shown);
     json_decref(photos);
-    json_decref(pages);
 }

@@ -1,5 +1,6 @@
-/* The picture of an information page. In the content it is an object of its own, a photo, which the
- * page names by its id. An editor gives a new one as the value of the page's `photo` instead:
+/* The picture of an information page or a map. In the content it is an object of its own, a photo,
+ * which the page names by its id. An editor gives a new one as the value of the page's `photo`
+ * instead:
  * {"name", "picture": HASH, "width", "height"}. */
 #ifndef FEATURES_STUDIO_PAGE_PHOTO_H
 #define FEATURES_STUDIO_PAGE_PHOTO_H

@@ -335,11 +335,13 @@ bool studio_make_daily(struct maker *maker)
         put_link(maker, "activity", "users", T(maker, MSG_NEW_ACTIVITY_TITLE),
                  T(maker, MSG_NEW_ACTIVITY_LINE), "activity");
     }
-    put_link(maker, "station", "phone", T(maker, MSG_STUDIO_STATION),
-             T(maker, MSG_STUDIO_STATION_LINE), path_make(maker->arena, "thing", &station, ""));
-    put_list(maker, "calendar", "calendar");
-    put_list(maker, "amenity", "wrench");
-    put_list(maker, "gift", "gift");
+    if (maker->studio->is_at_kiosk) { /* a browser has the content editor's forms for these */
+        put_link(maker, "station", "phone", T(maker, MSG_STUDIO_STATION),
+                 T(maker, MSG_STUDIO_STATION_LINE), path_make(maker->arena, "thing", &station, ""));
+        put_list(maker, "calendar", "calendar");
+        put_list(maker, "amenity", "wrench");
+        put_list(maker, "gift", "gift");
+    }
     put_link(maker, "records", "clock", T(maker, MSG_STUDIO_RECORDS),
              T(maker, MSG_STUDIO_RECORDS_LINE), STUDIO_RECORDS);
     if (maker->studio->is_at_kiosk) {

@@ -10,6 +10,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/editable.h"
+#include "core/content/load/key_forms.h"
 #include "features/publishing/publication.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
@@ -56,7 +58,7 @@ static void close_elsewhere(struct turn *turn, const char *station)
 }
 
 /* NULL: the member may not, and the answer says so. */
-static struct sitting *enter(struct turn *turn, struct address address)
+static struct sitting *enter_station(struct turn *turn, struct address address, bool with_seats)
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -78,12 +80,20 @@ static struct sitting *enter(struct turn *turn, struct address address)
         str_copy(sitting->shown, sizeof sitting->shown, address.path);
     }
     sitting_follow(sitting, &world, turn->lang);
+    if (with_seats) {
+        sitting_note_seats(sitting, &world);
+    }
     return sitting;
+}
+
+static struct sitting *enter(struct turn *turn, struct address address)
+{
+    return enter_station(turn, address, true);
 }
 
 struct sitting *editing_enter(struct turn *turn, const char *station)
 {
-    return enter(turn, (struct address){station, ""});
+    return enter_station(turn, (struct address){station, ""}, false);
 }
 
 enum counter_next editing_go_to(struct turn *turn, struct sitting *sitting, const char *link)
@@ -148,6 +158,36 @@ static void show_page(struct turn *turn, struct sitting *sitting, struct address
     sitting->is_outdated = false;
 }
 
+static const char *next_step(const char **at, struct arena *arena)
+{
+    const char *step = *at;
+    size_t len = strcspn(step, "/");
+    *at += len + (step[len] == '/');
+    return arena_strndup(arena, step, len);
+}
+
+/* A kiosk edits hours, holidays, amenities and gifts on the studio's pages, and a browser in the
+ * content editor. Returns the editor's address for such a page, or NULL. */
+static const char *find_form(struct address address, struct arena *arena)
+{
+    const uint64_t moved = KIND(STATION) | KIND(CALENDAR) | KIND(AMENITY) | KIND(GIFT);
+    const char *page = next_step(&address.path, arena), *word = next_step(&address.path, arena);
+    const char *id = next_step(&address.path, arena);
+    enum content_kind kind = thing_kind(&(struct thing){.kind = word});
+    /* The review page leads from a problem of any object to "thing". */
+    bool is_of_form = (moved >> kind & 1U) != 0
+                          ? key_list_has("thing key list new", page)
+                          : str_equal(page, "thing") && editable_find(kind) != NULL;
+    if (!is_of_form) {
+        return NULL;
+    }
+    word = content_kind_word(editable_find(kind)->kind);
+    return id_is_valid(id)
+               ? arena_printf(arena, COUNTER_CONTENT "/%s/edit/%s?station=%s", word, id,
+                              address.station)
+               : arena_printf(arena, COUNTER_CONTENT "/%s?station=%s", word, address.station);
+}
+
 enum counter_next editing_show(struct turn *turn)
 {
     const char *at = turn->request->path + strlen(COUNTER_STUDIO);
@@ -161,6 +201,10 @@ enum counter_next editing_show(struct turn *turn)
     struct sitting *sitting = enter(turn, address);
     if (sitting == NULL) {
         return COUNTER_ANSWERS;
+    }
+    const char *moved = find_form(address, turn->arena);
+    if (moved != NULL) {
+        return turn_go(turn, moved);
     }
     if (str_equal(address.path, STUDIO_AFTER)) {
         return go_on(turn, sitting, sitting->after);

@@ -113,16 +113,17 @@ static const char *join_paths(struct arena *arena, const struct mention *first)
     const char *all = "";
     for (const struct mention *one = first; one != NULL; one = one->next) {
         CHECK(one->label[0] != '\0' && one->line != NULL);
-        all = arena_printf(arena, "%s%s ", all, one->path != NULL ? one->path : "file");
+        all = arena_printf(arena, "%s%s ", all, one->path);
     }
     return all;
 }
 
 static void test_the_station_takes_her_place(void)
 {
-    static const char paths[] = "/content/duty/edit/a?station=demo file "
-                                "/content/grid/edit/g1?station=demo /admin?station=demo#colleagues "
-                                "file /content/page/edit/p?station=demo ";
+    static const char paths[] =
+        "/content/duty/edit/a?station=demo /content/emergency/edit/e?station=demo "
+        "/content/grid/edit/g1?station=demo /admin?station=demo#colleagues "
+        "/content/page/edit/p?station=demo ";
     struct world world;
     struct clerk liu, successor;
     struct arena arena = {0};

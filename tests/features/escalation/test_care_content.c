@@ -1,10 +1,15 @@
 /* A change of the content ends no care alert. */
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include <jansson.h>
 
 #include "base/str.h"
 #include "core/store/revision.h"
 #include "features/care/standing.h"
 #include "features/escalation/stage.h"
+#include "lib/sqlite/db.h"
 #include "support/check.h"
 
 struct scene {
@@ -124,10 +129,85 @@ static void test_a_missed_call_keeps_its_kind(void)
     stage_stop(&scene.stage);
 }
 
+static struct verdict submit(struct scene *scene, enum op_kind kind, const char *body,
+                             struct op_id *op)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = scene->stage.world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(scene->stage.world.hub.store, kind, body, NULL, &context, op, &verdict),
+              OK);
+    return verdict;
+}
+
+/* Publishes the station's care with `to` in place of `from` in its kinds. */
+static enum reason publish(struct scene *scene, const char *from, const char *to, instant starts_at,
+                           struct op_id *op)
+{
+    struct arena arena = {0};
+    struct query *query = db_query(store_db(scene->stage.world.hub.store),
+                                   "SELECT id, body FROM content WHERE kind = 'care'", "");
+    CHECK(query_next(query));
+    json_t *care = json_loads(query_text(query, 1), 0, NULL);
+    char *was = json_dumps(json_object_get(care, "kinds"), JSON_COMPACT);
+    const char *at = strstr(was, from);
+    const char *body = arena_printf(
+        &arena,
+        "{\"station\":\"demo\",\"by\":\"head\",\"starts_at\":%lld,\"edits\":[{\"kind\":\"care\","
+        "\"id\":\"%s\",\"key\":\"kinds\",\"was\":%s,\"now\":%.*s%s%s}]}",
+        (long long)starts_at, query_text(query, 0), was, (int)(at - was), was, to,
+        at + strlen(from));
+    query_end(query);
+    enum reason reason = submit(scene, OP_EDIT, body, op).reason;
+    free(was);
+    json_decref(care);
+    arena_fini(&arena);
+    return reason;
+}
+
+static bool has_kind(struct scene *scene, const char *id)
+{
+    return db_int(store_db(scene->stage.world.hub.store), 0,
+                  "SELECT 1 FROM content WHERE kind = 'care' AND instr(body, ?1) > 0", "s",
+                  id) != 0;
+}
+
+static void test_publications_are_guarded_like_loads(void)
+{
+    struct scene scene;
+    struct op_id op;
+    char id[2 * OP_ID_SIZE + 1], back[200];
+    start(&scene);
+    /* The editor checks the whole object. */
+    CHECK_INT(load(&scene, "\"erase_days\"",
+                   "\"abilities\":[{\"id\":\"a\",\"name\":\"A\"}],\"agreement\":\"A\","
+                   "\"needs\":[{\"id\":\"n\",\"name\":\"N\"}],\"erase_days\""),
+              OK);
+    CHECK_INT(publish(&scene, "10:00\",\"way\":\"call", "20:00\",\"way\":\"call", 0, &op),
+              REASON_NONE);
+    CHECK_INT(publish(&scene, "20:00", "10:00", 0, &op), REASON_NONE);
+    stage_leap(&scene.stage, 1, 10);
+    CHECK_INT(publish(&scene, "\"ring\"", "\"rung\"", 0, NULL), REASON_CARE_ALERT_OPEN);
+    hex_encode(op.bytes, OP_ID_SIZE, id);
+    (void)snprintf(back, sizeof back, "{\"op\":\"%s\",\"station\":\"demo\",\"by\":\"head\"}", id);
+    CHECK_INT(submit(&scene, OP_EDIT_BACK, back, NULL).reason, REASON_CARE_ALERT_OPEN);
+
+    /* One that was planned waits until she has been seen. */
+    CHECK_INT(
+        publish(&scene, "\"ring\"", "\"rung\"", scene.stage.world.clock.wall + MINUTE_S, NULL),
+        REASON_NONE);
+    expect_open(&scene, CARE_NOT_CALLED);
+    CHECK(!has_kind(&scene, "rung"));
+    see_her(&scene);
+    stage_pass(&scene.stage, 6 * MINUTE_S);
+    CHECK(has_kind(&scene, "rung"));
+    stage_stop(&scene.stage);
+}
+
 int main(void)
 {
     test_an_unanswered_call_outlasts_its_kind();
     test_a_shut_curtain_outlasts_its_kind();
     test_a_missed_call_keeps_its_kind();
+    test_publications_are_guarded_like_loads();
     return check_done();
 }

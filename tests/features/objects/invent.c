@@ -63,6 +63,12 @@ static json_t *invent(struct inventor *inventor, const struct rule *rule)
     const char *key = rule->key != NULL ? rule->key : "";
     int late = str_equal(key, "until") || str_equal(key, "ends") || str_equal(key, "closes");
     json_t *value = NULL;
+    if (str_equal(key, "live") || str_equal(key, "replay")) {
+        return json_sprintf("https://example.org/%d#a", (int)rng_range(rng, 0, 99));
+    }
+    if (str_equal(key, "word") || str_equal(key, "pinyin")) {
+        return json_string(key[0] == 'w' ? "理发" : "li3 fa4");
+    }
     switch (rule->type) {
     case VALUE_TEXT:
     case VALUE_BODY:
@@ -112,7 +118,7 @@ static void fill(struct inventor *inventor, const struct shape *shape, json_t *o
         const struct rule *rule = &shape->rules[i];
         bool is_there = json_object_get(object, rule->key) != NULL;
         bool is_required = rule->presence == REQUIRED;
-        if (str_equal(rule->key, "id") ||
+        if (str_equal(rule->key, "id") || str_equal(rule->key, "picture") ||
             ((is_there || !is_required) && !rng_chance(&inventor->rng, per_mille))) {
             continue;
         }

@@ -58,8 +58,9 @@ int main(void)
         return 1;
     }
     for (size_t i = 0; editable_at(i) != NULL; i++) {
-        /* That release ignores search words as a whole. */
-        if (editable_at(i)->kind != CONTENT_SUBJECT) {
+        /* That release ignores search words as a whole. The file has the common kinds. */
+        if (editable_at(i)->kind == CONTENT_PHOTO ||
+            (editable_at(i)->shelf <= SHELF_STATION && editable_at(i)->kind != CONTENT_SUBJECT)) {
             compare_shape(&comparison, editable_section(mechanisms, editable_at(i)->kind)->shape);
         }
     }

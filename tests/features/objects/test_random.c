@@ -4,9 +4,11 @@
  *   test_objects_random [SEED [ROUNDS]] */
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/content/diff/difference.h"
+#include "core/content/diff/editable.h"
 #include "core/content/diff/privacy.h"
 #include "core/content/export/export.h"
 #include "core/store/revision.h"
@@ -50,7 +52,11 @@ static bool put_repaired(struct trial *trial, struct object_change change, json_
             if (str_equal(result.problems[i].path, OBJECT_PATH_HOMES)) {
                 change.homes = 0;
             } else if (i == 0 || !str_equal(result.problems[i].path, result.problems[i - 1].path)) {
-                invent_repair(&trial->inventor, object, result.problems[i].path);
+                /* A list whose entries keep failing is given up as a whole. */
+                const char *path = result.problems[i].path;
+                size_t len = repairs < REPAIRS_MAX / 2 ? strlen(path) : strcspn(path, ".");
+                invent_repair(&trial->inventor, object,
+                              arena_strndup(&trial->office.arena, path, len));
             }
         }
     }
@@ -142,6 +148,13 @@ static void check_content(struct trial *trial, const json_t *expected)
     json_decref(content);
 }
 
+/* The other kinds get one object and one edit here, and share the last export. test_editor_sections
+ * also retires them. */
+static bool is_common(enum content_kind kind)
+{
+    return editable_find(kind)->shelf <= SHELF_STATION;
+}
+
 static void publish_and_check(struct trial *trial, enum action action)
 {
     struct office *office = &trial->office;
@@ -150,7 +163,7 @@ static void publish_and_check(struct trial *trial, enum action action)
     json_t *after = station_content(&office->world, AT_HUB, "");
     CHECK(!json_equal(before, after));
     /* An export is slow. This one also sees the kind's new objects, and earlier retirements. */
-    if (action == EDIT) {
+    if (action == EDIT && is_common(trial->inventor.kind)) {
         check_export(trial);
     }
     if (would_disclose(trial, after, before)) {
@@ -160,7 +173,8 @@ static void publish_and_check(struct trial *trial, enum action action)
         check_content(trial, before);
         trial->restored++;
         /* New objects stay, so that the later actions meet them. */
-        if (action <= COPY || rng_chance(&trial->inventor.rng, 500)) {
+        if (action <= COPY || !is_common(trial->inventor.kind) ||
+            rng_chance(&trial->inventor.rng, 500)) {
             editor_do(&office->chief, "again");
             (void)office_publish(office, &office->chief);
             check_content(trial, after);
@@ -175,7 +189,9 @@ static void try_kind(struct trial *trial, enum content_kind kind)
     struct editor *chief = &trial->office.chief;
     trial->inventor.kind = kind;
     for (enum action action = CREATE; action < ACTIONS && check_failures == 0; action++) {
-        if (action != EDIT && !objects_may_create(chief->studio, kind)) {
+        bool is_first = action == CREATE && objects_count(office_studio(chief), kind) == 0;
+        if (action != EDIT &&
+            (!(is_common(kind) || is_first) || !objects_may_create(chief->studio, kind))) {
             continue;
         }
         int attempt = 0;
@@ -204,9 +220,11 @@ int main(int argc, char **argv)
     rng_init(&trial.inventor.rng, seed);
     trial.inventor.arena = &trial.office.arena;
     size_t n = objects_kinds(trial.office.chief.studio, kinds);
-    CHECK(n >= 15);
+    CHECK(n >= 40);
     for (size_t i = 0; i < n * (size_t)rounds; i++) {
-        try_kind(&trial, kinds[i % n]);
+        if (kinds[i % n] != CONTENT_SOUNDS && kinds[i % n] != CONTENT_PHOTO) { /* they need bytes */
+            try_kind(&trial, kinds[i % n]);
+        }
     }
     check_export(&trial);
     printf("seed %" PRIu64 ": %d publications were taken back, and %d made something private\n",

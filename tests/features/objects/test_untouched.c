@@ -57,7 +57,7 @@ static const char *list_errors(const json_t *copy, const char *name)
 static const struct {
     const char *name, *members, *error;
 } cases[] = {
-    {"page/policies", NULL, "menu/demo-resident ref: there is no"},
+    {"page/policies", NULL, "menu/demo-resident ref: The page that was chosen"},
     {"page/policies", "{'station':'riverside'}", "menu/demo-resident ref: the page"},
     {"category/arts", "{'of':'services'}", "series/choir category: the category \"arts\" is not"},
     {"series/choir", "{'category':'health'}",
@@ -66,11 +66,12 @@ static const struct {
      "notice/choir-away sessions: \"choir\" has no session"},
     {"request/home-service", OTHER_QUESTION, "service/bp-sugar settles: The form"},
     {"request/invite-show", OTHER_QUESTION, " settles: The form"},
-    {"request/resource-offer", OTHER_QUESTION, "help/equipment answers: the form has no"},
+    {"request/resource-offer", OTHER_QUESTION, "help/equipment answers: The form does not have"},
     {"lendable/crutches", "{'group':'umbr'}", "lendable/umbrellas group: Another item"},
     {"lendable/wheelchairs", "{'group':'umbr'}", "lendable/wheelchairs group: Another item"},
-    {"figure/settled", "{'counts':'residents'}", "figure/in-time share_of: cannot divide"},
-    {"figure/living-alone", "{'counts':'care-files'}", " figures: living-alone cannot be public"},
+    {"figure/settled", "{'counts':'residents'}",
+     "figure/in-time share_of: Please choose an indicator"},
+    {"figure/living-alone", "{'counts':'care-files'}", " figures: This indicator is about care"},
     {"menu/demo-resident", NULL, "season/spring : its audience has no regular menu"},
     {"season/second", SEASON("second"), "season/second from: its dates overlap with \"春节\""},
     {"change/again", MOVE("again"), "change/earlier session: This session has been moved already."},

@@ -20,7 +20,7 @@ static const char content[] =
     "{\"id\":\"week\",\"name\":\"W\",\"way\":\"visit\",\"every_days\":7}]}]"
     ",[\"station\",\"east\",{\"id\":\"east\",\"name\":\"E\",\"phone\":\"000\","
     "\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]"
-    ",[\"sensor\",\"t\",{\"id\":\"t\",\"name\":\"T\",\"silent_hours\":50,\"life_hours\":24,"
+    ",[\"sensor\",\"t\",{\"id\":\"t\",\"station\":\"\",\"name\":\"T\",\"silent_hours\":50,\"life_hours\":24,"
     "\"events\":[{\"id\":\"smoke\",\"name\":\"Smoke\",\"field\":\"smoke\",\"is\":\"1\",\"means\":\"alarm\"},"
     "{\"id\":\"d\",\"name\":\"Door\",\"field\":\"door\",\"means\":\"life\"},"
     "{\"id\":\"r\",\"name\":\"Off\",\"field\":\"off\",\"means\":\"request\"},"

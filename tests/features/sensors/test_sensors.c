@@ -69,6 +69,15 @@ static void test_an_open_fire_alarm_keeps_its_type(void)
     pass(&stage, HOUR);
     CHECK(push(&stage, "\"smoke\":1", 0));
     CHECK_INT(load_without_sensors(&stage), ERR_CONFLICT);
+    const char *events = select_text(&stage, "SELECT body -> 'events' FROM content WHERE id = 't'");
+    CHECK_INT(
+        act(&stage, &stage.manager, OP_EDIT,
+            arena_printf(&stage.arena,
+                         ",\"station\":\"demo\",\"edits\":[{\"kind\":\"sensor\",\"id\":\"t\","
+                         "\"key\":\"events\",\"was\":%s,\"now\":[{\"id\":\"d\",\"name\":\"Door\","
+                         "\"field\":\"door\",\"means\":\"life\"}]}]",
+                         events)),
+        REASON_FIRE_ALARM_OPEN);
     CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_CLOSE,
                   arena_printf(&stage.arena, ",\"op\":\"%s\",\"result\":\"settled\"",
                                select_text(&stage, "SELECT id FROM alarm"))),

@@ -413,7 +413,7 @@ static void test_kiosks(void)
     post(head, "/admin/enrol", "turn=1&move=make");
     post(head, "/admin/enrol", "turn=1&move=make");
     follow(head);
-    CHECK(says(head, "--enroll demo.") && says(head, "yizhanctl address"));
+    CHECK(says(head, "--enroll demo.") && says(head, "中心还没有设好地址"));
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 1);
     post(head, "/admin/enrol", "move=end");
     follow(head);

@@ -53,14 +53,17 @@ static const char *name_target(const struct wording *wording, uint64_t kinds, co
 
 static const char *name_entry(const struct wording *wording, const json_t *entry)
 {
-    static const char *const keys[] = {"name", "label", "heading"};
+    static const char *const keys[] = {"name", "label", "heading", "word", "text"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const char *name = json_text(json_object_get(entry, keys[i]), wording->lang);
         if (name[0] != '\0') {
             return arena_strdup(wording->arena, name);
         }
     }
-    return words_of_span(wording, entry);
+    const json_t *number = json_object_get(entry, "number"), *date = json_object_get(entry, "date");
+    return number != NULL ? text_number(wording->arena, json_integer_value(number))
+           : date != NULL ? words_of_day(wording, json_day(date))
+                          : words_of_span(wording, entry);
 }
 
 static const char *say_value(const struct wording *wording, struct slot slot, const json_t *value);
@@ -97,6 +100,9 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
         return text_get(wording->lang, json_is_true(value) ? MSG_EDIT_YES : MSG_EDIT_NO);
     case VALUE_INT:
         return text_number(wording->arena, json_integer_value(value));
+    case VALUE_TENTHS:
+        return arena_printf(wording->arena, "%d.%d", (int)json_integer_value(value) / 10,
+                            (int)json_integer_value(value) % 10);
     case VALUE_DATE:
         return words_of_day(wording, json_day(value));
     case VALUE_WORD:
@@ -108,6 +114,9 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
     case VALUE_ID:
         return str_equal(slot.key, "category") ? name_target(wording, KIND(CATEGORY), word) : NULL;
     case VALUE_NAME:
+        if (str_equal(slot.key, "of")) {
+            return name_target(wording, UINT64_MAX, word);
+        }
         return str_equal(slot.key, "ref")
                    ? name_target(wording, KIND(REQUEST) | KIND(SERIES) | KIND(PAGE), word)
                    : NULL;
@@ -178,7 +187,9 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
             }
         }
         const char *names = say_parts(wording, slot, alone);
-        if (names != NULL) {
+        if (names == NULL && json_array_size(alone) > 0) { /* they are only ids */
+            words = SAY(wording, MSG_EDIT_OTHERWISE, label);
+        } else if (names != NULL) {
             words = join(wording, words,
                          SAY(wording, is_new ? MSG_EDIT_ADDED : MSG_EDIT_TAKEN, label, names));
         }

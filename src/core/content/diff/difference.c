@@ -104,6 +104,15 @@ static bool keeps_privacy(const json_t *before, const json_t *after, const struc
                .kind == PRIVACY_KEPT;
 }
 
+static bool has_bytes(const json_t *before, const json_t *after, const struct thing *thing)
+{
+    enum content_kind kind = thing_kind(thing);
+    return kind == CONTENT_PHOTO || kind == CONTENT_SOUNDS ||
+           (kind == CONTENT_PLAN &&
+            !str_equal(json_word(copy_object(before, thing->kind, thing->id), "picture"),
+                       json_word(copy_object(after, thing->kind, thing->id), "picture")));
+}
+
 static struct differences sort_differences(const struct mechanism *const *features,
                                            const json_t *before, const json_t *after,
                                            bool is_to_publish)
@@ -118,7 +127,7 @@ static struct differences sort_differences(const struct mechanism *const *featur
         bool is_daily =
             edit_is_of_studio(features, &edit) ||
             (is_to_publish && edit_is_daily(features, &edit) &&
-             thing_kind(&edit.thing) != CONTENT_PHOTO && keeps_privacy(before, after, &edit.thing));
+             !has_bytes(before, after, &edit.thing) && keeps_privacy(before, after, &edit.thing));
         if (is_daily || edit.thing.key[0] == '\0') {
             edit_append(is_daily ? found.daily : found.others, &edit);
             (void)edit_apply(edited, &edit);

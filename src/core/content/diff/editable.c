@@ -7,27 +7,54 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 
-/* Stock is counted by its group, and a form for staff only is published as another kind of row. */
+/* Stock is counted by its group, and a form for staff only is published as another kind of row.
+ * Menus, seasons, notices and changes of a session have the studio's own pages instead. */
 static const struct editable_kind kinds[] = {
-    {CONTENT_SERIES, false, true, ""},
-    {CONTENT_SERVICE, false, true, ""},
-    {CONTENT_ROOM, false, true, ""},
-    {CONTENT_PAGE, false, true, ""},
-    {CONTENT_REQUEST, true, true, " for_staff "},
-    {CONTENT_LENDABLE, false, true, " group "},
-    {CONTENT_SUPPLY, false, true, " group "},
-    {CONTENT_QUEUE, false, true, ""},
-    {CONTENT_DUTY, false, true, ""},
-    {CONTENT_CALENDAR, false, true, ""},
-    {CONTENT_SUBJECT, false, true, ""},
-    {CONTENT_CATEGORY, false, true, ""},
-    {CONTENT_PHOTO, false, true, ""},
-    {CONTENT_STATION, true, false,
+    {CONTENT_SERIES, false, true, SHELF_OFFERS, ""},
+    {CONTENT_SERVICE, false, true, SHELF_OFFERS, ""},
+    {CONTENT_ROOM, false, true, SHELF_OFFERS, ""},
+    {CONTENT_PAGE, false, true, SHELF_OFFERS, ""},
+    {CONTENT_REQUEST, true, true, SHELF_OFFERS, " for_staff "},
+    {CONTENT_LENDABLE, false, true, SHELF_OFFERS, " group "},
+    {CONTENT_SUPPLY, false, true, SHELF_OFFERS, " group "},
+    {CONTENT_QUEUE, false, true, SHELF_OFFERS, ""},
+    {CONTENT_DUTY, false, true, SHELF_STATION, ""},
+    {CONTENT_CALENDAR, false, true, SHELF_STATION, ""},
+    {CONTENT_SUBJECT, false, true, SHELF_STATION, ""},
+    {CONTENT_CATEGORY, false, true, SHELF_STATION, ""},
+    {CONTENT_PHOTO, false, true, SHELF_PLACES, ""},
+    {CONTENT_STATION, true, false, SHELF_STATION,
      " paper_mm printer desk_printer screen fuzzy_sounds microphone counter_page check_in"
      " platform "},
-    {CONTENT_GRID, true, true, ""},
-    {CONTENT_ESTATE, true, true, ""},
-    {CONTENT_PARTNER, true, true, ""},
+    {CONTENT_GRID, true, true, SHELF_STATION, ""},
+    {CONTENT_ESTATE, true, true, SHELF_STATION, ""},
+    {CONTENT_PARTNER, true, true, SHELF_STATION, ""},
+    {CONTENT_TEAM, false, true, SHELF_TOGETHER, ""},
+    {CONTENT_OCCASION, false, true, SHELF_TOGETHER, ""},
+    {CONTENT_BROADCAST, false, true, SHELF_TOGETHER, ""},
+    {CONTENT_WALL, true, true, SHELF_TOGETHER, ""},
+    {CONTENT_MATCHING, true, true, SHELF_TOGETHER, ""},
+    {CONTENT_HELP, true, true, SHELF_TOGETHER, ""},
+    {CONTENT_ROSTER, true, true, SHELF_TOGETHER, ""},
+    {CONTENT_CARE, true, true, SHELF_SAFETY, ""},
+    {CONTENT_HARDSHIP, true, true, SHELF_SAFETY, ""},
+    {CONTENT_EMERGENCY, true, true, SHELF_SAFETY, ""},
+    {CONTENT_ESCALATION, true, true, SHELF_SAFETY, ""},
+    {CONTENT_SENSOR, true, true, SHELF_SAFETY, ""},
+    {CONTENT_AMENITY, false, true, SHELF_PLACES, ""},
+    {CONTENT_GIFT, false, true, SHELF_PLACES, ""},
+    {CONTENT_ROAD, true, true, SHELF_PLACES, ""},
+    {CONTENT_PLAN, true, true, SHELF_PLACES, ""},
+    {CONTENT_MAP, true, true, SHELF_PLACES, ""},
+    {CONTENT_FIGURE, true, true, SHELF_FIGURES, ""},
+    {CONTENT_OVERVIEW, true, true, SHELF_FIGURES, ""},
+    {CONTENT_REPORT, true, true, SHELF_FIGURES, ""},
+    {CONTENT_LIMITS, true, true, SHELF_WORDING, ""},
+    {CONTENT_NAMES, false, true, SHELF_WORDING, ""},
+    {CONTENT_READINGS, false, true, SHELF_WORDING, ""},
+    {CONTENT_TEXT, true, true, SHELF_WORDING, ""},
+    {CONTENT_SOUNDS, true, true, SHELF_WORDING, ""},
+    {CONTENT_STAFF, true, false, SHELF_WORDING, " badge "},
 };
 
 const struct editable_kind *editable_at(size_t n)
@@ -69,6 +96,22 @@ bool editable_can_belong(const struct mechanism *const *features, enum content_k
 {
     const struct section *section = editable_section(features, kind);
     return section != NULL && section->scope != (to_all ? SCOPE_STATION : SCOPE_ALL);
+}
+
+bool editable_is_single(const struct mechanism *const *features, enum content_kind kind)
+{
+    const struct section *section = editable_section(features, kind);
+    return section != NULL && section_is_single(section);
+}
+
+bool editable_has_picture(enum content_kind kind)
+{
+    return kind == CONTENT_PHOTO || kind == CONTENT_PLAN;
+}
+
+bool editable_has_chosen_id(enum content_kind kind)
+{
+    return kind == CONTENT_CALENDAR || kind == CONTENT_TEXT;
 }
 
 static void name_entries(struct editable_namer namer, const struct shape *shape, json_t *object)
@@ -125,7 +168,7 @@ static void add_key(struct editable_key *out, size_t *n, const char *outer,
 size_t editable_keys(const struct mechanism *const *features, enum content_kind kind,
                      struct editable_key out[EDITABLE_KEYS_MAX])
 {
-    /* A photo's row has its size in pixels, which no file states. */
+    /* A picture's row has its size in pixels, which no file states. */
     static const struct rule sides[] = {{.key = "width", .type = VALUE_INT},
                                         {.key = "height", .type = VALUE_INT}};
     const struct editable_kind *editable = editable_find(kind);
@@ -144,7 +187,7 @@ size_t editable_keys(const struct mechanism *const *features, enum content_kind 
             add_key(out, &n, "", section->shape, rule);
         }
     }
-    for (size_t i = 0; section != NULL && kind == CONTENT_PHOTO && i < 2; i++) {
+    for (size_t i = 0; section != NULL && editable_has_picture(kind) && i < 2; i++) {
         add_key(out, &n, "", section->shape, &sides[i]);
     }
     return n;

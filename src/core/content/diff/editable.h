@@ -8,11 +8,25 @@
 struct section;
 struct shape;
 
+/* The groups in which the kinds are offered. */
+#define EDITABLE_SHELF_LIST(X)                                                                     \
+    X(OFFERS, "offers")                                                                            \
+    X(STATION, "station")                                                                          \
+    X(TOGETHER, "together")                                                                        \
+    X(SAFETY, "safety")                                                                            \
+    X(PLACES, "places")                                                                            \
+    X(FIGURES, "figures")                                                                          \
+    X(WORDING, "wording")
+#define X(name, word) SHELF_##name,
+enum editable_shelf { EDITABLE_SHELF_LIST(X) SHELF_COUNT };
+#undef X
+
 struct editable_kind {
     enum content_kind kind;
     bool is_for_heads;   /* officers may edit only its daily keys */
     bool comes_and_goes; /* staff create and retire its objects */
-    const char *fixed;   /* keys that only files change, with a space on each side of each */
+    enum editable_shelf shelf;
+    const char *fixed; /* keys that only files change, with a space on each side of each */
 };
 /* Returns the n-th kind in the order in which they are offered, or NULL after the last. */
 const struct editable_kind *editable_at(size_t n);
@@ -25,6 +39,12 @@ const struct shape *editable_shape(const struct mechanism *const *features, enum
 /* Whether an object of this kind can belong to one station, or else to all of them. */
 bool editable_can_belong(const struct mechanism *const *features, enum content_kind kind,
                          bool to_all);
+/* Whether a station has at most one object of this kind. */
+bool editable_is_single(const struct mechanism *const *features, enum content_kind kind);
+/* Whether its objects have `picture`, which is a hash, and `width` and `height` beside it. */
+bool editable_has_picture(enum content_kind kind);
+/* Whether the id of a new object means something, so that the editor chooses it. */
+bool editable_has_chosen_id(enum content_kind kind);
 /* Calls `name` for each entry of the object's lists that needs an id and has none. */
 struct editable_namer {
     void (*name)(const void *context, const char *shape, const json_t *list, json_t *entry);

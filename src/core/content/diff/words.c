@@ -65,6 +65,36 @@ static const char *words_of_subject(const struct wording *wording, const json_t 
     return SAY(wording, MSG_EDIT_OF_SEARCH_WORDS, words_brief(wording, words, WORDS_MOST));
 }
 
+/* The object has no name of its own, and is known by the one that this key refers to. */
+static const char *name_through(const struct wording *wording, const json_t *object,
+                                const char *key)
+{
+    const json_t *named = copy_object(wording->copy, key, json_word(object, key));
+    return named != NULL ? name_of(wording, named, "name")
+                         : text_get(wording->lang, MSG_EDIT_OF_GONE);
+}
+
+static const char *words_of_text(const struct wording *wording, const json_t *text)
+{
+    enum { WORDS_MOST = 14 };
+    const char *use = text_word(wording->lang, "editor_text", json_word(text, "id"));
+    return use != NULL ? use : words_brief(wording, name_of(wording, text, "text"), WORDS_MOST);
+}
+
+static const char *words_of_kind(const struct wording *wording, const char *kind)
+{
+    const char *words = text_word(wording->lang, "file_kind", kind);
+    return words != NULL ? words : arena_strdup(wording->arena, kind);
+}
+
+/* Whether there is only one of this kind, which has no name. */
+static bool is_nameless(const char *kind)
+{
+    const uint64_t kinds = KIND(LIMITS) | KIND(NAMES) | KIND(SOUNDS) | KIND(READINGS) | KIND(CARE) |
+                           KIND(EMERGENCY) | KIND(ESCALATION) | KIND(MATCHING);
+    return (kinds >> thing_kind(&(struct thing){.kind = kind}) & 1U) != 0;
+}
+
 const char *words_of_object(const struct wording *wording, const char *kind, const json_t *object)
 {
     const char *audience = text_word(wording->lang, "visitor", json_word(object, "audience"));
@@ -85,8 +115,14 @@ const char *words_of_object(const struct wording *wording, const char *kind, con
         return words_of_session(wording, json_word(object, "session"));
     case CONTENT_CALENDAR:
         return SAY(wording, MSG_EDIT_OF_CALENDAR, json_word(object, "id"));
+    case CONTENT_WALL:
+        return name_through(wording, object, "page");
+    case CONTENT_BROADCAST:
+        return name_through(wording, object, "series");
+    case CONTENT_TEXT:
+        return words_of_text(wording, object);
     default:
-        return name_of(wording, object, "name");
+        return is_nameless(kind) ? words_of_kind(wording, kind) : name_of(wording, object, "name");
     }
 }
 
@@ -266,10 +302,11 @@ static const char *words_of_order(const struct wording *wording, const struct ed
 static struct edit_words words_of_whole(const struct wording *wording, const struct edit *edit)
 {
     const json_t *object = edit->now != NULL ? edit->now : edit->was;
-    const char *name = editable_find(thing_kind(&edit->thing)) != NULL
+    enum content_kind kind = thing_kind(&edit->thing);
+    const char *name = editable_find(kind) != NULL && kind != CONTENT_GIFT
                            ? words_with_kind(wording, edit->thing.kind, object)
                            : words_of_object(wording, edit->thing.kind, object);
-    if (thing_kind(&edit->thing) != CONTENT_CHANGE) {
+    if (kind != CONTENT_CHANGE) {
         return (struct edit_words){
             SAY(wording, edit->now != NULL ? MSG_EDIT_NEW : MSG_EDIT_DELETED, name),
             words_of_span(wording, object)};
@@ -358,12 +395,6 @@ struct edit_words words_of_edit(const struct wording *wording, const struct edit
 
 /* ---- what only files can change ---- */
 
-static const char *words_of_kind(const struct wording *wording, const char *kind)
-{
-    const char *words = text_word(wording->lang, "file_kind", kind);
-    return words != NULL ? words : arena_strdup(wording->arena, kind);
-}
-
 const char *words_with_kind(const struct wording *wording, const char *kind, const json_t *object)
 {
     const char *name = words_of_object(wording, kind, object);
@@ -374,13 +405,10 @@ const char *words_with_kind(const struct wording *wording, const char *kind, con
     case CONTENT_CALENDAR:
     case CONTENT_SUBJECT:
         return name; /* it says what it is */
-    case CONTENT_LIMITS:
-    case CONTENT_NAMES:
-    case CONTENT_SOUNDS:
-    case CONTENT_READINGS:
-        return words_of_kind(wording, kind); /* there is only one */
     default:
-        return SAY(wording, MSG_EDIT_OF_KIND, words_of_kind(wording, kind), name);
+        return is_nameless(kind)
+                   ? words_of_kind(wording, kind)
+                   : SAY(wording, MSG_EDIT_OF_KIND, words_of_kind(wording, kind), name);
     }
 }
 

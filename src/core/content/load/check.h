@@ -163,6 +163,13 @@ struct section {
     const struct shape *shape;
 };
 
+/* Whether a station has at most one object of it. There is a calendar for each year. */
+static inline bool section_is_single(const struct section *section)
+{
+    return section->kind == CONTENT_PLAN ||
+           (section->form == SECTION_ONE && section->kind != CONTENT_CALENDAR);
+}
+
 /* The content keys of the core, or of one feature (struct mechanism). */
 struct schema {
     const struct section *sections;    /* ends with an empty row */

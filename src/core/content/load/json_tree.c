@@ -34,9 +34,12 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
 }
 
 /* What reading has added to an object, and no file says. */
-static bool is_added(const char *kind, const char *key)
+static bool is_added(const char *kind, const char *key, int depth)
 {
-    bool is_photo = kind != NULL && str_equal(kind, "photo");
+    bool is_photo = kind != NULL && (str_equal(kind, "photo") || str_equal(kind, "plan"));
+    if (depth > 0) {
+        return kind != NULL && str_equal(kind, "sounds") && str_equal(key, "hash");
+    }
     return str_equal(key, "order") || str_equal(key, "station") || str_equal(key, "known_until") ||
            (is_photo && (str_equal(key, "width") || str_equal(key, "height")));
 }
@@ -57,7 +60,7 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
     json_t *member;
     json_object_foreach((json_t *)object, key, member)
     {
-        if (depth == 0 && is_added(spot.kind, key)) {
+        if (is_added(spot.kind, key, depth)) {
             continue;
         }
         if (shape != NULL) {

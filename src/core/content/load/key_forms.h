@@ -18,6 +18,7 @@ struct key_form {
     const char *automatic; /* keys that the studio fills in; a copy gets its own values */
     const char *locked;    /* KEY=VALUE that cannot be changed once it is published */
     const char *category;  /* the `of` of the categories that it may have */
+    bool explains;         /* the keys that are always in view have their hints too */
     bool has_tile;         /* a home screen can lead to it */
 };
 /* No list is NULL in the result. */

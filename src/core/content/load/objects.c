@@ -165,7 +165,7 @@ static void add_object(struct checker *checker, struct spots *spots, const char 
     } else if (is_concerned) {
         add_references(checker, object_node(object), section->shape, ids);
     }
-    if (is_touched && section->kind == CONTENT_PHOTO) {
+    if (is_touched && (section->kind == CONTENT_PHOTO || section->kind == CONTENT_PLAN)) {
         check_photo_size(checker, object->node, json);
     }
     if (is_touched) {

@@ -6,10 +6,9 @@
 /* Compared with each other; of a longer list its length is the mistake. */
 enum { POINTS_MAX = 300, CODE_MAX = 200 };
 
-/* check_say for a message without placeholders. */
 static void say(struct checker *checker, struct place at, enum msg msg)
 {
-    check_note(checker, CONTENT_ERROR, at, text_get(checker->lang, msg));
+    check_say(checker, at, (int)msg);
 }
 
 /* ---- points ---- */

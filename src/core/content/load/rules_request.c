@@ -1,7 +1,7 @@
 /* What the tables cannot say of requests and their forms. */
 #include <string.h>
 
-#include "core/content/load/check.h"
+#include "core/content/load/schema_rules.h"
 
 void check_within(struct checker *checker, const struct node *node)
 {
@@ -189,14 +189,12 @@ void check_settled(struct checker *checker, const struct object *const *objects,
             continue;
         }
         const struct node *node = object_node(objects[i]), *settles = yaml_get(node, "settles");
-        bool is_there = settles->kind != NODE_SCALAR;
-        for (size_t k = 0; k < len && !is_there; k++) {
-            is_there =
-                objects[k]->kind == CONTENT_REQUEST &&
-                (!is_service || strcmp(node_word(node, "target"), "request") == 0) &&
-                strcmp(objects[k]->id, node_word(node, is_service ? "ref" : "request")) == 0 &&
-                has_answer(yaml_get(object_node(objects[k]), "fields"), NULL, settles->text);
-        }
+        const struct object *form = check_find(objects, len, CONTENT_REQUEST,
+                                               node_word(node, is_service ? "ref" : "request"));
+        bool is_there =
+            settles->kind != NODE_SCALAR ||
+            (form != NULL && (!is_service || strcmp(node_word(node, "target"), "request") == 0) &&
+             has_answer(yaml_get(object_node(form), "fields"), NULL, settles->text));
         if (!is_there && !checker->has_unread) {
             checker->file = objects[i]->file;
             check_say(checker, settles->at, MSG_FILE_NO_ANSWER,

@@ -101,6 +101,10 @@ enum {
 #define SUBJECTS LIST_OF("subjects", OPTIONAL, &subject_item, 1, 20)
 #define AUDIENCES LIST_OF("audiences", OPTIONAL, &visitor_item, 1, 4)
 
+/* Finds an object among those that a schema's `check` gets, which are sorted; NULL: none. */
+const struct object *check_find(const struct object *const *objects, size_t len,
+                                enum content_kind kind, const char *id);
+
 /* Shapes and items that several files name. */
 #define SHARED_SHAPE(name, noun, check, daily)                                                     \
     const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules), check, daily}

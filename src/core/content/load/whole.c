@@ -42,21 +42,27 @@ static struct index index_make(struct checker *checker)
     return index;
 }
 
-static const struct object *index_find(const struct index *index, enum content_kind kind,
-                                       const char *id)
+const struct object *check_find(const struct object *const *objects, size_t len,
+                                enum content_kind kind, const char *id)
 {
     size_t low = 0;
-    size_t high = index->len;
+    size_t high = len;
     while (low < high) {
         size_t middle = low + (high - low) / 2;
-        if (compare_keys(kind, id, index->objects[middle]) > 0) {
+        if (compare_keys(kind, id, objects[middle]) > 0) {
             low = middle + 1;
         } else {
             high = middle;
         }
     }
-    bool is_found = low < index->len && compare_keys(kind, id, index->objects[low]) == 0;
-    return is_found ? index->objects[low] : NULL;
+    bool is_found = low < len && compare_keys(kind, id, objects[low]) == 0;
+    return is_found ? objects[low] : NULL;
+}
+
+static const struct object *index_find(const struct index *index, enum content_kind kind,
+                                       const char *id)
+{
+    return check_find(index->objects, index->len, kind, id);
 }
 
 static struct place place_of_id(const struct object *object)
@@ -241,6 +247,9 @@ static void check_reference(struct checker *checker, const struct index *index,
     if ((object == NULL || is_elsewhere) && checker->has_unread) {
         return; /* it may stand in what could not be read */
     }
+    if (object == NULL && checker->is_edit && reference->kinds == KIND(STATION)) {
+        return; /* an edit sees only its own station */
+    }
     if (object == NULL && checker->is_edit) {
         check_say(checker, reference->at, MSG_CHECK_GONE, kinds, id);
     } else if (object == NULL) {
@@ -404,9 +413,28 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     return index.objects;
 }
 
+/* Two editors may each have made the first one. Objects of one kind follow each other. */
+static void check_singles(struct checker *checker, const struct index *index)
+{
+    for (size_t i = 0, first = 0; i < index->len; i++) {
+        const struct object *object = index->objects[i];
+        first = index->objects[first]->kind == object->kind ? first : i;
+        if (object->node == NULL ||
+            !section_is_single(section_of_kind(&checker->sections, object->kind))) {
+            continue;
+        }
+        for (size_t k = first; k < index->len && index->objects[k]->kind == object->kind; k++) {
+            if (k != i && str_equal(index->objects[k]->station, object->station)) {
+                check_say(checker, object->node->at, MSG_OBJECTS_ONLY_ONE);
+            }
+        }
+    }
+}
+
 void check_edited(struct checker *checker)
 {
     struct index index = index_make(checker);
+    check_singles(checker, &index);
     check_references(checker, &index);
     check_settled(checker, index.objects, index.len);
     check_features(checker, &index);

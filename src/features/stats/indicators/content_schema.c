@@ -202,12 +202,9 @@ struct all_objects {
 static const struct node *find(struct all_objects all, enum content_kind kind,
                                const struct node *id)
 {
-    for (size_t i = 0; id != NULL && id->kind == NODE_SCALAR && i < all.len; i++) {
-        if (all.at[i]->kind == kind && str_equal(all.at[i]->id, id->text)) {
-            return object_node(all.at[i]);
-        }
-    }
-    return NULL;
+    const struct object *found =
+        id != NULL && id->kind == NODE_SCALAR ? check_find(all.at, all.len, kind, id->text) : NULL;
+    return found != NULL ? object_node(found) : NULL;
 }
 
 static void check_share(struct checker *checker, struct all_objects all, const struct node *figure)

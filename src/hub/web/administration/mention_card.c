@@ -7,9 +7,9 @@
 static void put_mention(struct html *html, const struct mention *mention, bool has_name)
 {
     html_write(
-        html, "<li><span class=\"grow\"><b>%s</b> %s<small>%s %s</small></span>", mention->label,
+        html, "<li><span class=\"grow\"><b>%s</b> %s<small>%s</small></span>", mention->label,
         html_some(html, "<span class=\"tag yellow\">%s</span>", has_name ? mention->name : ""),
-        mention->line, mention->path == NULL ? html_say(html, MSG_MENTION_IN_FILE) : "");
+        mention->line);
     if (mention->path != NULL) {
         html_button(
             html,

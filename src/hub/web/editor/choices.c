@@ -5,6 +5,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/load/schema_rules.h"
 #include "core/staff/member.h"
+#include "features/stats/indicators/measure_list.h"
 #include "hub/web/editor/sheet.h"
 
 enum { CHOICES_LEAST = 16 };
@@ -90,18 +91,6 @@ static const char *name_of(const struct sheet *sheet, const json_t *values, cons
                            : text_number(sheet->arena, (int64_t)place + 1);
 }
 
-static void add_urgencies(const struct sheet *sheet, struct level level, struct choices *choices)
-{
-    (void)level;
-    for (size_t i = 0, n = values_count(sheet->values, "urgencies", MANY, sheet->arena); i < n;
-         i++) {
-        const char *id =
-            get(sheet, sheet->values, values_entry(sheet->arena, "urgencies", i), "id");
-        add(sheet, choices,
-            (struct choice){id, .label = name_of(sheet, sheet->values, "urgencies", i, "name")});
-    }
-}
-
 /* Adds the answers to the questions that come before the path `end`. */
 static void add_answers(const struct sheet *sheet, const json_t *values, const char *end,
                         struct choices *choices)
@@ -132,18 +121,140 @@ static void add_earlier_answers(const struct sheet *sheet, struct level level,
     add_answers(sheet, sheet->values, level.path, choices);
 }
 
-static void add_settled_answers(const struct sheet *sheet, struct level level,
-                                struct choices *choices)
+static void add_answers_of(const struct sheet *sheet, const char *id, struct choices *choices)
 {
     const struct sections sections = sections_gather(store_mechanisms(sheet->store));
     const struct rule *rule =
         rule_find(section_of_kind(&sections, CONTENT_REQUEST)->shape, "fields");
-    json_t *request = objects_get(sheet->studio, CONTENT_REQUEST, sheet_value(sheet, level, "ref"));
+    json_t *request = objects_get(sheet->studio, CONTENT_REQUEST, id);
     json_t *values = json_object();
     sheet_fill_key(sheet, values, "fields", rule, json_object_get(request, "fields"));
     add_answers(sheet, values, "", choices);
     json_decref(values);
     json_decref(request);
+}
+
+static void add_settled_answers(const struct sheet *sheet, struct level level,
+                                struct choices *choices)
+{
+    const char *key = rule_find(level.shape, "ref") != NULL ? "ref" : "request";
+    add_answers_of(sheet, sheet_value(sheet, level, key), choices);
+}
+
+static bool has_value(const struct choices *choices, const char *value)
+{
+    for (size_t i = 0; i < choices->n; i++) {
+        if (str_equal(choices->all[i].value, value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A time is named by answers of any form that a need or an offer comes from. */
+static void add_matched_answers(const struct sheet *sheet, struct level level,
+                                struct choices *choices)
+{
+    if (rule_find(level.shape, "request") != NULL) {
+        add_settled_answers(sheet, level, choices);
+        return;
+    }
+    json_t *requests = json_object(), *unused = NULL;
+    struct choices helps = {0}, all = {0};
+    const char *id = NULL;
+    for (size_t i = 0, n = values_count(sheet->values, "forms", MANY, sheet->arena); i < n; i++) {
+        id = get(sheet, sheet->values, values_entry(sheet->arena, "forms", i), "request");
+        json_object_set_new(requests, id, json_true());
+    }
+    add_objects(sheet, &helps, KIND(HELP));
+    for (size_t i = 0; i < helps.n; i++) {
+        json_t *help = objects_get(sheet->studio, CONTENT_HELP, helps.all[i].value);
+        const json_t *needs = json_object_get(help, "needs");
+        for (size_t k = 0; k < json_array_size(needs); k++) {
+            json_object_set_new(requests, json_word(json_array_get(needs, k), "request"),
+                                json_true());
+        }
+        json_decref(help);
+    }
+    json_object_foreach(requests, id, unused)
+    {
+        add_answers_of(sheet, id, &all);
+    }
+    json_decref(requests);
+    for (size_t i = 0; i < all.n; i++) {
+        if (!has_value(choices, all.all[i].value)) {
+            add(sheet, choices, all.all[i]);
+        }
+    }
+}
+
+/* Adds the entries of one of the form's lists, or only those of a kind. */
+static void add_entries(const struct sheet *sheet, const char *list, const char *kind,
+                        struct choices *choices)
+{
+    for (size_t i = 0, n = values_count(sheet->values, list, MANY, sheet->arena); i < n; i++) {
+        const char *entry = values_entry(sheet->arena, list, i);
+        if (kind == NULL || str_equal(get(sheet, sheet->values, entry, "kind"), kind)) {
+            add(sheet, choices,
+                (struct choice){get(sheet, sheet->values, entry, "id"),
+                                .label = name_of(sheet, sheet->values, list, i, "name")});
+        }
+    }
+}
+
+static void add_urgencies(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    (void)level;
+    add_entries(sheet, "urgencies", NULL, choices);
+}
+
+static void add_courses(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    (void)level;
+    add_entries(sheet, "courses", NULL, choices);
+}
+
+static void add_gates(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    (void)level;
+    add_entries(sheet, "points", "gate", choices);
+}
+
+static void add_counted(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    static const char *const words[] = {MEASURE_LIST(WORD)};
+    for (size_t i = 0; i < LEN(words); i++) {
+        if (str_equal(words[i], sheet_value(sheet, level, "counts"))) {
+            /* Forms for staff only are listed with the others. */
+            add_objects(sheet, choices, measure_kinds((enum measure)i) & ~KIND(JOT));
+        }
+    }
+}
+
+/* The draft has only its own station. */
+static void add_other_stations(const struct sheet *sheet, struct level level,
+                               struct choices *choices)
+{
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    (void)level;
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        const struct station *station = &catalogue->stations[i];
+        if (!str_equal(station->id, sheet->station)) {
+            add(sheet, choices,
+                (struct choice){station->id, .label = text_in(station->name, sheet->lang)});
+        }
+    }
+}
+
+/* The kiosk looks these texts up by their ids. */
+static void add_text_uses(const struct sheet *sheet, struct level level, struct choices *choices)
+{
+    static const char *const ids[] = {"emergency", "search"};
+    (void)level;
+    for (size_t i = 0; i < LEN(ids); i++) {
+        add(sheet, choices,
+            (struct choice){ids[i], .label = text_word(sheet->lang, "editor_text", ids[i])});
+    }
 }
 
 /* The table of keys leaves these references to a check function, so it does not say what they may
@@ -158,7 +269,20 @@ static const struct {
     {"urgency", add_urgencies},
     {"asked_if asked_unless", add_earlier_answers},
     {"settles", add_settled_answers},
+    {"answers", add_matched_answers},
+    {"courses", add_courses},
+    {"gate instead", add_gates},
+    {"of", add_counted},
+    {"neighbours", add_other_stations},
+    {"id", add_text_uses},
 };
+
+bool sheet_choices_follow(const struct rule *rule)
+{
+    const struct rule *one = rule->item != NULL ? rule->item : rule;
+    return (one->type == VALUE_ID || one->type == VALUE_NAME) &&
+           key_list_has("settles answers courses gate instead of", rule->key);
+}
 
 struct choices sheet_choices(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
@@ -181,6 +305,9 @@ struct choices sheet_choices(const struct sheet *sheet, struct level level, cons
         }
     }
     add_objects(sheet, &choices, one->refs);
+    if (one->refs == KIND(STATION)) {
+        add_other_stations(sheet, level, &choices);
+    }
     for (size_t i = 0; (one->type == VALUE_ID || one->type == VALUE_NAME) && i < LEN(sources);
          i++) {
         if (key_list_has(sources[i].keys, rule->key)) {

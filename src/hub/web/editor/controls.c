@@ -108,6 +108,7 @@ static void put_typed(const struct box *box, struct attributes more)
     const struct rule *rule = box->rule;
     bool has_lines =
         rule->type == VALUE_BODY || sheet_control(rule) == CONTROL_LINES ||
+        sheet_control(rule) == CONTROL_TEXTS ||
         ((rule->type == VALUE_STRING || rule->type == VALUE_TEXT) && rule->max > LINE_MOST);
     enum value_type type = rule->item != NULL ? rule->item->type : rule->type;
     const char *example = type == VALUE_CLOCK        ? text_get(box->html->lang, MSG_EDITOR_CLOCK)
@@ -180,8 +181,9 @@ static void put_selects(const struct box *box, struct choices choices)
         n = json_object_get(values, values_entry(box->html->arena, box->path, i)) != NULL ? i + 2
                                                                                           : n;
     }
-    html_write(box->html, "<fieldset class=\"stack close\"><legend>%s%s</legend>", box->label,
-               make_note(box));
+    html_write(box->html,
+               "<fieldset class=\"stack close\" data-selects=\"%d\"><legend>%s%s</legend>", most,
+               box->label, make_note(box));
     for (size_t i = 0; i < n && i < most; i++) {
         const char *name = values_entry(box->html->arena, box->path, i);
         html_write(box->html, "<select aria-label=\"%s %d\" name=\"%s\"%a>", box->label, i + 1,
@@ -284,13 +286,18 @@ static void put_choice(const struct box *box)
     } else {
         put_select(box, choices);
     }
+    if (sheet_choices_follow(box->rule)) {
+        html_button(box->html,
+                    (struct web_button){
+                        html_say(box->html, MSG_EDITOR_REFRESH), NULL, "plain little", .name = "do",
+                        .value = arena_printf(box->html->arena, "show:%s", box->path)});
+    }
 }
 
 static void put_picture(const struct box *box)
 {
     struct sheet *sheet = box->sheet;
-    struct picture_field field = {sheet->studio, json_word(box->level.seen, box->rule->key),
-                                  sheet->sent};
+    struct picture_field field = sheet_picture_field(sheet, box->level, box->rule);
     const char *text = NULL;
     for (size_t i = sheet->problems_len; i-- > 0;) {
         if (concerns(&sheet->problems[i], box->path, true)) {
@@ -305,6 +312,25 @@ static const char *say_most(const struct sheet *sheet, const struct rule *rule, 
 {
     return text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_MOST,
                     text_number(sheet->arena, rule_most(rule, of)));
+}
+
+/* Most fields that are in view explain themselves. Numbers, switches and dates do not, and the hint
+ * of a phone number says who sees it. */
+static bool needs_hint(struct level level, const struct rule *rule)
+{
+    enum control control = sheet_control(rule);
+    return (key_form_of(level.shape).explains &&
+            key_words(LANG_ZH, "key_hint", level.shape->word, rule->key) != NULL) ||
+           (control == CONTROL_FLAG && level.path[0] == '\0') || rule->type == VALUE_INT ||
+           rule->type == VALUE_TENTHS || (control == CONTROL_STRING && rule->type != VALUE_ID) ||
+           rule->type == VALUE_PHONE || (rule->type == VALUE_LIST && control == CONTROL_TYPED);
+}
+
+/* The first entry of a list has the hints for all of them. */
+static bool is_later_entry(struct level level)
+{
+    const char *last = strrchr(level.path, '.');
+    return last != NULL && last[1] >= '1' && last[1] <= '9';
 }
 
 void sheet_put_control(struct sheet *sheet, struct html *html, struct level level,
@@ -324,12 +350,11 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         put_picture(&box);
         return;
     }
-    /* Most fields that are in view explain themselves. Numbers, switches and dates do not, and
-     * the hint of a phone number says who sees it. */
-    if (!is_front || (control == CONTROL_FLAG && level.path[0] == '\0') ||
-        rule->type == VALUE_INT || rule->type == VALUE_STRING || rule->type == VALUE_PHONE ||
-        (rule->type == VALUE_LIST && control == CONTROL_TYPED)) {
+    if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
         box.hint = content_key_hint(&key, sheet->lang);
+    }
+    if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
+        box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);
     }
     if (control == CONTROL_TEXT) {
         box.note = box.is_required || !is_front ? say_most(sheet, rule, LANG_ZH)
@@ -343,7 +368,8 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     } else if (control == CONTROL_FLAG) {
         put_flag(&box);
     } else if (control == CONTROL_CHOICE || control == CONTROL_TICKS ||
-               control == CONTROL_CHOICES) {
+               control == CONTROL_CHOICES ||
+               (sheet->kind == CONTENT_TEXT && rule->type == VALUE_ID)) {
         put_choice(&box);
     } else {
         put_typed(&box, html_attribute(html, "type", rule->type == VALUE_PHONE ? "tel" : NULL));
@@ -361,7 +387,9 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
     put_typed(&(struct box){sheet, html, level, rule, values_path(sheet->arena, path, "en"),
                             .label = text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_IN_ENGLISH,
                                               sheet_label(sheet, level, rule)),
-                            .note = say_most(sheet, rule, LANG_EN)},
+                            .note = rule->type == VALUE_LIST
+                                        ? text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES)
+                                        : say_most(sheet, rule, LANG_EN)},
               ATTRIBUTES(" lang=\"en\""));
     /* A text's problem does not say which language it is about, so the English is unfolded too. */
     if (json_object_get(sheet->values, values_path(sheet->arena, path, "en")) == NULL) {

@@ -40,13 +40,63 @@
     error.remove();
   }
 
+  /* A list of choices always ends with an empty one, until it is full. */
+  function addSelect(select) {
+    const list = select.parentNode, n = list.querySelectorAll("select").length;
+    if (!select.value || select.nextElementSibling || n >= Number(list.dataset.selects)) return;
+    const next = select.cloneNode(true);
+    next.name = select.name.replace(/\d+$/, n);
+    next.setAttribute("aria-label", select.getAttribute("aria-label").replace(/\d+$/, n + 1));
+    next.autofocus = false;
+    next.value = "";
+    list.append(next);
+  }
+
+  /* A click on the plan's picture fills in a point's two numbers. */
+  function makePicker(x, y) {
+    const picker = document.createElement("div"), pin = document.createElement("b");
+    const picture = form.querySelector(".picture-field img").cloneNode();
+    const showPin = () => {
+      pin.hidden = !x.value || !y.value;
+      pin.style.left = x.value + "%";
+      pin.style.top = y.value + "%";
+    };
+    picker.className = "point-picker";
+    picker.append(picture, pin);
+    picture.addEventListener("click", event => {
+      x.value = (100 * event.offsetX / picture.clientWidth).toFixed(1);
+      y.value = (100 * event.offsetY / picture.clientHeight).toFixed(1);
+      for (const field of [x, y]) field.dispatchEvent(new Event("input", {bubbles: true}));
+    });
+    for (const field of [x, y]) field.addEventListener("input", showPin);
+    showPin();
+    return picker;
+  }
+
+  function offerPicker(x) {
+    const button = Object.assign(document.createElement("button"),
+      {type: "button", className: "btn little point-at", textContent: form.dataset.pointAt});
+    x.closest(".key-row").after(button);
+    button.addEventListener("click", () => {
+      const shown = form.querySelector(".point-picker"), wasOwn = shown === button.nextElementSibling;
+      if (shown) shown.remove();
+      if (form.querySelector(".picture-field .chosen").hidden) {
+        form.querySelector(".picture-field [type=file]").focus();
+      } else if (!wasOwn) {
+        button.after(makePicker(x, form.elements[x.name.replace(/x$/, "y")]));
+      }
+    });
+  }
+
   if (form) {
+    if (form.dataset.pointAt) form.querySelectorAll("[name^='f.points.'][name$='.x']").forEach(offerPicker);
     /* drafts.js may have restored fields that the hub has not heard of. */
     if (unsaved.has(form)) showCells();
     form.querySelectorAll(".icon-picker").forEach(showIcon);
     form.addEventListener("input", event => {
       const picker = event.target.closest(".icon-picker");
       if (picker) showIcon(picker);
+      if (event.target.matches("[data-selects] > select")) addSelect(event.target);
       showCells();
       forgetError(event.target);
     });

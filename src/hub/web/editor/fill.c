@@ -6,18 +6,7 @@
 #include "core/content/diff/copy.h"
 #include "hub/web/editor/sheet.h"
 
-enum { TENTHS = 10, YEARS_AHEAD = 50 };
-
-const char *sheet_spell(const struct sheet *sheet, const struct rule *rule, const json_t *value)
-{
-    long long number = json_integer_value(value);
-    if (json_is_integer(value)) {
-        return rule->type == VALUE_TENTHS
-                   ? arena_printf(sheet->arena, "%lld.%lld", number / TENTHS, number % TENTHS)
-                   : arena_printf(sheet->arena, "%lld", number);
-    }
-    return json_is_true(value) ? "1" : json_text_only(value, LANG_ZH);
-}
+enum { YEARS_AHEAD = 50 };
 
 static void fill_object(const struct sheet *sheet, json_t *values, const char *path,
                         const struct shape *shape, const json_t *object)
@@ -27,6 +16,7 @@ static void fill_object(const struct sheet *sheet, json_t *values, const char *p
         sheet_fill_key(sheet, values, values_path(sheet->arena, path, rule->key), rule,
                        json_object_get(object, rule->key));
     }
+    sheet_fill_fire(sheet, values, path, shape, object);
 }
 
 static void fill_list(const struct sheet *sheet, json_t *values, const char *path,
@@ -59,6 +49,10 @@ void sheet_fill_key(const struct sheet *sheet, json_t *values, const char *path,
 {
     if (rule->type == VALUE_OBJECT) {
         fill_object(sheet, values, path, rule->shape, value);
+    } else if (sheet_control(rule) == CONTROL_TEXTS) {
+        sheet_fill_texts(sheet, values, path, value);
+    } else if (sheet_control(rule) == CONTROL_PICTURE) {
+        return; /* hub/web/pictures/field.h has fields of its own */
     } else if (rule->type == VALUE_LIST) {
         fill_list(sheet, values, path, rule, value);
     } else {
@@ -187,27 +181,58 @@ static const char *rearrange(struct sheet *sheet, struct level level, const char
 const char *sheet_rearrange(struct sheet *sheet, const char *command)
 {
     size_t len = strcspn(command, ":");
+    if (str_starts(command, "show:")) {
+        return arena_strndup(sheet->arena, command + len + 1,
+                             strspn(command + len + 1, "abcdefghijklmnopqrstuvwxyz0123456789_."));
+    }
     return rearrange(sheet, sheet_top(sheet), arena_strndup(sheet->arena, command, len),
                      command + len + (command[len] == ':'));
+}
+
+static bool is_chosen(const struct sheet *sheet, const char *path)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    json_object_foreach(sheet->values, name, value)
+    {
+        if (values_is_within(name, path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool needs_text(const struct shape *shape)
+{
+    for (size_t i = 0; i < shape->len; i++) {
+        if (shape->rules[i].type == VALUE_TEXT && shape->rules[i].presence == REQUIRED) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Returns whether anything is typed at this level or below it. */
 static bool prune(struct sheet *sheet, struct level level)
 {
     bool is_typed = false;
+    /* An entry may consist of nothing but choices, as a partner's route does. */
+    bool choices_count =
+        !needs_text(level.shape) && str_equal(values_get(sheet->values, level.path), VALUES_NEW);
     for (size_t i = 0; i < level.shape->len; i++) {
         const struct rule *rule = &level.shape->rules[i];
         enum control control = sheet_control(rule);
         const char *path = sheet_path(sheet, level, rule->key);
         if (control == CONTROL_OBJECT) {
             is_typed = prune(sheet, sheet_inner(sheet, level, rule)) || is_typed;
-        } else if (control == CONTROL_TEXT || control == CONTROL_TYPED) {
+        } else if (control == CONTROL_TEXT || control == CONTROL_TYPED ||
+                   control == CONTROL_TEXTS ||
+                   (control == CONTROL_STRING && !str_equal(rule->key, "id"))) {
             is_typed =
                 is_typed || json_object_get(sheet->values, path) != NULL ||
                 json_object_get(sheet->values, values_path(sheet->arena, path, "en")) != NULL;
-        } else if (rule->type == VALUE_REF && rule->presence == REQUIRED) {
-            /* An entry may consist of nothing but this choice, as a partner's route does. */
-            is_typed = is_typed || values_get(sheet->values, path)[0] != '\0';
+        } else if (choices_count && control != CONTROL_ENTRIES && control != CONTROL_STRING) {
+            is_typed = is_typed || is_chosen(sheet, path);
         }
         size_t n = control == CONTROL_ENTRIES ? sheet_count(sheet, level, rule) : 0;
         for (size_t k = n; k-- > 0;) {

@@ -88,6 +88,20 @@ static const char *noun_of(const struct sheet *sheet, const struct shape *shape)
     return noun != NULL ? noun : text_get(sheet->lang, MSG_EDITOR_ENTRY);
 }
 
+static void put_fire(const struct sheet *sheet, struct html *html, struct level entry)
+{
+    if (sheet_has_fire(entry.shape)) {
+        html_write(html, "<div data-on=\"" VALUES_PREFIX "%s\" data-words=\"alarm -\"%a>",
+                   sheet_path(sheet, entry, "means"),
+                   html_flag(sheet_value(sheet, entry, "means")[0] != '\0' &&
+                                 !str_equal(sheet_value(sheet, entry, "means"), "alarm"),
+                             "hidden"));
+        sheet_put_tick(sheet, html, sheet_path(sheet, entry, SHEET_FIRE), false,
+                       text_get(html->lang, MSG_EDITOR_IS_FIRE));
+        html_write(html, "</div>");
+    }
+}
+
 static void put_entry(struct sheet *sheet, struct html *html, struct level entry, size_t place,
                       size_t n)
 {
@@ -100,6 +114,7 @@ static void put_entry(struct sheet *sheet, struct html *html, struct level entry
                 sheet_value(sheet, entry, "id"));
     sheet_put_problems(sheet, html, entry.path, false);
     put_rows(sheet, html, entry);
+    put_fire(sheet, html, entry);
     struct fold fold = begin_fold(sheet, html, MSG_EDITOR_ENTRY_MORE);
     put_rest(sheet, html, entry);
     put_english(sheet, html, entry);
@@ -125,7 +140,7 @@ static void put_entries(struct sheet *sheet, struct html *html, struct level lev
         put_entry(sheet, html, sheet_entry(sheet, level, rule, i), i, n);
     }
     html_write(html, "%s", n > 0 ? MARKUP("</ol>") : MARKUP(""));
-    if (n < (size_t)rule->max) {
+    if (n < (size_t)rule->max && sheet->kind != CONTENT_SOUNDS) {
         const char *label = html_say(html, MSG_EDITOR_ADD, noun_of(sheet, rule->item->shape));
         html_button(html, (struct web_button){label, "plus", "little", .name = "do",
                                               .value = arena_printf(html->arena, "add:%s", path),
@@ -142,7 +157,8 @@ static void put_compound(struct sheet *sheet, struct html *html, struct level le
     /* A group's heading already says what the fields in it are about. */
     bool is_named = !in_front || (!is_object && level.path[0] != '\0') ||
                     strchr(key_form_of(sheet->shape).front, '#') == NULL;
-    bool has_hint = !in_front || (!is_object && level.path[0] == '\0');
+    bool has_hint =
+        !in_front || (!is_object && level.path[0] == '\0') || key_form_of(level.shape).explains;
     html_write(html, "<fieldset><legend%a>%s</legend>%s",
                html_attribute(html, "class", is_named ? NULL : "unseen"),
                sheet_label(sheet, level, rule),
@@ -172,8 +188,8 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
         return;
     }
     begin_cell(sheet, html, level, rule,
-               is_compound || rule->type == VALUE_BODY || control == CONTROL_PICTURE ||
-                       (control == CONTROL_TICKS && !in_front)
+               is_compound || rule->type == VALUE_BODY || control == CONTROL_TEXTS ||
+                       control == CONTROL_PICTURE || (control == CONTROL_TICKS && !in_front)
                    ? "key-cell whole-row"
                : control == CONTROL_FLAG ? "key-cell flag"
                                          : "key-cell",
@@ -246,9 +262,9 @@ static void put_english(struct sheet *sheet, struct html *html, struct level lev
         if (!sheet_offers(sheet, level, rule)) {
             continue;
         }
-        if (sheet_control(rule) == CONTROL_TEXT) {
+        if (sheet_control(rule) == CONTROL_TEXT || sheet_control(rule) == CONTROL_TEXTS) {
             begin_cell(sheet, html, level, rule,
-                       rule->type == VALUE_BODY ? "key-cell whole-row" : "key-cell", false);
+                       rule->type != VALUE_TEXT ? "key-cell whole-row" : "key-cell", false);
             sheet_put_english(sheet, html, level, rule);
             html_write(html, "</div>\n");
         } else if (rule->type == VALUE_OBJECT) {

@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/editable.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
@@ -122,7 +123,7 @@ static struct object_change read_change(const struct editor_place *place, struct
                                    .object = *object,
                                    .seen = sheet->seen,
                                    .is_shared = values_get(sheet->values, SHARED)[0] != '\0'};
-    if (sheet->is_new && place->kind != CONTENT_CALENDAR) {
+    if (sheet->is_new && !editable_has_chosen_id(place->kind)) {
         json_object_del(*object, "id");
     }
     sheet_read_homes(sheet, &change);
@@ -192,7 +193,7 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
         sheet_put_homes(sheet, html, sheet->is_new ? 0 : place->entry.homes);
     }
     if (sheet->is_new && place->turn->member.station[0] == '\0' &&
-        find_section(place)->scope == SCOPE_ANY) {
+        find_section(place)->scope == SCOPE_ANY && place->kind != CONTENT_TEXT) {
         html_write(html, "<div class=\"body\">");
         sheet_put_tick(sheet, html, SHARED, false, text_get(html->lang, MSG_EDITOR_SHARE));
         html_write(html, "</div>\n");
@@ -226,10 +227,13 @@ static void put_notes(const struct sheet *sheet, struct html *html)
 static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
                      struct web_draft draft)
 {
-    html_write(html,
-               "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
-               " action=\"" COUNTER_ROOT COUNTER_CONTENT "/%s\">",
-               place->turn->rest);
+    html_write(
+        html,
+        "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
+        " action=\"" COUNTER_ROOT COUNTER_CONTENT "/%s\"%a>",
+        place->turn->rest,
+        html_attribute(html, "data-point-at",
+                       place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT) : NULL));
     html_hidden(html, "token", html->token);
     html_hidden(html, "station", sheet->station);
     if (place->page != EDITOR_EDIT) {
@@ -306,8 +310,9 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                "\" name=\"do\" value=\"check\" hidden></button>"
                "%s</div></div>\n",
                make_buttons(html, true));
-    bool is_for_all =
-        sheet->is_new ? find_section(place)->scope == SCOPE_ALL : place->entry.is_shared;
+    bool is_for_all = sheet->is_new
+                          ? find_section(place)->scope == SCOPE_ALL || place->kind == CONTENT_TEXT
+                          : place->entry.is_shared;
     if (place->page == EDITOR_EDIT && !place->is_found) {
         html_outcome(html, "warn", html_say(html, MSG_EDITOR_GONE_MEANWHILE));
     } else if (is_for_all && store_catalogue(html->store)->stations_len > 1) {

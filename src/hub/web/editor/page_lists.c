@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/editable.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
@@ -13,12 +14,28 @@
 enum { SHORT_LIST_MOST = 20, SUMMARY_MOST = 8 };
 
 static const char *const kind_icons[CONTENT_KIND_COUNT] = {
-    [CONTENT_SERIES] = "calendar",  [CONTENT_SERVICE] = "hand",   [CONTENT_ROOM] = "room",
-    [CONTENT_PAGE] = "info",        [CONTENT_REQUEST] = "doc",    [CONTENT_LENDABLE] = "umbrella",
-    [CONTENT_SUPPLY] = "gift",      [CONTENT_QUEUE] = "queue",    [CONTENT_DUTY] = "phone",
-    [CONTENT_CALENDAR] = "lantern", [CONTENT_SUBJECT] = "search", [CONTENT_CATEGORY] = "blocks",
-    [CONTENT_STATION] = "home",     [CONTENT_GRID] = "map",       [CONTENT_ESTATE] = "building",
-    [CONTENT_PARTNER] = "wrench"};
+    [CONTENT_SERIES] = "calendar",  [CONTENT_SERVICE] = "hand",
+    [CONTENT_ROOM] = "room",        [CONTENT_PAGE] = "info",
+    [CONTENT_REQUEST] = "doc",      [CONTENT_LENDABLE] = "umbrella",
+    [CONTENT_SUPPLY] = "gift",      [CONTENT_QUEUE] = "queue",
+    [CONTENT_DUTY] = "phone",       [CONTENT_CALENDAR] = "lantern",
+    [CONTENT_SUBJECT] = "search",   [CONTENT_CATEGORY] = "blocks",
+    [CONTENT_STATION] = "home",     [CONTENT_GRID] = "map",
+    [CONTENT_ESTATE] = "building",  [CONTENT_PARTNER] = "wrench",
+    [CONTENT_TEAM] = "users",       [CONTENT_OCCASION] = "calendar",
+    [CONTENT_BROADCAST] = "video",  [CONTENT_WALL] = "board",
+    [CONTENT_MATCHING] = "swap",    [CONTENT_HELP] = "hand",
+    [CONTENT_ROSTER] = "steward",   [CONTENT_CARE] = "heart",
+    [CONTENT_HARDSHIP] = "elder",   [CONTENT_EMERGENCY] = "whistle",
+    [CONTENT_ESCALATION] = "phone", [CONTENT_SENSOR] = "bell",
+    [CONTENT_AMENITY] = "wrench",   [CONTENT_GIFT] = "gift",
+    [CONTENT_ROAD] = "pin",         [CONTENT_PLAN] = "map",
+    [CONTENT_MAP] = "map",          [CONTENT_PHOTO] = "camera",
+    [CONTENT_FIGURE] = "chart",     [CONTENT_OVERVIEW] = "table",
+    [CONTENT_REPORT] = "doc",       [CONTENT_LIMITS] = "lock",
+    [CONTENT_NAMES] = "users",      [CONTENT_READINGS] = "speaker",
+    [CONTENT_TEXT] = "info",        [CONTENT_SOUNDS] = "speaker",
+    [CONTENT_STAFF] = "users"};
 
 static const char *kind_icon(enum content_kind kind)
 {
@@ -69,8 +86,10 @@ static struct markup make_add(const struct editor_place *place, struct html *htm
 static void put_kind(const struct editor_place *place, struct html *html)
 {
     const struct object_entry *all = NULL;
-    size_t n = objects_list(place->sitting->studio, place->kind, html->lang, html->arena, &all);
-    bool is_only = n == 1 && !objects_may_create(place->sitting->studio, place->kind);
+    const struct studio *studio = place->sitting->studio;
+    size_t n = objects_count(studio, place->kind);
+    bool is_only = n == 1 && !objects_may_create(studio, place->kind) &&
+                   objects_list(studio, place->kind, html->lang, html->arena, &all) == 1;
     const char *about = text_word(html->lang, "editor_about", content_kind_word(place->kind));
     html_write(
         html,
@@ -81,6 +100,28 @@ static void put_kind(const struct editor_place *place, struct html *html)
         place_kind_title(place),
         is_only ? MARKUP("") : html_format(html, " <span class=\"tag\">%d</span>", n),
         html_some(html, "<small>%s</small>", about), make_add(place, html, false));
+}
+
+static void put_shelf(struct editor_place place, struct html *html, enum editable_shelf shelf)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {EDITABLE_SHELF_LIST(WORD)};
+#undef WORD
+    enum content_kind kinds[CONTENT_KIND_COUNT];
+    size_t mark = html_mark(html);
+    for (size_t i = 0, n = objects_kinds(place.sitting->studio, kinds); i < n; i++) {
+        place.kind = kinds[i];
+        if (editable_find(place.kind)->shelf == shelf &&
+            (objects_may_create(place.sitting->studio, place.kind) ||
+             objects_count(place.sitting->studio, place.kind) > 0)) {
+            put_kind(&place, html);
+        }
+    }
+    struct markup cards = html_cut(html, mark);
+    if (!markup_is_empty(cards)) {
+        html_write(html, "<h2 class=\"shelf-title\">%s</h2><ul class=\"content-kinds\">\n%s</ul>\n",
+                   html_say_word(html, "editor_shelf", words[shelf]), cards);
+    }
 }
 
 static void put_stations(const struct editor_place *place, struct html *html)
@@ -104,7 +145,6 @@ enum counter_next editor_show_kinds(struct turn *turn)
 {
     struct editor_place place;
     struct html html;
-    enum content_kind kinds[CONTENT_KIND_COUNT];
     if (!place_enter(turn, &place)) {
         return COUNTER_ANSWERS;
     }
@@ -117,14 +157,9 @@ enum counter_next editor_show_kinds(struct turn *turn)
     put_stations(&place, &html);
     put_unpublished(&place, &html);
     setup_put_next_steps(turn, &html, place.sitting->station);
-    html_write(&html, "<ul class=\"content-kinds\">\n");
-    for (size_t i = 0, n = objects_kinds(place.sitting->studio, kinds); i < n; i++) {
-        place.kind = kinds[i];
-        if (place.kind != CONTENT_PHOTO) { /* A picture is edited with its page. */
-            put_kind(&place, &html);
-        }
+    for (enum editable_shelf shelf = 0; shelf < SHELF_COUNT; shelf++) {
+        put_shelf(place, &html, shelf);
     }
-    html_write(&html, "</ul>\n");
     return frame_end(turn, &html);
 }
 
@@ -180,8 +215,8 @@ static void put_row(const struct editor_place *place, struct html *html,
         .href = place_address(place, EDITOR_COPY, entry->id),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", entry->name)};
     /* Next year's dates have nothing in common with this year's. */
-    bool may_copy =
-        objects_may_create(place->sitting->studio, place->kind) && place->kind != CONTENT_CALENDAR;
+    bool may_copy = objects_may_create(place->sitting->studio, place->kind) &&
+                    !editable_has_chosen_id(place->kind);
     html_write(html, "<li>%s<span class=\"grow\">%s%s%s%s%s%s</span>%s</li>\n",
                markup_icon(html, icon[0] != '\0' ? icon : kind_icon(place->kind)), name,
                make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),

@@ -16,6 +16,19 @@ static void put_sentences(struct html *html, enum msg heading, struct object_sen
     html_write(html, "</ul>");
 }
 
+static void put_users(const struct editor_place *place, struct html *html,
+                      const struct object_retirement *retirement)
+{
+    for (size_t i = 0; i < retirement->users_len; i++) {
+        const struct object_user *user = &retirement->users[i];
+        struct editor_place other = *place;
+        other.kind = user->kind;
+        html_write(html, "<p><a href=\"%s\">%s</a></p>",
+                   place_address(&other, EDITOR_EDIT, user->id),
+                   html_say(html, MSG_EDITOR_OPEN_USER, user->name));
+    }
+}
+
 enum counter_next editor_show_retire(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
@@ -32,6 +45,7 @@ enum counter_next editor_show_retire(const struct editor_place *place)
     html_write(&html, "</div><div class=\"card\"><div class=\"body stack close\">");
     if (retirement.obstacles.n > 0) {
         put_sentences(&html, MSG_EDITOR_OBSTACLES, retirement.obstacles);
+        put_users(place, &html, &retirement);
     } else {
         html_write(&html, "<p>%s</p>", html_say(&html, MSG_EDITOR_RETIRE_LINE));
         put_sentences(&html, MSG_EDITOR_ALSO, retirement.also);

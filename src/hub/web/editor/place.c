@@ -120,8 +120,7 @@ static bool parse(struct editor_place *place)
         place->page++;
     }
     place->id = at;
-    return place->kind < CONTENT_KIND_COUNT && place->kind != CONTENT_PHOTO &&
-           str_equal(page_words[place->page], word) &&
+    return place->kind < CONTENT_KIND_COUNT && str_equal(page_words[place->page], word) &&
            (place->page > EDITOR_NEW ? id_is_valid(at) : at[0] == '\0');
 }
 

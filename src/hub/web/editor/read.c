@@ -133,6 +133,8 @@ static json_t *read_field(struct sheet *sheet, const json_t *values, struct leve
     switch (sheet_control(rule)) {
     case CONTROL_TEXT:
         return read_text(sheet, values, level, rule);
+    case CONTROL_TEXTS:
+        return sheet_read_texts(sheet, values, level, rule);
     case CONTROL_TYPED:
         return read_typed(sheet, values, level, rule);
     case CONTROL_FLAG:
@@ -173,6 +175,7 @@ static json_t *read_entries(struct sheet *sheet, struct level level, const struc
         if (entry.seen == NULL && id[0] != '\0') {
             json_object_set_new(object, "id", json_string(id));
         }
+        sheet_read_fire(sheet, entry, object);
         json_array_append_new(list, object);
     }
     return list;
@@ -180,7 +183,7 @@ static json_t *read_entries(struct sheet *sheet, struct level level, const struc
 
 static json_t *read_picture(struct sheet *sheet, struct level level, const struct rule *rule)
 {
-    struct picture_field field = {sheet->studio, json_word(level.seen, rule->key), sheet->sent};
+    struct picture_field field = sheet_picture_field(sheet, level, rule);
     const char *problem = NULL;
     json_t *value = picture_field_take(sheet->turn, &field, &problem);
     if (problem != NULL) {
@@ -238,7 +241,9 @@ static json_t *read_level(struct sheet *sheet, struct level level)
             continue;
         }
         json_t *value = applies ? read_key(sheet, level, rule) : NULL;
-        if (value != NULL) {
+        if (rule->type == VALUE_STRING && json_is_object(value)) { /* a picture with its size */
+            json_object_update_new(object, value);
+        } else if (value != NULL) {
             json_object_set_new(object, rule->key, value);
         } else {
             json_object_del(object, rule->key);

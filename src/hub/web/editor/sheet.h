@@ -8,6 +8,7 @@
 #include "hub/html/markup.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/editor/values.h"
+#include "hub/web/pictures/field.h"
 
 enum { SHEET_PROBLEMS_MAX = 100, SHEET_WARNINGS_MAX = 20 };
 
@@ -61,6 +62,7 @@ enum control {
     CONTROL_TYPED,   /* a number, a time, a phone number, or one or more dates */
     CONTROL_STRING,  /* words without a language */
     CONTROL_LINES,   /* a list of such words, one entry in each line */
+    CONTROL_TEXTS,   /* a list of texts, one in each line, with the English in a field of its own */
     CONTROL_FLAG,    /* a check box */
     CONTROL_CHOICE,  /* one of sheet_choices */
     CONTROL_TICKS,   /* any of a few choices */
@@ -79,26 +81,28 @@ struct level sheet_entry(const struct sheet *sheet, struct level level, const st
 size_t sheet_count(const struct sheet *sheet, struct level level, const struct rule *rule);
 const char *sheet_path(const struct sheet *sheet, struct level level, const char *key);
 const char *sheet_value(const struct sheet *sheet, struct level level, const char *key);
+/* Returns what the field of a number, a word or a flag holds for this value. */
+const char *sheet_spell(const struct sheet *sheet, const struct rule *rule, const json_t *value);
 /* Whether the key has a field. A key without one keeps its value. */
 bool sheet_offers(const struct sheet *sheet, struct level level, const struct rule *rule);
 /* Whether the key applies, given the other fields (struct key_condition). */
 bool sheet_applies(const struct sheet *sheet, struct level level, const struct rule *rule);
 /* Returns the value that the key must keep to protect residents, or NULL if it may be changed. */
 const char *sheet_find_lock(const struct sheet *sheet, struct level level, const struct rule *rule);
+struct picture_field sheet_picture_field(const struct sheet *sheet, struct level level,
+                                         const struct rule *rule);
 /* Keeps the first problem of each path. */
 void sheet_add_problem(struct sheet *sheet, const char *path, const char *text);
 
 /* ---- fill.c: from an object to fields ---- */
-/* Returns what the field of a number, a word or a flag holds for this value. */
-const char *sheet_spell(const struct sheet *sheet, const struct rule *rule, const json_t *value);
 void sheet_fill_key(const struct sheet *sheet, json_t *values, const char *path,
                     const struct rule *rule, const json_t *value);
 /* Writes sheet->seen into its hidden field. */
 void sheet_note_seen(struct sheet *sheet);
 /* Fills the fields from sheet->seen, or with the defaults if that is empty. */
 void sheet_fill(struct sheet *sheet);
-/* Carries out "add:LIST", "remove:ENTRY", "up:ENTRY" or "down:ENTRY". Returns the path that should
- * get the focus, or "" if the sheet has no such list or entry. */
+/* Carries out "add:LIST", "remove:ENTRY", "up:ENTRY", "down:ENTRY" or "show:KEY". Returns the path
+ * that should get the focus, or "" if the sheet has no such list or entry. */
 const char *sheet_rearrange(struct sheet *sheet, const char *command);
 /* Removes the entries that were added and left empty. */
 void sheet_prune(struct sheet *sheet);
@@ -108,6 +112,20 @@ void sheet_prune(struct sheet *sheet);
 json_t *sheet_read(struct sheet *sheet);
 /* Gives new entries their ids, so that other fields can refer to them. */
 void sheet_name_entries(struct sheet *sheet);
+
+/* ---- texts.c: CONTROL_TEXTS ---- */
+void sheet_fill_texts(const struct sheet *sheet, json_t *values, const char *path,
+                      const json_t *list);
+/* The caller owns the result, which is NULL for an empty field. */
+json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level level,
+                         const struct rule *rule);
+
+/* ---- fire.c: the box that says whether a sensor's event is a fire ---- */
+#define SHEET_FIRE "fire"
+bool sheet_has_fire(const struct shape *shape);
+void sheet_fill_fire(const struct sheet *sheet, json_t *values, const char *path,
+                     const struct shape *shape, const json_t *object);
+void sheet_read_fire(const struct sheet *sheet, struct level entry, json_t *object);
 
 /* ---- reword.c ---- */
 /* Returns the checker's message about this path, with labels in place of the keys it quotes. */
@@ -129,6 +147,8 @@ struct choices {
 };
 struct choices sheet_choices(const struct sheet *sheet, struct level level,
                              const struct rule *rule);
+/* Whether the key's choices follow other fields, so that the form must be sent to renew them. */
+bool sheet_choices_follow(const struct rule *rule);
 
 /* ---- controls.c and layout.c: HTML ---- */
 const char *sheet_label(const struct sheet *sheet, struct level level, const struct rule *rule);

@@ -3,10 +3,11 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/editable.h"
 #include "core/content/diff/privacy.h"
 #include "hub/web/editor/sheet.h"
 
-enum { TICKS_MOST = 12 };
+enum { TICKS_MOST = 12, TENTHS = 10 };
 
 static enum control list_control(const struct rule *item)
 {
@@ -18,7 +19,11 @@ static enum control list_control(const struct rule *item)
     case VALUE_INT:
         return item->max - item->min < TICKS_MOST ? CONTROL_TICKS : CONTROL_TYPED;
     case VALUE_REF:
+    case VALUE_ID:
+    case VALUE_NAME:
         return CONTROL_CHOICES;
+    case VALUE_TEXT:
+        return CONTROL_TEXTS;
     case VALUE_DATE:
     case VALUE_CLOCK:
     case VALUE_TENTHS:
@@ -35,16 +40,16 @@ enum control sheet_control(const struct rule *rule)
     case VALUE_BODY:
         return CONTROL_TEXT;
     case VALUE_STRING:
-        return CONTROL_STRING;
+        return str_equal(rule->key, "picture") ? CONTROL_PICTURE : CONTROL_STRING;
     case VALUE_FLAG:
         return CONTROL_FLAG;
     case VALUE_ID:
-        return str_equal(rule->key, "id") ? CONTROL_STRING : CONTROL_CHOICE;
+    case VALUE_NAME:
+        return key_list_has("id things pinyin", rule->key) ? CONTROL_STRING : CONTROL_CHOICE;
     case VALUE_REF:
         return rule->refs == UINT64_C(1) << CONTENT_PHOTO ? CONTROL_PICTURE : CONTROL_CHOICE;
     case VALUE_WORD:
     case VALUE_ICON:
-    case VALUE_NAME:
         return CONTROL_CHOICE;
     case VALUE_OBJECT:
         return CONTROL_OBJECT;
@@ -53,6 +58,17 @@ enum control sheet_control(const struct rule *rule)
     default:
         return CONTROL_TYPED;
     }
+}
+
+const char *sheet_spell(const struct sheet *sheet, const struct rule *rule, const json_t *value)
+{
+    long long number = json_integer_value(value);
+    if (json_is_integer(value)) {
+        return rule->type == VALUE_TENTHS
+                   ? arena_printf(sheet->arena, "%lld.%lld", number / TENTHS, number % TENTHS)
+                   : arena_printf(sheet->arena, "%lld", number);
+    }
+    return json_is_true(value) ? "1" : json_text_only(value, LANG_ZH);
 }
 
 const char *sheet_path(const struct sheet *sheet, struct level level, const char *key)
@@ -106,9 +122,11 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
 {
     bool is_top = level.path[0] == '\0';
     if (str_equal(rule->key, "id")) {
-        return is_top && sheet->is_new && sheet->kind == CONTENT_CALENDAR;
+        return is_top && sheet->is_new && editable_has_chosen_id(sheet->kind);
     }
-    return !is_top || objects_may_edit_key(sheet->kind, rule->key);
+    /* A recording is kept as it was loaded. */
+    return is_top ? objects_may_edit_key(sheet->studio, sheet->kind, rule->key)
+                  : !(sheet->kind == CONTENT_SOUNDS && str_equal(rule->key, "file"));
 }
 
 bool sheet_applies(const struct sheet *sheet, struct level level, const struct rule *rule)
@@ -134,6 +152,19 @@ const char *sheet_find_lock(const struct sheet *sheet, struct level level, const
                             : sheet_spell(sheet, rule, json_object_get(level.seen, rule->key));
     return key_list_has(locked, arena_printf(sheet->arena, "%s=%s", rule->key, value)) ? value
                                                                                        : NULL;
+}
+
+struct picture_field sheet_picture_field(const struct sheet *sheet, struct level level,
+                                         const struct rule *rule)
+{
+    struct content_key key = content_key_of(level.shape, rule->key);
+    bool is_own = rule->type == VALUE_STRING;
+    return (struct picture_field){.studio = sheet->studio,
+                                  .photo = is_own ? NULL : json_word(level.seen, rule->key),
+                                  .fields = sheet->sent,
+                                  .holder = is_own ? level.seen : NULL,
+                                  .label = content_key_label(&key, sheet->lang),
+                                  .hint = content_key_hint(&key, sheet->lang)};
 }
 
 void sheet_add_problem(struct sheet *sheet, const char *path, const char *text)

@@ -1,5 +1,7 @@
 #include "hub/web/health/findings.h"
 
+#include <string.h>
+
 struct health findings_judge(const struct turn *turn, const struct html *html, unsigned parts)
 {
     struct health health = {.store = html->store,
@@ -11,6 +13,20 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
     return health;
 }
 
+const char *findings_remedy(const struct html *html, const struct health_finding *finding)
+{
+    static const char *const commands[] = {"ctl ", "apt ", " --", ".md", "postgresql-client"};
+    const char *english = finding->remedy.in[LANG_EN];
+    for (size_t i = 0; english != NULL && i < sizeof commands / sizeof commands[0]; i++) {
+        if (strstr(english, commands[i]) != NULL) {
+            return text_get(html->lang, finding->check == HEALTH_CHANNEL
+                                            ? MSG_HEALTH_MEND_CHANNEL
+                                            : MSG_HEALTH_ASK_TECHNICIAN);
+        }
+    }
+    return finding->remedy.in[html->lang];
+}
+
 void findings_put_banners(struct html *html, const struct health *health)
 {
     for (size_t i = 0; i < health->n; i++) {
@@ -20,7 +36,7 @@ void findings_put_banners(struct html *html, const struct health *health)
                 html_format(html, "<span data-check=\"%s\"><b>%s</b> %s</span>",
                             health_check_id(one->check), one->says.in[html->lang],
                             one->stops_service ? html_say(html, MSG_HEALTH_CALL_TECHNICIAN)
-                                               : one->remedy.in[html->lang]);
+                                               : findings_remedy(html, one));
             html_notice_box(html, (struct web_notice){one->level == HEALTH_PROBLEM ? "bad" : "warn",
                                                       .content = words});
         }
@@ -51,7 +67,7 @@ static struct markup format_rows(struct html *html, const struct health *health,
                        markup_icon_as(html, is_problem ? "mark-red" : "mark-yellow",
                                       is_problem ? "i red" : "i yellow"),
                        (one->reason != NULL ? one->what : one->says).in[html->lang],
-                       one->remedy.in[html->lang], format_reason(html, one));
+                       findings_remedy(html, one), format_reason(html, one));
             ++*count;
         }
     }

@@ -7,6 +7,9 @@
 
 /* For the member's station. `parts` are those of health_judge. */
 struct health findings_judge(const struct turn *turn, const struct html *html, unsigned parts);
+/* Returns what staff can do about it. A command is for the technician, who has `yizhanctl doctor`.
+ */
+const char *findings_remedy(const struct html *html, const struct health_finding *finding);
 void findings_put_banners(struct html *html, const struct health *health);
 void findings_put_card(const struct turn *turn, struct html *html, const struct health *health,
                        bool is_live);

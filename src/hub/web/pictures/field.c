@@ -18,7 +18,7 @@ static const char *const name_fields[LANG_COUNT] = {
 struct picture_state {
     json_t *saved; /* the page's photo, owned; NULL: it has none */
     struct uploaded_picture upload;
-    bool has_upload, is_upload_gone, is_removed;
+    bool has_upload, is_upload_gone, is_removed, is_own;
     const char *name[LANG_COUNT];
 };
 
@@ -27,12 +27,15 @@ static struct picture_state read_state(const struct turn *turn, const struct pic
     struct picture_state state = {.saved = NULL};
     const char *hash = form_take_pasted(field->fields, PICTURES_HASH_FIELD, false, turn->arena);
     size_t len = 0;
-    if (field->photo != NULL && field->photo[0] != '\0') {
+    if (field->holder != NULL && json_word(field->holder, "picture")[0] != '\0') {
+        state.saved = json_deep_copy(field->holder);
+    } else if (field->photo != NULL && field->photo[0] != '\0') {
         state.saved = objects_get(field->studio, CONTENT_PHOTO, field->photo);
     }
     state.has_upload = hash[0] != '\0' && uploads_find(turn->store, hash, &state.upload);
     state.is_upload_gone = hash[0] != '\0' && !state.has_upload;
-    state.is_removed = form_find(field->fields, PICTURES_OFF_FIELD, &len) != NULL;
+    state.is_own = field->holder != NULL;
+    state.is_removed = !state.is_own && form_find(field->fields, PICTURES_OFF_FIELD, &len) != NULL;
     bool is_typed = form_find(field->fields, PICTURES_SEEN_FIELD, &len) != NULL;
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *saved = json_text_only(json_object_get(state.saved, "name"), (enum lang)lang);
@@ -57,6 +60,10 @@ static void put_chosen(struct html *html, const struct picture_state *state)
     html_write(html, "<div class=\"chosen\"%a><img%a alt=\"%s\"><div class=\"stack close\">",
                html_flag(link == NULL, "hidden"), html_attribute(html, "src", link),
                html_say(html, MSG_PICTURES_CHOSEN));
+    if (state->is_own) {
+        html_write(html, "</div></div>");
+        return;
+    }
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *hint = lang == LANG_ZH ? html_say(html, MSG_KEY_HINT_PHOTO_NAME) : NULL;
         html_field(html, &(struct web_field){.label = html_say(html, labels[lang])},
@@ -104,7 +111,7 @@ void picture_field_put(const struct turn *turn, struct html *html,
                " data-failed=\"%s\" data-sending=\"%s\"><legend>%s<small>%s</small></legend>",
                UPLOAD_MB, pictures_explain(UPLOAD_TOO_MANY_BYTES, html->lang, html->arena),
                html_say(html, MSG_PICTURES_NOT_STORED), html_say(html, MSG_PICTURES_SENDING),
-               html_say(html, MSG_KEY_PAGE_PHOTO), html_say(html, MSG_KEY_HINT_PAGE_PHOTO));
+               field->label, field->hint);
     html_hidden(html, PICTURES_SEEN_FIELD, "1");
     html_hidden(html, PICTURES_HASH_FIELD, state.has_upload ? state.upload.hash : "");
     put_chosen(html, &state);
@@ -135,6 +142,17 @@ static json_t *make_value(const struct picture_state *state, const char *id)
                      "height", json_object_get(saved, "height"));
 }
 
+static json_t *make_own_value(const struct picture_state *state)
+{
+    const json_t *saved = state->saved;
+    return state->has_upload
+               ? json_pack("{s:s, s:i, s:i}", "picture", state->upload.hash, "width",
+                           state->upload.width_px, "height", state->upload.height_px)
+               : json_pack("{s:O, s:O*, s:O*}", "picture", json_object_get(saved, "picture"),
+                           "width", json_object_get(saved, "width"), "height",
+                           json_object_get(saved, "height"));
+}
+
 json_t *picture_field_take(const struct turn *turn, const struct picture_field *field,
                            const char **problem)
 {
@@ -148,6 +166,10 @@ json_t *picture_field_take(const struct turn *turn, const struct picture_field *
         *problem = text_get(turn->lang, MSG_PICTURES_UPLOAD_FIRST);
     } else if (state.is_upload_gone && !state.is_removed) {
         *problem = text_get(turn->lang, MSG_PICTURES_GONE);
+    } else if (state.is_own && (state.has_upload || state.saved != NULL)) {
+        value = make_own_value(&state);
+    } else if (state.is_own) {
+        *problem = text_get(turn->lang, MSG_EDITOR_NEEDS_PICTURE);
     } else if (!state.is_removed && (state.has_upload || state.saved != NULL)) {
         if (state.name[LANG_ZH][0] == '\0') {
             *problem = text_get(turn->lang, MSG_PICTURES_DESCRIBE);

@@ -1,5 +1,6 @@
 /* The field with which staff upload, describe, replace or remove the picture of an information
- * page. It stands for the page's key `photo`.
+ * page. It stands for the key `photo` of a page or a map, or for the `picture` of a photo or a
+ * plan.
  *
  * The form around it needs the hidden fields of html_form and a draft's permit
  * (hub/web/drafts/draft_forms.h). Without script, the field's own button sends the whole form with
@@ -17,6 +18,10 @@ struct picture_field {
     const struct studio *studio;
     const char *photo;  /* the page's `photo` in the studio's draft; NULL or "": it has none */
     const char *fields; /* the form as it was sent, or its draft's fields; "": nothing was typed */
+    /* The photo or plan whose own picture this is, or NULL. Its picture has no description, and
+     * cannot be removed. */
+    const json_t *holder;
+    const char *label, *hint;
 };
 
 /* Writes the field with its label and hint. `problem` is shown below it, and may be NULL. */
@@ -25,6 +30,7 @@ void picture_field_put(const struct turn *turn, struct html *html,
 
 /* Returns the value of the page's `photo` for objects_put, which the caller owns, or NULL if the
  * page is to have no picture. A new picture is an object (features/studio/page_photo.h). If the
+ * field has a holder, the value is {"picture", "width", "height"}. If the
  * field cannot be used, *problem is set to a sentence in the turn's arena, and otherwise to NULL.
  */
 json_t *picture_field_take(const struct turn *turn, const struct picture_field *field,

@@ -48,7 +48,7 @@ void sitting_close(struct sitting **list, const char *station)
     }
 }
 
-static void note_seats(struct sitting *sitting, const struct studio_world *world)
+void sitting_note_seats(struct sitting *sitting, const struct studio_world *world)
 {
     struct arena arena = {0};
     struct coming_session *all = NULL;
@@ -64,7 +64,6 @@ static void note_seats(struct sitting *sitting, const struct studio_world *world
 void sitting_follow(struct sitting *sitting, const struct studio_world *world, enum lang lang)
 {
     studio_follow(sitting->studio, world);
-    note_seats(sitting, world);
     if (sitting->is_answered) {
         struct studio_next next = studio_answered(sitting->studio, sitting->status,
                                                   &sitting->verdict, &sitting->op, lang);

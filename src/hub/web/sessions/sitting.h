@@ -37,5 +37,7 @@ struct sitting *sitting_open(struct sitting **list, const struct studio_world *w
 void sitting_close(struct sitting **list, const char *station);
 /* Brings the studio up to date: content, who has booked, and the answer to its op. */
 void sitting_follow(struct sitting *sitting, const struct studio_world *world, enum lang lang);
+/* Counts the bookings of all coming sessions. The studio's pages need that, and forms do not. */
+void sitting_note_seats(struct sitting *sitting, const struct studio_world *world);
 
 #endif

@@ -6,6 +6,7 @@
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
+#include "hub/web/health/findings.h"
 #include "hub/web/today/today.h"
 
 enum { SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12 };
@@ -152,7 +153,7 @@ static void put_kiosk(const struct turn *turn, struct html *html, const struct h
                 : html_format(html, "<b class=\"%s\">%s %s</b><small>%s</small>",
                               is_problem ? "red" : "yellow",
                               markup_icon(html, is_problem ? "mark-red" : "mark-yellow"), what,
-                              one->remedy.in[html->lang]);
+                              findings_remedy(html, one));
     html_write(html, "<li class=\"%s\"><span class=\"grow\">%s</span>%s</li>\n",
                is_good ? "healthy" : "trouble", name, state);
 }

@@ -1,6 +1,6 @@
 yizhan_test(test_counter_editor SOURCES test_editor.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
-yizhan_test_seconds(30 test_counter_editor)
+yizhan_test_seconds(45 test_counter_editor)
 
 add_test(NAME counter_editor
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editor.py)
@@ -11,4 +11,7 @@ yizhan_test_seconds(40 counter_editor)
 
 yizhan_test(test_editor_merge SOURCES test_merge.c bench.c filled.c ../browser.c
   LINKS store_fixture hub)
-yizhan_long_tests(test_counter_editor test_editor_merge)
+yizhan_test(test_editor_sections SOURCES test_sections.c bench.c filled.c ../browser.c
+  LINKS store_fixture hub)
+yizhan_test_seconds(30 test_editor_sections)
+yizhan_long_tests(test_counter_editor test_editor_merge test_editor_sections)

@@ -6,14 +6,35 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/store/revision.h"
 #include "features/studio/objects.h"
 #include "hub/web/editor/filled.h"
+#include "service/registry/features.h"
 #include "support/check.h"
 
 enum { REDIRECTS_MOST = 4 };
 
 struct counter_world home;
 struct arena arena;
+
+void start_with_example(void)
+{
+    struct content_report report;
+    const struct content_row *example = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    start(&home);
+    CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(home.world.clock.wall),
+                           &arena, &report, &example, &n),
+              OK);
+    struct content_row *rows = arena_array(&arena, n + 1, sizeof *rows);
+    memcpy(rows, example, n * sizeof *rows);
+    rows[n] = (struct content_row){
+        "sounds", "sounds",
+        "{\"id\":\"sounds\",\"order\":0,\"recordings\":[{\"file\":\"a.wav\",\"hash\":\"00\","
+        "\"station\":\"riverside\",\"text\":\"您好\"}],\"station\":\"\"}"};
+    CHECK_INT(revision_publish(home.world.hub.store, rows, n + 1, NULL, &revision), OK);
+}
 
 void arrive(struct browser *browser)
 {

@@ -12,6 +12,8 @@ enum { OK_PAGE = 200, REDIRECT = 303, FORBIDDEN = 403, NOT_FOUND = 404 };
 extern struct counter_world home;
 extern struct arena arena;
 
+/* The example has no recording, so this adds one. */
+void start_with_example(void);
 void arrive(struct browser *browser);
 void go(struct browser *browser, const char *path);
 void begin(struct browser *browser, const char *station, const char *id, enum member_role role,

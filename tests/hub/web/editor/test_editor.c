@@ -6,7 +6,6 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/privacy.h"
-#include "core/store/revision.h"
 #include "hub/web/editor/bench.h"
 #include "hub/web/editor/filled.h"
 #include "hub/web/editor/sheet.h"
@@ -14,7 +13,7 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-enum { IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 250 };
+enum { IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400 };
 
 #define CLASS                                                                                      \
     "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30"
@@ -59,27 +58,40 @@ static void check_unchanged(struct sheet *sheet, const char *id)
     arena_fini(&scratch);
 }
 
+/* These are edited beside the picture of the home screen, or session by session. */
+static bool has_studio_pages(enum content_kind kind)
+{
+    const uint64_t kinds = KIND(MENU) | KIND(SEASON) | KIND(NOTICE) | KIND(CHANGE);
+    struct content_key keys[CONTENT_KEYS_MAX];
+    return (kinds >> kind & 1U) != 0 && content_keys(mechanisms, kind, NULL, keys) > 0;
+}
+
+/* A section without an editor fails here, and so does one without an example. */
 static size_t check_all_at(const char *station, bool with_pages)
 {
     const struct sections sections = sections_gather(mechanisms);
     struct studio *studio = NULL;
     struct studio_world world = {home.world.hub.store, .now = home.world.clock.wall};
-    enum content_kind kinds[CONTENT_KIND_COUNT];
     struct sheet_lists lists = {.arena = &arena};
     size_t checked = 0;
     studio_open(&world, &(struct member){.id = "nobody", .role = MEMBER_HEAD, .is_active = true},
                 station, &studio);
-    for (size_t k = 0, kinds_n = objects_kinds(studio, kinds); k < kinds_n; k++) {
+    for (size_t k = 0; k < sections.len; k++) {
+        enum content_kind kind = sections.all[k]->kind;
         const struct object_entry *all = NULL;
-        size_t n =
-            kinds[k] != CONTENT_PHOTO ? objects_list(studio, kinds[k], LANG_ZH, &arena, &all) : 0;
+        if (!objects_may_edit(studio, kind)) {
+            CHECK_STR(has_studio_pages(kind) ? "" : sections.all[k]->key, "");
+            continue;
+        }
+        size_t n = objects_list(studio, kind, LANG_ZH, &arena, &all);
+        CHECK_STR(n > 0 || !with_pages ? "" : sections.all[k]->key, "");
         struct sheet sheet = {.store = world.store,
                               .studio = studio,
                               .lists = &lists,
                               .station = station,
                               .today = day_of_instant(world.now),
-                              .kind = kinds[k],
-                              .shape = section_of_kind(&sections, kinds[k])->shape};
+                              .kind = kind,
+                              .shape = sections.all[k]->shape};
         for (size_t i = 0; i < n; i++) {
             if (with_pages || !all[i].is_shared) {
                 check_unchanged(&sheet, all[i].id);
@@ -88,7 +100,7 @@ static size_t check_all_at(const char *station, bool with_pages)
         }
         if (with_pages && n > 0) {
             go(&other, arena_printf(&arena, "/content/%s/edit/%s?station=%s",
-                                    content_kind_word(kinds[k]), all[n - 1].id, station));
+                                    content_kind_word(kind), all[n - 1].id, station));
             send_form(&other, "do=publish");
             CHECK(is_at(&other, "/review"));
             CHECK(says(&other, text_get(LANG_ZH, MSG_STUDIO_REVIEW_EMPTY)));
@@ -537,16 +549,8 @@ static void test_an_ended_login_loses_nothing(void)
 
 int main(void)
 {
-    struct content_report report;
-    const struct content_row *rows = NULL;
     char badge[BADGE_CODE_SIZE];
-    size_t n = 0;
-    int64_t revision = 0;
-    start(&home);
-    CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(home.world.clock.wall),
-                           &arena, &report, &rows, &n),
-              OK);
-    CHECK_INT(revision_publish(home.world.hub.store, rows, n, NULL, &revision), OK);
+    start_with_example();
     begin(&head, "demo", "zhao", MEMBER_HEAD, head_badge);
     begin(&officer, "demo", "qian", MEMBER_OFFICER, badge);
     begin(&other, "", "sun", MEMBER_HEAD, badge);

@@ -210,6 +210,28 @@ class EditorTest(PageTest):
         self.hub.ctl("restore", backup)
         self.assertEqual(read(), before)
 
+    def test_a_point_is_marked_on_the_plan(self):
+        self.begin(count=1)
+        browser = self.browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        plan, = self.hub.rows("SELECT id FROM content WHERE kind = 'plan'")
+        browser.open("%s/counter/content/plan/edit/%s" % (self.page, plan["id"]))
+        browser.wait_for(".point-at")
+        browser.click(".point-at")
+        browser.wait("document.querySelector('.point-picker img').clientHeight > 0")
+        browser.click(".point-picker img")
+        self.assertAlmostEqual(float(browser.value("editor['f.points.0.x'].value")), 50, delta=1)
+        self.look("plan")
+        self.publish()
+        row, = self.hub.rows("SELECT body FROM content WHERE kind = 'plan'")
+        self.assertAlmostEqual(json.loads(row["body"])["points"][0]["y"], 500, delta=10)
+
+        browser.open(self.page + "/counter/content/occasion/new")
+        browser.wait("document.readyState === 'complete' && !!window.editor")
+        browser.run("const first = editor['f.series.0']; first.selectedIndex = 1;"
+                    "first.dispatchEvent(new Event('input', {bubbles: true}))")
+        self.assertEqual(browser.value("editor['f.series.1'].value"), "")
+
     def test_from_the_browser_to_a_kiosk(self):
         self.begin(count=1)
         backup = os.path.join(self.stage.folder, "backup.db")

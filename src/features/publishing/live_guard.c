@@ -1,0 +1,66 @@
+#include "features/publishing/live_guard.h"
+
+#include "core/content/diff/copy_catalogue.h"
+#include "core/store/internal.h"
+#include "features/publishing/publication_row.h"
+
+/* Tiles and notices are published often, and no feature's records depend on them. */
+static bool can_matter(const json_t *edits)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const uint64_t guarded = KIND(CARE) | KIND(SENSOR) | KIND(STATION);
+        if ((guarded >> thing_kind(&edit.thing) & 1U) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum reason judge(struct store *store, const json_t *edits, enum edit_force force,
+                         instant now)
+{
+    if (!is_hub(store) || !can_matter(edits)) {
+        return REASON_NONE;
+    }
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    struct catalogue next;
+    struct application trial = {.store = store, .judged_at = now};
+    int left_out = 0;
+    size_t n = store_content(store, "", &arena, &rows);
+    json_t *before = copy_of_rows(rows, n);
+    json_t *after =
+        edits_apply_sound(store->mechanisms, before, edits, force, day_of_instant(now), &left_out);
+    bool loads = copy_load_catalogue(store->mechanisms, after, 0, &arena, &next) == OK;
+    trial.verdict.reason = loads ? REASON_NONE : REASON_UNSOUND;
+    for (size_t m = 0; trial.verdict.reason == REASON_NONE && store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->judge_load != NULL) {
+            store->mechanisms[m]->judge_load(&trial, &next);
+        }
+    }
+    json_decref(after);
+    json_decref(before);
+    arena_fini(&arena);
+    return trial.verdict.reason;
+}
+
+enum reason live_guard_judge(struct store *store, const json_t *edits, instant now)
+{
+    return judge(store, edits, EDITS_PREVAIL, now);
+}
+
+enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends, instant now)
+{
+    struct publication_rows rows = publication_rows_of(store, id);
+    enum reason reason = REASON_NONE;
+    for (size_t i = 0; reason == REASON_NONE && i < rows.n; i++) {
+        if (rows.all[i].state == (ends ? PUBLICATION_IN_FORCE : PUBLICATION_PLANNED)) {
+            json_t *edits = ends ? edits_inverse(rows.all[i].edits) : json_copy(rows.all[i].edits);
+            reason = judge(store, edits, ends ? EDITS_YIELD : EDITS_PREVAIL, now);
+            json_decref(edits);
+        }
+    }
+    publication_rows_fini(&rows);
+    return reason;
+}

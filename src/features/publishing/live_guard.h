@@ -1,0 +1,15 @@
+/* Some content must stay while something depends on it: the kind of care of an open alert, and the
+ * event of an open fire alarm. Features say so with `judge_load` (core/domain/mechanism.h). These
+ * functions ask them about publications. Only the hub knows enough, so a kiosk never objects. */
+#ifndef FEATURES_PUBLISHING_LIVE_GUARD_H
+#define FEATURES_PUBLISHING_LIVE_GUARD_H
+
+#include "core/content/diff/edit.h"
+#include "core/store/store.h"
+
+/* Returns why these edits may not take effect now, or REASON_NONE. */
+enum reason live_guard_judge(struct store *store, const json_t *edits, instant now);
+/* The same for the next step of a stored publication: its end, or else its beginning. */
+enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends, instant now);
+
+#endif
