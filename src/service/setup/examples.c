@@ -11,7 +11,7 @@
 #define LOG_MODULE "setup"
 #include "base/log.h"
 
-static struct checker make_checker(const struct examples *examples)
+struct checker examples_make_checker(const struct examples *examples)
 {
     return (struct checker){.features = examples->features,
                             .sections = examples->sections,
@@ -57,19 +57,47 @@ enum origin { FROM_SHARED, FROM_SOURCE, FROM_PLAN };
 static void add_entry(struct examples *examples, const struct section *section,
                       const struct node *entry, enum origin origin)
 {
-    struct arena *arena = examples->arena;
     struct example *example = find_or_add(examples, section, node_word(entry, "id"));
-    if (example->node == NULL) {
-        example->node = tree_make(arena, NODE_MAP);
-        example->is_shared = origin == FROM_SHARED && examples->in_force_len == 0;
+    example->node = (struct node *)entry;
+    example->is_shared = origin == FROM_SHARED;
+    for (const struct node *key = yaml_first(examples->plan, "omit"); key; key = key->next) {
+        tree_remove(example->node, tree_find(example->node, key->text));
     }
-    tree_merge(arena, example->node, entry);
-    if (origin != FROM_PLAN) {
-        for (const struct node *key = yaml_first(examples->plan, "omit"); key; key = key->next) {
-            tree_remove(example->node, tree_find(example->node, key->text));
+    tree_merge(examples->arena, example->node,
+               yaml_get(yaml_get(examples->plan, "defaults"), section->key));
+}
+
+static void change_example(struct examples *examples, const struct section *section,
+                           const struct node *id, const struct node *entry)
+{
+    struct arena *arena = examples->arena;
+    struct example *example = find_or_add(examples, section, id->text);
+    if (example->node == NULL) {
+        const struct example *model = examples_find(
+            examples, arena_printf(arena, "%s/%s", section->key, node_word(entry, "like")), NULL);
+        example->node = tree_make(arena, NODE_MAP);
+        tree_merge(arena, example->node, model != NULL ? model->node : NULL);
+        (void)tree_set(arena, example->node, "id", id);
+    }
+    for (const struct node *key = entry->first; key != NULL; key = key->next) {
+        if (!str_equal(key->key, "id") && !str_equal(key->key, "like") &&
+            !tree_change(arena, example->node, key->key, key)) {
+            LOG_WARN("programmes.yaml:%d: %s has no %s", key->at.line, id->text, key->key);
+            examples->mistakes++;
         }
-        tree_merge(arena, example->node,
-                   yaml_get(yaml_get(examples->plan, "defaults"), section->key));
+    }
+}
+
+static void take_entry(struct examples *examples, const struct section *section,
+                       const struct node *entry, enum origin origin)
+{
+    const struct node *ids = yaml_get(entry, "id");
+    if (origin != FROM_PLAN) {
+        add_entry(examples, section, entry, origin);
+    }
+    for (const struct node *id = origin == FROM_PLAN ? examples_first(ids) : NULL; id != NULL;
+         id = examples_next(ids, id)) {
+        change_example(examples, section, id, entry);
     }
 }
 
@@ -78,10 +106,10 @@ static void add_sections(struct examples *examples, const struct node *root, enu
     for (const struct node *one = root != NULL ? root->first : NULL; one != NULL; one = one->next) {
         const struct section *section = section_of_key(&examples->sections, one->key);
         if (section != NULL && section->form == SECTION_ONE) {
-            add_entry(examples, section, one, origin);
+            take_entry(examples, section, one, origin);
         } else if (section != NULL) {
             for (const struct node *entry = one->first; entry != NULL; entry = entry->next) {
-                add_entry(examples, section, entry, origin);
+                take_entry(examples, section, entry, origin);
             }
         }
     }
@@ -89,7 +117,7 @@ static void add_sections(struct examples *examples, const struct node *root, enu
 
 static enum status add_files(struct examples *examples, const char *dir)
 {
-    struct checker checker = make_checker(examples);
+    struct checker checker = examples_make_checker(examples);
     struct folder_files folder = folder_read(&checker, dir, false);
     for (size_t i = 0; folder.status == OK && i < folder.len; i++) {
         const struct content_file *file = &folder.files[i];
@@ -105,101 +133,45 @@ static enum status add_files(struct examples *examples, const char *dir)
     return folder.status;
 }
 
-static void add_in_force(struct examples *examples)
+/* ---- finding ---- */
+
+const struct node *examples_first(const struct node *names)
 {
-    for (size_t i = 0; i < examples->in_force_len; i++) {
-        const struct content_row *row = &examples->in_force[i];
-        const struct section *section = section_of_name(&examples->sections, row->kind);
-        if (section == NULL || section->scope == SCOPE_STATION) {
-            continue;
-        }
-        json_t *json = json_loads(row->json, 0, NULL);
-        if (json_string_length(json_object_get(json, "station")) == 0) {
-            struct example *example = find_or_add(examples, section, row->id);
-            example->is_shared = true;
-            example->node = NULL;
-        }
-        json_decref(json);
-    }
+    return names != NULL && names->kind == NODE_LIST ? names->first : names;
 }
 
-/* ---- references ---- */
-
-struct example *examples_resolve(const struct examples *examples, const struct reference *reference)
+const struct node *examples_next(const struct node *names, const struct node *name)
 {
-    struct example *example = examples->all;
-    for (; example != NULL; example = example->next) {
-        /* A station cannot have a category of its own in place of a shared one. */
-        if ((reference->kinds >> example->section->kind & 1U) != 0 &&
-            str_equal(example->id, reference->id) &&
-            (example->is_shared || example->section->scope != SCOPE_ALL)) {
-            break;
-        }
-    }
-    return example;
+    return name != names ? name->next : NULL;
 }
 
-/* The checker knows which keys are references. Its complaints come when the station is whole. */
-static void find_references(const struct examples *examples, struct example *example)
+struct example *examples_find(const struct examples *examples, const char *name,
+                              const struct example *after)
 {
-    struct checker checker = make_checker(examples);
-    if (!example->has_references) {
-        json_decref(check_object(&checker, example->node, example->section->shape));
-        example->references = checker.references;
-        example->has_references = true;
-    }
-}
-
-/* The objects that one name has newly taken. */
-struct taking {
-    struct example *example;
-    struct taking *next;
-};
-
-static bool take(struct examples *examples, struct example *example, struct taking **taken)
-{
-    if (example == NULL || example->is_shared || example->is_taken) {
-        return example != NULL;
-    }
-    struct taking *taking = arena_alloc(examples->arena, sizeof *taking);
-    *taking = (struct taking){example, *taken};
-    *taken = taking;
-    example->is_taken = true;
-    find_references(examples, example);
-    /* A menu follows the choice, and does not add to it. */
-    const struct reference *one =
-        example->section->kind != CONTENT_MENU ? example->references : NULL;
-    while (one != NULL && take(examples, examples_resolve(examples, one), taken)) {
+    size_t len = strcspn(name, "/");
+    struct example *one = after != NULL ? after->next : examples->all;
+    while (one != NULL &&
+           !(strncmp(one->section->key, name, len) == 0 && one->section->key[len] == '\0' &&
+             (name[len] == '\0' || str_equal(name + len + 1, one->id)))) {
         one = one->next;
     }
-    return one == NULL;
+    return one;
 }
 
-static bool has_name(const struct example *example, const char *name)
+const struct programme *examples_find_programme(const struct examples *examples, const char *key)
 {
-    size_t len = strlen(example->section->key);
-    return str_starts(name, example->section->key) &&
-           (name[len] == '\0' || (name[len] == '/' && str_equal(name + len + 1, example->id)));
-}
-
-bool examples_take(struct examples *examples, const struct node *names)
-{
-    bool is_whole = true;
-    for (const struct node *name = names != NULL ? names->first : NULL; name; name = name->next) {
-        struct taking *taken = NULL;
-        bool is_found = false, is_good = true;
-        for (struct example *one = examples->all; one != NULL; one = one->next) {
-            if (name->kind == NODE_SCALAR && has_name(one, name->text)) {
-                is_found = true;
-                is_good = is_good && take(examples, one, &taken);
-            }
+    for (size_t i = 0; i < examples->programmes_len; i++) {
+        if (str_equal(examples->programmes[i].key, key)) {
+            return &examples->programmes[i];
         }
-        for (; !is_good && taken != NULL; taken = taken->next) {
-            taken->example->is_taken = false;
-        }
-        is_whole = is_whole && is_found && is_good;
     }
-    return is_whole;
+    return NULL;
+}
+
+const char *examples_text(const struct node *text, enum lang lang)
+{
+    const char *english = lang == LANG_EN ? node_word(text, "en") : "";
+    return english[0] != '\0' ? english : node_word(text, "zh");
 }
 
 /* ---- programmes ---- */
@@ -207,51 +179,77 @@ bool examples_take(struct examples *examples, const struct node *names)
 static const char *read_text(const struct node *own, const struct node *example, const char *key,
                              enum lang lang)
 {
-    const struct node *text = yaml_get(yaml_get(own, key) != NULL ? own : example, key);
-    const char *english = lang == LANG_EN ? node_word(text, "en") : "";
-    return english[0] != '\0' ? english : node_word(text, "zh");
+    return examples_text(yaml_get(yaml_get(own, key) != NULL ? own : example, key), lang);
 }
 
+/* `name`, unless it is NULL, comes before the names that the entry takes. */
 static void add_programme(struct examples *examples, const struct node *group,
-                          const struct node *node, enum lang lang)
+                          const struct node *entry, const char *name, enum lang lang,
+                          struct buf *all)
 {
-    const struct node *name = yaml_first(node, "takes"), *first = NULL;
-    bool can_be_had = name != NULL && examples_take(examples, yaml_get(node, "takes"));
-    for (struct example *one = examples->all; one != NULL; one = one->next) {
-        first = can_be_had && one->is_taken && has_name(one, name->text) ? one->node : first;
-        one->is_taken = false;
+    struct arena *arena = examples->arena;
+    struct node *takes = tree_make(arena, NODE_LIST);
+    if (name != NULL) {
+        (void)tree_append(arena, takes, NULL, tree_text(arena, name));
     }
-    if (first != NULL) {
-        char *key = arena_strdup(examples->arena, name->text), *slash = strchr(key, '/');
-        if (slash != NULL) {
-            *slash = '.';
+    for (const struct node *one = yaml_first(entry, "takes"); one != NULL; one = one->next) {
+        (void)tree_append(arena, takes, NULL, one);
+    }
+    for (const struct node *one = takes->first; one != NULL; one = one->next) {
+        if (examples_find(examples, one->text, NULL) == NULL) {
+            LOG_WARN("programmes.yaml:%d: there is no %s", entry->at.line, one->text);
+            examples->mistakes++;
+            return;
         }
-        examples->programmes[examples->programmes_len++] =
-            (struct programme){.key = key,
-                               .group = read_text(group, NULL, "name", lang),
-                               .name = read_text(node, first, "name", lang),
-                               .line = read_text(node, first, "line", lang),
-                               .when = read_text(node, first, "when", lang),
-                               .is_ticked = node_flag(node, "ticked"),
-                               .node = node};
+    }
+    const struct example *first =
+        takes->first != NULL ? examples_find(examples, takes->first->text, NULL) : NULL;
+    if (first != NULL) {
+        const struct programme programme = {
+            .key = arena_printf(arena, "%s.%s", first->section->key, first->id),
+            .group = read_text(group, NULL, "name", lang),
+            .name = read_text(entry, first->node, "name", lang),
+            .line = read_text(entry, first->node, "line", lang),
+            .when = read_text(entry, first->node, "when", lang),
+            .is_ticked = node_flag(entry, "ticked"),
+            .takes = takes,
+            .asks = yaml_first(entry, "asks"),
+            .station = yaml_get(entry, "station")};
+        buf_append(all, &programme, sizeof programme);
+    }
+}
+
+static void add_group(struct examples *examples, const struct node *group, enum lang lang,
+                      struct buf *all)
+{
+    for (const struct node *entry = yaml_first(group, "programmes"); entry; entry = entry->next) {
+        const struct node *each = yaml_get(entry, "each");
+        if (each == NULL) {
+            add_programme(examples, group, entry, NULL, lang, all);
+        }
+        for (const struct node *ids = each != NULL ? each->first : NULL; ids; ids = ids->next) {
+            for (const struct node *id = ids->first; id != NULL; id = id->next) {
+                add_programme(examples, group, entry,
+                              arena_printf(examples->arena, "%s/%s", ids->key, id->text), lang,
+                              all);
+            }
+        }
     }
 }
 
 static void add_programmes(struct examples *examples, enum lang lang)
 {
-    const struct node *groups = yaml_first(examples->plan, "groups");
-    size_t n = 0;
-    for (const struct node *group = groups; group != NULL; group = group->next) {
-        for (const struct node *one = yaml_first(group, "programmes"); one; one = one->next) {
-            n++;
-        }
+    struct buf all = {0};
+    for (const struct node *one = yaml_first(examples->plan, "groups"); one; one = one->next) {
+        add_group(examples, one, lang, &all);
     }
-    examples->programmes = arena_array(examples->arena, n, sizeof *examples->programmes);
-    for (const struct node *group = groups; group != NULL; group = group->next) {
-        for (const struct node *one = yaml_first(group, "programmes"); one; one = one->next) {
-            add_programme(examples, group, one, lang);
-        }
+    examples->programmes_len = all.len / sizeof(struct programme);
+    examples->programmes =
+        arena_array(examples->arena, examples->programmes_len, sizeof(struct programme));
+    if (all.len > 0) {
+        memcpy(examples->programmes, all.data, all.len);
     }
+    buf_fini(&all);
 }
 
 static enum status read_folder(struct examples *examples, const char *folder)
@@ -274,7 +272,8 @@ enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out)
 {
     char folder[PATH_MAX];
-    *out = (struct examples){.arena = arena, .features = store_mechanisms(store), .today = today};
+    *out = (struct examples){
+        .arena = arena, .store = store, .features = store_mechanisms(store), .today = today};
     out->sections = sections_gather(out->features);
     enum status status = revision_read(store, arena, &out->in_force, &out->in_force_len);
     if (status != OK) {
@@ -288,7 +287,6 @@ enum status examples_read(struct store *store, day_number today, enum lang lang,
         return status;
     }
     add_sections(out, yaml_get(out->plan, "content"), FROM_PLAN);
-    add_in_force(out);
     add_programmes(out, lang);
     return OK;
 }

@@ -1,7 +1,6 @@
-/* The example programmes that a new station can start with. They are read from the folder
- * `examples` beside the program: a copy of kiosk-config, and programmes.yaml, which says which of
- * its objects are offered and how they lose what belongs to the demo. Everything lies in the
- * arena. */
+/* The example programmes that a station can take. They are read from the folder `examples` beside
+ * the program: a copy of kiosk-config, and programmes.yaml, which says which of its objects are
+ * offered and how they lose what belongs to the demo. Everything lies in the arena. */
 #ifndef SERVICE_SETUP_EXAMPLES_H
 #define SERVICE_SETUP_EXAMPLES_H
 
@@ -12,32 +11,37 @@
 struct example {
     const struct section *section;
     const char *id;
-    struct node *node; /* NULL: it is known only from the hub's content */
-    bool is_shared;    /* It counts for all stations, so it keeps its id and is never copied. */
-    bool is_taken;
+    struct node *node;
+    bool is_shared; /* The first station brings it for all stations. */
     bool has_references;
     struct reference *references;
+    /* These two are set by an adoption (service/setup/adoption.h). */
+    const char *own; /* its id at the station, or NULL if the station does not have it */
+    bool is_new;
     struct example *next;
 };
 
 struct programme {
-    const char *key; /* names it in a form */
+    const char *key; /* names it in a form or an address */
     const char *group, *name, *line;
     const char *when; /* the times that the kiosk will promise, or "" */
     bool is_ticked;
-    const struct node *node;
+    const struct node *takes;   /* a list of names */
+    const struct node *asks;    /* the name of its first question, or NULL */
+    const struct node *station; /* keys for the station itself, or NULL */
 };
 
 struct examples {
     struct arena *arena;
+    struct store *store;
     const struct mechanism *const *features;
     struct sections sections;
     day_number today;
-    const struct content_row *in_force; /* none before the first station */
+    const struct content_row *in_force; /* of all stations; none before the first */
     size_t in_force_len;
     struct node *plan; /* programmes.yaml */
+    size_t mistakes;   /* names and paths of the plan that lead nowhere; each is logged */
     struct example *all;
-    /* A programme is left out if it needs a category that the hub's content lacks. */
     struct programme *programmes;
     size_t programmes_len;
 };
@@ -45,12 +49,16 @@ struct examples {
 /* It logs the reason for a failure. */
 enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out) MUST_CHECK;
+struct checker examples_make_checker(const struct examples *examples);
 
-/* Marks as taken the objects that a list of programmes.yaml names, and all that they refer to. An
- * entry that cannot be had whole is left out, and the answer is then false. */
-bool examples_take(struct examples *examples, const struct node *names);
-/* The object that a reference of an example means, or NULL. */
-struct example *examples_resolve(const struct examples *examples,
-                                 const struct reference *reference);
+/* Returns the next example after `after` that SECTION/ID or SECTION names, or NULL. `after` may be
+ * NULL. */
+struct example *examples_find(const struct examples *examples, const char *name,
+                              const struct example *after);
+const struct programme *examples_find_programme(const struct examples *examples, const char *key);
+/* These walk a node of the plan that is a list of names, a single name, or NULL. */
+const struct node *examples_first(const struct node *names);
+const struct node *examples_next(const struct node *names, const struct node *name);
+const char *examples_text(const struct node *text, enum lang lang);
 
 #endif

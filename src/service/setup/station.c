@@ -1,14 +1,12 @@
 #include "service/setup/station.h"
 
-#include <string.h>
-
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/edit.h"
 #include "core/content/load/trees.h"
 #include "core/staff/administration.h"
 #include "core/store/revision.h"
-#include "service/setup/examples.h"
 #include "service/setup/tree.h"
 
 #define LOG_MODULE "setup"
@@ -62,52 +60,7 @@ static const char *make_station_id(struct store *store, const struct examples *e
     }
 }
 
-static const char *make_id(const struct examples *examples, const char *station, const char *id)
-{
-    const char *prefix = arena_printf(examples->arena, "%s-", node_word(examples->plan, "source"));
-    return arena_printf(examples->arena, "%s-%s", station,
-                        str_starts(id, prefix) ? id + strlen(prefix) : id);
-}
-
-/* ---- objects ---- */
-
-static bool has_section(const struct examples *examples, const char *key)
-{
-    const struct example *one = examples->all;
-    while (one != NULL && !(one->is_taken && str_equal(one->section->key, key))) {
-        one = one->next;
-    }
-    return one != NULL;
-}
-
-static void drop_idle_tiles(const struct examples *examples, struct node *items)
-{
-    for (struct node *tile = items != NULL ? items->first : NULL; tile != NULL; tile = tile->next) {
-        const struct node *needs = tree_find(tile, "needs");
-        tree_remove(tile, needs);
-        if (needs != NULL && !has_section(examples, needs->text)) {
-            tree_remove(items, tile);
-        }
-    }
-}
-
-/* Gives the object and its references the station's ids. */
-static void adopt(const struct examples *examples, struct example *example, const char *station)
-{
-    struct node *items = tree_find(example->node, "items");
-    for (const struct reference *one = example->references; one != NULL; one = one->next) {
-        struct node *parent = NULL, *node = tree_find_text(example->node, one->id, &parent);
-        const struct example *target = examples_resolve(examples, one);
-        if (node != NULL && target != NULL && target->is_taken) {
-            node->text = make_id(examples, station, target->id);
-        } else if (items != NULL && (target == NULL || !target->is_shared)) {
-            tree_remove(items, parent);
-        }
-    }
-    drop_idle_tiles(examples, items);
-    (void)tree_set(examples->arena, example->node, "id",
-                   tree_text(examples->arena, make_id(examples, station, example->id)));
-}
+/* ---- content ---- */
 
 static void add_tree(struct arena *arena, struct buf *trees, const char *station, const char *key,
                      const struct node *value)
@@ -118,81 +71,110 @@ static void add_tree(struct arena *arena, struct buf *trees, const char *station
 }
 
 /* The checker takes a single object where a list belongs, so each object is a tree of its own. */
-static void add_examples(struct examples *examples, const char *station, struct buf *trees)
+static void add_trees(const struct examples *examples, const struct setup_order *order,
+                      const char *station, struct buf *trees)
 {
-    for (struct example *one = examples->all; one != NULL; one = one->next) {
-        if (one->is_taken) {
-            adopt(examples, one, station);
-        }
-        if (one->is_taken || (one->is_shared && one->node != NULL)) {
-            add_tree(examples->arena, trees, one->is_taken ? station : "", one->section->key,
-                     one->node);
-        }
-    }
-}
-
-/* Returns the keys that the programmes give to the station itself. */
-static struct node *take_programmes(struct examples *examples, const struct setup_order *order)
-{
-    struct node *model = tree_make(examples->arena, NODE_MAP);
+    struct arena *arena = examples->arena;
+    struct node *model = tree_make(arena, NODE_MAP);
     if (order->needs_counter_page) {
-        struct node *flag = tree_text(examples->arena, "true");
-        flag->is_quoted = false;
-        (void)tree_set(examples->arena, model, "counter_page", flag);
+        tree_set(arena, model, "counter_page", tree_text(arena, "true"))->is_quoted = false;
     }
-    if (!examples_take(examples, yaml_get(examples->plan, "always"))) {
-        LOG_WARN("the new station lacks some figures or forms, because the shared content does not "
-                 "have their categories");
+    const struct node *models[SETUP_TABLES] = {model, yaml_get(examples->plan, "grid"), NULL};
+    for (int table = 0; table < SETUP_TABLES; table++) {
+        const struct node *list = setup_make_objects(order->answers, (enum setup_table)table,
+                                                     station, models[table], arena);
+        add_tree(arena, trees, station, setup_layouts[table].word,
+                 table == SETUP_STATION ? list->first : list);
     }
-    for (size_t i = 0; i < examples->programmes_len; i++) {
-        const struct programme *programme = &examples->programmes[i];
-        for (size_t k = 0; k < order->programmes_len; k++) {
-            if (str_equal(order->programmes[k], programme->key) &&
-                examples_take(examples, yaml_get(programme->node, "takes"))) {
-                tree_merge(examples->arena, model, yaml_get(programme->node, "station"));
-            }
+    add_tree(arena, trees, station, "menus", yaml_get(examples->plan, "first_menu"));
+    for (const struct example *one = examples->all; one != NULL; one = one->next) {
+        if (one->is_shared && examples->in_force_len == 0) {
+            add_tree(arena, trees, "", one->section->key, one->node);
         }
     }
-    return model;
 }
 
-static enum status make_rows(struct examples *examples, const struct setup_order *order,
-                             const char *station, const struct content_row **rows, size_t *n)
+/* Returns the shared content with the station, its grids and its estates, or NULL. */
+static json_t *make_bare(const struct examples *examples, const struct setup_order *order,
+                         const char *station)
 {
     struct arena *arena = examples->arena;
     struct buf trees = {0};
     struct content_report report;
-    const struct node *models[SETUP_TABLES] = {take_programmes(examples, order),
-                                               yaml_get(examples->plan, "grid"), NULL};
-    for (int table = 0; table < SETUP_TABLES; table++) {
-        const struct node *list = setup_make_objects(order->answers, (enum setup_table)table,
-                                                     station, models[table], arena);
-        add_tree(arena, &trees, station, setup_layouts[table].word,
-                 table == SETUP_STATION ? list->first : list);
-    }
-    add_examples(examples, station, &trees);
+    const struct content_row *rows = NULL;
+    size_t n = 0;
     const struct content_source source = {.features = examples->features,
                                           .today = examples->today,
                                           .lang = LANG_EN,
                                           .in_force = examples->in_force,
                                           .in_force_len = examples->in_force_len};
+    add_trees(examples, order, station, &trees);
     enum status status =
         content_read_trees(&source, (const void *)trees.data,
-                           trees.len / sizeof(struct content_tree), arena, &report, rows, n);
+                           trees.len / sizeof(struct content_tree), arena, &report, &rows, &n);
     buf_fini(&trees);
     for (size_t i = 0; i < report.notes_len; i++) {
         if (report.notes[i].severity == CONTENT_ERROR) {
             LOG_WARN("a new station is refused: %s", content_note_line(arena, &report.notes[i]));
         }
     }
+    json_t *copy = status == OK ? copy_of_rows(rows, n) : NULL;
+    json_object_del(copy, arena_printf(arena, "menu/%s",
+                                       node_word(yaml_get(examples->plan, "first_menu"), "id")));
+    return copy;
+}
+
+static bool is_sound(const struct examples *examples, const json_t *bare, const json_t *content)
+{
+    json_t *edits = edits_between(examples->features, bare, content);
+    struct content_problems problems =
+        edits_check(examples->features, content, edits, examples->today, LANG_EN, examples->arena);
+    for (size_t i = 0; i < problems.errors; i++) {
+        const struct content_problem *error = &problems.all[i];
+        LOG_WARN("a new station is refused: %s %s %s: %s", error->kind, error->id, error->path,
+                 error->text);
+    }
+    json_decref(edits);
+    return problems.errors == 0;
+}
+
+enum status setup_make_station(struct store *store, const struct setup_order *order,
+                               struct arena *arena, const char **station, struct addition *out)
+{
+    struct examples examples;
+    struct adoption adoption;
+    *out = (struct addition){0};
+    enum status status = examples_read(store, order->today, LANG_EN, arena, &examples);
+    if (status != OK) {
+        return status;
+    }
+    *station =
+        make_station_id(store, &examples, setup_text(order->answers, SETUP_STATION, 0, SETUP_NAME));
+    json_t *bare = make_bare(&examples, order, *station);
+    if (bare == NULL) {
+        return ERR_PARSE;
+    }
+    adoption_begin(&adoption, &examples, *station, bare);
+    adoption_take(&adoption, &(struct programme){.takes = yaml_get(examples.plan, "always")});
+    for (size_t i = 0; i < order->programmes_len; i++) {
+        const struct programme *one = examples_find_programme(&examples, order->programmes[i]);
+        if (one != NULL && one->asks == NULL) {
+            adoption_take(&adoption, one);
+        }
+    }
+    *out = adoption_finish(&adoption);
+    if (!is_sound(&examples, bare, out->content)) {
+        addition_fini(out);
+        status = ERR_PARSE;
+    }
+    json_decref(bare);
     return status;
 }
 
 enum status setup_start_station(struct store *store, const struct setup_order *order,
                                 struct arena *arena, const char **station)
 {
-    struct examples examples;
-    const struct content_row *rows = NULL;
+    struct addition made;
     size_t n = 0;
     int64_t revision = 0;
     const char *name = setup_text(order->answers, SETUP_STATION, 0, SETUP_NAME);
@@ -203,14 +185,13 @@ enum status setup_start_station(struct store *store, const struct setup_order *o
     if (*station != NULL) {
         return OK;
     }
-    enum status status = examples_read(store, order->today, LANG_EN, arena, &examples);
-    if (status == OK) {
-        *station = make_station_id(store, &examples, name);
-        status = make_rows(&examples, order, *station, &rows, &n);
+    enum status status = setup_make_station(store, order, arena, station, &made);
+    if (status != OK) {
+        return status;
     }
-    return status == OK
-               ? revision_submit(store, rows, n,
-                                 &(struct revision_source){.by = order->by->id, .is_setup = true},
-                                 &revision)
-               : status;
+    const struct content_row *rows = copy_to_rows(made.content, arena, &n);
+    addition_fini(&made);
+    return revision_submit(store, rows, n,
+                           &(struct revision_source){.by = order->by->id, .is_setup = true},
+                           &revision);
 }

@@ -1,11 +1,12 @@
 /* Makes a new station from a head's answers and the example programmes, and publishes it as
  * `yizhanctl load` would. The first station brings the shared content. A further station changes
- * neither that nor any other station. */
+ * no other station, and adds to the shared content only a category that its programmes need. */
 #ifndef SERVICE_SETUP_STATION_H
 #define SERVICE_SETUP_STATION_H
 
 #include "core/domain/calendar.h"
 #include "core/domain/member.h"
+#include "service/setup/adoption.h"
 #include "service/setup/answers.h"
 
 struct setup_order {
@@ -28,9 +29,13 @@ bool setup_may(const struct member *member);
  * tab, or NULL. */
 const char *setup_find_started(struct store *store, const char *name, bool is_first);
 
+/* Makes the content that the order leads to, and stores nothing. After OK the caller ends *out with
+ * addition_fini. ERR_PARSE: the result is not valid content, and the log says why. */
+enum status setup_make_station(struct store *store, const struct setup_order *order,
+                               struct arena *arena, const char **station,
+                               struct addition *out) MUST_CHECK;
 /* Call it inside a batch. *station is the new station's id, or that of setup_find_started.
- * ERR_AUTH: the member may not. ERR_PARSE: the result is not valid content, and the log says why.
- */
+ * ERR_AUTH: the member may not. */
 enum status setup_start_station(struct store *store, const struct setup_order *order,
                                 struct arena *arena, const char **station) MUST_CHECK;
 

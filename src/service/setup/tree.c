@@ -1,5 +1,7 @@
 #include "service/setup/tree.h"
 
+#include <string.h>
+
 #include "base/str.h"
 
 struct node *tree_make(struct arena *arena, enum node_kind kind)
@@ -68,30 +70,49 @@ struct node *tree_set(struct arena *arena, struct node *map, const char *key,
     return tree_append(arena, map, key, value);
 }
 
+/* The entry of a list with this id or at this place, or the child of a map with this key. */
+static struct node *find_step(struct node *parent, const char *step)
+{
+    int64_t place = -1;
+    struct node *child = parent != NULL && parent->kind == NODE_LIST ? parent->first : NULL;
+    (void)str_to_int(step, 0, INT32_MAX, &place);
+    for (int64_t i = 0; child != NULL; child = child->next, i++) {
+        const struct node *id = tree_find(child, "id");
+        if (i == place || (id != NULL && str_equal(id->text, step))) {
+            return child;
+        }
+    }
+    return tree_find(parent, step);
+}
+
+bool tree_change(struct arena *arena, struct node *root, const char *path, const struct node *value)
+{
+    size_t len = strcspn(path, ".");
+    const char *step = arena_strndup(arena, path, len);
+    struct node *child = find_step(root, step);
+    bool removes = value->kind == NODE_SCALAR && value->text[0] == '\0';
+    bool can_add = root->kind == NODE_MAP || (root->kind == NODE_LIST && str_equal(step, "+"));
+    if (path[len] == '.') {
+        return child != NULL && tree_change(arena, child, path + len + 1, value);
+    }
+    if (child != NULL && removes) {
+        tree_remove(root, child);
+    } else if (child != NULL) {
+        const struct node old = *child;
+        *child = *copy_node(arena, value);
+        child->key = old.key;
+        child->next = old.next;
+    } else if (can_add && !removes) {
+        (void)tree_append(arena, root, root->kind == NODE_MAP ? step : NULL, value);
+    }
+    return child != NULL || can_add;
+}
+
 void tree_merge(struct arena *arena, struct node *map, const struct node *changes)
 {
     const struct node *change =
         changes != NULL && changes->kind == NODE_MAP ? changes->first : NULL;
     for (; change != NULL; change = change->next) {
-        if (change->kind == NODE_SCALAR && change->text[0] == '\0') {
-            tree_remove(map, tree_find(map, change->key));
-        } else {
-            (void)tree_set(arena, map, change->key, change);
-        }
+        (void)tree_change(arena, map, change->key, change);
     }
-}
-
-struct node *tree_find_text(struct node *root, const char *text, struct node **parent)
-{
-    for (struct node *child = root->first; child != NULL; child = child->next) {
-        if (child->text == text) {
-            *parent = root;
-            return child;
-        }
-        struct node *found = tree_find_text(child, text, parent);
-        if (found != NULL) {
-            return found;
-        }
-    }
-    return NULL;
 }

@@ -19,7 +19,9 @@ struct node *tree_set(struct arena *arena, struct node *map, const char *key,
                       const struct node *value);
 /* Sets every key of `changes`, which may be NULL. An empty text removes its key. */
 void tree_merge(struct arena *arena, struct node *map, const struct node *changes);
-/* Finds the scalar whose text lies at this very address, and the list or map that holds it. */
-struct node *tree_find_text(struct node *root, const char *text, struct node **parent);
+/* Sets or removes the value at a path such as "fields.what.options.0". A step into a list is the id
+ * or the place of an entry, or "+" for a new one. Returns false if the path leads nowhere. */
+bool tree_change(struct arena *arena, struct node *root, const char *path,
+                 const struct node *value);
 
 #endif

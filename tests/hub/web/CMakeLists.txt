@@ -11,6 +11,7 @@ yizhan_test(test_counter_limits SOURCES test_limits.c browser.c LINKS store_fixt
 yizhan_test(test_counter_logins SOURCES test_logins.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_pulses SOURCES test_pulses.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_phone SOURCES test_phone.c browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_programmes SOURCES test_programmes.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_requests SOURCES test_requests.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_setup SOURCES test_setup.c browser.c LINKS store_fixture hub)
 yizhan_test(test_counter_stead SOURCES test_stead.c browser.c LINKS store_fixture hub)
@@ -31,4 +32,4 @@ endforeach()
 yizhan_test_seconds(100 counter_day counter_page)
 yizhan_long_programs(counter-visitor)
 yizhan_long_tests(test_counter_jot test_counter_logins test_counter_requests test_counter_setup
-  test_counter_stead test_counter_twins test_counter_warden)
+  test_counter_programmes test_counter_stead test_counter_twins test_counter_warden)

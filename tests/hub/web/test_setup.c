@@ -68,6 +68,7 @@ static void fill_tables(struct browser *browser, const char *name)
     answer(browser, fields, "/setup/grids");
     answer(browser, "f.name.0=North", "/setup/estates");
     answer(browser, ESTATE, "/setup/programmes");
+    answer(browser, "", "/setup/promises");
 }
 
 /* Another tab of the same browser, which shows the same page. */
@@ -130,15 +131,24 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     CHECK(says(head, "<option value=\"\">") && says(head, "value=\"Sunny\""));
     answer(head, ESTATE, "/setup/programmes");
 
+    answer(head, "f.take.series.choir=1", "/setup/promises");
     head->is_writer_busy = true;
-    submit(head, FORM, "f.take.series.choir=1");
+    submit(head, FORM, "");
     head->is_writer_busy = false;
     CHECK_INT(count_stations(bench), 0);
     close_browser(head);
     enter(bench, head, bench->home.badge);
     look(head, "/setup/programmes");
     CHECK(says(head, "name=\"f.take.series.choir\" checked"));
-    answer(head, "f.take.series.choir=1&f.take.no.such=1", "/content?station=");
+    answer(head, "f.take.series.choir=1&f.take.no.such=1", "/setup/promises");
+    CHECK(says(head, "Choir practice") && says(head, "within 30 minutes"));
+    /* The station is the one that was shown, whatever another tab has ticked since. */
+    struct browser tab = copy_tab(head);
+    look(&tab, "/setup/programmes");
+    answer(&tab, "f.take.series.choir=1&f.take.series.calligraphy=1", "/setup/promises");
+    close_browser(&tab);
+    CHECK_INT(count_stations(bench), 0);
+    answer(head, "", "/content?station=");
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
     CHECK(says(head, "Enrol a kiosk") && says(head, "Have alarms sent to your phones"));
     struct arena arena = {0};

@@ -67,9 +67,12 @@ class Setup(PageTest):
         self.check("zh-estate-problem")
         self.fill({"first": "1"}, ".0")
         self.finish_step("estates")
-        for key in ("series.choir", "rooms.meeting", "menus.rider"):
+        for key in ("series.choir", "rooms.meeting", "menus.demo-rider"):
             browser.click("[name='f.take.%s']" % key)
         self.check("zh-programmes")
+        browser.follow("[value=next]")
+        self.assertIn("30 分钟内有人来", browser.text())
+        self.check("zh-promises")
         browser.follow("[value=next]")
         self.assertIn("“幸福社区驿站”开通了", browser.text())
         self.check("zh-done")
@@ -91,6 +94,20 @@ class Setup(PageTest):
         kiosk.wait(lambda tree: tree.has("menu.report"), "the home screen")
         return kiosk
 
+    def add_wish_wall(self):
+        self.browser.follow("main [href*='/programmes']")
+        self.check("en-offers")
+        self.browser.switch_language()
+        self.check("zh-offers")
+        self.browser.follow("main [href*='/pages.wishes']")
+        self.assertIn("3 个工作日内联系您核实", self.browser.text())
+        self.check("zh-offer")
+        self.browser.switch_language()
+        self.check("en-offer")
+        self.browser.follow(".adopt button")
+        self.browser.follow("[data-part=publish]")
+        self.browser.go("/content")
+
     def test_a_manager_starts_the_first_station(self):
         empty = os.path.join(self.stage.folder, "empty")
         os.mkdir(empty)
@@ -103,11 +120,14 @@ class Setup(PageTest):
         self.sign_in(self.browser, types.SimpleNamespace(
             badge=re.search(r"YZB-\S+", said)[0], pin=re.search(r"^ +(\d{6})$", said, re.M)[1]))
         self.start_station()
+        self.add_wish_wall()
 
         kiosk = self.enrol_kiosk()
         self.assertIn(STATION["name"], kiosk.settled().text())
         if os.environ.get("YIZHAN_SHOTS"):
             kiosk.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"], "setup-kiosk.png"))
+        self.assertIn("心愿墙", kiosk.tap("menu.together").text())
+        kiosk.tap("nav.home")
         self.assertIn("小何", kiosk.tap("menu.community").text())
         kiosk.tap("nav.home")
         for what in ("menu.report", "路灯坏了", "item.go", "place.home", "阳光苑", "place.1",

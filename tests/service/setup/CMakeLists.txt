@@ -1,2 +1,3 @@
+yizhan_test(test_setup_adoption SOURCES test_adoption.c LINKS store_fixture)
 yizhan_test(test_setup_station SOURCES test_station.c LINKS store_fixture)
-yizhan_long_tests(test_setup_station)
+yizhan_long_tests(test_setup_adoption test_setup_station)

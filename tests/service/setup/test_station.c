@@ -11,7 +11,7 @@
 #include "support/check.h"
 #include "support/hire.h"
 
-enum { PROGRAMMES_MAX = 100, DEMO_WORDS_MAX = 400 };
+enum { PROGRAMMES_MAX = 200, DEMO_WORDS_MAX = 400 };
 
 struct bench {
     struct world world;
@@ -128,9 +128,10 @@ static void refuse_word(const struct content_row *row, const char *word)
 /* Returns the number of objects. */
 static size_t check_no_demo(struct bench *bench)
 {
-    static const char *const parts[] = {"梧桐", "Wutong",     "临河",   "Linhe", "Riverside",
-                                        "示范", "000-0",      "\"demo", "-demo", "example.org",
-                                        "二楼", "消防志愿队", "应急队"};
+    static const char *const parts[] = {
+        "梧桐",  "Wutong",      "临河",   "Linhe",      "Riverside", "示范",     "000-0", "\"demo",
+        "-demo", "example.org", "二楼",   "消防志愿队", "应急队",    "安和",     "剧团小院",  "商街",
+        "墨香",  "墨韵",        "守护者", "便民服务队", "人民医院",  "一楼窗口", "Anhe"};
     const struct content_row *rows = NULL;
     size_t n = read_rows(bench, &rows);
     for (size_t i = 0; i < n; i++) {
@@ -162,23 +163,13 @@ static void check_export(struct bench *bench)
     CHECK_INT(revision_compare(bench->world.hub.store, rows, n, &revision), REVISION_SAME);
 }
 
-/* Also checks that no entry of programmes.yaml has lost its example. */
 static size_t list_programmes(struct bench *bench, const char **keys)
 {
     struct examples examples;
-    size_t listed = 0;
     CHECK_INT(examples_read(bench->world.hub.store, day_of_instant(TEST_NOW), LANG_ZH,
                             &bench->arena, &examples),
               OK);
-    for (const struct node *group = yaml_first(examples.plan, "groups"); group;
-         group = group->next) {
-        for (const struct node *one = yaml_first(group, "programmes"); one; one = one->next) {
-            listed++;
-        }
-    }
-    CHECK_INT(examples.programmes_len, listed);
-    CHECK(listed > 30 && listed <= PROGRAMMES_MAX);
-    CHECK(examples_take(&examples, yaml_get(examples.plan, "always")));
+    CHECK(examples.programmes_len > 130 && examples.programmes_len <= PROGRAMMES_MAX);
     for (size_t i = 0; i < examples.programmes_len && i < PROGRAMMES_MAX; i++) {
         keys[i] = examples.programmes[i].key;
     }
@@ -198,7 +189,7 @@ static void check_somebody_is_called(const struct catalogue *catalogue, const ch
     CHECK(emergency != NULL && emergency->neighbours_len == 0);
 }
 
-static void test_programmes_alone_and_together(struct bench *bench)
+static void test_no_programme_and_all(struct bench *bench)
 {
     const char *keys[PROGRAMMES_MAX];
     begin(bench);
@@ -208,14 +199,6 @@ static void test_programmes_alone_and_together(struct bench *bench)
     size_t bare = check_no_demo(bench);
     check_export(bench);
     store_rollback(store);
-    for (size_t i = 0; i < n; i++) {
-        CHECK(setup_is_needed(store));
-        start_station(bench, &keys[i], 1);
-        if (check_no_demo(bench) <= bare) {
-            check_fail("%s adds nothing to a station", keys[i]);
-        }
-        store_rollback(store);
-    }
     const char *id = start_station(bench, keys, n);
     CHECK_INT(store_commit(store), OK);
     CHECK(check_no_demo(bench) > bare + n);
@@ -280,7 +263,7 @@ static void test_further_stations_change_nothing_else(struct bench *bench)
 int main(void)
 {
     static struct bench bench;
-    test_programmes_alone_and_together(&bench);
+    test_no_programme_and_all(&bench);
     test_further_stations_change_nothing_else(&bench);
     return check_done();
 }

@@ -24,7 +24,7 @@ static const struct editable_kind kinds[] = {
     {CONTENT_CATEGORY, false, true, SHELF_STATION, ""},
     {CONTENT_PHOTO, false, true, SHELF_PLACES, ""},
     {CONTENT_STATION, true, false, SHELF_STATION,
-     " paper_mm printer desk_printer screen fuzzy_sounds microphone counter_page check_in"
+     " paper_mm printer desk_printer screen fuzzy_sounds microphone counter_page"
      " platform "},
     {CONTENT_GRID, true, true, SHELF_STATION, ""},
     {CONTENT_ESTATE, true, true, SHELF_STATION, ""},

@@ -293,10 +293,10 @@ static void check_menus(struct checker *checker, const struct index *index)
             const struct object *before = index->objects[k];
             if (before->kind == CONTENT_MENU && strcmp(before->station, menu->station) == 0 &&
                 strcmp(before->id, menu->id) != 0 &&
-                strcmp(node_word(before->node, "audience"), node_word(menu->node, "audience")) ==
-                    0) {
+                strcmp(node_word(object_node(before), "audience"),
+                       node_word(object_node(menu), "audience")) == 0) {
                 checker->file = menu->file;
-                check_say(checker, menu->node->at, MSG_FILE_MENU_TWICE, before->id);
+                check_say(checker, object_node(menu)->at, MSG_FILE_MENU_TWICE, before->id);
                 break;
             }
         }
@@ -436,6 +436,7 @@ void check_edited(struct checker *checker)
     struct index index = index_make(checker);
     check_singles(checker, &index);
     check_references(checker, &index);
+    check_menus(checker, &index);
     check_settled(checker, index.objects, index.len);
     check_features(checker, &index);
     check_changes(checker, index.objects, index.len);

@@ -26,6 +26,7 @@
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/posters/posters.h"
 #include "hub/web/preview/preview.h"
+#include "hub/web/programmes/programmes.h"
 #include "hub/web/requests/job_slip.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/residents/residents.h"
@@ -143,6 +144,8 @@ static const struct route {
     /* The content editor */
     {COUNTER_CONTENT, editor_show_kinds, NULL, NAV_CONTENT, 0},
     {COUNTER_CONTENT "/*", editor_show, editor_take, NAV_CONTENT, 0},
+    {SETUP_PROGRAMMES, programmes_show_list, NULL, NAV_CONTENT, 0},
+    {SETUP_PROGRAMMES "/*", programmes_show_one, programmes_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
 
     /* Administration */

@@ -3,8 +3,8 @@
 
 #include "base/str.h"
 #include "hub/form/form.h"
+#include "hub/web/setup/promises.h"
 #include "hub/web/setup/steps.h"
-#include "service/setup/examples.h"
 
 struct cell_field {
     const struct setup_answers *answers;
@@ -96,7 +96,7 @@ bool step_put_programmes(struct html *html, const char *fields)
     }
     for (size_t i = 0; i < examples.programmes_len; i++) {
         const struct programme *one = &examples.programmes[i];
-        const char *name = arena_printf(html->arena, "f.take.%s", one->key);
+        const char *name = arena_printf(html->arena, SETUP_TAKE "%s", one->key);
         bool is_ticked = fields[0] != '\0' ? form_find(fields, name, &len) != NULL : one->is_ticked;
         if (i == 0 || !str_equal(one->group, one[-1].group)) {
             html_write(html,
@@ -104,15 +104,38 @@ bool step_put_programmes(struct html *html, const char *fields)
                        "<div class=\"programmes\">",
                        one->group);
         }
-        html_write(html,
-                   "<label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a>"
-                   "<span>%s%s%s</span></label>\n",
-                   name, html_flag(is_ticked, "checked"), one->name,
-                   html_some(html, "<small>%s</small>", one->line),
-                   html_some(html, "<small>%s</small>", one->when));
+        if (one->asks == NULL) {
+            html_write(html,
+                       "<label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a>"
+                       "<span>%s%s%s</span></label>\n",
+                       name, html_flag(is_ticked, "checked"), one->name,
+                       html_some(html, "<small>%s</small>", one->line),
+                       html_some(html, "<small>%s</small>", one->when));
+        }
         if (i + 1 == examples.programmes_len || !str_equal(one->group, one[1].group)) {
             html_write(html, "</div></fieldset></div>\n");
         }
     }
     return true;
+}
+
+enum status step_put_promises(const struct turn *turn, struct html *html,
+                              const struct setup_answers *answers)
+{
+    struct setup_order order = {.answers = answers, .today = day_of_instant(html->now)};
+    struct addition made;
+    const char *station = NULL;
+    step_read_programmes(step_draft(turn, STEP_PROGRAMMES).fields, html->arena, &order);
+    enum status status = setup_make_station(html->store, &order, html->arena, &station, &made);
+    if (status != OK) {
+        return status;
+    }
+    for (size_t i = 0; i < order.programmes_len; i++) {
+        html_hidden(html, arena_printf(html->arena, SETUP_TAKE "%s", order.programmes[i]), "1");
+    }
+    html_write(html, "<div class=\"body promises\">");
+    promises_put(html, NULL, &made);
+    html_write(html, "</div>");
+    addition_fini(&made);
+    return OK;
 }

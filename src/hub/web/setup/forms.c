@@ -1,13 +1,10 @@
 /* Takes the wizard's forms. Their fields are in the drafts by now. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/str.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/steps.h"
 #include "service/setup/station.h"
-
-#define TAKE_PREFIX "f.take."
 
 /* The order on its way to the writer. */
 struct order_job {
@@ -28,7 +25,7 @@ static void destroy_order(struct job_addition *addition)
 static void erase_drafts(struct counter_job *job, struct store *store)
 {
     struct order_job *order_job = (struct order_job *)job->addition;
-    for (int step = 0; step < SETUP_TABLES; step++) {
+    for (int step = 0; step <= STEP_PROGRAMMES; step++) {
         form_draft_put(store, &(struct form_draft){.member = job->admin.by.id,
                                                    .form = step_link(&order_job->arena, step)});
     }
@@ -55,22 +52,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 {
     const char *link = is_stored && job->status == OK
                            ? job->onward
-                           : counter_add_query(arena, step_link(arena, STEP_PROGRAMMES),
+                           : counter_add_query(arena, step_link(arena, STEP_PROMISES),
                                                job->status == ERR_PARSE ? "why=unfit" : "why=busy");
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
-}
-
-static void read_programmes(const char *form, struct arena *arena, struct setup_order *order)
-{
-    const char **keys = arena_array(arena, strlen(form) / strlen(TAKE_PREFIX) + 1, sizeof *keys);
-    for (const char *at = form; *at != '\0'; at += *at == '&') {
-        if (str_starts(at, TAKE_PREFIX)) {
-            const char *key = at + strlen(TAKE_PREFIX);
-            keys[order->programmes_len++] = arena_strndup(arena, key, strcspn(key, "=&"));
-        }
-        at += strcspn(at, "&");
-    }
-    order->programmes = keys;
 }
 
 static enum counter_next start_job(struct turn *turn, bool is_first)
@@ -89,7 +73,7 @@ static enum counter_next start_job(struct turn *turn, bool is_first)
                                             .is_first = is_first,
                                             .needs_counter_page = !turn->request->is_for_all,
                                             .today = day_of_instant(env->wall(env->ctx))};
-    read_programmes(turn->request->form, &order_job->arena, &order_job->order);
+    step_read_programmes(turn->request->form, &order_job->arena, &order_job->order);
     turn->job->addition = &order_job->addition;
     turn->job->steps = &steps;
     return COUNTER_CHANGES;
@@ -121,6 +105,6 @@ enum counter_next setup_take_step(struct turn *turn)
     if (unfinished >= 0) {
         return step_go_to_problems(turn, unfinished);
     }
-    return step == STEP_PROGRAMMES ? start_job(turn, is_first)
-                                   : turn_go(turn, step_link(turn->arena, step + 1));
+    return step == STEP_PROMISES ? start_job(turn, is_first)
+                                 : turn_go(turn, step_link(turn->arena, step + 1));
 }

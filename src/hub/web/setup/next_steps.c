@@ -45,7 +45,7 @@ static void put_step(struct html *html, const struct step *step, const char *sta
                html_say(html, step->line));
 }
 
-void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station)
+static void put_steps(const struct turn *turn, struct html *html, const char *station)
 {
     const struct station *found = catalogue_find_station(store_catalogue(html->store), station);
     if (!admin_may(&turn->member, station)) {
@@ -71,4 +71,16 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
         html_write(html, "<ul class=\"rows\">%s</ul>", rows);
         html_card_end(html);
     }
+}
+
+void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station)
+{
+    const struct web_button open = {
+        html_say(html, MSG_PROGRAMMES_OPEN), "plus", "little",
+        .href = arena_printf(html->arena, COUNTER_ROOT SETUP_PROGRAMMES "?station=%s", station)};
+    put_steps(turn, html, station);
+    struct markup content =
+        html_format(html, "<span class=\"grow text\">%s</span>%s",
+                    html_say(html, MSG_PROGRAMMES_INVITATION), markup_button(html, open));
+    html_notice_box(html, (struct web_notice){"to-programmes", .content = content});
 }

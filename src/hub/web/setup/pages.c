@@ -63,7 +63,7 @@ static size_t count_rows(const struct turn *turn, const struct setup_answers *an
 /* The Enter key presses the first button. */
 static void put_buttons(struct html *html, int step, bool has_more)
 {
-    const char *next = html_say(html, step == STEP_PROGRAMMES ? MSG_SETUP_FINISH : MSG_SETUP_NEXT);
+    const char *next = html_say(html, step == STEP_PROMISES ? MSG_SETUP_FINISH : MSG_SETUP_NEXT);
     html_write(html, "<footer>");
     html_button(html,
                 (struct web_button){next, .classes = "primary", .name = "move", .value = "next"});
@@ -87,6 +87,9 @@ enum counter_next setup_show_step(struct turn *turn)
     }
     struct setup_answers *answers = step_read_answers(turn);
     struct web_draft draft = step_draft(turn, step);
+    if (step == STEP_PROMISES && step_draft(turn, STEP_PROGRAMMES).fields[0] == '\0') {
+        return turn_go(turn, step_link(turn->arena, STEP_PROGRAMMES));
+    }
     bool checks = turn_query(turn, "check") != NULL, has_more = false;
     int unfinished = step_find_unfinished(turn, answers, checks ? step + 1 : step);
     if (unfinished >= 0 && unfinished < step) {
@@ -104,7 +107,14 @@ enum counter_next setup_show_step(struct turn *turn)
                 step > 0 ? setup_text(answers, SETUP_STATION, 0, SETUP_NAME) : "");
     html_write(&html, "<div class=\"body muted\">%s</div>\n",
                html_say_word(&html, "setup_about", step_word(step)));
-    if (step != STEP_PROGRAMMES) {
+    if (step == STEP_PROMISES) {
+        enum status status = step_put_promises(turn, &html, answers);
+        html_write(&html, "%s",
+                   html_some(&html, "<div class=\"body error\">%s</div>",
+                             status == OK          ? NULL
+                             : status == ERR_PARSE ? html_say_word(&html, "setup_failure", "unfit")
+                                                   : html_say(&html, MSG_SETUP_NO_EXAMPLES)));
+    } else if (step != STEP_PROGRAMMES) {
         size_t rows = count_rows(turn, answers, (enum setup_table)step);
         step_put_table(&html, answers, (enum setup_table)step, rows);
         has_more = rows < setup_layouts[step].rows_max;

@@ -1,12 +1,15 @@
 #include "hub/web/setup/steps.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "hub/form/form.h"
-#include "service/setup/station.h"
 
 const char *step_word(int step)
 {
-    return step == STEP_PROGRAMMES ? "programmes" : setup_layouts[step].word;
+    return step == STEP_PROMISES     ? "promises"
+           : step == STEP_PROGRAMMES ? "programmes"
+                                     : setup_layouts[step].word;
 }
 
 const char *step_link(struct arena *arena, int step)
@@ -74,4 +77,17 @@ int step_find_unfinished(const struct turn *turn, struct setup_answers *answers,
 enum counter_next step_go_to_problems(struct turn *turn, int step)
 {
     return turn_go(turn, counter_add_query(turn->arena, step_link(turn->arena, step), "check=1"));
+}
+
+void step_read_programmes(const char *form, struct arena *arena, struct setup_order *order)
+{
+    const char **keys = arena_array(arena, strlen(form) / strlen(SETUP_TAKE) + 1, sizeof *keys);
+    for (const char *at = form; *at != '\0'; at += *at == '&') {
+        if (str_starts(at, SETUP_TAKE)) {
+            const char *key = at + strlen(SETUP_TAKE);
+            keys[order->programmes_len++] = arena_strndup(arena, key, strcspn(key, "=&"));
+        }
+        at += strcspn(at, "&");
+    }
+    order->programmes = keys;
 }

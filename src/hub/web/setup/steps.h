@@ -3,13 +3,15 @@
 #define HUB_WEB_SETUP_STEPS_H
 
 #include "hub/web/setup/setup.h"
-#include "service/setup/answers.h"
+#include "service/setup/station.h"
 
-/* The steps are the tables of the answers, and then the choice of programmes. */
-enum { STEP_PROGRAMMES = SETUP_TABLES, SETUP_STEPS };
+/* The steps are the tables of the answers, the choice of programmes, and their promises. */
+enum { STEP_PROGRAMMES = SETUP_TABLES, STEP_PROMISES, SETUP_STEPS };
 
 /* Every form has this field, so that a step whose fields were all emptied still has a draft. */
 #define SETUP_SEEN "f.seen"
+
+#define SETUP_TAKE "f.take."
 
 const char *step_word(int step);
 /* Its page after COUNTER_ROOT, which is also the key of its draft. */
@@ -34,5 +36,11 @@ void step_put_table(struct html *html, const struct setup_answers *answers, enum
                     size_t rows);
 /* False: the examples cannot be read. */
 bool step_put_programmes(struct html *html, const char *fields);
+/* Writes the promises of the station that the drafts describe, and the choice as hidden fields. So
+ * the form starts the station that was shown, whatever another tab has ticked since. */
+enum status step_put_promises(const struct turn *turn, struct html *html,
+                              const struct setup_answers *answers);
+/* Reads the ticked programmes from a form's fields. */
+void step_read_programmes(const char *form, struct arena *arena, struct setup_order *order);
 
 #endif

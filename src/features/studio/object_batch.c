@@ -1,0 +1,76 @@
+#include "features/studio/object_batch.h"
+
+#include "base/str.h"
+#include "features/studio/objects_private.h"
+
+enum { OBSTACLES_MAX = 20 };
+
+struct obstacles {
+    const char **all;
+    size_t n;
+};
+
+static void add_once(struct obstacles *obstacles, const char *sentence)
+{
+    for (size_t i = 0; sentence != NULL && i < obstacles->n; i++) {
+        sentence = str_equal(obstacles->all[i], sentence) ? NULL : sentence;
+    }
+    if (sentence != NULL && obstacles->n < OBSTACLES_MAX) {
+        obstacles->all[obstacles->n++] = sentence;
+    }
+}
+
+static const char *refuse_edit(const struct studio *studio, const json_t *after,
+                               const struct edit *edit, enum lang lang)
+{
+    if (!edit_is_daily(studio->features, edit)) {
+        return text_get(lang, MSG_PROGRAMMES_NOT_EDITABLE);
+    }
+    if (edit_is_for_heads(studio->features, edit) && studio->member.role != MEMBER_HEAD) {
+        return text_get(lang, MSG_PROGRAMMES_HEADS_ONLY);
+    }
+    return edit_station(after, edit)[0] == '\0' && !studio->may_edit_shared
+               ? text_get(lang, MSG_PROGRAMMES_SHARED_ONLY)
+               : NULL;
+}
+
+const json_t *objects_content(const struct studio *studio)
+{
+    return studio->copy;
+}
+
+struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
+                                          enum lang lang, struct arena *arena)
+{
+    struct obstacles obstacles = {arena_array(arena, OBSTACLES_MAX, sizeof(const char *)), 0};
+    const struct wording wording = {studio->features, after, lang, studio_today(studio), arena};
+    json_t *step = edits_between(studio->features, studio->copy, after);
+    for (size_t i = 0; i < json_array_size(step); i++) {
+        struct edit edit = edit_at(step, i);
+        add_once(&obstacles, refuse_edit(studio, after, &edit, lang));
+    }
+    struct content_problems problems =
+        edits_check(studio->features, after, step, wording.today, lang, arena);
+    for (size_t i = 0; i < problems.errors; i++) {
+        const struct content_problem *error = &problems.all[i];
+        if (!objects_has_error(studio, error, lang)) {
+            const json_t *object = copy_object(after, error->kind, error->id);
+            add_once(&obstacles,
+                     text_fmt(arena, lang, MSG_OBJECTS_ELSEWHERE,
+                              words_with_kind(&wording, error->kind, object), error->text));
+        }
+    }
+    json_t *edits = edits_between(studio->features, studio->base, after);
+    add_once(&obstacles, objects_refuse_size(studio, after, edits, lang, arena));
+    add_once(&obstacles, studio->body.len > 0 ? text_get(lang, MSG_OBJECTS_SENDING) : NULL);
+    json_decref(edits);
+    json_decref(step);
+    return (struct object_sentences){obstacles.all, obstacles.n};
+}
+
+bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lang,
+                       struct arena *arena)
+{
+    return objects_try_batch(studio, after, lang, arena).n == 0 &&
+           objects_step(studio, json_copy((json_t *)after), lang);
+}

@@ -1,0 +1,384 @@
+/* Makes the objects that an adoption has taken, and adds them to the station's content. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/menu_limits.h"
+#include "service/setup/adoption.h"
+#include "service/setup/tree.h"
+
+/* ---- one example as the station gets it ---- */
+
+struct making {
+    const struct adoption *adoption;
+    struct example *example;
+    bool with_new;  /* False: it is made as it would have been before this adoption. */
+    json_t *reused; /* may be NULL */
+};
+
+static const char *reword(const struct examples *examples, const char *text)
+{
+    const struct node *words = yaml_get(examples->plan, "reword");
+    for (const struct node *one = words != NULL ? words->first : NULL; one; one = one->next) {
+        for (const char *at = strstr(text, one->key); at != NULL; at = strstr(at, one->key)) {
+            int before = (int)(at - text);
+            text = arena_printf(examples->arena, "%.*s%s%s", before, text, one->text,
+                                at + strlen(one->key));
+            at = text + before + strlen(one->text);
+        }
+    }
+    return text;
+}
+
+/* Returns NULL for a reference to an object that the station does not have. */
+static const char *make_text(const struct making *making, const struct node *node)
+{
+    const struct examples *examples = making->adoption->examples;
+    const struct reference *reference = adoption_find_reference(examples, making->example, node);
+    if (reference == NULL) {
+        return reword(examples, node->text);
+    }
+    const struct example *target = adoption_resolve(examples, reference);
+    if (target == NULL || target->own == NULL || (target->is_new && !making->with_new)) {
+        return NULL;
+    }
+    if (making->reused != NULL && !target->is_new) {
+        const char *name = arena_printf(examples->arena, "%s/%s",
+                                        content_kind_word(target->section->kind), target->own);
+        if (json_place(making->reused, name) < 0) {
+            json_array_append_new(making->reused, json_string(name));
+        }
+    }
+    return target->own;
+}
+
+/* Returns NULL if nothing is left of the node. An entry goes with any link of its own. */
+static struct node *make_node(const struct making *making, const struct node *node)
+{
+    struct arena *arena = making->adoption->examples->arena;
+    struct node *made = tree_make(arena, node->kind), **tail = &made->first;
+    bool is_root = node == making->example->node;
+    made->key = node->key;
+    made->is_quoted = node->is_quoted;
+    if (node->kind == NODE_SCALAR) {
+        made->text = make_text(making, node);
+        return made->text != NULL ? made : NULL;
+    }
+    if (!is_root && !adoption_holds(making->adoption, yaml_get(node, "with"), making->with_new)) {
+        return NULL;
+    }
+    for (const struct node *child = node->first; child != NULL; child = child->next) {
+        if (node->kind == NODE_MAP && str_equal(child->key, "with")) {
+            continue;
+        }
+        *tail = make_node(making, child);
+        if (*tail != NULL) {
+            tail = &(*tail)->next;
+        } else if (!is_root && node->kind == NODE_MAP && child->kind == NODE_SCALAR) {
+            return NULL;
+        }
+    }
+    return made->first != NULL ? made : NULL;
+}
+
+static json_t *make_object(struct making making)
+{
+    struct checker checker = examples_make_checker(making.adoption->examples);
+    json_t *object = check_object(&checker, make_node(&making, making.example->node),
+                                  making.example->section->shape);
+    json_object_set_new(object, "id", json_string(making.example->own));
+    return object;
+}
+
+/* ---- growing an object that the station has ---- */
+
+static bool is_same_entry(const json_t *a, const json_t *b)
+{
+    static const char *const keys[] = {"id", "heading", "time", "request"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        const char *name = json_text(json_object_get(b, keys[i]), LANG_ZH);
+        if (name[0] != '\0') {
+            return str_equal(json_text(json_object_get(a, keys[i]), LANG_ZH), name);
+        }
+    }
+    return json_equal(a, b);
+}
+
+static json_t *find_entry(const json_t *list, const json_t *entry)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (is_same_entry(json_array_get(list, i), entry)) {
+            return json_array_get(list, i);
+        }
+    }
+    return NULL;
+}
+
+/* `own` gains what `now` has and `was` has not. So nothing returns that staff have removed. */
+static void grow(json_t *own, const json_t *was, const json_t *now)
+{
+    const char *key;
+    json_t *value;
+    if (json_equal(was, now) || json_object_get(now, "zh") != NULL) {
+        return;
+    }
+    for (size_t i = 0; json_is_array(own) && i < json_array_size(now); i++) {
+        value = json_array_get(now, i);
+        if (find_entry(own, value) != NULL) {
+            grow(find_entry(own, value), find_entry(was, value), value);
+        } else if (find_entry(was, value) == NULL) {
+            json_array_append(own, value);
+        }
+    }
+    json_object_foreach((json_t *)now, key, value)
+    {
+        if (json_object_get(own, key) != NULL) {
+            grow(json_object_get(own, key), json_object_get(was, key), value);
+        } else if (json_object_get(was, key) == NULL) {
+            json_object_set(own, key, value);
+        }
+    }
+}
+
+static bool has_room(const json_t *tiles, const json_t *tile)
+{
+    const char *size = json_word(tile, "size");
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        const char *other = json_word(json_array_get(tiles, i), "size");
+        n += str_equal(str_equal(other, "normal") ? "" : other, size);
+    }
+    return n < (size[0] == '\0'            ? MENU_NORMAL_MAX
+                : str_equal(size, "large") ? MENU_LARGE_MAX
+                                           : MENU_BAR_MAX);
+}
+
+static bool has_way(const json_t *tiles, const json_t *tile)
+{
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        const json_t *other = json_array_get(tiles, i);
+        if (str_equal(json_word(other, "target"), json_word(tile, "target")) &&
+            str_equal(json_word(other, "ref"), json_word(tile, "ref"))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_tiles(json_t *tiles, const json_t *was, const json_t *now, json_t *left_out)
+{
+    for (size_t i = 0; i < json_array_size(now); i++) {
+        json_t *tile = json_array_get(now, i);
+        if (has_way(was, tile) || has_way(tiles, tile)) {
+            continue;
+        }
+        while (find_entry(tiles, tile) != NULL) {
+            json_object_set_new(tile, "id", json_sprintf("%s-2", json_word(tile, "id")));
+        }
+        json_array_append(has_room(tiles, tile) ? tiles : left_out, tile);
+    }
+}
+
+static void put_object(struct addition *addition, const struct example *example, json_t *object)
+{
+    const struct thing thing = {content_kind_word(example->section->kind), example->own, "", ""};
+    if (!json_equal(object, copy_holder(addition->content, &thing))) {
+        (void)copy_set(addition->content, &thing, object);
+    }
+    json_decref(object);
+}
+
+static bool leads_to_new(const struct adoption *adoption, struct example *example,
+                         const struct node *parent)
+{
+    const struct node *with = yaml_get(parent, "with");
+    bool does = with != NULL && parent != example->node && !adoption_holds(adoption, with, false);
+    for (const struct node *node = parent->first; !does && node != NULL; node = node->next) {
+        const struct reference *reference =
+            node->kind == NODE_SCALAR ? adoption_find_reference(adoption->examples, example, node)
+                                      : NULL;
+        const struct example *target =
+            reference != NULL ? adoption_resolve(adoption->examples, reference) : NULL;
+        does = target != NULL ? target->is_new : leads_to_new(adoption, example, node);
+    }
+    return does;
+}
+
+static void grow_object(const struct adoption *adoption, struct example *example,
+                        struct addition *addition)
+{
+    const json_t *old =
+        copy_object(addition->content, content_kind_word(example->section->kind), example->own);
+    if (json_word(old, "station")[0] == '\0' || !leads_to_new(adoption, example, example->node)) {
+        return;
+    }
+    json_t *own = json_deep_copy(old);
+    json_t *was = make_object((struct making){adoption, example, false, NULL});
+    json_t *now = make_object((struct making){adoption, example, true, NULL});
+    if (example->section->kind == CONTENT_MENU) {
+        add_tiles(json_object_get(own, KEY_ORDER), json_object_get(was, KEY_ORDER),
+                  json_object_get(now, KEY_ORDER), addition->left_out);
+    } else if (example->section->kind != CONTENT_SERVICE) {
+        /* A service keeps its action, because its `ref` means nothing without its `target`. */
+        grow(own, was, now);
+    }
+    put_object(addition, example, own);
+    json_decref(was);
+    json_decref(now);
+}
+
+/* ---- a new object ---- */
+
+static bool is_taken(const json_t *content, const char *key, const char *word)
+{
+    const char *name;
+    json_t *object;
+    json_object_foreach((json_t *)content, name, object)
+    {
+        if (str_equal(json_word(object, key), word)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Stock is counted by its group, and a queue's numbers begin with its letter. */
+static void make_distinct(const json_t *content, json_t *object, const char *key,
+                          const char *letters, struct arena *arena)
+{
+    char *word = arena_strdup(arena, json_word(object, key));
+    for (; word[0] != '\0' && *letters != '\0' && is_taken(content, key, word); letters++) {
+        word[strlen(word) - 1] = *letters;
+        json_object_set_new(object, key, json_string(word));
+    }
+}
+
+static json_int_t find_next_order(const json_t *content, enum content_kind kind)
+{
+    const char *name;
+    json_t *object;
+    json_int_t next = 0;
+    json_object_foreach((json_t *)content, name, object)
+    {
+        if (copy_is_of_kind(name, content_kind_word(kind)) ||
+            (kind == CONTENT_REQUEST && copy_is_of_kind(name, content_kind_word(CONTENT_JOT)))) {
+            json_int_t order = json_integer_value(json_object_get(object, "order"));
+            next = order >= next ? order + 1 : next;
+        }
+    }
+    return next;
+}
+
+static void add_object(const struct adoption *adoption, struct example *example,
+                       struct addition *addition)
+{
+    const struct section *section = example->section;
+    struct arena *arena = adoption->examples->arena;
+    json_t *object = make_object((struct making){adoption, example, true, addition->reused});
+    if (section->kind == CONTENT_MENU) {
+        json_t *tiles = json_array();
+        add_tiles(tiles, NULL, json_object_get(object, KEY_ORDER), addition->left_out);
+        json_object_set_new(object, KEY_ORDER, tiles);
+    }
+    make_distinct(addition->content, object, "group", "abcdefghjkmnpqrstuvwxyz", arena);
+    make_distinct(addition->content, object, "letter", "ABCDEFGHJKLMNPQRSTUVWXYZ", arena);
+    json_object_set_new(object, "station",
+                        json_string(section->scope == SCOPE_ALL ? "" : adoption->station));
+    json_object_set_new(object, "order",
+                        json_integer(find_next_order(addition->content, section->kind)));
+    put_object(addition, example, object);
+}
+
+static void add_station_keys(const struct adoption *adoption, json_t *content)
+{
+    struct checker checker = examples_make_checker(adoption->examples);
+    const struct shape *shape = section_of_kind(&checker.sections, CONTENT_STATION)->shape;
+    for (const struct node *key = adoption->station_keys->first; key != NULL; key = key->next) {
+        const struct thing thing = {"station", adoption->station, "", key->key};
+        const struct rule *rule = rule_find(shape, key->key);
+        if (rule != NULL && json_object_get(copy_holder(content, &thing), key->key) == NULL) {
+            json_t *value = check_value(&checker, key, rule);
+            (void)copy_set(content, &thing, value);
+            json_decref(value);
+        }
+    }
+}
+
+struct addition adoption_finish(const struct adoption *adoption)
+{
+    struct addition addition = {json_copy((json_t *)adoption->content), json_array(), json_array()};
+    for (struct example *one = adoption->examples->all; one != NULL; one = one->next) {
+        if (one->is_new) {
+            add_object(adoption, one, &addition);
+        } else if (one->own != NULL && !one->is_shared) {
+            grow_object(adoption, one, &addition);
+        }
+    }
+    add_station_keys(adoption, addition.content);
+    return addition;
+}
+
+void addition_fini(struct addition *addition)
+{
+    json_decref(addition->content);
+    json_decref(addition->reused);
+    json_decref(addition->left_out);
+    *addition = (struct addition){0};
+}
+
+/* ---- questions ---- */
+
+struct adoption_question adoption_find_question(const struct examples *examples,
+                                                const struct node *name, enum lang lang)
+{
+    const struct node *question = yaml_get(yaml_get(examples->plan, "questions"), name->text);
+    return (struct adoption_question){name->text, examples_text(yaml_get(question, "label"), lang),
+                                      examples_text(yaml_get(question, "hint"), lang)};
+}
+
+static const struct rule *find_rule(const struct shape *shape, const char *path,
+                                    struct arena *arena)
+{
+    size_t len = strcspn(path, ".");
+    const struct rule *rule = rule_find(shape, arena_strndup(arena, path, len));
+    return rule != NULL && path[len] == '.' ? find_rule(rule->shape, path + len + 1, arena) : rule;
+}
+
+static bool has_past_day(const json_t *value, day_number today)
+{
+    bool has = json_day(value) != 0 && json_day(value) < today;
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        has = has || has_past_day(json_array_get(value, i), today);
+    }
+    return has;
+}
+
+const char *adoption_answer(const struct adoption *adoption, struct addition *addition,
+                            const char *question, const char *typed, enum lang lang)
+{
+    const struct examples *examples = adoption->examples;
+    const struct node *asked = yaml_get(yaml_get(examples->plan, "questions"), question);
+    const struct example *example = examples_find(examples, node_word(asked, "section"), NULL);
+    while (example != NULL && !example->is_new) {
+        example = examples_find(examples, node_word(asked, "section"), example);
+    }
+    if (example == NULL) {
+        return NULL; /* The station has that object already. */
+    }
+    if (typed[0] == '\0') {
+        return text_get(lang, MSG_PROGRAMMES_UNANSWERED);
+    }
+    const struct thing thing = {content_kind_word(example->section->kind), example->own, "",
+                                node_word(asked, "key")};
+    const char *problem = NULL;
+    json_t *value = content_key_read(find_rule(example->section->shape, thing.key, examples->arena),
+                                     typed, examples->today, lang, examples->arena, &problem);
+    if (has_past_day(value, examples->today)) {
+        problem = text_get(lang, MSG_PROGRAMMES_PAST);
+    } else if (value != NULL) {
+        (void)copy_set(addition->content, &thing, value);
+    }
+    json_decref(value);
+    return problem;
+}

@@ -1,0 +1,233 @@
+/* Which examples a station has, and which ones a programme brings. */
+#include "service/setup/adoption.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/diff/editable.h"
+#include "core/store/retired.h"
+#include "service/setup/tree.h"
+
+/* An id that is used already gets this and a number. */
+#define AGAIN "-v"
+
+/* ---- ids ---- */
+
+static const char *find_stem(const struct examples *examples, const struct example *example)
+{
+    const char *source = node_word(examples->plan, "source");
+    size_t len = strlen(source);
+    return str_starts(example->id, source) && example->id[len] == '-' ? example->id + len + 1
+                                                                      : example->id;
+}
+
+/* Ids count across stations, and old records keep the id of a retired object. */
+static bool is_used(const struct adoption *adoption, enum content_kind kind, const char *id)
+{
+    const struct examples *examples = adoption->examples;
+    const char *words[] = {content_kind_word(kind), editable_rival(kind)};
+    for (size_t k = 0; k < sizeof words / sizeof words[0]; k++) {
+        enum content_kind each = thing_kind(&(struct thing){.kind = words[k]});
+        if (copy_object(adoption->content, words[k], id) != NULL ||
+            (retired_is_kept(words[k]) &&
+             retired_find_name(examples->store, each, id, "", examples->arena).zh[0] != '\0')) {
+            return true;
+        }
+        for (size_t i = 0; i < examples->in_force_len; i++) {
+            const struct content_row *row = &examples->in_force[i];
+            if (str_equal(row->id, id) && str_equal(row->kind, words[k])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static const char *make_id(const struct adoption *adoption, const struct example *example)
+{
+    struct arena *arena = adoption->examples->arena;
+    if (example->section->scope == SCOPE_ALL) {
+        return example->id;
+    }
+    const char *first =
+        arena_printf(arena, "%s-%s", adoption->station, find_stem(adoption->examples, example));
+    const char *id = first;
+    for (int n = 2; is_used(adoption, example->section->kind, id); n++) {
+        id = arena_printf(arena, "%s" AGAIN "%d", first, n);
+    }
+    return id;
+}
+
+/* ---- what the station has ---- */
+
+/* A station has one menu for each audience, and one object of some sections. */
+static const char *name_role(struct arena *arena, const struct section *section,
+                             const char *audience, const char *id)
+{
+    bool is_only = section->form == SECTION_ONE && section->scope == SCOPE_STATION;
+    return arena_printf(arena, "%s/%s", section->key,
+                        section->kind == CONTENT_MENU ? audience
+                        : is_only                     ? ""
+                                                      : id);
+}
+
+/* Undoes make_id. Returns NULL for an id that it has not made. */
+static const char *strip_id(const struct adoption *adoption, const char *id)
+{
+    size_t len = strlen(adoption->station);
+    if (!str_starts(id, adoption->station) || id[len] != '-') {
+        return NULL;
+    }
+    char *stem = arena_strdup(adoption->examples->arena, id + len + 1), *last = strrchr(stem, '-');
+    int64_t number = 0;
+    if (last != NULL && str_starts(last, AGAIN) &&
+        str_to_int(last + strlen(AGAIN), 2, INT32_MAX, &number)) {
+        *last = '\0';
+    }
+    return stem;
+}
+
+/* Content that was written from the example files has the examples' own ids. */
+static json_t *list_roles(const struct adoption *adoption)
+{
+    const struct examples *examples = adoption->examples;
+    json_t *roles = json_object(), *object;
+    const char *name;
+    json_object_foreach((json_t *)adoption->content, name, object)
+    {
+        const struct section *section = section_of_name(&examples->sections, name);
+        const char *id = json_word(object, "id"), *stem = strip_id(adoption, id);
+        const char *role = section != NULL
+                               ? name_role(examples->arena, section, json_word(object, "audience"),
+                                           stem != NULL ? stem : id)
+                               : NULL;
+        if (role != NULL && (stem != NULL || json_object_get(roles, role) == NULL)) {
+            json_object_set_new(roles, role, json_string(id));
+        }
+    }
+    return roles;
+}
+
+void adoption_begin(struct adoption *adoption, struct examples *examples, const char *station,
+                    const json_t *content)
+{
+    *adoption = (struct adoption){examples, station, content, tree_make(examples->arena, NODE_MAP)};
+    json_t *roles = list_roles(adoption);
+    for (struct example *one = examples->all; one != NULL; one = one->next) {
+        const char *id =
+            json_word(roles, name_role(examples->arena, one->section,
+                                       node_word(one->node, "audience"), find_stem(examples, one)));
+        one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
+        one->is_new = false;
+    }
+    json_decref(roles);
+}
+
+static bool has_any(const struct adoption *adoption, const char *key)
+{
+    const struct section *section = section_of_key(&adoption->examples->sections, key);
+    json_t *all =
+        section != NULL ? copy_list(adoption->content, content_kind_word(section->kind)) : NULL;
+    bool has = json_array_size(all) > 0;
+    json_decref(all);
+    return has;
+}
+
+bool adoption_holds(const struct adoption *adoption, const struct node *names, bool with_new)
+{
+    bool holds = true;
+    for (const struct node *name = examples_first(names); holds && name != NULL;
+         name = examples_next(names, name)) {
+        const struct example *one = NULL;
+        holds = has_any(adoption, name->text);
+        while (!holds && (one = examples_find(adoption->examples, name->text, one)) != NULL) {
+            holds = one->own != NULL && (with_new || !one->is_new);
+        }
+    }
+    return holds;
+}
+
+bool adoption_has(const struct adoption *adoption, const struct programme *programme)
+{
+    return adoption_holds(adoption, programme->takes, false);
+}
+
+/* ---- references ---- */
+
+struct example *adoption_resolve(const struct examples *examples, const struct reference *reference)
+{
+    struct example *example = examples->all;
+    while (example != NULL && !((reference->kinds >> example->section->kind & 1U) != 0 &&
+                                str_equal(example->id, reference->id))) {
+        example = example->next;
+    }
+    return example;
+}
+
+/* The checker knows which keys are references. Its complaints come when the content is whole. */
+const struct reference *adoption_find_reference(const struct examples *examples,
+                                                struct example *example, const struct node *node)
+{
+    if (!example->has_references) {
+        struct checker checker = examples_make_checker(examples);
+        json_decref(check_object(&checker, example->node, example->section->shape));
+        example->references = checker.references;
+        example->has_references = true;
+    }
+    const struct reference *one = example->references;
+    while (one != NULL && one->id != node->text) {
+        one = one->next;
+    }
+    return one;
+}
+
+/* ---- taking ---- */
+
+static void take(struct adoption *adoption, struct example *example);
+
+static void take_targets(struct adoption *adoption, struct example *example,
+                         const struct node *parent)
+{
+    for (const struct node *node = parent->first; node != NULL; node = node->next) {
+        const struct reference *reference =
+            node->kind == NODE_SCALAR ? adoption_find_reference(adoption->examples, example, node)
+                                      : NULL;
+        struct example *target =
+            reference != NULL ? adoption_resolve(adoption->examples, reference) : NULL;
+        bool is_outermost = parent == example->node && !str_equal(node->key, "series");
+        if (target != NULL && yaml_get(target->node, "with") == NULL &&
+            (is_outermost || target->section->kind == CONTENT_FIGURE ||
+             example->section->kind == CONTENT_FIGURE)) {
+            take(adoption, target);
+        }
+        take_targets(adoption, example, node);
+    }
+}
+
+static void take(struct adoption *adoption, struct example *example)
+{
+    if (example->own == NULL) {
+        example->own = make_id(adoption, example);
+        example->is_new = true;
+        take_targets(adoption, example, example->node);
+    }
+}
+
+void adoption_take(struct adoption *adoption, const struct programme *programme)
+{
+    struct examples *examples = adoption->examples;
+    for (const struct node *name = examples_first(programme->takes); name; name = name->next) {
+        struct example *one = NULL;
+        while ((one = examples_find(examples, name->text, one)) != NULL) {
+            take(adoption, one);
+        }
+    }
+    for (struct example *one = examples->all; one != NULL; one = one->next) {
+        const struct node *with = yaml_get(one->node, "with");
+        if (with != NULL && adoption_holds(adoption, with, true) &&
+            !adoption_holds(adoption, with, false)) {
+            take(adoption, one);
+        }
+    }
+    tree_merge(examples->arena, adoption->station_keys, programme->station);
+}

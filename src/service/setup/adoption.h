@@ -1,0 +1,52 @@
+/* Adds example programmes to a copy of one station's content (core/content/diff/copy.h). The wizard
+ * and the content editor both do it this way. The head of programmes.yaml has the rules for what a
+ * programme brings. Objects that the station has already are kept as they are, and only gain the
+ * entries that lead to the new ones. Nothing is checked or stored here. */
+#ifndef SERVICE_SETUP_ADOPTION_H
+#define SERVICE_SETUP_ADOPTION_H
+
+#include "service/setup/examples.h"
+
+struct adoption {
+    struct examples *examples; /* serves one adoption at a time */
+    const char *station;
+    const json_t *content;
+    struct node *station_keys;
+};
+void adoption_begin(struct adoption *adoption, struct examples *examples, const char *station,
+                    const json_t *content);
+/* Whether the station had all that the programme takes when the adoption began. */
+bool adoption_has(const struct adoption *adoption, const struct programme *programme);
+void adoption_take(struct adoption *adoption, const struct programme *programme);
+
+/* All members are owned. */
+struct addition {
+    json_t *content;  /* the copy with the programmes */
+    json_t *reused;   /* KIND/ID of the station's own objects that the new ones lead to */
+    json_t *left_out; /* the tiles for which a home screen had no room */
+};
+struct addition adoption_finish(const struct adoption *adoption);
+void addition_fini(struct addition *addition);
+
+/* A value that the programme asks for. */
+struct adoption_question {
+    const char *name, *label, *hint;
+};
+struct adoption_question adoption_find_question(const struct examples *examples,
+                                                const struct node *name, enum lang lang);
+/* Puts the typed answer into the addition. Returns what is wrong with it, or NULL. */
+const char *adoption_answer(const struct adoption *adoption, struct addition *addition,
+                            const char *question, const char *typed, enum lang lang);
+
+/* ---- for the files behind this header ---- */
+
+/* adoption.c: the example that a reference means, or NULL. */
+struct example *adoption_resolve(const struct examples *examples,
+                                 const struct reference *reference);
+/* The reference that this scalar of the example is, or NULL. */
+const struct reference *adoption_find_reference(const struct examples *examples,
+                                                struct example *example, const struct node *node);
+/* Whether the station has all of the names, with or without the new examples. */
+bool adoption_holds(const struct adoption *adoption, const struct node *names, bool with_new);
+
+#endif

@@ -1,0 +1,479 @@
+/* Ready-made programmes, added through the web pages to a hub that began without content.
+ * The editor is slow, so it adds the first of each section and those that the wizard lacks, and the
+ * wizard adds the rest. With the argument `all`, the editor adds and publishes each by itself. */
+#include <stdlib.h>
+
+#include "base/buf.h"
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/key_forms.h"
+#include "core/store/revision.h"
+#include "hub/web/browser.h"
+#include "service/setup/adoption.h"
+#include "support/check.h"
+
+enum { BATCH = 20 };
+
+#define LINK "href=\"/counter/programmes/"
+#define ANSWERS                                                                                    \
+    "&dates=3月1日、3月8日&from=1月18日&until=2027-01-29&served=3月31日&live=https://live.test"
+#define TICK "name=\"f.take."
+#define ADD "class=\"adopt\""
+
+static struct counter_world home = {.world.clock = {.wall = TEST_NOW, .random = 7}};
+static struct browser head;
+static struct arena arena;
+static const char *station;
+
+#define FORMAT(...) arena_printf(&arena, __VA_ARGS__)
+
+static void settle(struct browser *browser)
+{
+    for (int i = 0; i < 6 && browser->status == 303; i++) {
+        follow(browser);
+    }
+    CHECK_INT(browser->status, 200);
+}
+
+static void press(struct browser *browser, const char *mark, const char *fields)
+{
+    submit(browser, mark, fields);
+    settle(browser);
+}
+
+static void enter(struct browser *browser, const char *at, const char *id, enum member_role role)
+{
+    char badge[BADGE_CODE_SIZE];
+    hire_at(&home, at, id, role, badge);
+    *browser = (struct browser){.home = &home};
+    sign_in(browser, badge, pin);
+    settle(browser);
+}
+
+static void fill_tables(const char *name)
+{
+    const char *steps[] = {FORMAT("f.name=%s&f.area=East&f.address=1+Main+Road&f.hours=Daily&"
+                                  "f.phone=010-61234567&f.opens=8:30&f.closes=17:30&"
+                                  "f.night_phone=13912345678",
+                                  name),
+                           "f.name.0=North", "f.name.0=Sunny&f.grid.0=0&f.first.0=1"};
+    look(&head, "/setup/station");
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        press(&head, "/counter/setup/", steps[i]);
+    }
+}
+
+/* Returns the page of promises. */
+static const char *start_station(const char *name, const char *ticks)
+{
+    fill_tables(name);
+    press(&head, "/counter/setup/", ticks);
+    const char *promises = arena_strdup(&arena, head.html);
+    press(&head, "/counter/setup/", "");
+    CHECK(says(&head, "href=\"/counter/programmes?station="));
+    const char *id = strchr(head.address, '=') + 1;
+    station = arena_strndup(&arena, id, strcspn(id, "&"));
+    return promises;
+}
+
+/* The published content of the current station, with the shared content except search words. */
+static json_t *read_content(void)
+{
+    struct arena scratch = {0};
+    const struct content_row *rows = NULL;
+    size_t n = 0, kept = 0;
+    CHECK_INT(revision_read(home.world.hub.store, &scratch, &rows, &n), OK);
+    struct content_row *own = arena_array(&scratch, n, sizeof *own);
+    for (size_t i = 0; i < n; i++) {
+        if (str_starts(rows[i].id, station) ||
+            (!str_equal(rows[i].kind, "subject") && strstr(rows[i].json, "\"station\":\"\""))) {
+            own[kept++] = rows[i];
+        }
+    }
+    json_t *copy = copy_of_rows(own, kept);
+    arena_fini(&scratch);
+    return copy;
+}
+
+static void open_programme(struct browser *browser, const char *key, const char *answers)
+{
+    look(browser, FORMAT("/programmes/%s?station=%s%s", key, station, answers));
+    CHECK_INT(browser->status, 200);
+}
+
+static void publish(void)
+{
+    CHECK(strstr(head.address, "/review") != NULL);
+    press(&head, "data-part=\"publish\"", "part=publish");
+    CHECK(strstr(head.address, "/record/") != NULL);
+}
+
+static void add(const char *key)
+{
+    open_programme(&head, key, ANSWERS);
+    press(&head, ADD, "");
+    publish();
+}
+
+static void take_back(void)
+{
+    if (strstr(head.html, "/back/_/") != NULL) { /* It asks first if people may have booked. */
+        look(&head, FORMAT("/studio/%s/back/_/%s", station, strrchr(head.address, '/') + 1));
+    }
+    press(&head, "data-part=\"back\"", "part=back");
+    CHECK(says(&head, "已撤回"));
+}
+
+/* ---- what a visitor can reach by tapping ---- */
+
+static void reach(const json_t *content, json_t *reached, const char *kind, const char *id);
+
+static void reach_all(const json_t *content, json_t *reached, const char *kind, const char *key,
+                      const char *word)
+{
+    json_t *all = copy_list(content, kind);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *one = json_array_get(all, i);
+        if (word[0] == '\0' || str_equal(json_word(one, key), word)) {
+            reach(content, reached, kind, json_word(one, "id"));
+        }
+    }
+    json_decref(all);
+}
+
+static void tap(const json_t *content, json_t *reached, const json_t *tile)
+{
+    static const char *const lists[][3] = {
+        {"services", "service", "category"}, {"activities", "series", "category"},
+        {"requests", "request", "category"}, {"rooms", "room", "id"},
+        {"lend", "lendable", "id"},          {"supplies", "supply", "id"}};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        if (str_equal(json_word(tile, "target"), lists[i][0])) {
+            reach_all(content, reached, lists[i][1], lists[i][2], json_word(tile, "ref"));
+        }
+    }
+    reach(content, reached, json_word(tile, "target"), json_word(tile, "ref"));
+}
+
+static void reach(const json_t *content, json_t *reached, const char *kind, const char *id)
+{
+    char name[THING_NAME_SIZE];
+    thing_name(&(struct thing){.kind = kind, .id = id}, name);
+    const json_t *object = json_object_get(content, name);
+    if (object == NULL || json_object_get(reached, name) != NULL) {
+        return;
+    }
+    json_object_set_new(reached, name, json_true());
+    const json_t *tiles = json_object_get(object, "items");
+    const json_t *sections = json_object_get(object, "sections");
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        tap(content, reached, json_array_get(tiles, i));
+    }
+    for (size_t i = 0; i < json_array_size(sections); i++) {
+        reach(content, reached, "page", json_word(json_array_get(sections, i), "ref"));
+    }
+    if (str_equal(kind, "service")) {
+        tap(content, reached, object);
+    } else if (str_equal(kind, "page")) {
+        reach_all(content, reached, "wall", "page", id);
+        reach_all(content, reached, "team", "page", id);
+        reach_all(content, reached, "matching", "page", id);
+    } else if (str_equal(kind, "series")) {
+        reach_all(content, reached, "queue", "during", id);
+        reach_all(content, reached, "broadcast", "series", id);
+    }
+    if (str_equal(json_word(object, "lists"), "amenities")) {
+        reach_all(content, reached, "amenity", "", "");
+    }
+    if (str_equal(json_word(object, "audience"), "rider")) {
+        reach_all(content, reached, "gift", "", "");
+    }
+}
+
+/* ---- every programme ---- */
+
+static void check_shown(const char *key, const char *page, const json_t *value)
+{
+    const char *name, *text = json_word(value, "zh");
+    json_t *member;
+    if (strstr(page, text) == NULL) {
+        check_fail("%s publishes “%s” unseen", key, text);
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        check_shown(key, page, json_array_get(value, i));
+    }
+    json_object_foreach((json_t *)value, name, member)
+    {
+        if (!str_equal(name, "found_by")) {
+            check_shown(key, page, member);
+        }
+    }
+}
+
+static bool is_public(const json_t *bare, const char *name, const char *other_kinds)
+{
+    const char *kind = arena_strndup(&arena, name, strcspn(name, "/"));
+    return json_object_get(bare, name) == NULL &&
+           !key_list_has("figure overview sensor help", kind) && !key_list_has(other_kinds, kind);
+}
+
+static void check_reachable(const char *key, const json_t *bare, json_t *content)
+{
+    json_t *reached = json_object(), *object;
+    const char *name;
+    reach_all(content, reached, "menu", "", "");
+    json_object_foreach(content, name, object)
+    {
+        if (is_public(bare, name, "care roster occasion") && !json_object_get(reached, name)) {
+            check_fail("%s: no visitor can reach %s", key, name);
+        }
+    }
+    CHECK_STR(json_object_size(content) > json_object_size(bare) ? key : "nothing new", key);
+    json_decref(reached);
+}
+
+static void test_each_is_reachable_alone(void)
+{
+    struct examples examples;
+    struct adoption adoption;
+    json_t *bare = read_content();
+    CHECK_INT(
+        examples_read(home.world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &arena, &examples),
+        OK);
+    for (size_t i = 0; i < examples.programmes_len; i++) {
+        adoption_begin(&adoption, &examples, station, bare);
+        adoption_take(&adoption, &examples.programmes[i]);
+        struct addition addition = adoption_finish(&adoption);
+        check_reachable(examples.programmes[i].key, bare, addition.content);
+        addition_fini(&addition);
+    }
+    json_decref(bare);
+}
+
+/* The programmes in the draft, and the pages that showed them. */
+struct batch {
+    const char *last;
+    size_t n;
+    struct buf pages;
+};
+
+/* It is taken back, so the next one meets an empty station and the ids that were used before. */
+static void publish_batch(struct batch *batch, const json_t *bare)
+{
+    const char *name;
+    json_t *object;
+    look(&head, FORMAT("/studio/%s/review", station));
+    publish();
+    json_t *content = read_content();
+    const struct catalogue *catalogue = store_catalogue(home.world.hub.store);
+    check_reachable(batch->last, bare, content);
+    buf_append(&batch->pages, "", 1);
+    json_object_foreach(content, name, object)
+    {
+        if (is_public(bare, name, "")) {
+            check_shown(name, batch->pages.data, object);
+        }
+        const struct series *series = catalogue_find_series(catalogue, json_word(object, "id"));
+        if (series != NULL && catalogue_next_start(catalogue, series, home.world.clock.wall) == 0) {
+            check_fail("%s never takes place", name);
+        }
+    }
+    json_decref(content);
+    buf_fini(&batch->pages);
+    *batch = (struct batch){0};
+    take_back();
+}
+
+static const char *read_wizard_list(void)
+{
+    fill_tables("Another");
+    return arena_strdup(&arena, head.html);
+}
+
+static void test_the_editor(bool is_all)
+{
+    const char *in_wizard = read_wizard_list(), *sections = "";
+    json_t *bare = read_content();
+    struct batch batch = {0};
+    size_t n = 0;
+    look(&head, FORMAT("/programmes?station=%s", station));
+    const char *list = arena_strdup(&arena, head.html);
+    for (const char *at = strstr(list, LINK); at != NULL; at = strstr(at, LINK), n++) {
+        at += strlen(LINK);
+        const char *key = arena_strndup(&arena, at, strcspn(at, "?"));
+        const char *section = arena_strndup(&arena, key, strcspn(key, "."));
+        if (!is_all && key_list_has(sections, section) &&
+            strstr(in_wizard, FORMAT(TICK "%s\"", key)) != NULL) {
+            continue;
+        }
+        sections = FORMAT("%s %s", sections, section);
+        open_programme(&head, key, ANSWERS);
+        /* The draft may be full, or another programme may have brought this one. */
+        if (batch.n == (is_all ? 1 : BATCH) || (batch.n > 0 && strstr(head.html, ADD) == NULL)) {
+            publish_batch(&batch, bare);
+            open_programme(&head, key, ANSWERS);
+        }
+        CHECK_STR(strstr(head.html, ADD) != NULL ? key : "no button", key);
+        buf_puts(&batch.pages, head.html);
+        submit(&head, ADD, "");
+        CHECK_STR(strstr(head.location, "/review") != NULL ? key : head.location, key);
+        batch.last = key;
+        batch.n++;
+    }
+    publish_batch(&batch, bare);
+    json_t *content = read_content();
+    CHECK(n > 130 && json_equal(content, bare));
+    json_decref(content);
+    json_decref(bare);
+}
+
+/* One home screen has no room for all of them. */
+static void test_the_wizard(void)
+{
+    const char *list = read_wizard_list(), *ticks[2] = {"", ""};
+    size_t n = 0;
+    for (const char *at = strstr(list, TICK); at != NULL; at = strstr(at, TICK), n++) {
+        at += strlen(TICK);
+        ticks[n >= 60] = FORMAT("%s&f.take.%.*s=1", ticks[n >= 60], (int)strcspn(at, "\""), at);
+    }
+    CHECK(n > 120);
+    json_t *bare = read_content();
+    const char *first = station;
+    for (size_t half = 0; half < 2; half++) {
+        const char *name, *page = start_station(FORMAT("Half%zu", half), ticks[half] + 1);
+        json_t *content = read_content(), *usual = json_object(), *object;
+        json_object_foreach(content, name, object)
+        {
+            const char *id = strstr(name, station);
+            const char *twin = id == NULL ? name
+                                          : FORMAT("%.*s%s%s", (int)(id - name), name, first,
+                                                   id + strlen(station));
+            json_object_set(usual, name, json_object_get(bare, twin));
+            if (is_public(usual, name, "") || copy_is_of_kind(name, "request")) {
+                check_shown(name, page, object);
+            }
+        }
+        check_reachable("the wizard", usual, content);
+        json_decref(usual);
+        json_decref(content);
+    }
+    json_decref(bare);
+}
+
+/* ---- single cases ---- */
+
+static void test_a_programme_brings_only_its_own(void)
+{
+    json_t *before = read_content();
+    open_programme(&head, "services.bp-sugar", "");
+    CHECK(says(&head, "每天 8:30–10:30") && says(&head, "护士") && says(&head, "免费"));
+    CHECK(strstr(head.html, "上门") == NULL);
+    add("services.bp-sugar");
+    json_t *after = read_content();
+    CHECK_INT(json_object_size(after), json_object_size(before) + 1);
+    json_decref(before);
+    json_decref(after);
+
+    add("teams.choir-group");
+    open_programme(&head, "teams.dance-group", "");
+    CHECK(says(&head, "合唱队 / 舞蹈队") && strstr(head.html, "太极") == NULL);
+}
+
+static void test_repeats_and_rights(void)
+{
+    struct browser officer, other, tab;
+    open_programme(&head, "pages.wishes", "");
+    tab = head;
+    tab.html = strdup(head.html);
+    add("pages.works"); /* It brings the page that links to both. */
+    press(&tab, ADD, "");
+    CHECK(says(&tab, "内容刚才有变化") && says(&tab, "会多出这些"));
+    for (int click = 0; click < 2; click++) {
+        struct browser again = tab;
+        again.html = strdup(tab.html);
+        press(&again, ADD, "");
+        CHECK(says(&again, click == 0 ? "data-part=\"publish\"" : "这个项目已经有了"));
+        close_browser(&again);
+    }
+    close_browser(&tab);
+    look(&head, FORMAT("/studio/%s/review", station));
+    publish();
+
+    enter(&officer, station, "officer", MEMBER_OFFICER);
+    open_programme(&officer, "series.choir", "");
+    CHECK(says(&officer, ADD));
+    open_programme(&officer, "services.home-repair", "");
+    CHECK(says(&officer, "要站长才能添加") && strstr(officer.html, ADD) == NULL);
+    open_programme(&head, "services.home-repair", "");
+    const char *stamp = strstr(strstr(head.html, "name=\"seen\""), "value=\"") + strlen("value=\"");
+    post(&officer, "/programmes/services.home-repair", FORMAT("seen=%.8s", stamp));
+    CHECK(strstr(officer.location, "again=1") != NULL);
+    look(&officer, "/programmes/no.such");
+    CHECK_INT(officer.status, 404);
+    close_browser(&officer);
+    enter(&other, station, "greeter", MEMBER_GREETER);
+    look(&other, "/programmes");
+    CHECK_INT(other.status, 403);
+    close_browser(&other);
+}
+
+static void test_questions(void)
+{
+    static const char *const cases[][2] = {{"", "哪天办"},
+                                           {"&dates=", "请填这一项"},
+                                           {"&dates=2020-01-01", "已经过了"},
+                                           {"&dates=soon", "aria-invalid"}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        open_programme(&head, "series.feast-show", cases[i][0]);
+        CHECK(says(&head, cases[i][1]) && strstr(head.html, ADD) == NULL);
+    }
+    open_programme(&head, "services.live-room", "&live=tomorrow");
+    CHECK(says(&head, "notice bad") && strstr(head.html, ADD) == NULL);
+}
+
+/* A retired object's records keep its id, so the new object gets another one. */
+static void test_retired_programme(void)
+{
+    const char *id = FORMAT("%s-meeting", station);
+    add("rooms.meeting");
+    look(&head, FORMAT("/content/room/retire/%s?station=%s", id, station));
+    press(&head, "class=\"retire\"", "");
+    publish();
+    add("rooms.meeting");
+    const struct catalogue *catalogue = store_catalogue(home.world.hub.store);
+    CHECK(catalogue_find_room(catalogue, id) == NULL);
+    CHECK(catalogue_find_room(catalogue, FORMAT("%s-v2", id)) != NULL);
+    open_programme(&head, "rooms.meeting", "");
+    CHECK(says(&head, "这个项目已经有了"));
+}
+
+int main(int argc, char **argv)
+{
+    folder_make(home.world.folder);
+    link_hub_start(&home.world.hub, home.world.folder, &home.world.clock);
+    counter_init(&home.world.hub.env, &home.world.hub.keys, &counter_costs_least, &home.counter);
+    enter(&head, "", "head", MEMBER_HEAD);
+    (void)start_station("First", "");
+    test_each_is_reachable_alone();
+    test_the_editor(argc > 1 && str_equal(argv[1], "all"));
+
+    const char *first = station;
+    json_t *before = read_content();
+    test_the_wizard();
+    (void)start_station("Second", "");
+    test_repeats_and_rights();
+    test_a_programme_brings_only_its_own();
+    test_questions();
+    test_retired_programme();
+    station = first;
+    json_t *after = read_content();
+    CHECK(json_equal(before, after));
+    json_decref(before);
+    json_decref(after);
+
+    close_browser(&head);
+    stop(&home);
+    arena_fini(&arena);
+    return check_done();
+}

@@ -1,0 +1,206 @@
+/* The example programmes as a whole, and stations that have content of their own. */
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+#include "core/content/load/key_forms.h"
+#include "core/store/revision.h"
+#include "service/registry/features.h"
+#include "service/setup/adoption.h"
+#include "support/check.h"
+#include "support/world.h"
+
+/* The example content that no programme offers. */
+static const struct {
+    const char *names, *reason;
+} exceptions[] = {
+    {"station grids estates", "the wizard asks for the station's own"},
+    {"roads plans maps photos", "they picture the demo's own streets"},
+    {"staff duties partners", "they are the demo's people and their phones"},
+    {"notices", "they are the demo's news of certain days"},
+    {"pages/rider-info pages/for-children", "they only list the demo's places"},
+};
+
+static struct world world = {.clock = {.wall = TEST_NOW, .random = 7}};
+static struct arena arena;
+static struct examples examples;
+
+static json_t *read_station(const char *station)
+{
+    json_t *copy = copy_of_rows(examples.in_force, examples.in_force_len), *object;
+    const char *name;
+    void *next;
+    json_object_foreach_safe(copy, next, name, object)
+    {
+        const char *whose = json_word(object, copy_is_of_kind(name, "station") ? "id" : "station");
+        if (whose[0] != '\0' && !str_equal(whose, station)) {
+            json_object_del(copy, name);
+        }
+    }
+    return copy;
+}
+
+static void check_valid(const json_t *before, const json_t *after)
+{
+    json_t *edits = edits_between(mechanisms, before, after);
+    struct content_problems problems =
+        edits_check(mechanisms, after, edits, examples.today, LANG_EN, &arena);
+    for (size_t i = 0; i < problems.errors; i++) {
+        check_fail("%s %s: %s", problems.all[i].id, problems.all[i].path, problems.all[i].text);
+    }
+    json_decref(edits);
+}
+
+/* Replaces *content. Returns the number of tiles that found no room. */
+static size_t adopt(json_t **content, const char *station, const struct programme *programme)
+{
+    struct adoption adoption;
+    adoption_begin(&adoption, &examples, station, *content);
+    adoption_take(&adoption, programme);
+    struct addition addition = adoption_finish(&adoption);
+    size_t left_out = json_array_size(addition.left_out);
+    json_decref(*content);
+    *content = json_incref(addition.content);
+    addition_fini(&addition);
+    return left_out;
+}
+
+static bool is_excepted(const struct example *example)
+{
+    const char *name = arena_printf(&arena, "%s/%s", example->section->key, example->id);
+    bool is = false;
+    for (size_t i = 0; i < sizeof exceptions / sizeof exceptions[0]; i++) {
+        is = is || key_list_has(exceptions[i].names, example->section->key) ||
+             key_list_has(exceptions[i].names, name);
+    }
+    return is;
+}
+
+static void test_every_example_is_offered(void)
+{
+    struct adoption adoption;
+    json_t *shared = read_station("none");
+    CHECK_INT(examples.mistakes, 0);
+    adoption_begin(&adoption, &examples, "none", shared);
+    adoption_take(&adoption, &(struct programme){.takes = yaml_get(examples.plan, "always")});
+    for (size_t i = 0; i < examples.programmes_len; i++) {
+        const struct programme *programme = &examples.programmes[i];
+        CHECK(examples_find_programme(&examples, programme->key) == programme);
+        adoption_take(&adoption, programme);
+    }
+    for (const struct example *one = examples.all; one != NULL; one = one->next) {
+        if ((one->own == NULL) != is_excepted(one)) {
+            check_fail("%s/%s is %s", one->section->key, one->id,
+                       one->own == NULL ? "offered by no programme" : "offered, and an exception");
+        }
+    }
+    json_decref(shared);
+}
+
+static size_t count_values(const json_t *value)
+{
+    const char *key;
+    json_t *member;
+    size_t n = 1;
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        n += count_values(json_array_get(value, i));
+    }
+    json_object_foreach((json_t *)value, key, member)
+    {
+        n += count_values(member);
+    }
+    return n;
+}
+
+/* One by one from the last, they give a station what they give it together. */
+static void test_the_order_does_not_matter(void)
+{
+    struct adoption adoption;
+    json_t *before = read_station("riverside"), *single = json_incref(before), *object;
+    const char *name;
+    adoption_begin(&adoption, &examples, "riverside", before);
+    for (size_t i = 0; i < examples.programmes_len; i++) {
+        adoption_take(&adoption, &examples.programmes[i]);
+    }
+    struct addition together = adoption_finish(&adoption);
+    for (size_t i = examples.programmes_len; i-- > 0;) {
+        (void)adopt(&single, "riverside", &examples.programmes[i]);
+    }
+    check_valid(before, single);
+    CHECK_INT(json_object_size(single), json_object_size(together.content));
+    json_object_foreach(single, name, object)
+    {
+        if (!copy_is_of_kind(name, "menu") &&
+            count_values(object) != count_values(json_object_get(together.content, name))) {
+            check_fail("%s depends on the order", name);
+        }
+    }
+    addition_fini(&together);
+    json_decref(single);
+    json_decref(before);
+}
+
+static void test_content_that_exists(void)
+{
+    struct adoption adoption;
+    json_t *before = read_station("demo"), *content = json_copy(before);
+    const struct programme *choir = examples_find_programme(&examples, "series.choir");
+    adoption_begin(&adoption, &examples, "demo", content);
+    CHECK(adoption_has(&adoption, choir));
+
+    /* A colleague has loaded a home screen for riders since this one went into a draft. */
+    json_t *twice = json_copy(before);
+    json_t *menu = json_deep_copy(copy_menu(before, "rider"));
+    json_object_set_new(menu, "id", json_string("second"));
+    json_object_set_new(twice, "menu/second", menu);
+    json_t *edits = edits_between(mechanisms, before, twice);
+    CHECK(edits_are_daily(mechanisms, edits));
+    CHECK_INT(edits_check(mechanisms, twice, edits, examples.today, LANG_EN, &arena).errors, 1);
+    json_decref(edits);
+    json_object_del(twice, "menu/demo-resident");
+    edits = edits_between(mechanisms, before, twice);
+    CHECK(!edits_are_daily(mechanisms, edits));
+    json_decref(edits);
+    json_decref(twice);
+
+    /* Its id, its stock group and its category are in the way, or missing. */
+    json_t *other = json_deep_copy(copy_object(content, "room", "meeting"));
+    json_object_set_new(other, "id", json_string("demo-choir"));
+    json_object_set_new(content, "room/demo-choir", other);
+    json_object_del(content, "series/choir");
+    json_object_del(content, "category/arts");
+    other = json_deep_copy(copy_object(content, "lendable", "umbrellas"));
+    json_object_set_new(other, "id", json_string("parasols"));
+    json_object_set_new(content, "lendable/parasols", other);
+    json_object_del(content, "lendable/umbrellas");
+    (void)adopt(&content, "demo", choir);
+    (void)adopt(&content, "demo", examples_find_programme(&examples, "lendables.umbrellas"));
+    CHECK(copy_object(content, "series", "demo-choir-v2") != NULL);
+    CHECK(copy_object(content, "category", "arts") != NULL);
+    CHECK_STR(json_word(copy_object(content, "lendable", "demo-umbrellas"), "group"), "umba");
+
+    /* The home screens of residents and families are full. */
+    json_object_del(content, "page/facilities");
+    CHECK_INT(adopt(&content, "demo", examples_find_programme(&examples, "amenities.water")), 2);
+    json_decref(content);
+    json_decref(before);
+}
+
+int main(void)
+{
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    day_number today = day_of_instant(TEST_NOW);
+    folder_make(world.folder);
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
+    CHECK_INT(revision_publish(world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(examples_read(world.hub.store, today, LANG_ZH, &arena, &examples), OK);
+    test_every_example_is_offered();
+    test_the_order_does_not_matter();
+    test_content_that_exists();
+    link_hub_stop(&world.hub);
+    fixture_remove(world.folder);
+    arena_fini(&arena);
+    return check_done();
+}
