@@ -1,3 +1,4 @@
+#include "kiosk/app/missing.h"
 #include "kiosk/screens/screens.h"
 
 #include "kiosk/layout/chrome.h"
@@ -36,6 +37,7 @@ static void view_frame(const struct app *app, struct draw_list *list)
         .texts = text_cache_create(list->arena),
     };
     app_screen(app)->view(app, &canvas);
+    missing_mark(app, list);
     dialog_scan(app, &canvas);
     if (app->visit.idle.state == IDLE_WARNING) {
         dialog_idle(app, &canvas);

@@ -208,6 +208,17 @@ bool calendar_is_working_day(const struct calendar *calendar, day_number day)
            days_contain(calendar->workdays, calendar->workdays_len, day);
 }
 
+bool calendar_is_service_day(const struct calendar *calendar, struct service_days days,
+                             day_number day)
+{
+    if (days.are_working && !calendar_is_working_day(calendar, day)) {
+        return false;
+    }
+    return days.weekday_mask == 0 ||
+           ((days.weekday_mask >> weekday_of_day(day) & 1) != 0 &&
+            !days_contain(calendar->holidays, calendar->holidays_len, day));
+}
+
 bool calendar_is_school_day(const struct calendar *calendar, day_number day)
 {
     if (!calendar_is_working_day(calendar, day)) {

@@ -63,6 +63,13 @@ bool days_contain(const day_number *days, size_t len, day_number day);
  * known_until only the weekday counts. */
 bool calendar_is_working_day(const struct calendar *calendar, day_number day);
 bool calendar_is_school_day(const struct calendar *calendar, day_number day);
+/* The days on which a service comes. */
+struct service_days {
+    uint8_t weekday_mask; /* Bit 0 is Monday. 0 means any day; otherwise holidays are left out. */
+    bool are_working;     /* Only working days count. */
+};
+bool calendar_is_service_day(const struct calendar *calendar, struct service_days days,
+                             day_number day);
 /* The n-th working day after day (n ≥ 1); n = 0: day itself if it works, else the next that does.
  */
 day_number calendar_add_working_days(const struct calendar *calendar, day_number day, int32_t n);
@@ -123,6 +130,10 @@ struct term {
     int32_t hour, cutoff_hour; /* whole station hours; TERM_DESK_HOURS: hour 0 means 9 */
     /* The series whose next date ends the term early (catalogue_due), or "". */
     char before[CONTENT_ID_SIZE];
+    /* The question whose answer says when the visitor is at home (catalogue_due_as_chosen), or "",
+     * and the days that it offers. */
+    char follows[CONTENT_ID_SIZE];
+    struct service_days days;
 };
 
 struct desk_hours {

@@ -165,7 +165,7 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(TEXT, "text")         /* at most max characters; options are phrases to tap */               \
     X(NUMBER, "number")     /* min … max */                                                      \
     X(DATE, "date")         /* min … max days from today; working days if `working` */           \
-    X(HALFDAYS, "halfdays") /* mornings and afternoons of the next max days, one or more */        \
+    X(HALFDAYS, "halfdays") /* mornings and afternoons of max days from min, one or more */        \
     X(PLACE, "place")       /* a door or a spot, see place */
 
 /* Who may see an answer: open stands in the op, staff too but is shown to staff only,

@@ -31,7 +31,8 @@ static bool shares_title(const struct request_kind *kind, const struct request_k
 static bool is_same_term(const struct term *a, const struct term *b)
 {
     return a->unit == b->unit && a->n == b->n && a->hour == b->hour &&
-           a->cutoff_hour == b->cutoff_hour && str_equal(a->before, b->before);
+           a->cutoff_hour == b->cutoff_hour && str_equal(a->before, b->before) &&
+           str_equal(a->follows, b->follows);
 }
 
 static bool has_mixed_terms(const struct catalogue *catalogue, const struct request_kind *kind)

@@ -1,6 +1,8 @@
 /* Requests: filing with a due time, and the moves of a filed one. */
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
@@ -67,6 +69,37 @@ static bool may_note(struct application *a, const struct request_kind *kind)
     return right_holds_at(&asked, RIGHT_JOT, kiosk_of(a), kind->is_confidential);
 }
 
+/* It is "2027-01-16.am", "2027-01-16.pm" or "2027-01-16". */
+static void take_time(const json_t *value, struct chosen_times *out)
+{
+    const char *text = json_is_string(value) ? json_string_value(value) : "";
+    char day[DATE_TEXT_SIZE] = "";
+    size_t len = strcspn(text, ".");
+    struct date date;
+    if (len >= sizeof day || out->n == CHOSEN_TIMES_MAX) {
+        return;
+    }
+    memcpy(day, text, len);
+    if (date_parse(day, &date)) {
+        out->all[out->n++] = (struct chosen_time){day_of_date(date), !str_equal(text + len, ".am")};
+    }
+}
+
+/* Kiosks of every release send these answers, so the rule holds for all of them. */
+static instant find_due(struct application *a, const struct station *station,
+                        const struct term *term)
+{
+    const json_t *fields = json_object_get(a->body.json, "fields");
+    const json_t *answer = term->follows[0] != '\0' ? json_object_get(fields, term->follows) : NULL;
+    struct chosen_times chosen = {.n = 0};
+    take_time(answer, &chosen);
+    for (size_t i = 0; i < json_array_size(answer); i++) {
+        take_time(json_array_get(answer, i), &chosen);
+    }
+    return catalogue_due_as_chosen(store_catalogue_locked(a->store), station, term, a->judged_at,
+                                   &chosen);
+}
+
 static void file_judge(struct application *a)
 {
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
@@ -85,7 +118,7 @@ static void file_judge(struct application *a)
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
         return;
     }
-    a->verdict.due_at = catalogue_due(catalogue, station, &term, a->judged_at);
+    a->verdict.due_at = find_due(a, station, &term);
     if (a->has_clock) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
@@ -179,13 +212,17 @@ static instant due_anew(struct application *a, const struct request_row *row)
 }
 
 /* Older kiosks and the command line may name a day off. A request whose term is in working days is
- * then due on the next working day; staff deal with the others on any day. */
+ * then due on the next working day; staff deal with the others on any day. A weekend on which the
+ * service comes is no day off. */
 static instant move_to_working_day(struct application *a, const struct request_row *row, instant at)
 {
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct request_kind *kind = catalogue_find_request(catalogue, row->kind);
     const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, row->urgency) : NULL;
-    if (urgency != NULL && urgency->term.unit != TERM_WORKING_DAYS) {
+    if (urgency != NULL &&
+        (urgency->term.unit != TERM_WORKING_DAYS ||
+         (urgency->term.days.weekday_mask != 0 &&
+          calendar_is_service_day(&catalogue->calendar, urgency->term.days, day_of_instant(at))))) {
         return at;
     }
     return instant_of_day(calendar_add_working_days(&catalogue->calendar, day_of_instant(at), 0),

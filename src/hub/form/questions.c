@@ -109,10 +109,11 @@ static void put_days(struct intake *intake, const struct field *field, struct in
 static void put_halfdays(struct intake *intake, const struct field *field, struct intake_field as)
 {
     const struct phone_in *call = &intake->call;
+    uint64_t offered = field_offer_halfdays(field, &intake->catalogue->calendar, call->now);
     intake_begin_group(intake, as);
-    for (int half = 0; half < field_count_halfdays(field); half++) {
+    for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
         day_number day = day_of_instant(call->now) + half / 2;
-        if (!halfday_is_past(half, call->now)) {
+        if (offered >> half & 1) {
             intake_put_choice(
                 intake,
                 phone_in_name(call, field,

@@ -79,6 +79,27 @@ static void put_amount(struct intake *intake, const char *name, enum msg label, 
     intake_end_select(intake, name);
 }
 
+/* A further child's field is hidden while the party is smaller. */
+static void put_children(struct intake *intake, int32_t most)
+{
+    struct html *html = &intake->html;
+    const char *smaller = NULL;
+    for (int32_t i = 0; i < most; i++) {
+        const char *number = text_number(html->arena, i + 1);
+        intake_put_input(
+            intake,
+            (struct intake_field){
+                .name = phone_in_name_child(&intake->call, (size_t)i),
+                .label = most > 1 ? text_fmt(html->arena, html->lang, MSG_CHILDREN_NTH, number)
+                                  : text_get(html->lang, MSG_CHILDREN_ASK),
+                .hint = text_get(html->lang, MSG_NAMED_NAME_HINT),
+                .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
+                .shown_if = smaller});
+        smaller = smaller != NULL ? arena_printf(html->arena, "%s|%s", smaller, number)
+                                  : "!" PHONE_IN_SEATS "=1";
+    }
+}
+
 void intake_put_party(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -88,17 +109,15 @@ void intake_put_party(struct intake *intake)
         put_amount(intake, PHONE_IN_SLOTS, MSG_INTAKE_HOW_LONG, series->bookable.slots_max);
     }
     if (series->bookable.party_max > 1) {
-        put_amount(intake, PHONE_IN_SEATS, MSG_SESSION_PARTY, series->bookable.party_max);
+        put_amount(intake, PHONE_IN_SEATS,
+                   series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY,
+                   series->bookable.party_max);
     }
     if (series->guests_max > 0) {
         put_amount(intake, PHONE_IN_GUESTS, MSG_SESSION_PARTY_SHORT, series->guests_max);
     }
     if (series->is_collected) {
-        intake_put_input(intake,
-                         (struct intake_field){.name = PHONE_IN_CHILDREN,
-                                               .label = text_get(html->lang, MSG_CHILDREN_ASK),
-                                               .more = html_attributes(html, " maxlength=\"%d\"",
-                                                                       PHONE_IN_CHILDREN_MOST)});
+        put_children(intake, series->bookable.party_max);
     }
     html_write(html, "</div>");
     if (series->purposes_len > 0) {

@@ -379,6 +379,7 @@ struct visit {
     bool shows_more;                    /* home in large type: the tiles behind “more” */
     struct trail trail;
     char focus[CONTENT_ID_SIZE]; /* the form field that keys go to */
+    uint64_t missing;            /* the page and the control that missing.h marks, hashed */
     struct idle idle;
     struct touch touch;
     struct burst burst;

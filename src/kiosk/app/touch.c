@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "kiosk/app/glance.h"
+#include "kiosk/app/missing.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/speak.h"
@@ -333,6 +334,7 @@ static void up(struct app *app, const struct event *event, struct effects *effec
         app_act(app, &action, effects);
     } else if (!was.has_target) {
         speak_disabled(app, event->x, event->y, effects);
+        missing_tap(app, was.from_x, was.from_y, event->x, event->y, effects);
     }
     typing_released(app);
 }

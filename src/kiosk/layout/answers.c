@@ -74,12 +74,21 @@ const char *name_words_of(const struct canvas *canvas, const struct draft_contac
               canvas_text(canvas, catalogue->addresses[contact->address]));
 }
 
+const char *children_words(const struct canvas *canvas)
+{
+    char *names = arena_alloc(canvas->arena, DRAFT_CHILDREN_SIZE);
+    draft_join_children(&canvas->app->visit.draft, names);
+    return names;
+}
+
 const struct contact_policy *draft_policy(const struct app *app)
 {
     return draft_asks(&app->visit.draft, app->setup.catalogue);
 }
 
-const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency)
+/* kind: the form whose answers count, or NULL. */
+static const char *foretell(const struct canvas *canvas, const struct urgency *urgency,
+                            const struct request_kind *kind)
 {
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
@@ -88,13 +97,24 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
         return NULL;
     }
     instant now = app->setup.now;
-    instant at = catalogue_due(catalogue, station, &urgency->term, now);
+    instant at = kind != NULL ? draft_due(&app->visit.draft, kind, catalogue, station, now)
+                              : catalogue_due(catalogue, station, &urgency->term, now);
     const char *day = text_day_near(canvas->arena, canvas->lang, at, now);
     if (day_of_instant(at) - day_of_instant(now) <= 1) {
         day = TF(canvas, MSG_DAY_NEAR_DATE, day, text_date(canvas->arena, canvas->lang, at));
     }
     return TF(canvas, MSG_DAY_BEFORE,
               arena_printf(canvas->arena, "%s %s", day, text_clock(canvas->arena, at)));
+}
+
+const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency)
+{
+    return foretell(canvas, urgency, NULL);
+}
+
+const char *answers_due_words(const struct canvas *canvas, const struct request_kind *kind)
+{
+    return foretell(canvas, draft_urgency(&canvas->app->visit.draft, kind), kind);
 }
 
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)

@@ -16,6 +16,7 @@ const char *phone_masked(struct arena *arena, const char *phone);
 const char *notify_words(const struct canvas *canvas, enum notify_way way);
 /* Surname and form of address, or the full name. */
 const char *name_words(const struct canvas *canvas);
+const char *children_words(const struct canvas *canvas);
 const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact);
 
 /* What the draft's series or request kind asks of the visitor; never NULL for a draft begun. */
@@ -24,6 +25,8 @@ const struct contact_policy *draft_policy(const struct app *app);
 /* The due time of what is sent now, with its date; NULL: none can be promised
  * (kiosk/app/promise.h). */
 const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency);
+/* The same by the answers of the draft. */
+const char *answers_due_words(const struct canvas *canvas, const struct request_kind *kind);
 /* What happens by when, by the answers so far; or that nobody would learn of it. */
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
 /* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */

@@ -47,8 +47,10 @@ static json_t *list_halfdays(const struct phone_in *form, const struct field *fi
 {
     char date[DATE_TEXT_SIZE];
     json_t *offered = json_array();
-    for (int half = 0; half < field_count_halfdays(field); half++) {
-        if (!halfday_is_past(half, form->now)) {
+    uint64_t halves =
+        field_offer_halfdays(field, &store_catalogue(form->store)->calendar, form->now);
+    for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
+        if (halves >> half & 1) {
             date_write(day_of_instant(form->now) + half / 2, date);
             json_array_append_new(offered, json_sprintf("%s.%s", date, half % 2 ? "pm" : "am"));
         }

@@ -2,6 +2,18 @@
 
 #include "base/str.h"
 
+bool sighting_needs_words(const struct request_kind *kind, const struct option *what)
+{
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        const struct field_condition *condition = &kind->fields[i].condition;
+        if (kind->fields[i].kind == FIELD_TEXT && condition->kind == CONDITION_IF &&
+            &kind->fields[condition->field].options[condition->option] == what) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A problem inside a building is not the same as one in the next building. */
 bool sighting_is_alike(const struct catalogue *catalogue, const struct request_kind *kind,
                        const struct draft_sighting *seen, const struct sighting *other)
@@ -9,7 +21,8 @@ bool sighting_is_alike(const struct catalogue *catalogue, const struct request_k
     struct draft_place place;
     const struct field *where = request_first_field(kind, FIELD_PLACE, FIELD_CLASS_OPEN);
     return str_equal(other->request, kind->id) && str_equal(other->what, seen->what->id) &&
-           place_from_spot(other->spot, &place) && place_is_near(&place, seen->place, catalogue) &&
+           !sighting_needs_words(kind, seen->what) && place_from_spot(other->spot, &place) &&
+           place_is_near(&place, seen->place, catalogue) &&
            (where->place == PLACE_SPOT || place.building == seen->place->building);
 }
 

@@ -7,6 +7,9 @@
 
 enum { ALIKE_MAX = 3 }; /* So many are offered for joining. */
 
+/* Whether this option of a joinable kind's first choice says nothing by itself, because a text is
+ * asked after it. Nobody can join such a report, and the quick report does not offer it. */
+bool sighting_needs_words(const struct request_kind *kind, const struct option *what);
 /* `kind` is joinable. */
 bool sighting_is_alike(const struct catalogue *catalogue, const struct request_kind *kind,
                        const struct draft_sighting *seen, const struct sighting *other);

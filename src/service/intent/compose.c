@@ -171,7 +171,10 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
     const struct draft_contact *contact = &draft->contact;
     bool has_phone = contact->choice == PHONE_CHOICE_GIVEN;
     bool has_fields = kind && has_sealed(draft, kind);
-    const char *children = draft_is_for_children(draft, catalogue) ? draft->children : "";
+    char children[DRAFT_CHILDREN_SIZE] = "";
+    if (draft_is_for_children(draft, catalogue)) {
+        draft_join_children(draft, children);
+    }
     if (!has_phone && contact->name[0] == '\0' && !has_fields && children[0] == '\0' &&
         contact->way != NOTIFY_NEIGHBOUR) {
         return;
@@ -185,6 +188,7 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
     buf_puts(out, ",\"phone\":");
     buf_put_json(out, phone);
     put_word("children", children, out);
+    wipe_memory(children, sizeof children);
     if (contact->way != NOTIFY_OWN) {
         static const char *const words[] = {
             [NOTIFY_FAMILY] = "family", [NOTIFY_NEIGHBOUR] = "neighbour", [NOTIFY_TEXT] = "text"};

@@ -158,7 +158,7 @@ bool draft_is_personal(const struct draft *draft, const struct catalogue *catalo
         }
     }
     return draft->kind != DRAFT_NONE &&
-           (draft->contact.name[0] != '\0' || draft->children[0] != '\0' ||
+           (draft->contact.name[0] != '\0' || draft->children[0][0] != '\0' ||
             draft->home.way != PLACE_WAY_NONE || draft->contact.home[0] != '\0' ||
             draft_phone_is_whole(draft->contact.phone));
 }
@@ -266,6 +266,32 @@ const struct urgency *draft_urgency(const struct draft *draft, const struct requ
         n += chosen_options(draft, kind, i, &chosen[n]);
     }
     return request_pick_urgency(kind, chosen, n);
+}
+
+instant draft_due(const struct draft *draft, const struct request_kind *kind,
+                  const struct catalogue *catalogue, const struct station *station, instant now)
+{
+    _Static_assert((int)DRAFT_HALFDAYS_MAX <= CHOSEN_TIMES_MAX, "every half day can be chosen");
+    const struct term *term = &draft_urgency(draft, kind)->term;
+    struct chosen_times chosen = {.n = 0};
+    for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX && chosen.n == 0; i++) {
+        const struct draft_answer *answer = &draft->answers[i];
+        if (!str_equal(kind->fields[i].id, term->follows) || !draft_is_answered(draft, kind, i) ||
+            draft_is_sealed(draft, kind, i)) {
+            continue;
+        }
+        if (kind->fields[i].kind == FIELD_DATE) {
+            chosen.all[chosen.n++] = (struct chosen_time){answer->day, true};
+            continue;
+        }
+        for (int bit = 0; bit < DRAFT_HALFDAYS_MAX; bit++) {
+            if (answer->chosen >> bit & 1) {
+                chosen.all[chosen.n++] =
+                    (struct chosen_time){day_of_instant(now) + bit / 2, bit % 2 == 1};
+            }
+        }
+    }
+    return catalogue_due_as_chosen(catalogue, station, term, now, &chosen);
 }
 
 bool draft_warning(const struct draft *draft, const struct request_kind *kind, size_t first,

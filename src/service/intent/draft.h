@@ -19,7 +19,8 @@ enum {
     DRAFT_ANSWERS_MAX = 16,
     DRAFT_TEXT_SIZE = 256,
     DRAFT_NAME_SIZE = 64,
-    DRAFT_CHILDREN_SIZE = 96,
+    DRAFT_CHILDREN_MAX = 50, /* the largest party_max */
+    DRAFT_CHILDREN_SIZE = DRAFT_CHILDREN_MAX * (DRAFT_NAME_SIZE + 3),
     DRAFT_PHONE_DIGITS = PHONE_DIGITS,
     DRAFT_ROOM_SIZE = 8,
     DRAFT_PLACE_POINTS = 40,
@@ -122,9 +123,10 @@ struct draft {
     /* ---- BOOKING ---- */
     int32_t seats;
     struct booking_extras extras;
-    char children[DRAFT_CHILDREN_SIZE]; /* their names, where children are signed in and out */
-    bool was_open;                      /* the visitor has read that there is room for them */
-    bool has_shrunk;                    /* places or hours that they had chosen are gone */
+    /* One name for each place, where children are signed in and out. */
+    char children[DRAFT_CHILDREN_MAX][DRAFT_NAME_SIZE];
+    bool was_open;    /* the visitor has read that there is room for them */
+    bool has_shrunk;  /* places or hours that they had chosen are gone */
     uint64_t advised; /* phone number and session that the hub was asked about, hashed */
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
@@ -190,6 +192,9 @@ void draft_set_place(struct draft *draft, const struct catalogue *catalogue,
 const char *draft_grid(const struct draft *draft, const struct request_kind *kind,
                        const struct catalogue *catalogue);
 const struct urgency *draft_urgency(const struct draft *draft, const struct request_kind *kind);
+/* When the request would be due if it were filed now. */
+instant draft_due(const struct draft *draft, const struct request_kind *kind,
+                  const struct catalogue *catalogue, const struct station *station, instant now);
 /* The first chosen option among so many questions from `first` on that tells what has to be done at
  * once; false: none. */
 struct draft_warning {
@@ -202,6 +207,15 @@ bool draft_warning(const struct draft *draft, const struct request_kind *kind, s
 bool draft_is_confidential(const struct draft *draft, const struct catalogue *catalogue);
 /* Whether it books places for children who are signed in and out, and so needs their names. */
 bool draft_is_for_children(const struct draft *draft, const struct catalogue *catalogue);
+/* How many names that takes. */
+size_t draft_count_children(const struct draft *draft);
+bool draft_child_has_name(const struct draft *draft, size_t child);
+/* Whether an earlier child has the same name. */
+bool draft_child_is_repeated(const struct draft *draft, size_t child);
+/* The first child whose name is missing or repeated; -1: there is none. */
+int draft_find_unnamed_child(const struct draft *draft);
+/* The names as one text. The caller wipes it. */
+void draft_join_children(const struct draft *draft, char out[DRAFT_CHILDREN_SIZE]);
 /* What the draft's series or request kind asks of the visitor; never NULL. */
 const struct contact_policy *draft_asks(const struct draft *draft,
                                         const struct catalogue *catalogue);

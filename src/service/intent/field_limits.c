@@ -1,6 +1,6 @@
 #include "service/intent/field_limits.h"
 
-enum { TEXT_MAX_DEFAULT = 60, NUMBER_MAX_DEFAULT = 99 };
+enum { TEXT_MAX_DEFAULT = 60, NUMBER_MAX_DEFAULT = 99, HALFDAYS_DAYS_MAX = 14 };
 
 int32_t field_text_most(const struct field *field)
 {
@@ -19,21 +19,33 @@ size_t field_list_days(const struct field *field, const struct calendar *calenda
     int32_t ahead = 0;
     for (int32_t d = 0; d < FIELD_DAYS_MAX && ahead <= field->max; d++) {
         bool works = calendar_is_working_day(calendar, today + d);
-        ahead = field->counts_working_days ? ahead + (d > 0 && works) : d;
-        if (ahead >= field->min && ahead <= field->max && (works || !field->counts_working_days)) {
+        ahead = field->days.are_working ? ahead + (d > 0 && works) : d;
+        if (ahead >= field->min && ahead <= field->max &&
+            calendar_is_service_day(calendar, field->days, today + d)) {
             out[n++] = today + d;
         }
     }
     return n;
 }
 
-int field_count_halfdays(const struct field *field)
+uint64_t field_offer_halfdays(const struct field *field, const struct calendar *calendar,
+                              instant now)
 {
-    return field->max > 0 && field->max < FIELD_HALFDAYS_MAX / 2 ? 2 * (int)field->max
-                                                                 : FIELD_HALFDAYS_MAX;
-}
-
-bool halfday_is_past(int halfday, instant now)
-{
-    return halfday < 2 && second_of_instant(now) >= (halfday == 1 ? 12 : 8) * HOUR_S;
+    enum { MORNING = 1, AFTERNOON = 2 };
+    int32_t second = second_of_instant(now);
+    int32_t left =
+        field->max > 0 && field->max < HALFDAYS_DAYS_MAX ? field->max : HALFDAYS_DAYS_MAX;
+    uint64_t offered = 0;
+    for (int32_t d = field->min; d < FIELD_HALFDAYS_MAX / 2 && left > 0; d++) {
+        if (!calendar_is_service_day(calendar, field->days, day_of_instant(now) + d)) {
+            continue;
+        }
+        uint64_t halves = d > 0 || second < 8 * HOUR_S ? MORNING | AFTERNOON
+                          : second < 12 * HOUR_S       ? AFTERNOON
+                                                       : 0;
+        offered |= halves << (2 * d);
+        /* A day that is over counts among the days, unless nothing would be left. */
+        left -= halves != 0 || left > 1;
+    }
+    return offered;
 }

@@ -4,7 +4,7 @@
 
 #include "core/content/catalogue/catalogue.h"
 
-enum { FIELD_DAYS_MAX = 201, FIELD_HALFDAYS_MAX = 28 };
+enum { FIELD_DAYS_MAX = 201, FIELD_HALFDAYS_MAX = 64 };
 
 /* In characters. */
 int32_t field_text_most(const struct field *field);
@@ -12,9 +12,9 @@ int32_t field_number_most(const struct field *field);
 /* Lists the days that a date question offers, and returns how many there are. */
 size_t field_list_days(const struct field *field, const struct calendar *calendar, day_number today,
                        day_number out[FIELD_DAYS_MAX]);
-/* Half days are counted from this morning. */
-int field_count_halfdays(const struct field *field);
-/* This morning can be asked for until 8:00, and this afternoon until noon. */
-bool halfday_is_past(int halfday, instant now);
+/* The half days that a question offers, as in draft_answer: bit 2 * day + afternoon, counted from
+ * today. This morning can be asked for until 8:00, and this afternoon until noon. */
+uint64_t field_offer_halfdays(const struct field *field, const struct calendar *calendar,
+                              instant now);
 
 #endif

@@ -35,7 +35,7 @@ static uint64_t hash_terms(const struct field *field)
         return hash;
     }
     hash = hash_word(hash, (uint64_t)field->min << 32 | (uint32_t)field->max);
-    return hash_word(hash, field->counts_working_days);
+    return hash_word(hash, (uint64_t)field->days.weekday_mask << 1 | field->days.are_working);
 }
 
 uint64_t draft_questions(const struct request_kind *kind)

@@ -20,13 +20,13 @@
 #define PHONE_IN_SLOTS "f.slots"
 #define PHONE_IN_GUESTS "f.guests"
 #define PHONE_IN_PURPOSE "f.purpose"
-#define PHONE_IN_CHILDREN "f.children"
+#define PHONE_IN_CHILDREN "f.children" /* the first child; see phone_in_name_child */
 #define PHONE_IN_SHARER "f.sharer"
 /* The name of an error that belongs to no value. */
 #define PHONE_IN_WHOLE "form"
 
 /* In characters. */
-enum { PHONE_IN_NAME_MOST = 20, PHONE_IN_CHILDREN_MOST = 30, PHONE_IN_PLACE_MOST = 40 };
+enum { PHONE_IN_NAME_MOST = 20, PHONE_IN_PLACE_MOST = 40 };
 
 struct answered_posting;
 
@@ -66,6 +66,8 @@ bool phone_in_may_book(const struct member *member, const char *station,
  *   at             a place: estate/ID, road/ID/LANDMARK or plan/POINT
  *   building, unit, room, side, words */
 const char *phone_in_name(const struct phone_in *call, const struct field *field, const char *part);
+/* The name of the field for one child, counted from 0. */
+const char *phone_in_name_child(const struct phone_in *call, size_t child);
 /* The outside readers about whom the form asks, and the name of the answer for one of them. */
 struct outside_readers phone_in_list_readers(const struct phone_in *call);
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader);

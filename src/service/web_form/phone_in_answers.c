@@ -221,13 +221,15 @@ static void read_halfdays(struct phone_in *call, const struct field *field,
                           struct draft_answer *answer)
 {
     day_number yesterday = day_of_instant(call->now) - 1;
-    for (int half = -2; half < field_count_halfdays(field); half++) {
+    uint64_t offered =
+        field_offer_halfdays(field, &store_catalogue(call->store)->calendar, call->now);
+    for (int half = -2; half < FIELD_HALFDAYS_MAX; half++) {
         const char *part =
             arena_printf(call->arena, "h.%d.%d", (int)yesterday + (half + 2) / 2, (half + 2) % 2);
         if (!is_given(call, phone_in_name(call, field, part))) {
             continue;
         }
-        if (half < 0 || halfday_is_past(half, call->now)) {
+        if (half < 0 || (offered >> half & 1) == 0) {
             complain(call, phone_in_name(call, field, ""), MSG_INTAKE_GONE);
         } else {
             answer->chosen |= UINT64_C(1) << half;
@@ -305,6 +307,19 @@ static void read_room(struct phone_in *call, struct booking_extras *extras)
     }
 }
 
+static void read_children(struct phone_in *call, struct draft *draft)
+{
+    for (size_t i = 0; i < draft_count_children(draft); i++) {
+        const char *name = phone_in_name_child(call, i);
+        read_text(call, name, PHONE_IN_NAME_MOST, draft->children[i], DRAFT_NAME_SIZE);
+        if (!is_given(call, name)) {
+            complain(call, name, MSG_INTAKE_MISSING);
+        } else if (draft_child_is_repeated(draft, i)) {
+            complain(call, name, MSG_CHILDREN_REPEATED);
+        }
+    }
+}
+
 void phone_in_read_booking(struct phone_in *call, struct draft *draft)
 {
     const struct series *series = call->series;
@@ -322,11 +337,7 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
     read_room(call, &draft->extras);
     draft->extras.is_sharer = is_given(call, PHONE_IN_SHARER) && is_given(call, PHONE_IN_PHONE);
     if (series->is_collected) {
-        read_text(call, PHONE_IN_CHILDREN, PHONE_IN_CHILDREN_MOST, draft->children,
-                  sizeof draft->children);
-        if (draft->children[0] == '\0') {
-            complain(call, PHONE_IN_CHILDREN, MSG_INTAKE_MISSING);
-        }
+        read_children(call, draft);
     }
 }
 

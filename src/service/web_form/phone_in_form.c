@@ -39,6 +39,12 @@ struct outside_readers phone_in_list_readers(const struct phone_in *call)
     return consent_list_readers(store_catalogue(call->store), &outsiders, call->kind);
 }
 
+const char *phone_in_name_child(const struct phone_in *call, size_t child)
+{
+    return child == 0 ? PHONE_IN_CHILDREN
+                      : arena_printf(call->arena, PHONE_IN_CHILDREN ".%zu", child + 1);
+}
+
 const char *phone_in_name_reader(const struct phone_in *call, const struct outside_reader *reader)
 {
     return arena_printf(call->arena, "f.reader.%s", reader->id);

@@ -124,6 +124,9 @@ static const struct {
     {REQUEST URGENCY "services: [{id: v, category: cs, icon: hand, name: N, line: L, cost: C,\n"
                      "  target: request, ref: r, settles: f.o}]\n",
      "s/x.yaml:10:37: its request has no answer \"f.o\"; expected FIELD.OPTION of a choice"},
+    {REQUEST
+     "    urgencies: [{id: u, name: U, promise: P, within: {unit: hours, n: 2}, as_chosen: true}]\n",
+     "s/x.yaml:8:75: \"as_chosen\" makes the chosen time public; expected a date or halfdays question that is not personal, and no \"confidential\""},
     {"servces: []\n", "s/x.yaml:1:1: unknown key \"servces\"; expected \"services\""},
     {"services: x\n",
      "s/x.yaml:1:11: not a map; expected a service with: id, category, icon, audiences, special, name, line, found_by, subjects, whom, when, where, cost, who, bring, not_done, target, ref, settles, ways"},
@@ -303,8 +306,7 @@ static const struct {
     {"plans: [{id: p, name: N, picture: p.png, points: [{id: a, kind: gate, name: N, x: 1, y: 1}]},\n"
      "  {id: q, name: N, picture: p.png, points: [{id: a, kind: gate, name: N, x: 1, y: 1}]}]\n",
      "s/x.yaml:2:3: the station already has the plan \"p\"; expected one plan with all the points"},
-    {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: lending}]}]\n",
-     "s/x.yaml:1:78: \"lending\" is not valid; expected one of: services, service, activities, series, rooms, requests, request, tickets, page, plan, lend, supplies, queue"},
+    {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: lending}]}]\n", "s/x.yaml:1:78: \"lending\" is not valid; expected one of: services, service, activities, series, rooms, requests, request, tickets, page, plan, lend, supplies, queue"},
     {"menus: [{id: n, audience: rider, items: [{id: l, icon: cup, name: N, target: series, ref: "
      "no}, {id: l, icon: cup, name: N, target: page}]}]\n",
      "s/x.yaml:1:91: there is no series \"no\"; expected one of: good\n"
@@ -358,7 +360,8 @@ static const struct {
      "s/x.yaml:4:43: the date \"5.1.\" is ambiguous; expected the year first, as in 2027-01-04\n"
      "s/x.yaml:5:20: \"hall.2026-01-05.0900\" is a room slot and cannot be moved; expected SERIES.YYYY-MM-DD, or a notice\n"
      "s/x.yaml:6:20: \"sat\" has no session on that day; expected one of its dates"},
-    {"menus: [{id: n, audience: resident, items: [{id: p, icon: cup, name: N, target: rooms}]}]\n", "s/x.yaml:1:9: menu \"m\" is for the same audience; expected one menu per audience"},
+    {"menus: [{id: n, audience: resident, items: [{id: p, icon: cup, name: N, target: rooms}]}]\n",
+     "s/x.yaml:1:9: menu \"m\" is for the same audience; expected one menu per audience"},
     {"menus:\n- id: n\n  audience: rider\n  items:\n"
      "  - {id: a, size: large, icon: cup, name: N, target: rooms}\n"
      "  - {id: b, size: large, icon: cup, name: N, target: rooms}\n"

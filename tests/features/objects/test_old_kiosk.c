@@ -11,7 +11,10 @@
 
 /* Older kiosks ignore these. Say in compatibility.md what they do without a key that you add. */
 static const char later_keys[] = " subjects urgency.before duty.member by_phone series.kiosk_places"
-                                 " station.not_on_phone station.confirm_phones partner.routes ";
+                                 " station.not_on_phone station.confirm_phones partner.routes"
+                                 " field.weekdays urgency.as_chosen ";
+/* These texts were required then. Kiosks of every release read a missing text as an empty one. */
+static const char optional_since[] = " request.cost ";
 
 struct comparison {
     struct arena arena;
@@ -34,8 +37,13 @@ static void compare_shape(struct comparison *comparison, const struct shape *sha
     struct arena *arena = &comparison->arena;
     for (size_t i = 0; shape != NULL && i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
+        struct rule then = *rule;
+        if (strstr(optional_since, arena_printf(arena, " %s.%s ", shape->word, rule->key)) !=
+            NULL) {
+            then.presence = REQUIRED;
+        }
         const char *line =
-            arena_printf(arena, " %s.%s %s\n", shape->word, rule->key, describe(arena, rule));
+            arena_printf(arena, " %s.%s %s\n", shape->word, rule->key, describe(arena, &then));
         char *found = strstr(comparison->recorded, line);
         bool is_later =
             strstr(later_keys, arena_printf(arena, " %s ", rule->key)) != NULL ||

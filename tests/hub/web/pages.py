@@ -265,6 +265,9 @@ class PageTest(StageTest):
         if kiosk.tree().screen == "children":
             kiosk.type("LELE")
             kiosk.tap("children.next")
+            kiosk.tap("field.name")
+            kiosk.type("WANG")
+            kiosk.tap("name.done")
         if kiosk.tree().screen == "contact":
             kiosk.type("13812345678")
             kiosk.tap("field.agree")

@@ -45,7 +45,7 @@ class HallTest(PageTest):
         self.assertEqual(browser.value("[guest.value, document.querySelector('[name=seats]').value]"),
                          ["王阿姨", "2"])
         self.assertRegex(browser.value("document.querySelector('.booked a').innerText"),
-                         r"(?i)^lele · 尾号 5678$")
+                         r"(?i)^wang · 尾号 5678$")
         self.whom_to_ring_appears(browser)
 
         browser.go("")

@@ -123,8 +123,8 @@ class Intake(Station):
     def errors_lose_nothing(self):
         form = self.clerk.get("/counter/new/request/home-repair")
         good = {"f.a.what": "tap", **DOOR, **CALLER}
-        past = min(name for name in form.forms[-1].fields if ".h." in name).split(".")
-        past = ".".join([*past[:-1], "0"])  # It is 10:00, so this morning is over.
+        first = min(name for name in form.forms[-1].fields if ".h." in name).split(".")
+        past = ".".join([*first[:-2], str(int(first[-2]) - 1), "0"])  # No repairer comes then.
         for name, value, wrong in (
                 ("f.a.what", "", None), ("f.a.what", "gone", None), ("phone", "", None),
                 ("phone", MARKUP, None), ("f.name", " ", None), ("f.name", "长" * 21, None),
@@ -181,11 +181,14 @@ class Intake(Station):
         drafts = self.count("form_draft")
         form = self.clerk.get("/counter/new/book/half-past-four")
         values = {"f.session": offered(form, "f.session")[0], "f.seats": "2", "phone": PHONE}
-        self.assertEqual(errors(send(self.clerk, form, values)), {"f.children"})
+        self.assertEqual(errors(send(self.clerk, form, values)),
+                         {"f.children", "f.children.2", "f.name"})
         self.assertEqual(errors(send(self.clerk, form, {"f.session": "choir.2027-01-14",
                                                         "f.seats": "4", "f.children": "乐乐"})),
-                         {"f.session", "f.seats", "phone"})
-        values["f.children"] = "乐乐"
+                         {"f.session", "f.seats", "phone", "f.name"})
+        values.update({"f.children": "乐乐", "f.children.2": "乐乐", "f.name": "王秀英"})
+        self.assertEqual(errors(send(self.clerk, form, values)), {"f.children.2"})
+        values["f.children.2"] = "悠悠"
         for _ in range(2):
             self.assertIn("约好了", text(send(self.clerk, form, values)))
         self.assertEqual(self.hub.rows("SELECT seats, helper FROM booking"),

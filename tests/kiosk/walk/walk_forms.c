@@ -315,6 +315,7 @@ void walk_go_through(struct walk *walk, bool leaves_phone)
         } else if (is_shown(walk, SCREEN_CHILDREN)) {
             walk_look_through(walk);
             world_type(walk->world, "LELE", 100);
+            world_type(walk->world, (char[]){(char)('A' + i % 26), '\0'}, 100);
             walk_tap(walk, "#children.next");
         } else if (is_shown(walk, SCREEN_CONTACT)) {
             give_contact(walk, leaves_phone);

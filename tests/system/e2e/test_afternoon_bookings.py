@@ -32,8 +32,12 @@ class BookingsTest(AfternoonTest):
         badge = self.hire("greeter")
         self.touch("visitor.family", "menu.after-school", "course.3", "party.2")
         self.kiosk.type("LELE")
-        self.touch("children.next", *keys(PHONE), "contact.agree", "submit")
-        self.took("two children, all Wednesdays", 17)
+        self.touch("children.next")
+        self.kiosk.type("YOYO")
+        self.touch("children.next", "field.name")
+        self.kiosk.type("LI")
+        self.touch("name.done", *keys(PHONE), "contact.agree", "submit")
+        self.took("two children, all Wednesdays", 20)
         qr = self.reads("5 回").of_role("qr")[0].value
         self.assertEqual(self.states(), ["booked"] * 5)
         self.assertEqual(self.hub.rows("SELECT session, seats FROM booking ORDER BY starts_at"),
@@ -60,7 +64,7 @@ class BookingsTest(AfternoonTest):
         self.sign_in(self.kiosk, *badge)
         self.kiosk.scan_until(qr, lambda tree: tree.has("collect.1"))
         self.assertIn("WANG", self.kiosk.settled().text().upper())
-        self.assertIn("LELE", self.kiosk.settled().text().upper())
+        self.assertIn("LELE, YOYO", self.kiosk.settled().text().upper())
         self.touch("collect.1")
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "them to be signed out")
@@ -79,7 +83,9 @@ class BookingsTest(AfternoonTest):
         self.begin("2027-03-01 14:00")
         self.touch("visitor.family", "menu.after-school", "course.3", "course.next")
         self.kiosk.type("LELE")
-        qr = self.touch("children.next", *keys(PHONE), "contact.agree", "submit").of_role("qr")[0].value
+        self.touch("children.next", "field.name")
+        self.kiosk.type("LI")
+        qr = self.touch("name.done", *keys(PHONE), "contact.agree", "submit").of_role("qr")[0].value
         self.scan(qr, "5 回")
         self.touch("ticket.named", "named.adult", *keys("13900001111"), "field.name")
         self.kiosk.type("WANG")

@@ -80,6 +80,8 @@ def choose(form):
         name, _, value = one["data-if"].partition("=")
         if value in form.fields.get(name, ()):
             values[name] = value
+        elif name.startswith("!") and name[1:] in values and values[name[1:]] in value.split("|"):
+            values[name[1:]] = form.fields[name[1:]][-1]
     return {**values, **dict(form.buttons[:1])}
 
 

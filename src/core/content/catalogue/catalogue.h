@@ -213,7 +213,7 @@ struct field {
     bool is_required;
     struct text label, hint;
     int32_t min, max;         /* see FIELD_KIND_LIST */
-    bool counts_working_days; /* FIELD_DATE */
+    struct service_days days; /* FIELD_DATE, FIELD_HALFDAYS */
     enum place_scope place;   /* FIELD_PLACE */
     struct field_condition condition;
     const struct option *options;
@@ -488,6 +488,21 @@ struct text catalogue_promise(const struct catalogue *catalogue, const char *req
  * does not count, nor does one that is called off. */
 instant catalogue_due(const struct catalogue *catalogue, const struct station *station,
                       const struct term *term, instant filed_at);
+/* The answer to the question that a term follows. A date counts as its afternoon. */
+enum { CHOSEN_TIMES_MAX = 64 };
+struct chosen_times {
+    struct chosen_time {
+        day_number day;
+        bool is_afternoon;
+    } all[CHOSEN_TIMES_MAX];
+    size_t n;
+};
+/* The end of the last chosen half day within the term, or else of the first one after it. Half days
+ * that are over, or on which the service does not come, do not count. Without any it is
+ * catalogue_due. */
+instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct station *station,
+                                const struct term *term, instant filed_at,
+                                const struct chosen_times *chosen);
 /* What a broken amenity is filed as there; NULL: content has no such kind. */
 const struct request_kind *catalogue_find_repair(const struct catalogue *catalogue,
                                                  const char *station);

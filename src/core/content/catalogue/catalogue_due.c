@@ -1,10 +1,33 @@
 /* The due time of a request, for the rule and for the screens that foretell it. */
 #include "core/content/catalogue/catalogue.h"
 
+enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366 };
+
+/* An afternoon ends when the desk closes. */
+static instant end_of(const struct station *station, struct chosen_time time)
+{
+    int32_t evening_s = station->desk.closes_s > NOON_S ? station->desk.closes_s : EVENING_S;
+    return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
+}
+
+/* Nobody is promised a visit by a day on which nobody comes. */
+static instant move_to_service_day(const struct catalogue *catalogue, const struct station *station,
+                                   const struct term *term, instant due_at)
+{
+    day_number first = day_of_instant(due_at);
+    for (day_number day = first; day < first + AHEAD_DAYS_MAX; day++) {
+        if (calendar_is_service_day(&catalogue->calendar, term->days, day)) {
+            return day == first ? due_at : end_of(station, (struct chosen_time){day, true});
+        }
+    }
+    return due_at;
+}
+
 instant catalogue_due(const struct catalogue *catalogue, const struct station *station,
                       const struct term *term, instant filed_at)
 {
-    instant due_at = term_due(term, &catalogue->calendar, &station->desk, filed_at);
+    instant due_at = move_to_service_day(
+        catalogue, station, term, term_due(term, &catalogue->calendar, &station->desk, filed_at));
     const struct series *meeting =
         term->before[0] != '\0' ? catalogue_find_series(catalogue, term->before) : NULL;
     if (meeting == NULL) {
@@ -23,4 +46,25 @@ instant catalogue_due(const struct catalogue *catalogue, const struct station *s
         }
     }
     return due_at;
+}
+
+instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct station *station,
+                                const struct term *term, instant filed_at,
+                                const struct chosen_times *chosen)
+{
+    instant limit = catalogue_due(catalogue, station, term, filed_at), within = 0, after = 0;
+    for (size_t i = 0; i < chosen->n; i++) {
+        struct chosen_time time = chosen->all[i];
+        instant end = end_of(station, time);
+        if (end <= filed_at || time.day > day_of_instant(filed_at) + AHEAD_DAYS_MAX ||
+            !calendar_is_service_day(&catalogue->calendar, term->days, time.day)) {
+            continue;
+        }
+        if (end <= limit) {
+            within = end > within ? end : within;
+        } else if (after == 0 || end < after) {
+            after = end;
+        }
+    }
+    return within != 0 ? within : after != 0 ? after : limit;
 }

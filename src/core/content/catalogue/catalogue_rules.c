@@ -102,6 +102,10 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->is_confidential = read_bool(reader, row, "confidential");
     series->shown = series->is_confidential ? read_text(reader, row, "shown") : series->name;
     series->contact = read_contact(reader, row);
+    /* Staff hand a child over to the person who booked, so they must know who that is. */
+    if (series->is_collected && series->contact.name == NAME_NONE) {
+        series->contact.name = NAME_FULL;
+    }
 }
 
 void read_room(struct reader *reader, const json_t *row, void *out)
@@ -182,7 +186,8 @@ static struct term read_term(struct reader *reader, const json_t *urgency)
     return term;
 }
 
-static void read_urgencies(struct reader *reader, const json_t *row, struct request_kind *kind)
+static struct urgency *read_urgencies(struct reader *reader, const json_t *row,
+                                      struct request_kind *kind)
 {
     const json_t *array = read_array(reader, row, "urgencies", &kind->urgencies_len);
     struct urgency *list = arena_array(reader->arena, kind->urgencies_len, sizeof *list);
@@ -197,6 +202,20 @@ static void read_urgencies(struct reader *reader, const json_t *row, struct requ
     kind->urgencies = list;
     if (kind->urgencies_len == 0) {
         read_fail(reader, "urgencies", "a list of at least one");
+    }
+    return list;
+}
+
+/* The hub cannot read a personal answer when it works out the due time. */
+static void follow_question(const struct request_kind *kind, struct term *term)
+{
+    for (size_t i = 0; i < kind->fields_len && term->follows[0] == '\0'; i++) {
+        const struct field *field = &kind->fields[i];
+        if ((field->kind == FIELD_DATE || field->kind == FIELD_HALFDAYS) &&
+            field->class != FIELD_CLASS_PERSONAL) {
+            (void)str_copy(term->follows, sizeof term->follows, field->id);
+            term->days = field->days;
+        }
     }
 }
 
@@ -274,7 +293,9 @@ static void read_fields(struct reader *reader, const json_t *row, struct request
         field->hint = read_text(reader, object, "hint");
         field->min = read_int(reader, object, "min", 0, 0, SEATS_MAX);
         field->max = read_int(reader, object, "max", 0, 0, SEATS_MAX);
-        field->counts_working_days = read_bool(reader, object, "working");
+        field->days.are_working = read_bool(reader, object, "working");
+        field->days.weekday_mask = (uint8_t)read_word_set(reader, object, "weekdays", words_weekday,
+                                                          "a list of mon … sun");
         field->place =
             (enum place_scope)read_word(reader, object, "place", words_place_scope, PLACE_DOOR);
         read_options(reader, object, kind, field);
@@ -297,8 +318,13 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->line = read_text(reader, row, "line");
     kind->found_by = read_text(reader, row, "found_by");
     kind->facts = read_facts(reader, row);
-    read_urgencies(reader, row, kind);
+    struct urgency *urgencies = read_urgencies(reader, row, kind);
     read_fields(reader, row, kind);
+    for (size_t i = 0; i < kind->urgencies_len; i++) {
+        if (read_bool(reader, json_array_get(json_object_get(row, "urgencies"), i), "as_chosen")) {
+            follow_question(kind, &urgencies[i].term);
+        }
+    }
     kind->is_confidential = read_bool(reader, row, "confidential");
     kind->shown = kind->is_confidential ? read_text(reader, row, "shown") : kind->name;
     kind->contact = read_contact(reader, row);

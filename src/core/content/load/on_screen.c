@@ -25,6 +25,7 @@ static const struct screen_wording wordings[] = {
     WORDING(NO_ANSWER, 0),
     WORDING(WHAT_WHERE, 0),
     WORDING(JOINABLE, 0),
+    WORDING(AS_CHOSEN, 0),
     WORDING(DATES_WEEKDAYS, 0),
     WORDING(NO_CHINESE, 0),
     {MSG_FILE_WALL_NEEDS, MSG_ON_SCREEN_WALL_NEEDS, 0},

@@ -43,14 +43,14 @@ enum use { UNUSED, USED, NEEDED };
 /* Which members each kind of field has, in the order of FIELD_KIND_LIST. */
 static const struct {
     const char *kind;
-    enum use options, min, max, working, place;
+    enum use options, min, max, days, place;
 } field_uses[] = {
     {"choice", NEEDED, UNUSED, UNUSED, UNUSED, UNUSED},
     {"choices", NEEDED, USED, USED, UNUSED, UNUSED},
     {"text", USED, USED, NEEDED, UNUSED, UNUSED},
     {"number", UNUSED, NEEDED, NEEDED, UNUSED, UNUSED},
     {"date", UNUSED, USED, NEEDED, USED, UNUSED},
-    {"halfdays", UNUSED, UNUSED, NEEDED, UNUSED, UNUSED},
+    {"halfdays", UNUSED, USED, NEEDED, USED, UNUSED},
     {"place", UNUSED, UNUSED, UNUSED, UNUSED, NEEDED},
 };
 
@@ -76,7 +76,8 @@ void check_field(struct checker *checker, const struct node *node)
             check_use(checker, node, "options", field_uses[i].options);
             check_use(checker, node, "min", field_uses[i].min);
             check_use(checker, node, "max", field_uses[i].max);
-            check_use(checker, node, "working", field_uses[i].working);
+            check_use(checker, node, "working", field_uses[i].days);
+            check_use(checker, node, "weekdays", field_uses[i].days);
             check_use(checker, node, "place", field_uses[i].place);
         }
     }
@@ -86,14 +87,19 @@ void check_field(struct checker *checker, const struct node *node)
     if (!node_int(node, "max", &max)) {
         return;
     }
-    if (node_int(node, "min", &min) && max < min) {
+    bool is_halfdays = strcmp(kind, "halfdays") == 0; /* Its max is a number of days from min. */
+    if (node_int(node, "min", &min) && max < min && !is_halfdays) {
         check_say(checker, yaml_get(node, "max")->at, MSG_FILE_BELOW_MIN,
                   check_number(checker, min));
     }
-    int32_t most = strcmp(kind, "text") == 0       ? TEXT_MAX
-                   : strcmp(kind, "date") == 0     ? DAYS_MAX
-                   : strcmp(kind, "halfdays") == 0 ? HALFDAYS_MAX
-                                                   : INT32_MAX;
+    if (is_halfdays && min > HALFDAYS_MAX) {
+        check_say(checker, yaml_get(node, "min")->at, MSG_FILE_ABOVE_MOST,
+                  check_number(checker, HALFDAYS_MAX));
+    }
+    int32_t most = strcmp(kind, "text") == 0   ? TEXT_MAX
+                   : strcmp(kind, "date") == 0 ? DAYS_MAX
+                   : is_halfdays               ? HALFDAYS_MAX
+                                               : INT32_MAX;
     if (max > most) {
         check_say(checker, yaml_get(node, "max")->at, MSG_FILE_ABOVE_MOST,
                   check_number(checker, most));
@@ -272,6 +278,24 @@ static void check_joinable(struct checker *checker, const struct node *node)
     }
 }
 
+/* The due time is on slips and lists, so it tells everybody what was chosen. */
+static void check_as_chosen(struct checker *checker, const struct node *node)
+{
+    bool has_question = false;
+    for (const struct node *field = yaml_first(node, "fields"); field != NULL;
+         field = field->next) {
+        const char *kind = node_word(field, "kind");
+        bool is_time = strcmp(kind, "date") == 0 || strcmp(kind, "halfdays") == 0;
+        has_question |= is_time && strcmp(node_word(field, "class"), "personal") != 0;
+    }
+    for (const struct node *urgency = yaml_first(node, "urgencies"); urgency != NULL;
+         urgency = urgency->next) {
+        if (node_flag(urgency, "as_chosen") && (!has_question || node_flag(node, "confidential"))) {
+            check_say(checker, yaml_get(urgency, "as_chosen")->key_at, MSG_FILE_AS_CHOSEN);
+        }
+    }
+}
+
 void check_request(struct checker *checker, const struct node *node)
 {
     check_refer_category(checker, yaml_get(node, "category"), "requests");
@@ -292,6 +316,7 @@ void check_request(struct checker *checker, const struct node *node)
     if (places > 0 && yaml_get(node, "grid") != NULL) {
         check_say(checker, yaml_get(node, "grid")->key_at, MSG_FILE_GRID_AND_PLACE);
     }
+    check_as_chosen(checker, node);
     check_follow_up(checker, node);
     check_in_the_open(checker, node);
     check_joinable(checker, node);

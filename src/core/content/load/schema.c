@@ -165,6 +165,7 @@ static const struct rule field_rules[] = {
     INT("min", OPTIONAL, 0, SEATS),
     INT("max", OPTIONAL, 1, SEATS),
     FLAG("working"),
+    LIST_OF("weekdays", OPTIONAL, &weekday_item, 1, 7),
     VALUE_OF("place", OPTIONAL, place_scope),
     LIST_OF("options", OPTIONAL, &option_item, 1, 40),
     {.key = "asked_if", .type = VALUE_NAME},
@@ -188,6 +189,7 @@ static const struct rule urgency_rules[] = {
     OBJECT("within", REQUIRED, &within_shape),
     REF("before", OPTIONAL, KIND(SERIES)),
     FLAG("arrival"),
+    FLAG("as_chosen"),
 };
 SHAPE(urgency, "an urgency", NULL);
 static const struct rule urgency_item = {.type = VALUE_OBJECT, .shape = &urgency_shape};
@@ -205,7 +207,7 @@ static const struct rule request_rules[] = {
     TEXT("line", REQUIRED, LINE),
     FOUND_BY,
     SUBJECTS,
-    FACTS,
+    FACTS_WITH_COST(OPTIONAL), /* A report or a complaint has no price. */
     LIST_OF("fields", OPTIONAL, &field_item, 1, 12),
     LIST_OF("urgencies", REQUIRED, &urgency_item, 1, 5),
     FLAG("for_staff"),

@@ -1,6 +1,6 @@
 /* Shows a part of a form only while its condition holds. data-if is NAME=VALUE, or
-   !NAME=VALUE for the opposite; a VALUE that ends in a slash stands for all that begin with it.
-   The forms on residents' phones use this too. */
+   !NAME=VALUE for the opposite; a VALUE that ends in a slash stands for all that begin with it,
+   and A|B for either. The forms on residents' phones use this too. */
 "use strict";
 
 function showAskedParts(form) {
@@ -8,7 +8,7 @@ function showAskedParts(form) {
   for (const part of form.querySelectorAll("[data-if]")) {
     const [, not, name, wanted] = part.dataset.if.match(/^(!?)([^=]+)=(.*)$/);
     const value = new FormData(form).get(name) || "";
-    const holds = wanted.endsWith("/") ? value.startsWith(wanted) : value === wanted;
+    const holds = wanted.endsWith("/") ? value.startsWith(wanted) : wanted.split("|").includes(value);
     part.hidden = holds === Boolean(not);
     for (const field of part.querySelectorAll("input, select")) field.disabled = Boolean(field.closest("[hidden]"));
   }

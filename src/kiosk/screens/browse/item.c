@@ -29,9 +29,13 @@ static void put_steps(const struct canvas *canvas, struct column *column,
                       const struct request_kind *kind, size_t settled)
 {
     const char *points[3];
-    size_t n = 0;
-    points[n++] =
-        TF(canvas, MSG_ITEM_STEP_ANSWER, TN(canvas, (int64_t)(kind->fields_len - settled)));
+    size_t n = 0, asked = 0;
+    /* As in the form, a question that one answer brings up is part of the one before it. */
+    for (size_t i = 0; i < kind->fields_len; i++) {
+        asked += kind->fields[i].condition.kind != CONDITION_IF;
+    }
+    points[n++] = TF(canvas, MSG_ITEM_STEP_ANSWER,
+                     TN(canvas, (int64_t)(asked > settled ? asked - settled : asked)));
     if (contact_is_asked(&kind->contact)) {
         points[n++] = T(canvas, kind->contact.phone == PHONE_REQUIRED ? MSG_ITEM_STEP_CONTACT
                                                                       : MSG_ITEM_STEP_OPTIONAL);
@@ -226,7 +230,7 @@ static void view_request(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    const char *name = menu_title(canvas, MENU_REQUEST, kind->id, canvas_text(canvas, kind->shown));
+    const char *name = menu_title(canvas, MENU_REQUEST, kind->id, canvas_text(canvas, kind->name));
     struct button go = {
         .tap = {.id = "item.go", .action = {ACT_GO, SCREEN_FORM, kind->id}},
         .label = T(canvas, MSG_REQUESTS_START),

@@ -1,37 +1,62 @@
-/* The names of the children for whom places are booked. They are encrypted with the phone number,
- * and staff read them on the list by which they sign children in and out. */
-#include <string.h>
-
+/* The names of the children for whom places are booked, one on each page. They are encrypted with
+ * the phone number, and staff read them on the list by which they sign children in and out. */
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"
 
-enum { POINTS_MAX = 40 };
+enum { POINTS_MAX = 20 };
 /* Of a panel 1080 wide: what the question takes above a keyboard. */
 enum { QUESTION_PX = 380, QUESTION_LARGE_PX = 480, ROOMY_PX = 330 };
 
+/* Whose name this page asks for. The party may have become smaller since it was opened. */
+static size_t child_of(const struct app *app)
+{
+    size_t child = (size_t)flow_page(app_location(app));
+    size_t last = draft_count_children(&app->visit.draft) - 1;
+    return child < last ? child : last;
+}
+
+static bool is_last(const struct app *app)
+{
+    return child_of(app) + 1 == draft_count_children(&app->visit.draft);
+}
+
+static bool has_several(const struct app *app)
+{
+    return draft_count_children(&app->visit.draft) > 1;
+}
+
+static const char *number_of(const struct canvas *canvas)
+{
+    return TN(canvas, (int64_t)child_of(canvas->app) + 1);
+}
+
 static const char *question(const struct canvas *canvas)
 {
-    return T(canvas, canvas->app->visit.draft.seats > 1 ? MSG_CHILDREN_ASK_MANY : MSG_CHILDREN_ASK);
+    return has_several(canvas->app) ? TF(canvas, MSG_CHILDREN_ASK_NTH, number_of(canvas))
+                                    : T(canvas, MSG_CHILDREN_ASK);
 }
 
 static bool has_name(const struct app *app)
 {
-    const char *names = app->visit.draft.children;
-    return names[strspn(names, " ")] != '\0';
+    return draft_child_has_name(&app->visit.draft, child_of(app)) &&
+           !draft_child_is_repeated(&app->visit.draft, child_of(app));
 }
 
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
+    const char *nth = has_several(app) ? TF(canvas, MSG_CHILDREN_NTH, number_of(canvas)) : NULL;
     /* Beside a pad there is room for the field alone. */
     if (chrome_is_low(canvas) || column->box.h >= style_px(&app->style, ROOMY_PX)) {
-        column_title(column, question(canvas), T(canvas, MSG_NAMED_CHILD_LINE));
+        column_title(column, question(canvas),
+                     nth ? TF(canvas, MSG_CHILDREN_ONE_EACH, TN(canvas, app->visit.draft.seats))
+                         : T(canvas, MSG_NAMED_CHILD_LINE));
     }
     struct writing writing = {.id = "field.children",
-                              .name = T(canvas, MSG_NAMED_IS_CHILD),
-                              .text = app->visit.draft.children,
-                              .hint = T(canvas, MSG_CHILDREN_HINT),
+                              .name = nth ? nth : T(canvas, MSG_NAMED_IS_CHILD),
+                              .text = app->visit.draft.children[child_of(app)],
+                              .hint = nth ? nth : T(canvas, MSG_CHILDREN_HINT),
                               .lines_least = 1};
     column_space(column);
     column_textbox(column, writing_textbox(canvas, &writing), 0);
@@ -42,10 +67,12 @@ static void view(const struct app *app, struct canvas *canvas)
     canvas->has_keys = true;
     struct box rest = chrome_begin(canvas);
     bool is_ready = has_name(app) || typing_composed(app)[0] != '\0';
-    struct button next = {.tap = {.id = "children.next",
-                                  .action = {.kind = ACT_NEXT},
-                                  .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
-                          .label = T(canvas, is_ready ? MSG_NAV_CONTINUE : MSG_CONTACT_WRITE_FIRST),
+    enum msg missing = draft_child_is_repeated(&app->visit.draft, child_of(app))
+                           ? MSG_CHILDREN_REPEATED
+                           : MSG_CONTACT_WRITE_FIRST;
+    enum msg onward = is_last(app) ? MSG_NAV_CONTINUE : MSG_CHILDREN_NEXT_ONE;
+    struct button next = {.tap = flow_next_tap("children.next", is_ready ? NULL : "field.children"),
+                          .label = T(canvas, is_ready ? onward : missing),
                           .kind = BUTTON_FILLED};
     int question_px = app->visit.type_scale == SCALE_LARGE ? QUESTION_LARGE_PX : QUESTION_PX;
     chrome_bottom(canvas, &rest, &next, 1);
@@ -55,23 +82,30 @@ static void view(const struct app *app, struct canvas *canvas)
 
 static void go_on(struct app *app)
 {
-    if (has_name(app)) {
-        flow_next(app, FLOW_CHILDREN);
+    if (!has_name(app)) {
+        return;
     }
+    if (is_last(app)) {
+        flow_next(app, FLOW_CHILDREN);
+        return;
+    }
+    int arg = app_location(app)->arg;
+    app_go(app, SCREEN_CHILDREN, app->visit.draft.ref);
+    app_location_mutable(app)->arg = arg + 1;
 }
 
 static void key(struct app *app, uint32_t code, struct effects *effects)
 {
-    char *names = app->visit.draft.children;
+    char *name = app->visit.draft.children[child_of(app)];
     (void)effects;
     if (code == EVENT_KEY_ENTER) {
         go_on(app);
         return;
     }
-    if (names[0] == '\0' && code >= 'a' && code <= 'z') {
+    if (name[0] == '\0' && code >= 'a' && code <= 'z') {
         code -= 'a' - 'A';
     }
-    text_type(names, sizeof app->visit.draft.children, POINTS_MAX, code);
+    text_type(name, DRAFT_NAME_SIZE, POINTS_MAX, code);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -49,9 +49,10 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
         phone.name = T(canvas, MSG_NAMED_PHONE);
         phone.hint = T(canvas, MSG_NAMED_PHONE_HINT);
     }
+    enum msg own_name = policy->name == NAME_FULL ? MSG_CONTACT_YOUR_FULL_NAME : MSG_CONTACT_NAME;
     struct input name = {
         .tap = {.id = "field.name", .action = {ACT_GO, SCREEN_NAME, ""}},
-        .name = T(canvas, !is_naming ? MSG_CONTACT_NAME
+        .name = T(canvas, !is_naming ? own_name
                           : is_child ? MSG_NAMED_NAME_CHILD
                                      : MSG_NAMED_NAME),
         .text = name_words(canvas),
@@ -98,7 +99,8 @@ static const char *next_label(const struct canvas *canvas)
         return TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
     }
     if (!draft_name_is_complete(contact, policy)) {
-        return T(canvas, MSG_CONTACT_NAME_FIRST);
+        return T(canvas,
+                 policy->name == NAME_FULL ? MSG_CONTACT_FULL_NAME_FIRST : MSG_CONTACT_NAME_FIRST);
     }
     if (policy->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
         !draft_phone_is_whole(contact->phone)) {
@@ -112,6 +114,17 @@ static const char *next_label(const struct canvas *canvas)
     }
     return T(canvas,
              draft_cannot_be_texted(contact) ? MSG_NOTIFY_TEXT_MOBILE : MSG_CONTACT_AGREE_FIRST);
+}
+
+/* The control that next_label asks for; NULL: nothing is missing. */
+static const char *find_missing(const struct app *app)
+{
+    struct draft_contact agreed = app->visit.draft.contact;
+    agreed.has_agreed = true;
+    return is_complete(app)                                         ? NULL
+           : !draft_name_is_complete(&agreed, draft_policy(app))    ? "field.name"
+           : !draft_contact_is_complete(&agreed, draft_policy(app)) ? "field.phone"
+                                                                    : "field.agree";
 }
 
 static bool has_ways(const struct app *app)
@@ -204,6 +217,9 @@ static enum msg title_of(const struct app *app)
         return str_equal(who, NAMED_ADULT)   ? MSG_NAMED_ADD_ADULT
                : str_equal(who, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
                                              : MSG_NAMED_CLEAR;
+    }
+    if (draft_is_for_children(&app->visit.draft, app->setup.catalogue)) {
+        return MSG_CHILDREN_WHO_COLLECTS;
     }
     return app->visit.draft.kind == DRAFT_BOOKING ? MSG_CONTACT_TITLE_BOOKING : MSG_CONTACT_TITLE;
 }
@@ -371,9 +387,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     bool is_ready = is_complete(app);
     struct button next = {
-        .tap = {.id = "contact.next",
-                .action = {.kind = ACT_NEXT},
-                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+        .tap = flow_next_tap("contact.next", find_missing(app)),
         .label = next_label(canvas),
         .kind = BUTTON_FILLED,
     };

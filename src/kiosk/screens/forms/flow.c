@@ -15,6 +15,13 @@ int flow_page(const struct location *location)
     return location->arg & PAGE_MASK;
 }
 
+struct tap flow_next_tap(const char *id, const char *missing)
+{
+    return missing != NULL
+               ? (struct tap){.id = id, .action = {ACT_MISSING, 0, missing}, .state = TAP_DISABLED}
+               : (struct tap){.id = id, .action = {.kind = ACT_NEXT}};
+}
+
 int flow_steps(const struct canvas *canvas, struct box box, enum flow_step current,
                const char *count)
 {

@@ -18,11 +18,14 @@ void flow_next(struct app *app, enum flow_step from);
 void flow_to_review(struct app *app);
 /* Opens a step from the review: its “next” leads back there. */
 void flow_edit(struct app *app, enum flow_step step, int page);
-/* Whether this place was opened by flow_edit, and which page of the form it shows. */
+/* Whether this place was opened by flow_edit, and which page of the form or which child it shows.
+ */
 bool flow_is_edit(const struct location *location);
 int flow_page(const struct location *location);
 
 /* ---- pieces several steps draw or do ---- */
+/* For the button that leaves a step. missing: the id of what must be answered first, or NULL. */
+struct tap flow_next_tap(const char *id, const char *missing);
 /* The consent (core/i18n/consent.h), and what says yes to it: on a card, or on one a
  * page where it is higher than a page. */
 enum consent_tick { CONSENT_READ, CONSENT_TICKED };

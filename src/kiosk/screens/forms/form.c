@@ -138,7 +138,7 @@ static void put_way(const struct canvas *canvas, struct column *column,
                                        .secrecy = is_free ? SECRECY_VALUE : SECRECY_NONE};
         }
     }
-    const char *due = urgency_due_words(canvas, urgency);
+    const char *due = answers_due_words(canvas, kind);
     if (due && n > 0 && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
         facts[n++] = (struct fact){
             .icon = "clock", .label = canvas_text(canvas, urgency->promise), .value = due};
@@ -204,10 +204,10 @@ static struct button next_button(const struct canvas *canvas, const struct reque
     enum msg missing = canvas->has_keys             ? MSG_FORM_REQUIRED_TEXT
                        : field->kind == FIELD_PLACE ? MSG_FORM_REQUIRED_PLACE
                                                     : MSG_FORM_REQUIRED;
+    bool is_listed = field->kind == FIELD_PLACE && !canvas->has_keys;
+    const char *answers = is_listed ? "place" : arena_printf(canvas->arena, "field.%s", field->id);
     return (struct button){
-        .tap = {.id = "form.next",
-                .action = {.kind = ACT_NEXT},
-                .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+        .tap = flow_next_tap("form.next", is_ready ? NULL : answers),
         .label = T(canvas, is_ready ? MSG_NAV_CONTINUE : missing),
         .kind = BUTTON_FILLED,
     };

@@ -168,29 +168,46 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
     column_choices(column, choices, n, 3);
 }
 
+static struct choice halfday_choice(const struct canvas *canvas, const struct field *field, int bit,
+                                    int number, enum tap_state state)
+{
+    instant now = canvas->app->setup.now, at = instant_of_day(day_of_instant(now) + bit / 2, 0);
+    return (struct choice){
+        .tap = {.id = arena_printf(canvas->arena, "field.%s.%d", field->id, number),
+                .action = {ACT_CHOOSE, bit, field->id},
+                .state = state,
+                .secrecy = secrecy_of(field)},
+        .kind = CHOICE_CHECK,
+        .label = TF(canvas, MSG_DAY_HALF,
+                    bit < 4 ? text_day_near(canvas->arena, canvas->lang, at, now)
+                            : text_day(canvas->arena, canvas->lang, at),
+                    T(canvas, bit % 2 ? MSG_DAY_AFTERNOON : MSG_DAY_MORNING)),
+        .line = bit < 4 ? text_day(canvas->arena, canvas->lang, at) : NULL,
+    };
+}
+
+/* Each day has a row. Ids count the days on which the service comes. A half day that was chosen
+ * while it was offered stays, so that it can be taken back. */
 static void put_halfdays(const struct canvas *canvas, struct column *column,
                          const struct field *field, const struct draft_answer *answer)
 {
-    day_number today = day_of_instant(canvas->app->setup.now);
+    const struct calendar *calendar = &canvas->app->setup.catalogue->calendar;
     instant now = canvas->app->setup.now;
+    uint64_t shown = field_offer_halfdays(field, calendar, now) | answer->chosen;
     struct choice *choices = arena_array(canvas->arena, FIELD_HALFDAYS_MAX, sizeof *choices);
     size_t n = 0;
-    for (int bit = 0; bit < field_count_halfdays(field); bit++) {
-        instant at = instant_of_day(today + bit / 2, 0);
-        choices[n++] = (struct choice){
-            .tap = {.id = arena_printf(canvas->arena, "field.%s.%d", field->id, bit),
-                    .action = {ACT_CHOOSE, bit, field->id},
-                    .state = halfday_is_past(bit, now)               ? TAP_DISABLED
-                             : answer->chosen & (UINT64_C(1) << bit) ? TAP_CHOSEN
-                                                                     : TAP_NORMAL,
-                    .secrecy = secrecy_of(field)},
-            .kind = CHOICE_CHECK,
-            .label = TF(canvas, MSG_DAY_HALF,
-                        bit < 4 ? text_day_near(canvas->arena, canvas->lang, at, now)
-                                : text_day(canvas->arena, canvas->lang, at),
-                        T(canvas, bit % 2 ? MSG_DAY_AFTERNOON : MSG_DAY_MORNING)),
-            .line = bit < 4 ? text_day(canvas->arena, canvas->lang, at) : NULL,
-        };
+    for (int bit = 0, number = 0; bit < FIELD_HALFDAYS_MAX; bit++) {
+        int day = bit / 2;
+        bool has_row = (shown >> (2 * day) & 3) != 0;
+        if (has_row) {
+            enum tap_state state = answer->chosen >> bit & 1 ? TAP_CHOSEN
+                                   : shown >> bit & 1        ? TAP_NORMAL
+                                                             : TAP_DISABLED;
+            choices[n++] = halfday_choice(canvas, field, bit, number, state);
+        }
+        number +=
+            has_row || (day >= field->min &&
+                        calendar_is_service_day(calendar, field->days, day_of_instant(now) + day));
     }
     column_choices(column, choices, n, 2);
 }

@@ -84,12 +84,16 @@ static bool is_written(const struct app *app)
 static void put_written(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
-    struct textbox textbox =
-        writing_textbox(canvas, &(struct writing){.id = "field.full_name",
-                                                  .name = T(canvas, MSG_CONTACT_NAME),
-                                                  .text = app->visit.draft.contact.name,
-                                                  .hint = T(canvas, MSG_CONTACT_NAME_BELOW),
-                                                  .lines_least = 1});
+    bool is_full = draft_policy(app)->name == NAME_FULL;
+    enum msg label = is_full && app->visit.draft.kind != DRAFT_NAMING ? MSG_CONTACT_YOUR_FULL_NAME
+                                                                      : MSG_CONTACT_NAME;
+    struct textbox textbox = writing_textbox(
+        canvas,
+        &(struct writing){.id = "field.full_name",
+                          .name = T(canvas, label),
+                          .text = app->visit.draft.contact.name,
+                          .hint = T(canvas, is_full ? MSG_NAMED_NAME_HINT : MSG_CONTACT_NAME_BELOW),
+                          .lines_least = 1});
     column_space(column);
     column_textbox(column, textbox, app->style.gap_px + app->style.chip_px);
 }
@@ -115,25 +119,32 @@ static void put_address_chips(const struct canvas *canvas, struct column *column
     column_chips_above_keys(column, chips, n);
 }
 
+static enum msg title_of(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    if (draft->kind == DRAFT_NAMING) {
+        return str_equal(draft->ref, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD : MSG_NAMED_ADD_ADULT;
+    }
+    return draft_policy(app)->name == NAME_FULL ? MSG_CONTACT_ASK_FULL_NAME : MSG_CONTACT_SURNAME;
+}
+
 static void body_name(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     bool is_full = draft_policy(app)->name == NAME_FULL;
-    enum msg line = is_full           ? MSG_CONTACT_FULL_NAME
+    bool collects = draft_is_for_children(&app->visit.draft, app->setup.catalogue);
+    enum msg line = is_full ? (collects ? MSG_CHILDREN_NAME_CHECKED : MSG_CONTACT_FULL_NAME)
                     : is_written(app) ? MSG_CONTACT_NAME_WRITE_HINT
                                       : MSG_CONTACT_NAME_CHOOSE;
     bool is_naming = app->visit.draft.kind == DRAFT_NAMING;
-    enum msg title = !is_naming                                     ? MSG_CONTACT_SURNAME
-                     : str_equal(app->visit.draft.ref, NAMED_CHILD) ? MSG_NAMED_ADD_CHILD
-                                                                    : MSG_NAMED_ADD_ADULT;
     /* Beside a pad there is room for the field alone. */
     if (!is_written(app) || chrome_is_low(canvas) ||
         column->box.h >= style_px(&app->style, ROOMY_PX)) {
-        column_title(column, T(canvas, title), T(canvas, line));
+        column_title(column, T(canvas, title_of(app)), T(canvas, line));
     }
     if (is_written(app)) {
         put_written(canvas, column);
-        if (!is_naming) {
+        if (!is_naming && !(is_full && collects)) {
             put_address_chips(canvas, column);
         }
         return;
@@ -165,7 +176,9 @@ static void view_name(const struct app *app, struct canvas *canvas)
     bool is_large = app->visit.type_scale == SCALE_LARGE;
     struct button done = {
         .tap = {.id = "name.done",
-                .action = {.kind = ACT_BACK},
+                .action = is_ready ? (struct action){.kind = ACT_BACK}
+                                   : (struct action){ACT_MISSING, 0,
+                                                     is_written(app) ? "field.full_name" : "key"},
                 .state = is_ready ? TAP_NORMAL : TAP_DISABLED,
                 .secrecy = is_ready ? SECRECY_ALL : SECRECY_NONE,
                 .about = is_ready ? T(canvas, MSG_NAV_CONTINUE) : NULL},
@@ -180,7 +193,7 @@ static void view_name(const struct app *app, struct canvas *canvas)
         writing_put(canvas, &rest, style_px(&app->style, is_large ? NAME_LARGE_PX : NAME_PX),
                     TYPING_WITHOUT_DONE, NULL);
     }
-    chrome_column(canvas, rest, "list.names", T(canvas, MSG_CONTACT_SURNAME), body_name);
+    chrome_column(canvas, rest, "list.names", T(canvas, title_of(app)), body_name);
 }
 
 static void key_name(struct app *app, uint32_t code, struct effects *effects)

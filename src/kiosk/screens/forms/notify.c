@@ -131,9 +131,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct box rest = chrome_begin(canvas);
     bool is_ready =
         place_is_complete(&app->visit.draft.home, PLACE_DOOR) || typing_composed(app)[0] != '\0';
-    struct button next = {.tap = {.id = "notify.next",
-                                  .action = {.kind = ACT_NEXT},
-                                  .state = is_ready ? TAP_NORMAL : TAP_DISABLED},
+    struct button next = {.tap = flow_next_tap("notify.next", is_ready ? NULL : "place"),
                           .label = T(canvas, is_ready           ? MSG_NAV_CONTINUE
                                              : canvas->has_keys ? MSG_FORM_REQUIRED_TEXT
                                                                 : MSG_FORM_REQUIRED_PLACE),

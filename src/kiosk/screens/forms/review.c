@@ -48,7 +48,7 @@ struct lines {
     struct fact facts[DRAFT_ANSWERS_MAX + 6];
     struct button buttons[DRAFT_ANSWERS_MAX + 6];
     bool is_advice[DRAFT_ANSWERS_MAX + 6]; /* good to know, and nothing that is agreed to */
-    size_t n;
+    size_t n, skipped;
 };
 
 /* arg: a page of the form, or below 0 the contact step. */
@@ -67,7 +67,7 @@ static void add_line(const struct canvas *canvas, struct lines *lines, const cha
     *fact = (struct fact){.icon = icon, .label = label, .value = value};
     if (edit != EDIT_NONE) {
         lines->buttons[lines->n] = (struct button){
-            .tap = {.id = arena_printf(canvas->arena, "edit.%d", (int)lines->n),
+            .tap = {.id = arena_printf(canvas->arena, "edit.%d", (int)(lines->n - lines->skipped)),
                     .action = {ACT_EDIT, edit, NULL}},
             .label = T(canvas, MSG_NAV_CHANGE),
             .icon = "pencil",
@@ -99,6 +99,19 @@ static const char *field_icon(const struct field *field)
     }
 }
 
+/* It has an id of its own, so that the numbers of the other lines do not depend on it. */
+static void add_skipped(const struct canvas *canvas, struct lines *lines, const struct field *field,
+                        int edit)
+{
+    struct button *button = &lines->buttons[lines->n];
+    lines->is_advice[lines->n] = true;
+    add_line(canvas, lines, field_icon(field), canvas_text(canvas, field->label),
+             T(canvas, MSG_REVIEW_SKIPPED), edit);
+    button->tap.id = arena_printf(canvas->arena, "edit.%s", field->id);
+    button->label = T(canvas, MSG_REVIEW_FILL_IN);
+    lines->skipped++;
+}
+
 static void add_request(const struct canvas *canvas, struct lines *lines,
                         const struct request_kind *kind)
 {
@@ -108,12 +121,15 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const char *words = answer_words(canvas, kind, i);
+        int edit = form_page_arg((struct form_page){PAGE_QUESTION, i});
         if (words[0] == '\0') {
+            if (draft_applies(&canvas->app->visit.draft, kind, i)) {
+                add_skipped(canvas, lines, &kind->fields[i], edit);
+            }
             continue;
         }
         add_line(canvas, lines, field_icon(&kind->fields[i]),
-                 canvas_text(canvas, kind->fields[i].label), words,
-                 form_page_arg((struct form_page){PAGE_QUESTION, i}));
+                 canvas_text(canvas, kind->fields[i].label), words, edit);
         if (kind->fields[i].class != FIELD_CLASS_OPEN || kind->fields[i].kind == FIELD_TEXT ||
             (kind->fields[i].kind == FIELD_PLACE &&
              !place_is_public(&canvas->app->visit.draft.answers[i].place))) {
@@ -121,7 +137,7 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
         }
     }
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
-    const char *due = urgency_due_words(canvas, urgency);
+    const char *due = answers_due_words(canvas, kind);
     if (due) {
         add_line(canvas, lines, "clock", canvas_text(canvas, urgency->promise), due, EDIT_NONE);
     }
@@ -150,13 +166,15 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
                  EDIT_NONE);
         lines->is_advice[lines->n - 1] = true;
     }
-    if (!session_is_whole(info)) {
-        add_line(canvas, lines, "users", T(canvas, MSG_SESSION_PARTY),
-                 TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, app->visit.draft.seats)),
+    if (!session_is_whole(info) && info->series->bookable.party_max > 1) {
+        const char *seats = TN(canvas, app->visit.draft.seats);
+        add_line(canvas, lines, "users",
+                 T(canvas, info->series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY),
+                 info->series->is_collected ? seats : TF(canvas, MSG_SESSION_PARTY_COUNT, seats),
                  EDIT_SESSION);
     }
     if (info->series->is_collected) {
-        add_line(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), app->visit.draft.children,
+        add_line(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), children_words(canvas),
                  EDIT_CHILDREN);
         keep_last_secret(lines);
     }
@@ -217,8 +235,13 @@ static void put_after(const struct canvas *canvas, struct column *column,
     enum msg next = mark_of(app) == SESSION_WAITING ? queue
                     : mark_of(app) == SESSION_NOTED ? MSG_RESULT_PROVISIONAL_HINT
                                                     : MSG_REVIEW_STEP_COME;
-    const char *lines[4];
+    const char *lines[5];
     size_t n = 0;
+    if (draft_is_confidential(&app->visit.draft, app->setup.catalogue) &&
+        (kind || app->model.has_session)) {
+        struct text shown = kind ? kind->shown : app->model.session.series->shown;
+        lines[n++] = TF(canvas, MSG_REVIEW_STEP_DISGUISED, canvas_text(canvas, shown));
+    }
     if (kind) {
         if (app->link.state == LINK_OFFLINE) {
             lines[n++] = TF(canvas, MSG_REVIEW_STEP_UNTOLD, desk_phone(app).number);
@@ -241,6 +264,9 @@ static void put_after(const struct canvas *canvas, struct column *column,
             lines[n++] = T(canvas, MSG_SESSION_TURN);
         }
         lines[n++] = arrival ? arrival : T(canvas, next);
+        if (series && series->is_collected) {
+            lines[n++] = T(canvas, MSG_REVIEW_STEP_COLLECT);
+        }
         lines[n++] = T(canvas, MSG_REVIEW_STEP_CANCEL);
     }
     column_points(column, &(struct points){T(canvas, MSG_REVIEW_AFTER), lines, n, 0});
@@ -391,6 +417,36 @@ static void view(const struct app *app, struct canvas *canvas)
                          can_submit(app) || app->model.has_session ? 1 : 0);
 }
 
+/* A page that was opened from here can be left by its back button, and new content may ask for
+ * more. This opens the first page that still needs something; false: there is none. */
+static bool ask_for_missing(struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    const struct request_kind *kind = kind_of(app);
+    int child =
+        draft_is_for_children(draft, app->setup.catalogue) ? draft_find_unnamed_child(draft) : -1;
+    if (child >= 0) {
+        flow_edit(app, FLOW_CHILDREN, child);
+        return true;
+    }
+    for (size_t i = 0; kind && i < form_fields_len(kind); i++) {
+        if (draft_is_missing(draft, kind, i)) {
+            flow_edit(app, FLOW_FORM, form_page_arg((struct form_page){PAGE_QUESTION, i}));
+            return true;
+        }
+    }
+    if (kind && !draft->contact.has_agreed && draft_has_sealed(draft, kind)) {
+        flow_edit(app, FLOW_FORM,
+                  form_page_arg((struct form_page){PAGE_CONSENT, form_fields_len(kind)}));
+        return true;
+    }
+    if (!draft_contact_is_complete(&draft->contact, draft_policy(app))) {
+        flow_edit(app, FLOW_CONTACT, 0);
+        return true;
+    }
+    return false;
+}
+
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     /* While an intent is on its way nothing may change under it; one may leave, though. */
@@ -415,11 +471,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         }
         return true;
     case ACT_SUBMIT:
-        /* The names were deleted again, or new content has begun to ask for them. */
-        if (draft_is_for_children(&app->visit.draft, app->setup.catalogue) &&
-            app->visit.draft.children[0] == '\0') {
-            flow_edit(app, FLOW_CHILDREN, 0);
-        } else {
+        if (!ask_for_missing(app)) {
             answers_send(app, SENT_AS_IT_IS, effects);
         }
         return true;

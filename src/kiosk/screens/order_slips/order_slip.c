@@ -107,8 +107,7 @@ static void begin_booking(const struct canvas *canvas, const struct intent *inte
             (struct slip_field){T(canvas, MSG_ORDER_PARTY), TN(canvas, intent->book.seats)};
     }
     if (info.series->is_collected) {
-        out->asked[2] =
-            (struct slip_field){T(canvas, MSG_NAMED_IS_CHILD), canvas->app->visit.draft.children};
+        out->asked[2] = (struct slip_field){T(canvas, MSG_NAMED_IS_CHILD), children_words(canvas)};
     }
     const struct booking_extras *extras = &intent->book.extras;
     out->asked[1] = (struct slip_field){

@@ -6,6 +6,7 @@
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/site_map/plan.h"
+#include "service/intent/alike.h"
 
 /* What can be seen, if the kind is reported on the way here; else NULL. */
 static const struct field *choice_of(const struct app *app, const struct request_kind *kind,
@@ -103,14 +104,18 @@ static void body_what(const struct canvas *canvas, struct column *column)
             continue;
         }
         struct word_key *keys = arena_array(canvas->arena, field->options_len, sizeof *keys);
+        size_t n = 0;
         for (size_t o = 0; o < field->options_len; o++) {
-            keys[o] = (struct word_key){.tap = {.id = arena_printf(canvas->arena, "seen.%s.%s",
-                                                                   kind->id, field->options[o].id),
-                                                .action = {ACT_CHOOSE, (int64_t)o, kind->id}},
-                                        .label = canvas_text(canvas, field->options[o].name)};
+            if (sighting_needs_words(kind, &field->options[o])) {
+                continue;
+            }
+            keys[n++] =
+                (struct word_key){.tap = {.id = arena_printf(canvas->arena, "seen.%s.%s", kind->id,
+                                                             field->options[o].id),
+                                          .action = {ACT_CHOOSE, (int64_t)o, kind->id}},
+                                  .label = canvas_text(canvas, field->options[o].name)};
         }
-        put_keys(canvas, column, kind->icon, canvas_text(canvas, kind->name), keys,
-                 field->options_len);
+        put_keys(canvas, column, kind->icon, canvas_text(canvas, kind->name), keys, n);
     }
 }
 

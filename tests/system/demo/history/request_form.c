@@ -77,11 +77,15 @@ static const char *name_home(struct form *form, enum place_scope scope, struct d
     return words;
 }
 
-static const char *choose_half_day(struct form *form, struct draft_answer *answer)
+static const char *choose_half_day(struct form *form, const struct field *field,
+                                   struct draft_answer *answer)
 {
     struct history *history = form->history;
     day_number today = history_today(history);
     day_number day = calendar_add_working_days(&history->catalogue->calendar, today, 1);
+    while (!calendar_is_service_day(&history->catalogue->calendar, field->days, day)) {
+        day++;
+    }
     bool is_afternoon = chance_percent(history, 50);
     struct date date = date_of_day(day);
     answer->chosen = UINT64_C(1) << (2 * (day - today) + is_afternoon) % DRAFT_HALFDAYS_MAX;
@@ -101,7 +105,7 @@ static const char *answer_field(struct form *form, const struct field *field,
         str_copy(answer->text, sizeof answer->text, form->one->words);
         return answer->text;
     case FIELD_HALFDAYS:
-        return choose_half_day(form, answer);
+        return choose_half_day(form, field, answer);
     case FIELD_PLACE:
         if (is_skipped) {
             return "";

@@ -1,0 +1,99 @@
+#include "kiosk/app/missing.h"
+
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "kiosk/app/ring.h"
+#include "kiosk/app/screen.h"
+
+enum { PAGES_MAX = 40, MARK_PX = 6, MARK_GAP_PX = 4 };
+
+static const struct draw_cmd *find_button(const struct draw_list *list)
+{
+    const struct draw_cmd *cmd = NULL;
+    while ((cmd = draw_next_node(list, cmd)) != NULL && cmd->node.action.kind != ACT_MISSING) {
+    }
+    return cmd;
+}
+
+/* The next control with this id or of this group. after is NULL for the first. */
+static const struct draw_cmd *find_control(const struct draw_list *list, const char *id,
+                                           const struct draw_cmd *after)
+{
+    size_t len = strlen(id);
+    while ((after = draw_next_node(list, after)) != NULL) {
+        const char *own = after->node.id;
+        if (strncmp(own, id, len) == 0 && (own[len] == '\0' || own[len] == '.')) {
+            break;
+        }
+    }
+    return after;
+}
+
+/* NULL: no page has it, and the page stays as it was. */
+static const struct draw_cmd *turn_to(struct app *app, const char *id)
+{
+    int was = app_location(app)->page;
+    const struct draw_cmd *found = find_control(app_frame(app), id, NULL);
+    for (int page = 0; found == NULL && page < PAGES_MAX; page++) {
+        app_location_mutable(app)->page = page;
+        app->is_stale = true;
+        found = find_control(app_frame(app), id, NULL);
+        const struct draw_cmd *next = draw_find_id(app_frame(app), "nav.next");
+        if (next == NULL || next->node.enabled == NODE_DISABLED) {
+            break;
+        }
+    }
+    if (found == NULL) {
+        app_location_mutable(app)->page = was;
+    }
+    return found;
+}
+
+void missing_tap(struct app *app, int from_x, int from_y, int x, int y, struct effects *effects)
+{
+    char id[2 * CONTENT_ID_SIZE];
+    const struct draw_cmd *button = find_button(app_frame(app));
+    if (button == NULL || !box_contains(button->seen, from_x, from_y) ||
+        !box_contains(button->seen, x, y) || !str_copy(id, sizeof id, button->node.action.ref)) {
+        return;
+    }
+    const struct draw_cmd *control = turn_to(app, id);
+    app->is_stale = true;
+    if (control != NULL && control->node.role == ROLE_INPUT &&
+        control->node.action.kind == ACT_GO) {
+        app_act(app, &(struct action){ACT_GO, control->node.action.arg, ""}, effects);
+    } else {
+        app->visit.missing = hash_text(ring_page(app), id);
+    }
+}
+
+static struct box enclose(struct box a, struct box b)
+{
+    int x = a.x < b.x ? a.x : b.x, y = a.y < b.y ? a.y : b.y;
+    int right = a.x + a.w > b.x + b.w ? a.x + a.w : b.x + b.w;
+    int bottom = a.y + a.h > b.y + b.h ? a.y + a.h : b.y + b.h;
+    return (struct box){x, y, right - x, bottom - y};
+}
+
+void missing_mark(const struct app *app, struct draw_list *list)
+{
+    const struct draw_cmd *button = app->visit.missing != 0 ? find_button(list) : NULL;
+    const char *id = button != NULL ? button->node.action.ref : NULL;
+    if (id == NULL || app->visit.missing != hash_text(ring_page(app), id)) {
+        return;
+    }
+    const struct draw_cmd *control = find_control(list, id, NULL);
+    if (control == NULL) {
+        return;
+    }
+    struct box box = control->seen;
+    while ((control = find_control(list, id, control)) != NULL) {
+        box = enclose(box, control->seen);
+    }
+    const struct style *style = &app->style;
+    int width = style_px(style, MARK_PX), out = width + style_px(style, MARK_GAP_PX);
+    draw_frame(list, box_inset(box, -out, -out), style->radius_tag_px + 2 * out, 0, style->red.ink,
+               width, EDGE_SOLID);
+}

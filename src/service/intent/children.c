@@ -1,0 +1,70 @@
+/* The children's names in a draft (draft.h). */
+#include <stdio.h>
+#include <string.h>
+
+#include "service/intent/draft.h"
+
+struct trimmed {
+    const char *text;
+    size_t len;
+};
+
+static struct trimmed trim(const char *name)
+{
+    struct trimmed out = {name + strspn(name, " "), 0};
+    out.len = strlen(out.text);
+    while (out.len > 0 && out.text[out.len - 1] == ' ') {
+        out.len--;
+    }
+    return out;
+}
+
+size_t draft_count_children(const struct draft *draft)
+{
+    return draft->seats < 1                    ? 1
+           : draft->seats > DRAFT_CHILDREN_MAX ? DRAFT_CHILDREN_MAX
+                                               : (size_t)draft->seats;
+}
+
+bool draft_child_has_name(const struct draft *draft, size_t child)
+{
+    return trim(draft->children[child]).len > 0;
+}
+
+bool draft_child_is_repeated(const struct draft *draft, size_t child)
+{
+    struct trimmed own = trim(draft->children[child]);
+    for (size_t i = 0; i < child && own.len > 0; i++) {
+        struct trimmed other = trim(draft->children[i]);
+        if (other.len == own.len && memcmp(other.text, own.text, own.len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int draft_find_unnamed_child(const struct draft *draft)
+{
+    for (size_t i = 0; i < draft_count_children(draft); i++) {
+        if (!draft_child_has_name(draft, i) || draft_child_is_repeated(draft, i)) {
+            return (int)i;
+        }
+    }
+    return -1;
+}
+
+void draft_join_children(const struct draft *draft, char out[DRAFT_CHILDREN_SIZE])
+{
+    static const char enumeration_comma[] = "\xe3\x80\x81";
+    size_t len = 0;
+    out[0] = '\0';
+    for (size_t i = 0; i < draft_count_children(draft); i++) {
+        struct trimmed name = trim(draft->children[i]);
+        bool is_latin = len > 0 && (unsigned char)out[len - 1] < 0x80;
+        const char *comma = len == 0 ? "" : is_latin ? ", " : enumeration_comma;
+        if (name.len > 0) {
+            len += (size_t)snprintf(out + len, DRAFT_CHILDREN_SIZE - len, "%s%.*s", comma,
+                                    (int)name.len, name.text);
+        }
+    }
+}
