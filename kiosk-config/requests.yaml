@@ -3,14 +3,15 @@
 # To add a request, copy one and change it:
 #   id, category (of: requests), icon, name (≤14), line (≤28)
 #   In promises write 联系 (contact), not 打电话 (call): deaf visitors can ask for a text message instead
-#   Always give the cost; write 免费 if it is free
+#   Give the cost, or 免费 if it is free. Leave it out for reports and feedback, which have no price
 #   fields: the questions, in order. Each has a kind:
 #     choice    pick one of the options
 #     choices   pick between min and max of the options
 #     text      up to max characters; the options are phrases to tap
 #     number    from min to max
 #     date      min to max days from today (working: true counts working days)
-#     halfdays  mornings and afternoons of the next max days
+#     halfdays  mornings and afternoons of max days, beginning min days from today
+#               Both offer only the days on which the service comes: working: true, or weekdays: [tue, sat]
 #     place     door (室), building (楼) or spot (路段、楼)
 #     class (open, staff or personal) sets who can see the answer. Text and doors are personal by default
 #     An option can have a warning, which tells the visitor what to do at once. It can also have 2 to 8
@@ -22,7 +23,9 @@
 #     within.unit is minutes, hours, working-days, desk-hours, or same-day (with hour and cutoff). An option
 #     that selects a same-day urgency, as 上午 does, shows its date. arrival: true promises that someone
 #     will come; the ticket's page counts the promise as kept when staff start work. before: the id of
-#     a series makes the request due at the start of its next date after today, if that comes first
+#     a series makes the request due at the start of its next date after today, if that comes first.
+#     as_chosen: true is for a promise to come at a chosen date or half day: the request is due at the end
+#     of the last one chosen within the time limit, or else of the first one after it
 #   contact: phone is required, optional or none; name is surname, full or none; erase_days defaults to 90
 #   follow_up_days: staff call this many days after completion to ask how it went (回访). It needs a
 #     phone number and must be less than erase_days
@@ -34,7 +37,7 @@
 #     choice that can select the first urgency
 #   on_the_way: true makes it a quick report (随手报). A tile with quick: true asks only for its first choice
 #     and its place (spot, class: open). Anyone reporting the same thing nearby sees it and can join it.
-#     Its options should describe problems, not people
+#     Its options should describe problems, not people. One that is followed by a text (别的) is only in the full form
 #   joinable: true lets visitors join an earlier report from the full form. The first choice and the place
 #     (spot or building) must have class: open. A further choice with a warning or an urgency is asked
 #     before joining is offered, and a visitor who picks such an option sends a request of their own
@@ -56,7 +59,6 @@ requests:
     found_by: {zh: 着火 灭火器 飞线充电, en: hazards smoke}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和消防志愿队, en: Community workers and fire volunteers}
     not_done: {zh: 已经着火，请马上打 119；听不见，短信报警 12110, en: "If there is a fire now, call 119; if you cannot hear, text the police at 12110"}
     fields:
@@ -73,6 +75,8 @@ requests:
             warning: {zh: 看到冒烟，马上打 119，或短信报警 12110, en: "See smoke? Call 119 at once, or text 12110"}
           - {id: alarm, name: {zh: 烟感或灭火器坏, en: Broken alarm or extinguisher}}
           - {id: clutter, name: {zh: 楼道堆杂物, en: Clutter on the stairs}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
       - id: more
         kind: text
         max: 60
@@ -96,7 +100,6 @@ requests:
     found_by: {zh: 内涝 下水道, en: drain}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时，24 小时, en: "Any time, day and night"}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和应急队, en: Community workers and the emergency team}
     not_done: {zh: 有人被困，请同时打 119；听不见，短信报警 12110, en: "If someone is trapped, call 119 as well; if you cannot hear, text the police at 12110"}
     fields:
@@ -132,7 +135,6 @@ requests:
     found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -144,6 +146,8 @@ requests:
           - {id: cover, name: {zh: 井盖不见了, en: Open manhole}, urgency: fence}
           - {id: hole, name: {zh: 路面有坑, en: Pothole}}
           - {id: puddle, name: {zh: 积水, en: Puddle}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
       - id: passable
         kind: choice
         asked_unless: what.cover
@@ -168,7 +172,6 @@ requests:
     found_by: {zh: 报修, en: lights lamps}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和维修师傅, en: Community workers and the repair crew}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -179,6 +182,8 @@ requests:
         options:
           - {id: out, name: {zh: 路灯不亮, en: Lamp out}}
           - {id: flickers, name: {zh: 路灯一直闪, en: Lamp flickers}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 24 小时内有人来, en: We'll come within 24 hours}, within: {unit: hours, n: 24}, arrival: true}
     contact: {phone: optional, name: surname}
@@ -194,7 +199,6 @@ requests:
     found_by: {zh: 市容 卫生 扰民, en: rubbish}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 随时, en: Any time}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员, en: Community workers}
     fields:
       - {id: place, kind: place, place: spot, class: open, required: true, label: {zh: 在哪里, en: "Where is it?"}}
@@ -207,6 +211,8 @@ requests:
           - {id: parking, name: {zh: 车辆乱停, en: Parking}}
           - {id: adverts, name: {zh: 小广告, en: Fly-posting}}
           - {id: noise, name: {zh: 噪音, en: Noise}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 24 小时内处理, en: Dealt with within 24 hours}, within: {unit: hours, n: 24}}
     contact: {phone: optional, name: surname}
@@ -217,7 +223,6 @@ requests:
     icon: cracked
     name: {zh: 驿站的东西坏了, en: Broken station equipment}
     line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
-    cost: {zh: 免费, en: Free}
     fields:
       - {id: what, kind: text, max: 40, required: true, label: {zh: 什么坏了, en: "What is broken?"}}
     urgencies:
@@ -234,7 +239,6 @@ requests:
     found_by: {zh: 提意见, en: complain}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
     when: {zh: 随时；周三 14:30 也可当面说, en: "Any time; Wednesdays at 14:30 in person"}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区去找管这件事的部门，一起办, en: We take it up with the office in charge}
     not_done: {zh: 不问您在哪个平台，也不看身份证, en: "We do not ask who you work for, or for your ID"}
     fields:
@@ -270,7 +274,6 @@ requests:
     line: {zh: 好的坏的都能说，2 个工作日内回话, en: Answered within 2 working days}
     found_by: {zh: 提意见 感谢, en: thanks feedback}
     whom: {zh: 所有人, en: Everyone}
-    cost: {zh: 免费, en: Free}
     who: {zh: 站长, en: The station manager}
     fields:
       - id: words
@@ -293,7 +296,7 @@ requests:
       - id: about
         kind: choice
         required: true
-        label: {zh: 说给谁听, en: "Who is it about?"}
+        label: {zh: 说的是谁, en: "Who is it about?"}
         options:
           - {id: desk, name: {zh: 窗口, en: The desk}}
           - {id: officer, name: {zh: 网格员, en: Community workers}}
@@ -311,7 +314,6 @@ requests:
     icon: letter
     name: {zh: 给工作人员留言, en: Leave a message}
     line: {zh: 不用打电话，写下来，扫小票看回话, en: Scan your slip for the reply}
-    cost: {zh: 免费, en: Free}
     not_done: {zh: 有急事请打 110，或发短信到 12110, en: "Not for emergencies: call 110, or text 12110"}
     fields:
       - id: words
@@ -332,10 +334,9 @@ requests:
     icon: pen
     name: {zh: 记一笔, en: Log a request}
     line: {zh: 有人来过或来电，先记下来, en: Someone came in or called}
-    cost: {zh: 免费, en: Free}
     for_staff: true
     fields:
-      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: What would you add?}}
+      - {id: what, kind: text, max: 100, required: true, label: {zh: 要办什么事, en: What needs doing?}}
       - id: how-urgent
         kind: choice
         class: staff

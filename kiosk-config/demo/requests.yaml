@@ -8,7 +8,6 @@ requests:
     found_by: {zh: 找人 回电话, en: call back}
     whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
-    cost: {zh: 免费, en: Free}
     who: {zh: 管您这一片的网格员, en: Your local community worker}
     fields:
       - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: "Which building?"}}
@@ -232,8 +231,8 @@ requests:
     subjects: [haircut-at-home, bathing, nursing-care, home-doctor, cleaning, company]
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
-    when: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}
-    cost: {zh: 免费；洗澡一次 40 元，到驿站交，家里困难的免费, en: "Free; a bath is 40 yuan, paid at the station, or free if money is tight"}
+    when: {zh: 工作日上门，时间您来选, en: "On working days, at a time you choose"}
+    cost: {zh: 洗澡一次 40 元，困难的免费；护理先说好价钱；其他免费, en: "Baths 40 yuan (free if money is tight), nursing as agreed, the rest free"}
     who: {zh: 便民服务队、卫生服务站、安和养老, en: "Volunteers, the health centre, Anhe care centre"}
     not_done: {zh: 上门的人不收现金，也不卖东西, en: Our helpers take no cash and sell nothing}
     fields:
@@ -250,15 +249,17 @@ requests:
           - {id: company, name: {zh: 陪伴, en: A friendly visit}}
           - {id: doctor, name: {zh: 医生上门看看, en: A doctor}}
           - {id: chores, name: {zh: 打扫家务, en: Housework}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 想请我们做什么, en: "What do you need?"}}
       - id: for-whom
         kind: choice
         required: true
         label: {zh: 给谁办, en: Who is this for?}
         options: [{id: me, name: {zh: 我自己, en: Myself}}, {id: parent, name: {zh: 家里老人, en: An older relative}}, {id: neighbour, name: {zh: 邻居, en: A neighbour}}]
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
+      - {id: when, kind: halfdays, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 可以点好几个, en: Tap as many as you like}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系，5 个工作日内上门, en: "Contact in 1 working day, a visit in 5"}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: A visit when it suits you}, within: {unit: working-days, n: 5}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 2
 
@@ -266,7 +267,7 @@ requests:
     category: home
     icon: wrench
     name: {zh: 小修, en: Small repairs}
-    line: {zh: 漏水 4 小时，其他 3 个工作日, en: "Leaks 4 hours, others 3 working days"}
+    line: {zh: 漏水 4 小时到，其他周二、周六, en: "Leaks 4 hours, others Tue and Sat"}
     found_by: {zh: 修东西 维修 报修 水管 马桶, en: fix mend plumber electrician}
     whom: {zh: 居民, en: Residents}
     when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; leaks any time"}
@@ -287,11 +288,13 @@ requests:
           - {id: power, name: {zh: 插座、线路, en: "Socket, wiring"}}
           - {id: light, name: {zh: 灯, en: Light}}
           - {id: appliance, name: {zh: 家电, en: Appliance}}
-      - {id: when, kind: halfdays, max: 5, asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}}
+          - {id: other, name: {zh: 别的, en: Something else}}
+      - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 什么坏了, en: "What needs mending?"}}
+      - {id: when, kind: halfdays, min: 1, max: 4, weekdays: [tue, sat], asked_unless: what.leak, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 都方便就不用选, en: Skip if any time suits you}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: leak, name: {zh: 漏水, en: Leak}, promise: {zh: 4 小时内上门, en: We'll come within 4 hours}, within: {unit: hours, n: 4}, arrival: true}
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间上门, en: A visit when it suits you}, within: {unit: working-days, n: 3}, as_chosen: true, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 3
 
@@ -318,7 +321,8 @@ requests:
           - {id: key, name: {zh: 存一把钥匙, en: Keeping a key}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么事, en: "What is it?"}}
-      - {id: when, kind: halfdays, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, max: 5, required: true, asked_unless: what.child, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, asked_if: what.child, label: {zh: 哪些半天要人看, en: When do you need it?}}
       - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
@@ -345,6 +349,7 @@ requests:
           - {id: peace, name: {zh: 帮忙说和说和, en: A dispute}}
           - {id: trouble, name: {zh: 有件事没解决, en: An open issue}}
           - {id: paper, name: {zh: 在家办个手续, en: Paperwork at home}}
+          - {id: other, name: {zh: 别的，见面再说, en: I'll say when we meet}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
@@ -395,7 +400,8 @@ requests:
         kind: choice
         required: true
         label: {zh: 去哪家医院, en: "Which hospital?"}
-        options: [{id: first, name: {zh: 第一人民医院, en: First People's Hospital}}, {id: chinese, name: {zh: 中医院, en: Hospital of Chinese Medicine}}]
+        options: [{id: first, name: {zh: 第一人民医院, en: First People's Hospital}}, {id: chinese, name: {zh: 中医院, en: Hospital of Chinese Medicine}}, {id: other, name: {zh: 别的医院, en: Another hospital}}]
+      - {id: words, kind: text, required: true, max: 60, asked_if: hospital.other, label: {zh: 是哪家医院, en: "Which one?"}}
       - id: walk
         kind: choice
         required: true
@@ -425,14 +431,14 @@ requests:
         kind: choices
         required: true
         min: 1
-        max: 4
-        label: {zh: 想装什么, en: "What would help?"}
-        options: [{id: rail, name: {zh: 扶手, en: Handrails}}, {id: floor, name: {zh: 防滑, en: Safe floors}}, {id: bath, name: {zh: 浴室, en: Bathroom}}, {id: light, name: {zh: 夜灯, en: Night lights}}]
+        max: 5
+        label: {zh: 想改哪些地方, en: "What would help?"}
+        options: [{id: rail, name: {zh: 扶手, en: Handrails}}, {id: floor, name: {zh: 防滑, en: Safe floors}}, {id: bath, name: {zh: 浴室, en: Bathroom}}, {id: light, name: {zh: 夜灯, en: Night lights}}, {id: other, name: {zh: 别的，来了再说, en: Something else}}]
       - id: owner
         kind: choice
         required: true
         label: {zh: 房子是谁的, en: "Whose home is it?"}
-        options: [{id: own, name: {zh: 自己的, en: Our own}}, {id: rented, name: {zh: 租的, en: Rented}}, {id: public, name: {zh: 公房, en: Public housing}}]
+        options: [{id: own, name: {zh: 自己的, en: Our own}}, {id: rented, name: {zh: 租的, en: Rented}}, {id: public, name: {zh: 公房, en: Public housing}}, {id: other, name: {zh: 别的, en: Other}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}}
@@ -450,7 +456,6 @@ requests:
     found_by: {zh: 报修 物业 电梯 码上提 随手拍, en: lift stairs}
     whom: {zh: 居民, en: Residents}
     when: {zh: 随时, en: Any time}
-    cost: {zh: 免费, en: Free}
     who: {zh: 网格员和物业, en: Community workers and the property manager}
     fields:
       - {id: place, kind: place, place: building, class: open, required: true, label: {zh: 哪栋楼, en: "Which building?"}}
@@ -497,14 +502,14 @@ requests:
         class: personal
         required: true
         label: {zh: 和谁有关, en: "Who is it with?"}
-        options: [{id: neighbour, name: {zh: 邻居, en: A neighbour}}, {id: family, name: {zh: 家里, en: My family}}, {id: property, name: {zh: 物业, en: The property manager}}, {id: shop, name: {zh: 商家, en: A shop}}]
+        options: [{id: neighbour, name: {zh: 邻居, en: A neighbour}}, {id: family, name: {zh: 家里, en: My family}}, {id: property, name: {zh: 物业, en: The property manager}}, {id: shop, name: {zh: 商家, en: A shop}}, {id: other, name: {zh: 别人, en: Someone else}}]
       - id: how
         kind: choice
         class: personal
         required: true
         label: {zh: 想怎么聊, en: "How shall we talk?"}
         options: [{id: alone, name: {zh: 先单独聊, en: Alone first}}, {id: together, name: {zh: 一起聊, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
-      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
       - id: words
         kind: text
         max: 60
@@ -540,7 +545,7 @@ requests:
         required: true
         label: {zh: 想找哪位, en: Who would you like to see?}
         options: [{id: any, name: {zh: 都可以, en: Either}}, {id: woman, name: {zh: 女咨询师, en: A woman}}, {id: man, name: {zh: 男咨询师, en: A man}}]
-      - {id: when, kind: halfdays, class: staff, max: 7, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 4, weekdays: [tue, sat], required: true, label: {zh: 哪些半天方便, en: When suits you?}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
@@ -566,7 +571,7 @@ requests:
         class: personal
         required: true
         label: {zh: 哪方面, en: "What about?"}
-        options: [{id: work, name: {zh: 劳动, en: Work}}, {id: contract, name: {zh: 合同, en: Contracts}}, {id: family, name: {zh: 家庭, en: Family}}, {id: traffic, name: {zh: 交通, en: Traffic}}]
+        options: [{id: work, name: {zh: 劳动, en: Work}}, {id: contract, name: {zh: 合同, en: Contracts}}, {id: family, name: {zh: 家庭, en: Family}}, {id: traffic, name: {zh: 交通, en: Traffic}}, {id: other, name: {zh: 别的, en: Something else}}]
       - id: words
         kind: text
         max: 60
@@ -591,7 +596,7 @@ requests:
         kind: choice
         required: true
         label: {zh: 想听哪类政策, en: Which topic?}
-        options: [{id: social, name: {zh: 社保, en: Social insurance}}, {id: health, name: {zh: 医保, en: Health}}, {id: pension, name: {zh: 养老, en: Pension}}, {id: relief, name: {zh: 救助, en: Relief}}]
+        options: [{id: social, name: {zh: 社保, en: Social insurance}}, {id: health, name: {zh: 医保, en: Health}}, {id: pension, name: {zh: 养老, en: Pension}}, {id: relief, name: {zh: 救助, en: Relief}}, {id: other, name: {zh: 别的, en: Something else}}]
       - id: speech
         kind: choice
         required: true
@@ -622,7 +627,7 @@ requests:
         required: true
         label: {zh: 想聊什么, en: "What is it about?"}
         options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I'll say when we meet}}]
-      - {id: when, kind: halfdays, class: staff, max: 5, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
@@ -649,7 +654,7 @@ requests:
         kind: choice
         required: true
         label: {zh: 哪方面, en: "What about?"}
-        options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 办证, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}]
+        options: [{id: staff, name: {zh: 招工求职, en: Staff and jobs}}, {id: permit, name: {zh: 办证, en: Permits}}, {id: space, name: {zh: 场地, en: Space}}, {id: neighbours, name: {zh: 邻里, en: Neighbours}}, {id: other, name: {zh: 别的, en: Something else}}]
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内回话, en: Answered within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}

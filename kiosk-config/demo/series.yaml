@@ -18,13 +18,15 @@
 #     of order. A room that is booked as a whole is therefore never released
 #   turn_minutes: gives each group its own time within the session, this many minutes apart. With more
 #     places than turns, several people are given the same time, as if there were several chairs
-#   collected: true signs children in and out; they can leave only with a named adult
+#   collected: true signs children in and out; they can leave only with a named adult. The booking asks
+#     for each child's name and for the adult's; contact's name: none counts as full
 #   by_phone: true lets residents book on their own phones; kiosk_places: the places that phones
 #     cannot take, so that elders who come to the kiosk or call still get one
 #   room: the id of the room it uses; the room cannot be booked during the event
 #   One slip can cover several dates (每周三都来), up to opens_days ahead
 #   defaults: party_max 1, waiting_max 0, opens_days 14, closes_minutes 0, no_show_minutes 0
-#   confidential: true also needs shown, a neutral title for slips and lists
+#   confidential: true also needs shown, a neutral title for a booking's slip and page and for staff's
+#     lists; the timetable shows the name
 #   contact: phone is required, optional (default) or none; name is surname (default), full or none
 #   category (of: activities), icon, name (≤14), line (≤28); always give the cost
 #   answers: a request with in_public whose results are presented at this event; the event's page links to them
@@ -78,7 +80,7 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 四点半课堂, en: After-school class}
-    line: {zh: 写作业、读书，接孩子时请说一声, en: Homework and reading until pickup}
+    line: {zh: 写作业、读书，等家长来接, en: Homework and reading until pickup}
     subjects: [after-school]
     found_by: {zh: 放学 托管, en: childcare}
     whom: {zh: 小学 1–4 年级, en: Grades 1 to 4}
@@ -96,7 +98,7 @@ series:
     waiting_max: 6
     opens_days: 31
     closes_minutes: 60
-    contact: {phone: required, name: none}
+    contact: {phone: required, name: full}
     collected: true
 
   - id: holiday-care
@@ -121,7 +123,7 @@ series:
     waiting_max: 10
     opens_days: 60
     closes_minutes: 720
-    contact: {phone: required, name: surname}
+    contact: {phone: required, name: full}
     collected: true
 
   - id: calligraphy
@@ -353,7 +355,7 @@ series:
     grid: g4
     audiences: [family, resident]
     name: {zh: 乐享黏土时光, en: Clay hour}
-    line: {zh: 16 组家庭，材料站里有, en: "16 families, clay provided"}
+    line: {zh: 一起捏黏土，材料站里有, en: "Model together; clay provided"}
     found_by: {zh: 手工, en: art crafts}
     whom: {zh: 4–10 岁，大人同行, en: "4 to 10 years, with an adult"}
     when: {zh: 每月第三个周日 10:00–11:30, en: "Third Sunday of the month, 10:00–11:30"}
@@ -547,6 +549,7 @@ series:
     confidential: true
     shown: {zh: 约个时间, en: An appointment}
     turn_minutes: 20
+    room: parlour
 
   - id: live-friday
     category: together

@@ -75,10 +75,10 @@ services:
     icon: scissors
     audiences: [elder, resident]
     name: {zh: 理发上门, en: Haircut at home}
-    line: {zh: 5 个工作日内约好时间, en: Arranged within 5 working days}
+    line: {zh: 工作日上门，时间您来选, en: On a working day that suits you}
     found_by: {zh: 剪头发 剃头, en: barber hairdresser haircuts}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
-    when: {zh: 说好后 5 个工作日内上门, en: "Within 5 working days"}
+    when: {zh: 5 个工作日内上门, en: Within 5 working days}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队，两人一组, en: "The volunteer team, in pairs"}
@@ -189,7 +189,7 @@ services:
     line: {zh: 下不了楼，家庭医生来看, en: For those who cannot get out}
     found_by: {zh: 上门看病 上门诊疗 失能 出诊, en: housebound}
     whom: {zh: 卧床或下不了楼的老人, en: Older people who are housebound}
-    when: {zh: 说好后 5 个工作日内上门, en: Within 5 working days}
+    when: {zh: 5 个工作日内上门, en: Within 5 working days}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 上门免费，药费照医保, en: The visit is free; medicines go through your insurance}
     who: {zh: 卫生服务站家庭医生, en: The health centre's family doctor}
@@ -207,7 +207,7 @@ services:
     found_by: {zh: 陪看病 陪诊 去医院 挂号, en: doctor}
     whom: {zh: 要人照顾或一个人住的老人, en: Older people who need care or live alone}
     when: {zh: 请提前 2 个工作日告诉我们, en: Book 2 working days ahead}
-    where: {zh: 第一人民医院或中医院，到家接送, en: "First People's or the Chinese Medicine Hospital, door to door"}
+    where: {zh: 市里的医院，到家接送, en: "Hospitals in town, door to door"}
     cost: {zh: 陪同免费，挂号看病的钱自己付, en: "Free; you pay the hospital's own fees"}
     who: {zh: 陪诊志愿者, en: Escort volunteers}
     bring: {zh: 医保卡、病历, en: Your insurance card and medical records}
@@ -249,7 +249,7 @@ services:
     name: {zh: 保管钥匙, en: Key keeping}
     line: {zh: 当面封好，只写编号, en: "Sealed in front of you, with a number"}
     whom: {zh: 一个人住的老人、白天家里没人的, en: "Older people living alone, families out at work"}
-    when: {zh: 窗口时间, en: When the desk is open}
+    when: {zh: 先说一声，我们和您约时间, en: "Tell us first, and we arrange a time"}
     where: {zh: 一楼窗口, en: The desk}
     cost: {zh: 免费, en: Free}
     who: {zh: 窗口两人在场, en: "Two of our staff, together"}
@@ -266,7 +266,7 @@ services:
     line: {zh: 每次不超过 2 小时, en: Two hours at most}
     found_by: {zh: 带孩子 带娃 托管, en: babysitting childcare}
     whom: {zh: 3–10 岁, en: 3 to 10 years}
-    when: {zh: 周一至周六 9:00–18:00, en: "Mon to Sat 9:00–18:00"}
+    when: {zh: 周二至周日 9:00–18:00, en: "Tue to Sun 9:00–18:00"}
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
     who: {zh: 儿童之家值班员, en: Children's room staff}
