@@ -35,13 +35,20 @@ struct box speak_mark(const struct app *app)
     return is_marked ? speaking->said.marks[speaking->line] : (struct box){0};
 }
 
+/* A timetable is the same for everybody, so its names tell nothing about the visitor. */
+static bool is_timetable(enum screen_id screen)
+{
+    return screen == SCREEN_HOME || screen == SCREEN_ATTRACT || screen == SCREEN_ACTIVITIES;
+}
+
 struct listener speak_listener(const struct app *app)
 {
-    return (struct listener){.catalogue = app->setup.catalogue,
-                             .style = &app->style,
-                             .lang = app->visit.lang,
-                             .has_headphones = app->visit.speaking.has_headphones,
-                             .is_called = app->model.called.number != 0};
+    return (struct listener){
+        .catalogue = is_timetable(app_location(app)->screen) ? NULL : app->setup.catalogue,
+        .style = &app->style,
+        .lang = app->visit.lang,
+        .has_headphones = app->visit.speaking.has_headphones,
+        .is_called = app->model.called.number != 0};
 }
 
 /* ---- the voice ---- */

@@ -20,7 +20,7 @@ const char *session_words(const struct canvas *canvas, const struct session_info
 {
     instant now = canvas->app->setup.now;
     if (info->user != NULL) {
-        return TF(canvas, MSG_ROOMS_USED, canvas_text(canvas, info->user->shown));
+        return TF(canvas, MSG_ROOMS_USED, canvas_text(canvas, info->user->name));
     }
     switch (info->mark) {
     case SESSION_FREE_ENTRY:
@@ -110,7 +110,7 @@ const char *notice_title(const struct canvas *canvas, const struct notice *notic
     struct session_plan plan;
     if (notice->is_sudden &&
         catalogue_find_session(canvas->app->setup.catalogue, notice->sessions[0], &plan)) {
-        return TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->shown),
+        return TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->name),
                   text_moment(canvas->arena, canvas->lang, plan.starts_at, canvas->app->setup.now));
     }
     return canvas_text(canvas, notice->title);

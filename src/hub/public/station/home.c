@@ -16,7 +16,7 @@ static const char *title_of(const struct station_visit *page, const struct notic
     const struct html *html = &page->visit.html;
     struct session_plan plan;
     if (notice->is_sudden && catalogue_find_session(page->catalogue, notice->sessions[0], &plan)) {
-        return SAY_WITH(page, MSG_NOTICES_SUDDEN, SAY_TEXT(page, plan.series->shown),
+        return SAY_WITH(page, MSG_NOTICES_SUDDEN, SAY_TEXT(page, plan.series->name),
                         text_moment(html->arena, html->lang, plan.starts_at, html->now));
     }
     return SAY_TEXT(page, notice->title);

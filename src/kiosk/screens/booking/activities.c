@@ -102,7 +102,7 @@ static struct row session_row(const struct canvas *canvas, const struct session_
     struct row row = {
         .lead = lead == LEAD_CLOCK ? text_clock(canvas->arena, info->starts_at)
                                    : text_weekday(canvas->lang, info->starts_at),
-        .title = canvas_text(canvas, info->series->shown),
+        .title = canvas_text(canvas, info->series->name),
         .line = row_line(canvas, info, lead),
         .line2 = session_words(canvas, info),
         .whom = whom_tag(canvas, info->series),
@@ -405,7 +405,7 @@ static void body_series(const struct canvas *canvas, struct column *column)
     const struct series *series =
         catalogue_find_bookable(app->setup.catalogue, app_location(app)->ref);
     column_title(column,
-                 menu_title(canvas, MENU_SERIES, series->id, canvas_text(canvas, series->shown)),
+                 menu_title(canvas, MENU_SERIES, series->id, canvas_text(canvas, series->name)),
                  canvas_text(canvas, series->line));
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &series->facts, facts);

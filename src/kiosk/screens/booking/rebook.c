@@ -211,6 +211,10 @@ static void put_parties(const struct canvas *canvas, struct column *column)
         }
     }
     column_rows(column, rows, n);
+    if (info->series->is_collected) {
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "child", NULL, T(canvas, MSG_CHILDREN_NAME_MORE)});
+    }
 }
 
 static void body(const struct canvas *canvas, struct column *column)

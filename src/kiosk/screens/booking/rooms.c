@@ -127,7 +127,7 @@ static void put_slots(const struct canvas *canvas, struct column *column)
                          ? TF(canvas, MSG_ROOMS_FROM, text_clock(canvas->arena, info->starts_at))
                          : text_span(canvas->arena, info->starts_at, info->ends_at),
             .line =
-                info->user ? canvas_text(canvas, info->user->shown) : T(canvas, slot_words(info)),
+                info->user ? canvas_text(canvas, info->user->name) : T(canvas, slot_words(info)),
         };
     }
     if (n == 0) {

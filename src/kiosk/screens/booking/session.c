@@ -191,6 +191,16 @@ static void column_party(const struct canvas *canvas, struct column *column)
     int32_t limit = app->model.session.party_most, seats = app->visit.draft.seats;
     const char *hints[] = {T(canvas, MSG_SESSION_PARTY_HINT),
                            TF(canvas, MSG_SESSION_PARTY_MAX, TN(canvas, limit))};
+    bool is_children = app->model.session.series->is_collected;
+    enum msg label = column_is_narrow(column) ? MSG_SESSION_PARTY_SHORT : MSG_SESSION_PARTY;
+    /* With one place to book there is nothing to count. */
+    if (limit <= 1) {
+        if (app->model.session.series->bookable.party_max > 1 && app->model.session.left != 1) {
+            column_banner(column, &(struct banner){TONE_BLUE, "user",
+                                                   T(canvas, MSG_SESSION_PARTY_ONLY_ONE), NULL});
+        }
+        return;
+    }
     struct stepper stepper = {
         .less = {.id = "party.less",
                  .action = {.kind = ACT_FEWER},
@@ -200,7 +210,7 @@ static void column_party(const struct canvas *canvas, struct column *column)
                  .state = seats < limit ? TAP_NORMAL : TAP_DISABLED},
         .less_name = T(canvas, MSG_SESSION_PARTY_FEWER),
         .more_name = T(canvas, MSG_SESSION_PARTY_MORE),
-        .label = T(canvas, column_is_narrow(column) ? MSG_SESSION_PARTY_SHORT : MSG_SESSION_PARTY),
+        .label = T(canvas, is_children ? MSG_COURSE_CHILDREN : label),
         .line =
             column_is_narrow(column) ? hints[1] : text_join(canvas->arena, canvas->lang, hints, 2),
         .number = TN(canvas, seats),
@@ -410,16 +420,17 @@ static void view(const struct app *app, struct canvas *canvas)
         .kind = BUTTON_FILLED,
     };
     if (hours_missing(canvas)) {
+        bool lacks_guests = info->series->guests_max > 0 && app->visit.draft.extras.guests == 0;
         book = (struct button){
-            .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}, .state = TAP_DISABLED},
+            .tap = flow_next_tap("session.book", lacks_guests ? "guests" : "purpose"),
             .label = hours_missing(canvas),
             .kind = BUTTON_FILLED};
     }
     chrome_bottom(canvas, &rest, &book, session_is_bookable(info) ? 1 : 0);
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.eyebrow = eyebrow(canvas, info),
-                                    .title = canvas_text(canvas, info->series->shown)});
-    chrome_column(canvas, rest, "list.session", canvas_text(canvas, info->series->shown), body);
+                                    .title = canvas_text(canvas, info->series->name)});
+    chrome_column(canvas, rest, "list.session", canvas_text(canvas, info->series->name), body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

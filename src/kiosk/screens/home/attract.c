@@ -50,7 +50,7 @@ static struct plan plan_of(const struct canvas *canvas, size_t most)
             plan.title = turn == 0 ? MSG_HOME_TODAY : MSG_ATTRACT_TOMORROW;
             plan.rows[plan.n++] = (struct row){
                 .lead = text_clock(canvas->arena, info->starts_at),
-                .title = canvas_text(canvas, info->series->shown),
+                .title = canvas_text(canvas, info->series->name),
                 .line = canvas_text(canvas, info->where),
                 .tag = session_tag(canvas, info),
             };

@@ -118,7 +118,7 @@ static const char *message_of(const struct canvas *canvas, const struct notice *
     struct banner banner = notice_banner(canvas, notice);
     struct session_plan plan;
     if (notice->is_sudden && catalogue_find_session(catalogue, notice->sessions[0], &plan)) {
-        banner.title = TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->shown),
+        banner.title = TF(canvas, MSG_NOTICES_SUDDEN, canvas_text(canvas, plan.series->name),
                           arena_printf(canvas->arena, "%s %s",
                                        text_day(canvas->arena, canvas->lang, plan.starts_at),
                                        text_clock(canvas->arena, plan.starts_at)));

@@ -90,7 +90,7 @@ static struct row session_row(const struct canvas *canvas, const struct session_
                 .action = {ACT_GO, SCREEN_SESSION, info->id}},
         .lead = is_today ? text_clock(canvas->arena, info->starts_at)
                          : text_weekday(canvas->lang, info->starts_at),
-        .title = canvas_text(canvas, info->series->shown),
+        .title = canvas_text(canvas, info->series->name),
         .line = is_today ? where : arena_printf(canvas->arena, "%s  %s", at, where),
         .tag = session_tag(canvas, info),
         .end = row_end_of(canvas),
@@ -269,7 +269,7 @@ static struct strip tomorrow_strip(const struct canvas *canvas)
         return (struct strip){0};
     }
     const char *title = TF(canvas, MSG_HOME_TOMORROW, text_clock(canvas->arena, info->starts_at),
-                           canvas_text(canvas, info->series->shown));
+                           canvas_text(canvas, info->series->name));
     return (struct strip){
         .tap = {.id = "home.tomorrow", .action = {ACT_GO, SCREEN_SESSION, info->id}},
         .icon = "bell",

@@ -152,7 +152,7 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
                                     .action = {ACT_GO, SCREEN_SERIES, series->id},
                                     .about = T(canvas, title)},
                             .icon = series->icon,
-                            .title = canvas_text(canvas, series->shown),
+                            .title = canvas_text(canvas, series->name),
                             .line = canvas_text(canvas, series->facts.when),
                             .end = ROW_CHEVRON};
         for (size_t k = 0; k < app->model.agenda.n; k++) {

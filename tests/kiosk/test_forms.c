@@ -1,0 +1,297 @@
+/* Forms of the example content say what follows from the answers. It is Tuesday, 24 November 2026.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/app/speak.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/world.h"
+#include "lib/db/db.h"
+#include "lib/printer/slip.h"
+#include "service/intent/alike.h"
+#include "service/intent/compose.h"
+#include "service/intent/field_limits.h"
+#include "support/check.h"
+
+enum { TYPING_GAP_MS = 100, PAGES_MAX = 8, NOON_S = 12 * HOUR_S, CLOSES_S = 17 * HOUR_S + 1800 };
+
+static bool has(struct world *world, const char *id)
+{
+    return draw_find_id(app_frame(&world->app), id) != NULL;
+}
+
+/* Touches each of these ids in turn, after turning to its page. */
+static void touch(struct world *world, const char *ids)
+{
+    for (const char *at = ids; *at != '\0'; at += strspn(at, " ")) {
+        char id[CONTENT_ID_SIZE + 1];
+        int len = (int)strcspn(at, " ");
+        (void)snprintf(id, sizeof id, "#%.*s", len, at);
+        for (int page = 0; page < PAGES_MAX && !has(world, id + 1); page++) {
+            (void)world_tap(world, "#nav.next");
+        }
+        CHECK_STR(world_tap(world, id) ? id : app_screen_name(&world->app), id);
+        at += len;
+    }
+}
+
+static void type(struct world *world, const char *text)
+{
+    world_type(world, text, TYPING_GAP_MS);
+    world_wait(world, 1000);
+}
+
+static bool lists(const struct draw_list *list, const char *words)
+{
+    struct buf text = {0};
+    dump_page(NULL, list, &text);
+    bool is_there = strstr(text.data, words) != NULL;
+    buf_fini(&text);
+    return is_there;
+}
+
+static bool shows(struct world *world, const char *words)
+{
+    return lists(app_frame(&world->app), words);
+}
+
+static bool prints(struct world *world, const char *words)
+{
+    struct arena arena = {0};
+    struct slip_data slip = {0};
+    struct draw_list paper = {0};
+    CHECK(submission_slip(&world->app, &arena, &slip));
+    slip_layout(&slip, SLIP_PAPER_80, &world_measure, &arena, &paper);
+    bool is_there = lists(&paper, words);
+    arena_fini(&arena);
+    return is_there;
+}
+
+static void begin(struct world *world, enum screen_id screen, const char *ref)
+{
+    app_wipe(&world->app, SCREEN_HOME, &world->effects);
+    app_go(&world->app, screen, ref);
+}
+
+static instant november(int day, int32_t second)
+{
+    return instant_of_day(day_of_date((struct date){2026, 11, 1}) + day - 1, second);
+}
+
+static const struct request_kind *kind_of(const struct world *world, const char *id)
+{
+    return catalogue_find_request(world->app.setup.catalogue, id);
+}
+
+/* From the page after the half days to the review. Each visitor has another number. */
+static void give_door_and_phone(struct world *world)
+{
+    char phone[sizeof "13900000000"];
+    touch(world, "field.agree place.fangji place.3 place.2 place.501 field.name key.王 name.done");
+    (void)snprintf(phone, sizeof phone, "139%08u", (unsigned)world->mono_ms % 100000000U);
+    type(world, phone);
+    touch(world, "contact.next");
+    for (int reader = 0; reader < PAGES_MAX && has(world, "sharing.no"); reader++) {
+        touch(world, "sharing.no");
+    }
+}
+
+static void check_repair(struct world *world, const char *answers, const char *words, instant due)
+{
+    begin(world, SCREEN_FORM, "home-repair");
+    touch(world, answers);
+    give_door_and_phone(world);
+    CHECK(shows(world, words));
+    touch(world, "submit");
+    CHECK(shows(world, words));
+    CHECK(prints(world, words) && !prints(world, "3 个工作日"));
+    struct query *query = db_query(store_db(world->reader),
+                                   "SELECT r.due_at, p.due_at FROM request r"
+                                   " JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1",
+                                   "s", world->app.visit.submission.answer.ticket);
+    CHECK(query_next(query));
+    CHECK_INT(query_int(query, 0), due);
+    CHECK_INT(query_int(query, 1), due);
+    query_end(query);
+}
+
+static void test_the_promise_follows_the_answers(struct world *world)
+{
+    begin(world, SCREEN_FORM, "home-repair");
+    touch(world, "field.what.tap");
+    CHECK(shows(world, "11月28日 周六上午") && shows(world, "12月8日 周二下午"));
+    CHECK(!shows(world, "今天") && !shows(world, "周三") && !shows(world, "周五"));
+    check_repair(world, "field.what.tap field.when.0 field.when.4 form.next", "周六 12:00 前",
+                 november(28, NOON_S));
+    check_repair(world, "field.what.tap field.when.3 field.when.4 form.next", "周二 17:30 前",
+                 november(31, CLOSES_S));
+    check_repair(world, "field.what.tap form.next", "周六 17:30 前", november(28, CLOSES_S));
+}
+
+/* Kiosks of earlier releases offer every day. */
+static void test_times_that_do_not_count(const struct world *world)
+{
+    const struct catalogue *catalogue = world->app.setup.catalogue;
+    const struct station *station = catalogue_find_station(catalogue, "demo");
+    const struct term *term = &kind_of(world, "home-repair")->urgencies[1].term;
+    day_number today = day_of_instant(WORLD_NOW);
+    struct chosen_times chosen = {{{today, false}, {today + 2, true}, {today + 700, true}}, 3};
+    CHECK_INT(catalogue_due_as_chosen(catalogue, station, term, WORLD_NOW, &chosen),
+              november(28, CLOSES_S));
+    chosen.all[chosen.n++] = (struct chosen_time){today, true};
+    CHECK_INT(catalogue_due_as_chosen(catalogue, station, term, WORLD_NOW, &chosen),
+              november(24, CLOSES_S));
+}
+
+static void test_holidays_are_not_offered(void)
+{
+    day_number tuesday = day_of_instant(WORLD_NOW), saturday = tuesday + 4, days[FIELD_DAYS_MAX];
+    const struct calendar calendar = {
+        .holidays = &saturday, .holidays_len = 1, .known_until = tuesday + 99};
+    struct field field = {.max = 2, .days = {.weekday_mask = 1 << 1 | 1 << 5}};
+    CHECK_INT(field_offer_halfdays(&field, &calendar, november(24, 9 * HOUR_S)), 2 | 3 << 14);
+    field.max = 1;
+    CHECK_INT(field_offer_halfdays(&field, &calendar, WORLD_NOW), 3 << 14);
+    field.max = 11;
+    CHECK_INT(field_list_days(&field, &calendar, tuesday, days), 3);
+    CHECK_INT(days[2], tuesday + 11);
+}
+
+static void test_a_skipped_question_is_reached(struct world *world)
+{
+    begin(world, SCREEN_FORM, "home-repair");
+    touch(world, "field.what.tap form.next");
+    give_door_and_phone(world);
+    CHECK(!has(world, "edit.words"));
+    touch(world, "edit.when field.when.2 form.next");
+    CHECK(shows(world, "12月1日 周二 12:00 前") && !has(world, "edit.when"));
+    /* An answer that brings up a question is not sent without the answer to that. */
+    touch(world, "edit.1 field.what.other nav.back nav.back submit");
+    CHECK(has(world, "field.words"));
+}
+
+static void test_words_from_the_review_need_consent(struct world *world)
+{
+    begin(world, SCREEN_FORM, "fire-risk");
+    touch(world, "place.street place.wutong-road place.station field.what.clutter form.next"
+                 " contact.none edit.more field.more.again nav.back submit");
+    CHECK_STR(app_screen_name(&world->app), "form");
+    touch(world, "field.agree submit");
+    CHECK_STR(app_screen_name(&world->app), "result");
+    CHECK(prints(world, "消防隐患") && !prints(world, "免费"));
+}
+
+static void test_something_else_is_never_joined(struct world *world)
+{
+    for (int visitor = 0; visitor < 2; visitor++) {
+        begin(world, SCREEN_FORM, "street-light");
+        touch(world, "place.street place.wutong-road place.station field.what.other field.agree");
+        type(world, "POLE");
+        touch(world, "form.next contact.none submit");
+        CHECK_STR(app_screen_name(&world->app), "result");
+    }
+    begin(world, SCREEN_SIGHTING, "report");
+    CHECK(has(world, "seen.fire-risk.clutter") && !has(world, "seen.fire-risk.other"));
+}
+
+static void test_each_child_has_a_name(struct world *world)
+{
+    struct intent *intent = xalloc(sizeof *intent);
+    begin(world, SCREEN_SESSION, "half-past-four.2026-11-25");
+    CHECK(shows(world, "几个孩子"));
+    touch(world, "party.more session.book");
+    type(world, "LELE");
+    touch(world, "children.next children.next");
+    CHECK(shows(world, "第 2 个孩子叫什么名字"));
+    type(world, "LELE");
+    CHECK(shows(world, "这个名字写过了"));
+    type(world, "R");
+    touch(world, "children.next");
+    type(world, "13900002222");
+    touch(world, "contact.next");
+    CHECK(shows(world, "您叫什么名字") && !shows(world, "贵姓"));
+    type(world, "WANG");
+    touch(world, "name.done contact.agree");
+    CHECK(shows(world, "LELE, LELER") && shows(world, "WANG"));
+    struct draft *draft = &world->app.visit.draft;
+    (void)str_copy(draft->children[0], DRAFT_NAME_SIZE, "王子涵");
+    (void)str_copy(draft->children[1], DRAFT_NAME_SIZE, " 王子璇");
+    (void)str_copy(draft->children[2], DRAFT_NAME_SIZE, "不来了");
+    CHECK(intent_compose(draft, world->app.setup.catalogue, 0, NULL, intent));
+    CHECK(strstr(intent->person.json, "\"children\":\"王子涵、王子璇\"") != NULL);
+    draft->children[1][0] = '\0';
+    touch(world, "submit");
+    CHECK(shows(world, "第 2 个孩子叫什么名字"));
+    free(intent);
+}
+
+static void test_only_the_booking_is_disguised(struct world *world)
+{
+    world->now = november(26, 9 * HOUR_S);
+    world_event(world, (struct event){.kind = EVENT_TIME});
+    app_wipe(&world->app, SCREEN_HOME, &world->effects);
+    CHECK(shows(world, "法律咨询日") && !shows(world, "约个时间"));
+    CHECK(speak_listener(&world->app).catalogue == NULL);
+    touch(world, "session.law-thursday.2026-11-26");
+    CHECK(shows(world, "法律咨询日") && !has(world, "party.more"));
+    CHECK(speak_listener(&world->app).catalogue != NULL);
+    touch(world, "session.book contact.none");
+    CHECK(shows(world, "小票上只写“约个时间”") && !shows(world, "几个人来"));
+    touch(world, "submit");
+    CHECK(shows(world, "约个时间") && !shows(world, "法律"));
+    CHECK(prints(world, "约个时间") && !prints(world, "法律"));
+}
+
+static size_t count_marks(struct world *world)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    size_t n = 0;
+    for (size_t i = 0; i < list->n; i++) {
+        n += list->cmds[i].kind == DRAW_RECT &&
+             list->cmds[i].rect.border == world->app.style.red.ink;
+    }
+    return n;
+}
+
+static void test_a_grey_button_leads_to_what_is_missing(struct world *world)
+{
+    begin(world, SCREEN_SESSION, "parlour.2026-11-27.1400");
+    world->app.setup.height_px = 1200; /* The page must be too low for all its questions. */
+    world->app.visit.type_scale = SCALE_LARGE;
+    app_restyle(&world->app);
+    for (int page = 0; page < PAGES_MAX && has(world, "guests.2"); page++) {
+        touch(world, "nav.next");
+    }
+    CHECK(!has(world, "guests.2"));
+    size_t marks = count_marks(world);
+    touch(world, "session.book");
+    CHECK(has(world, "guests.2"));
+    CHECK_INT(count_marks(world), marks + 1);
+    touch(world, "guests.2");
+    CHECK_INT(count_marks(world), marks);
+    touch(world, "session.book");
+    CHECK(has(world, "purpose.family"));
+}
+
+int main(void)
+{
+    static struct world world;
+    text_init();
+    world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
+    test_the_promise_follows_the_answers(&world);
+    test_times_that_do_not_count(&world);
+    test_holidays_are_not_offered();
+    test_a_skipped_question_is_reached(&world);
+    world_wait(&world, 11 * 60 * 1000); /* A kiosk takes only so many requests in ten minutes. */
+    test_words_from_the_review_need_consent(&world);
+    test_something_else_is_never_joined(&world);
+    test_each_child_has_a_name(&world);
+    test_only_the_booking_is_disguised(&world);
+    test_a_grey_button_leads_to_what_is_missing(&world);
+    world_close(&world);
+    return check_done();
+}
