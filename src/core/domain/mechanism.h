@@ -52,6 +52,9 @@ struct mechanism {
      * transaction. */
     void (*made)(struct store *store, const struct op *op, enum op_kind kind,
                  const struct verdict *verdict);
+    /* Hub: before an op of anybody's is judged, and before its effect. This may replace an id in
+     * the parsed body by the one that has taken its place. */
+    void (*redirect)(struct application *application);
     /* An op of anybody's was judged and would have an effect: this may set a worse verdict, as
      * where a request names something of this mechanism. Writes nothing. */
     void (*vet)(struct application *application);

@@ -581,6 +581,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_32_merged},
     {format_33_party_channels},
     {format_34_heard},
+    {format_35_register},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -86,6 +86,8 @@ extern const char format_32_merged[];
 extern const char format_33_party_channels[];
 /* The parts of format 34. */
 extern const char format_34_heard[];
+/* The parts of format 35. */
+extern const char format_35_register[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -242,8 +242,18 @@ static void judge_warden(struct application *a)
     }
 }
 
+static void redirect(struct application *a)
+{
+    for (size_t m = 0; is_hub(a->store) && a->store->mechanisms[m] != NULL; m++) {
+        if (a->store->mechanisms[m]->redirect != NULL) {
+            a->store->mechanisms[m]->redirect(a);
+        }
+    }
+}
+
 static void judge_anew(struct application *a)
 {
+    redirect(a);
     if (colleagues_is_warden(a->store, a->context->member)) {
         judge_warden(a);
     } else {
@@ -347,6 +357,7 @@ static void advance_chain(struct application *a)
 
 void apply_effect(struct application *a)
 {
+    redirect(a);
     typed_refer(a);
     op_row_of(a->store, a->kind)->effect(a);
     for (size_t m = 0; is_hub(a->store) && a->store->mechanisms[m] != NULL; m++) {

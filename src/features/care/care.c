@@ -22,6 +22,12 @@ static void judge_load(struct application *a, const struct catalogue *next)
     }
 }
 
+static void attend(struct application *a)
+{
+    care_erase_findings(a);
+    care_merge_follow(a);
+}
+
 static const struct op_row ops[] = {
     {OP_CARE_OPEN, BY_STAFF, "by person", care_file_judge, care_file_effect},
     {OP_CARE_CLOSE, BY_STAFF, "by person", care_file_judge, care_file_effect},
@@ -66,5 +72,6 @@ const struct mechanism mechanism_care = {.schema = &care_schema,
                                          .ledger = &care_ledger,
                                          .judge_load = judge_load,
                                          .vault = &vault,
-                                         .attend = care_erase_findings,
+                                         .vet = care_merge_vet,
+                                         .attend = attend,
                                          .heard = care_file_heard};

@@ -157,7 +157,8 @@ static void restore_register(struct application *a, const struct person *person)
         a->store->db,
         "SELECT turn, judged_at, 0, 'here' FROM op WHERE id = ?2"
         " UNION ALL SELECT turn, judged_at, 0, body ->> 'state' FROM op"
-        "  WHERE n > (SELECT n FROM op WHERE id = ?2) AND kind = 'resident_state'"
+        "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
+        "  AND kind IN('resident_state', 'resident')"
         "  AND code = 'accepted' AND turn < ?3 AND body ->> 'person' = ?1"
         " UNION ALL SELECT turn, at, day, result FROM care_entry WHERE person = ?1 AND undone = ''"
         "  AND result IN('seen', 'hospital', 'moved') ORDER BY 1",

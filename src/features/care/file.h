@@ -63,6 +63,9 @@ void care_file_put(struct store *store, const char *person);
 void care_file_merge(struct store *store, const char *person, const char *text,
                      const struct json_t *body);
 void care_erase_findings(struct application *a);
+/* merge.c: two entries of the register become one (features/residents/merged.h). */
+void care_merge_vet(struct application *a);
+void care_merge_follow(struct application *a);
 extern const struct charge_row care_charges;
 
 #endif

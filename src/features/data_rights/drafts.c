@@ -38,7 +38,8 @@ static const struct rights_record *find_subject(const struct rights_search *sear
 {
     for (size_t i = 0; i < rights_count(search); i++) {
         const struct rights_record *record = rights_at(search, i);
-        if (strstr(form, record->ticket[0] != '\0' ? record->ticket : record->id) != NULL) {
+        if (strstr(form, record->ticket[0] != '\0' ? record->ticket : record->id) != NULL ||
+            (i == 0 && rights_names_resident(search, form))) {
             return record;
         }
     }

@@ -15,7 +15,8 @@
 enum key_match { KEY_NONE, KEY_OWN, KEY_RELATIVE, KEY_OTHER };
 
 struct keys {
-    struct holder own;
+    struct holder *own; /* of each of the person's phone numbers */
+    size_t own_len;
     bool has_relative;
     unsigned char relative[HASH_SIZE];
 };
@@ -34,9 +35,11 @@ static enum key_match match_key(const struct keys *keys, const void *key, size_t
     if (len != HASH_SIZE) {
         return KEY_NONE;
     }
-    for (size_t i = 0; i < keys->own.n; i++) {
-        if (memcmp(keys->own.keys[i], key, len) == 0) {
-            return KEY_OWN;
+    for (const struct holder *own = keys->own; own < keys->own + keys->own_len; own++) {
+        for (size_t i = 0; i < own->n; i++) {
+            if (memcmp(own->keys[i], key, len) == 0) {
+                return KEY_OWN;
+            }
         }
     }
     return keys->has_relative && memcmp(keys->relative, key, len) == 0 ? KEY_RELATIVE : KEY_OTHER;
@@ -58,7 +61,7 @@ static bool may_be_asked(const struct rights_search *search, const struct held *
 {
     const char *person = search->subject->person;
     return person[0] != '\0'
-               ? str_equal(one->id, person) || strstr(body, person) != NULL
+               ? rights_names_resident(search, one->id) || rights_names_resident(search, body)
                : one->ticket[0] != '\0' && str_equal(one->ticket, search->subject->ticket);
 }
 
@@ -113,7 +116,28 @@ static bool find_owner(const struct rights_search *search, struct held *one)
 static bool is_of_resident(const struct rights_search *search, const struct held *one)
 {
     struct person person;
-    return people_find(search->call->store, one->about[0] != '\0' ? one->about : one->id, &person);
+    const char *id = one->about[0] != '\0' ? one->about : one->id;
+    return people_find(search->call->store, id, &person) ||
+           merged_find_kept(search->call->store, id, &person);
+}
+
+/* The person's number, and then those of their former entries. "": that one has none. */
+static const char *find_phone(const struct rights_search *search, size_t i, char out[PHONE_SIZE])
+{
+    (void)phone_dial(i == 0 ? search->found->phone : search->former.all[i - 1].details.phone, out);
+    return out;
+}
+
+/* Among the first `n` of those. */
+static bool has_phone(const struct rights_search *search, const char *phone, size_t n)
+{
+    char own[PHONE_SIZE];
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(find_phone(search, i, own), phone)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 struct likeness {
@@ -129,9 +153,10 @@ static struct likeness compare(const struct rights_search *search, int64_t op)
     char phone[PHONE_SIZE];
     json_t *opened = ledger_open(&call, op);
     struct likeness likeness = {
-        .has_phone =
-            phone_dial(row_text(opened, "phone"), phone) && str_equal(phone, search->found->phone),
-        .has_name = name[0] != '\0' && str_equal(row_text(opened, "name"), name),
+        .has_phone = phone_dial(row_text(opened, "phone"), phone) &&
+                     has_phone(search, phone, 1 + search->former.n),
+        .has_name = (name[0] != '\0' && str_equal(row_text(opened, "name"), name)) ||
+                    merged_has_name(search->former, row_text(opened, "name")),
         .is_child = name[0] != '\0' && strstr(row_text(opened, "children"), name) != NULL};
     json_decref(opened);
     arena_wipe(&scratch);
@@ -142,7 +167,7 @@ static struct likeness compare(const struct rights_search *search, int64_t op)
 /* Begins a record with the envelope if that speaks of the person. */
 static void try_record(struct rights_search *search, struct held *one)
 {
-    bool is_wish = one->about[0] != '\0' && str_equal(one->about, search->subject->person);
+    bool is_wish = rights_names_resident(search, one->about);
     struct likeness likeness = {.has_phone = one->key == KEY_OWN};
     if (!is_wish && one->key != KEY_OWN) {
         if (search->subject->ticket[0] != '\0' || is_of_resident(search, one)) {
@@ -188,12 +213,17 @@ static enum status make_keys(const struct rights_search *search, const struct co
 {
     struct store *store = search->call->store;
     unsigned char key[HASH_SIZE];
-    if (search->found->phone[0] != '\0') {
-        enum status status = envelope_contact(store, cost, search->found->phone, key);
+    char phone[PHONE_SIZE];
+    out->own = arena_array(search->call->arena, 1 + search->former.n, sizeof *out->own);
+    for (size_t i = 0; i <= search->former.n; i++) {
+        if (find_phone(search, i, phone)[0] == '\0' || has_phone(search, phone, i)) {
+            continue;
+        }
+        enum status status = envelope_contact(store, cost, phone, key);
         if (status != OK) {
             return status;
         }
-        card_find_holder(store, key, &out->own);
+        card_find_holder(store, key, &out->own[out->own_len++]);
     }
     out->has_relative = phone_is_whole(relative);
     return out->has_relative ? envelope_contact(store, cost, relative, out->relative) : OK;

@@ -184,6 +184,11 @@ static void apply_erasure(struct application *a)
         db_run(db, "UPDATE import_row SET state = 'kept' WHERE subject = ?1 AND state = 'in'", "s",
                person);
         erasure_bar_person(a->store, person);
+        struct query *duplicates =
+            db_query(db, "SELECT id FROM resident_merged WHERE kept = ?1", "s", person);
+        while (query_next(duplicates)) {
+            erasure_bar_person(a->store, query_text(duplicates, 0));
+        }
     }
     if (a->store->is_rebuilding) {
         return;

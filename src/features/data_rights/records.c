@@ -159,6 +159,31 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
 
 /* ---- the register ---- */
 
+bool rights_names_resident(const struct rights_search *search, const char *text)
+{
+    const char *person = search->subject->person;
+    bool names = person[0] != '\0' && strstr(text, person) != NULL;
+    for (size_t i = 0; !names && i < search->former.n; i++) {
+        names = strstr(text, search->former.all[i].duplicate) != NULL;
+    }
+    return names;
+}
+
+/* Nobody has checked who else uses a number that a merge has replaced. */
+static void add_former(struct rights_search *search)
+{
+    struct ledger_call *call = search->call;
+    char phone[PHONE_SIZE];
+    search->former = merged_list(call->store, call->keys, search->subject->person, call->arena);
+    for (size_t i = 0; i < search->former.n; i++) {
+        rights_own(search, search->former.all[i].duplicate, 0);
+        if (phone_dial(search->former.all[i].details.phone, phone) &&
+            !str_equal(phone, search->found->phone)) {
+            search->found->is_shared = true;
+        }
+    }
+}
+
 /* The alarms and requests that a resident's sensors caused are about that resident. */
 static void add_sensors(struct rights_search *search)
 {
@@ -206,6 +231,7 @@ static const char *add_resident(struct rights_search *search)
     struct rights_record *record = rights_add(search, "resident", person.id);
     record->op = person.op;
     record->name = details.name;
+    add_former(search);
     add_sensors(search);
     return details.contact_phone;
 }
@@ -235,7 +261,7 @@ static void meet_resident(void *ctx, const struct person *person,
     bool has_name =
         search->subject->name[0] != '\0' && str_equal(details->name, search->subject->name);
     if (has_phone || is_contact || str_equal(person->household, search->household)) {
-        search->found->is_shared = search->found->phone[0] != '\0';
+        search->found->is_shared = search->found->is_shared || search->found->phone[0] != '\0';
     }
     const char *own = call->member->station;
     if ((has_phone || is_contact || has_name) &&
@@ -306,7 +332,8 @@ static void judge_owners(struct rights_search *search)
         if (!record->is_by_phone) {
             continue;
         }
-        bool is_named = is_resident && str_equal(record->name, name);
+        bool is_named = is_resident && (str_equal(record->name, name) ||
+                                        merged_has_name(search->former, record->name));
         if (!is_named && !may_be(record, name, sex)) {
             record->whose = is_resident ? WHOSE_OTHERS : WHOSE_UNSURE;
         } else {

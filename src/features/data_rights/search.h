@@ -3,6 +3,7 @@
 #define FEATURES_DATA_RIGHTS_SEARCH_H
 
 #include "features/data_rights/records.h"
+#include "features/residents/merged.h"
 
 struct rights_search {
     struct ledger_call *call;
@@ -12,6 +13,7 @@ struct rights_search {
     struct buf records;          /* of struct rights_record */
     /* The index of the record that each id or ticket belongs to. */
     struct json_t *owners;
+    struct former_entries former; /* of the resident, before merges */
 };
 
 static inline size_t rights_count(const struct rights_search *search)
@@ -31,6 +33,9 @@ struct rights_record *rights_add(struct rights_search *search, const char *kind,
 struct rights_record *rights_add_op(struct rights_search *search, int64_t op, const char *id);
 /* … lets whatever names this id or ticket belong to a record. */
 void rights_own(struct rights_search *search, const char *key, size_t record);
+
+/* … whether the text has the resident's id, or that of a duplicate which was merged into it. */
+bool rights_names_resident(const struct rights_search *search, const char *text);
 
 /* envelopes.c: `relative` is the number of the resident's emergency contact, or "". */
 enum status rights_find_envelopes(struct rights_search *search, const struct contact_cost *cost,

@@ -1,5 +1,6 @@
 #include "features/residents/details.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -97,6 +98,65 @@ const char *classes_with(const char *classes, const char *id, bool has, struct a
     const char *behind = at + strlen(id);
     return at == classes ? behind + strspn(behind, " ")
                          : arena_printf(arena, "%.*s%s", (int)(at - classes - 1), classes, behind);
+}
+
+void details_add(struct person_details *to, const struct person_details *more, struct arena *arena)
+{
+    const char *classes = to->classes, *born = to->born;
+    for (enum detail detail = 0; detail < DETAILS; detail++) {
+        if (detail_get(more, detail)[0] != '\0') {
+            detail_set(to, detail, detail_get(more, detail));
+        }
+    }
+    for (const char *at = more->classes; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, " ");
+        classes = classes_with(classes, arena_strndup(arena, at, len), true, arena);
+        at += len;
+    }
+    to->classes = classes;
+    to->born = str_starts(born, to->born) ? born : to->born;
+}
+
+int32_t details_read_birth(const struct person_details *details)
+{
+    char *end = NULL;
+    long year = strtol(details->born, &end, 10);
+    long month = *end == '-' ? strtol(end + 1, &end, 10) : 0;
+    long day = *end == '-' ? strtol(end + 1, &end, 10) : 0;
+    bool is_date = year >= 1 && year <= 9999 && month >= 1 && month <= 12 && day >= 0 && day <= 31;
+    return is_date ? (int32_t)(year * 10000 + month * 100 + day) : 0;
+}
+
+int details_find_age(int32_t birth, struct date today)
+{
+    int32_t since = today.year * 10000 + today.month * 100 + today.day - birth;
+    return birth != 0 && since >= 0 ? since / 10000 : -1;
+}
+
+const char *details_describe(const struct person_details *details, instant now, enum lang lang,
+                             struct arena *arena)
+{
+    const char *parts[2];
+    size_t n = 0;
+    int age = details_find_age(details_read_birth(details), date_of_day(day_of_instant(now)));
+    if (details->sex[0] != '\0') {
+        parts[n++] = detail_words(details, DETAIL_SEX, NULL, lang, arena);
+    }
+    if (age >= 0) {
+        parts[n++] = text_fmt(arena, lang, MSG_RESIDENT_AGE, text_number(arena, age));
+    }
+    return text_join(arena, lang, parts, n);
+}
+
+static int compare_numbers(const char *a, const char *b)
+{
+    return strlen(a) != strlen(b) ? (strlen(a) < strlen(b) ? -1 : 1) : strcmp(a, b);
+}
+
+int details_compare_doors(const struct person_details *a, const struct person_details *b)
+{
+    int order = compare_numbers(a->unit, b->unit);
+    return order != 0 ? order : compare_numbers(a->room, b->room);
 }
 
 bool details_share_door(const struct person_details *a, const struct person_details *b)

@@ -3,6 +3,7 @@
 #define FEATURES_RESIDENTS_DETAILS_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/calendar.h"
 #include "core/i18n/text.h"
 #include "features/residents/people.h"
 
@@ -34,6 +35,20 @@ extern const struct person_details details_none;
 bool classes_have(const char *classes, const char *id);
 const char *classes_with(const char *classes, const char *id, bool has, struct arena *arena);
 
+/* Takes over what `more` knows, apart from the door. Classes are added to the existing ones, and a
+ * day of birth is not replaced by its month. */
+void details_add(struct person_details *to, const struct person_details *more, struct arena *arena);
+
+/* 19410308, or 19410300 without the day; 0: it is not known. */
+int32_t details_read_birth(const struct person_details *details);
+/* In whole years on that date; -1: the birth is not known. */
+int details_find_age(int32_t birth, struct date today);
+/* "Female, 77 years"; "" if neither is known. */
+const char *details_describe(const struct person_details *details, instant now, enum lang lang,
+                             struct arena *arena);
+
+/* By unit and room, where 902 comes before 1001. */
+int details_compare_doors(const struct person_details *a, const struct person_details *b);
 /* Who is behind one door is one household; where the room is not known, nobody is. */
 bool details_share_door(const struct person_details *a, const struct person_details *b);
 /* Of the op `resident`. household: "" for one of their own; was: NULL for somebody new. */

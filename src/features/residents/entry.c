@@ -1,77 +1,82 @@
-/* The register's pages on which somebody is entered, corrected or moved. Each op seals all that is
- * known of them anew, so only who is new can be entered without the hub. */
+/* The one form in which a resident is added or changed. A kiosk that changes one detail gets only
+ * those fields. Each op seals all details anew, so without the hub only somebody new can be saved.
+ */
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/domain/phone.h"
+#include "core/pages/form.h"
+#include "features/residents/alike.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
 #include "features/residents/sheet.h"
 
-/* Somebody as they will be saved. */
+enum { NAME_MOST = 30, ROOM_MOST = 4, BIRTH_DIGITS = 8, BIRTH_MOST = 12, HOUSEMATES_MOST = 12 };
+/* The fields of a form: a bit for each detail, and one for the address. */
+enum { FIELD_ADDRESS = 1 << DETAILS, FIELDS_ALL = 2 * FIELD_ADDRESS - 1 };
+
+/* It begins with what is stored, and ends with what will be saved. */
 struct form {
     struct ledger_call *call;
     const struct person *was; /* NULL: somebody new */
+    unsigned fields;
     const struct estate *estate;
     int32_t building;
-    const char *household;
+    const char *household; /* "": their own */
     struct person_details details;
-    const char *path;        /* as far as it was read */
-    const char *const *args; /* the steps behind that */
+    const char *apart; /* the namesake who is somebody else, or NULL */
 };
 
-static void step_on(struct form *form)
+static bool is_digits(const char *text)
 {
-    form->path = LP(form->call, "%s/%s", form->path, *form->args++);
+    return text[strspn(text, "0123456789")] == '\0';
 }
 
-static const struct ledger_deed *save(const struct form *form, const char *then)
+/* An import may have stored what cannot be typed here. That must not hold up other changes. */
+static const char *add_text(const struct form *form, struct ledger_field field)
+{
+    int len = (int)utf8_count(field.stored);
+    field.kind = is_digits(field.stored) ? field.kind : LEDGER_FIELD_TEXT;
+    field.most = len > field.most ? len : field.most;
+    field.is_default = form->was == NULL;
+    field.width = field.width != 0 ? field.width : 1;
+    return ledger_field(form->call, field);
+}
+
+/* A kiosk asks a newcomer's phone number, and the one detail that is being changed. */
+static struct ledger_field field_of(const struct form *form, enum detail detail,
+                                    enum ledger_field_kind kind, int most)
+{
+    return (struct ledger_field){.kind = kind,
+                                 .name = detail == DETAIL_CLASSES ? "class" : detail_word(detail),
+                                 .label = detail_label(detail, form->call->lang),
+                                 .stored = detail_get(&form->details, detail),
+                                 .is_default = form->was == NULL,
+                                 .most = most,
+                                 .is_optional = detail != DETAIL_NAME,
+                                 .is_prompted = form->was != NULL || detail == DETAIL_PHONE};
+}
+
+/* ---- the details ---- */
+
+static const char *ask_phone(const struct form *form, enum detail detail)
 {
     struct ledger_call *call = form->call;
-    struct ledger_deed *deed = ledger_deed(
-        call, OP_RESIDENT, resident_body(form->estate, form->building, form->household, form->was),
-        person_details_json(&form->details), then, LT(call, MSG_PEOPLE_SAVED));
-    deed->erase_days = PEOPLE_ERASE_DAYS;
-    return deed;
-}
-
-static void add_save(const struct form *form)
-{
-    struct ledger_call *call = form->call;
-    const char *then = LP(call, PEOPLE_PERSON "/%s", form->was != NULL ? form->was->id : LEDGER_OP);
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                           .id = "people.save",
-                                           .icon = "check",
-                                           .label = LT(call, MSG_PEOPLE_SAVE),
-                                           .deed = save(form, then)});
-}
-
-static void add_address(const struct form *form)
-{
-    struct person there = {.building = form->building};
-    str_copy(there.estate, sizeof there.estate, form->estate->id);
-    ledger_fact(form->call, LT(form->call, MSG_PEOPLE_ADDRESS),
-                pick_address(form->call, &(struct entry){&there, &form->details}));
-}
-
-/* ---- steps: each shows its page, or takes what was said there and returns true ---- */
-
-static const char *take_typed(struct ledger_call *call, enum detail detail)
-{
-    const char *typed = ledger_typed(call, detail_word(detail));
+    struct ledger_field field = field_of(form, detail, LEDGER_FIELD_PHONE, PHONE_SIZE - 1);
+    const char *typed = add_text(form, field);
     char phone[PHONE_SIZE];
-    if (typed[0] == '\0') {
-        return detail != DETAIL_NAME ? typed : NULL;
+    if (typed[0] == '\0' || str_equal(typed, field.stored)) {
+        return typed;
     }
-    if (detail == DETAIL_PHONE || detail == DETAIL_CONTACT_PHONE) {
-        return phone_dial(typed, phone) ? arena_strdup(call->arena, phone) : NULL;
+    if (!phone_dial(typed, phone)) {
+        ledger_field_error(call, field.name, LT(call, MSG_PEOPLE_BAD_PHONE));
     }
-    return detail == DETAIL_BORN ? birth_read(typed, day_of_instant(call->now), call->arena)
-                                 : typed;
+    return arena_strdup(call->arena, phone);
 }
 
 static const char *without_dashes(const char *text, struct arena *arena)
@@ -84,300 +89,457 @@ static const char *without_dashes(const char *text, struct arena *arena)
     return digits;
 }
 
-/* What will not do is asked for again. */
-static bool ask_detail(struct form *form, enum detail detail)
+/* The day may be missing, so it is not a date field. */
+static const char *ask_birth(const struct form *form)
 {
     struct ledger_call *call = form->call;
-    bool is_answered = str_equal(form->args[0], "ok"), is_date = detail == DETAIL_BORN;
-    bool is_text = detail == DETAIL_NAME || detail == DETAIL_CONTACT;
-    const char *value = is_answered ? take_typed(call, detail) : NULL;
-    const char *before = detail_get(&form->details, detail);
-    if (value != NULL) {
-        detail_set(&form->details, detail, value);
-        step_on(form);
-        return true;
+    struct ledger_field field = field_of(form, DETAIL_BORN, LEDGER_FIELD_TEXT, BIRTH_MOST);
+    field.hint = LT(call, call->is_browser ? MSG_REGISTER_BORN_HINT : MSG_PEOPLE_BORN_LINE);
+    if (!call->is_browser) {
+        field.kind = LEDGER_FIELD_NUMBER;
+        field.most = BIRTH_DIGITS;
+        field.stored = without_dashes(field.stored, call->arena);
     }
-    ledger_title(call, detail_label(detail, call->lang),
-                 is_date                 ? LT(call, MSG_PEOPLE_BORN_LINE)
-                 : detail != DETAIL_NAME ? LT(call, MSG_PEOPLE_MAY_BE_EMPTY)
-                                         : NULL);
-    if (is_answered && !is_text) {
-        ledger_note(call, OUTLINE_WRONG,
-                    LT(call, is_date ? MSG_PEOPLE_BAD_DATE : MSG_PEOPLE_BAD_PHONE), NULL);
+    const char *typed = add_text(form, field);
+    if (str_equal(typed, field.stored)) {
+        return form->details.born;
     }
-    ledger_ask(call,
-               (struct ledger_input){.kind = is_text   ? LEDGER_TEXT
-                                             : is_date ? LEDGER_NUMBER
-                                                       : LEDGER_PHONE,
-                                     .name = detail_word(detail),
-                                     .text = is_date ? without_dashes(before, call->arena) : before,
-                                     .most = is_text   ? 30
-                                             : is_date ? 8
-                                                       : PHONE_SIZE - 1,
-                                     .is_optional = detail != DETAIL_NAME,
-                                     .then = LP(call, "%s/ok", form->path)});
-    return false;
+    const char *born =
+        typed[0] != '\0' ? birth_read(typed, day_of_instant(call->now), call->arena) : "";
+    if (born == NULL) {
+        ledger_field_error(call, field.name, LT(call, MSG_PEOPLE_BAD_DATE));
+    }
+    return born != NULL ? born : "";
 }
 
-/* In a building without units that step is left out. */
-static bool ask_unit(struct form *form)
+static const char *ask_sex(const struct form *form)
 {
     struct ledger_call *call = form->call;
-    struct building building;
-    int64_t unit = 0;
-    people_building(call->store, form->estate->id, form->building, &building);
-    if (building.units == 0 || str_to_int(form->args[0], 1, building.units, &unit)) {
-        form->details.unit = unit != 0 ? LN(call, unit) : "";
-        if (unit != 0) {
-            step_on(form);
-        }
-        return true;
-    }
-    ledger_title(call, LT(call, MSG_PEOPLE_WHICH_UNIT),
-                 people_building_words(call->catalogue, call->lang, form->estate->id,
-                                       form->building, call->arena));
-    for (int32_t i = 1; i <= building.units; i++) {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .id = LP(call, "unit.%d", (int)i),
-                                               .label = LF(call, MSG_PEOPLE_UNIT, LN(call, i)),
-                                               .go = LP(call, "%s/%d", form->path, (int)i)});
-    }
-    return false;
+    const struct ledger_option options[] = {{.id = "m", .label = LT(call, MSG_PEOPLE_MALE)},
+                                            {.id = "f", .label = LT(call, MSG_PEOPLE_FEMALE)}};
+    struct ledger_field field = field_of(form, DETAIL_SEX, LEDGER_FIELD_ONE, 0);
+    field.options = options;
+    field.options_len = sizeof options / sizeof options[0];
+    field.width = 1;
+    field.is_menu = true;
+    return ledger_field(call, field);
 }
 
-static bool ask_door(struct form *form)
+/* A class that the content no longer has stays as it is. */
+static const char *ask_classes(const struct form *form)
 {
     struct ledger_call *call = form->call;
-    if (!ask_unit(form)) {
-        return false;
+    struct ledger_field field = field_of(form, DETAIL_CLASSES, LEDGER_FIELD_SEVERAL, 0);
+    const char *classes = form->details.classes, *stored = "";
+    field.options = pick_class_options(call, &field.options_len);
+    if (field.options_len == 0) {
+        return classes;
     }
-    if (!str_equal(form->args[0], "ok")) {
-        ledger_title(call, LT(call, MSG_PEOPLE_ROOM), LT(call, MSG_PEOPLE_ROOM_LINE));
-        ledger_ask(call, (struct ledger_input){.kind = LEDGER_NUMBER,
-                                               .name = "room",
-                                               .most = 4,
-                                               .is_optional = true,
-                                               .then = LP(call, "%s/ok", form->path)});
-        return false;
-    }
-    const char *room = ledger_typed(call, "room");
-    form->details.room = room + strspn(room, "0");
-    step_on(form);
-    return true;
-}
-
-/* Who lives behind that door already gives the household, and may be the same person. */
-static void meet_neighbours(struct form *form)
-{
-    struct ledger_call *call = form->call;
-    struct entries there = pick_entries(
-        call, (struct people_filter){.estate = form->estate->id, .building = form->building});
-    for (size_t i = 0; i < there.n; i++) {
-        const struct entry *one = &there.all[i];
-        if (one->details == NULL || !details_share_door(one->details, &form->details)) {
-            continue;
-        }
-        form->household = one->person->household;
-        if (form->was == NULL && str_equal(one->details->name, form->details.name)) {
-            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_PEOPLE_THERE_ALREADY), NULL);
+    for (size_t i = 0; i < field.options_len; i++) {
+        if (classes_have(classes, field.options[i].id)) {
+            stored = LP(call, "%s%s%s", stored, stored[0] != '\0' ? "," : "", field.options[i].id);
         }
     }
+    field.stored = stored;
+    const char *chosen = ledger_field(call, field);
+    for (size_t i = 0; i < field.options_len; i++) {
+        const char *id = field.options[i].id;
+        classes = classes_with(classes, id, ledger_value_has(chosen, id), call->arena);
+    }
+    return classes;
 }
 
-/* ---- somebody new ---- */
-
-static struct outline_part class_row(struct ledger_call *call, const struct hardship *hardship,
-                                     bool has)
+static void ask_detail(struct form *form, enum detail detail)
 {
-    return (struct outline_part){.kind = OUTLINE_ROW,
-                                 .id = LP(call, "class.%s", hardship->id),
-                                 .label = text_in(hardship->name, call->lang),
-                                 .tag = LT(call, has ? MSG_PEOPLE_IS : MSG_PEOPLE_IS_NOT),
-                                 .tone = has ? OUTLINE_GOOD : OUTLINE_INFO,
-                                 .is_personal = true};
-}
-
-/* The rest is added on their page. */
-static void ask_who(struct form *form)
-{
-    struct ledger_call *call = form->call;
-    if (!ask_detail(form, DETAIL_NAME) || !ask_detail(form, DETAIL_PHONE)) {
+    const char *value = NULL;
+    if ((form->fields & 1U << detail) == 0) {
         return;
     }
-    ledger_title(call, LT(call, MSG_PEOPLE_NEW), LT(call, MSG_PEOPLE_NEW_LINE));
-    meet_neighbours(form);
-    ledger_fact(call, LT(call, MSG_PEOPLE_NAME), form->details.name);
-    add_address(form);
-    ledger_fact(call, LT(call, MSG_PEOPLE_PHONE), form->details.phone);
-    add_save(form);
-}
-
-static struct form form_at(struct ledger_call *call)
-{
-    struct form form = {.call = call,
-                        .household = "",
-                        .details = details_none,
-                        .path = "people",
-                        .args = call->args};
-    step_on(&form);
-    return form;
-}
-
-static bool take_building(struct form *form)
-{
-    form->estate = pick_estate(form->call, form->args[0]);
-    form->building = pick_building(form->call, form->estate, form->args[1]);
-    step_on(form);
-    step_on(form);
-    return form->building != 0;
-}
-
-/* On the first page of a form 返回 leads to where it was begun. */
-static void begin_from(struct form *form, const char *up)
-{
-    if (form->args[0][0] == '\0') {
-        form->call->page.up = up;
+    if (detail == DETAIL_PHONE || detail == DETAIL_CONTACT_PHONE) {
+        value = ask_phone(form, detail);
+    } else if (detail == DETAIL_BORN) {
+        value = ask_birth(form);
+    } else if (detail == DETAIL_SEX) {
+        value = ask_sex(form);
+    } else if (detail == DETAIL_CLASSES) {
+        value = ask_classes(form);
+    } else {
+        struct ledger_field field = field_of(form, detail, LEDGER_FIELD_TEXT, NAME_MOST);
+        field.width = detail == DETAIL_CONTACT ? 2 : 1;
+        value = add_text(form, field);
     }
+    detail_set(&form->details, detail, value);
+}
+
+/* ---- the address ---- */
+
+static struct ledger_field menu_of(const struct form *form, const char *name, enum msg label,
+                                   const char *stored)
+{
+    return (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                 .name = name,
+                                 .label = LT(form->call, label),
+                                 .stored = stored,
+                                 .is_default = form->was == NULL,
+                                 .is_prompted = form->was != NULL,
+                                 .is_menu = true,
+                                 .width = 1};
+}
+
+/* A kiosk's buttons have always been numbered, as `estate.1`. */
+static const struct estate *ask_estate(const struct form *form)
+{
+    struct ledger_call *call = form->call;
+    size_t n = 0;
+    const struct ledger_option *estates = pick_estate_options(call, &n);
+    struct ledger_option *options = arena_array(call->arena, n, sizeof *options);
+    struct ledger_field field = menu_of(form, "estate", MSG_FILES_ESTATE, "");
+    for (size_t i = 0; i < n; i++) {
+        options[i] = estates[i];
+        options[i].id = call->is_browser ? estates[i].id : LN(call, (int64_t)i + 1);
+        if (form->estate != NULL ? str_equal(form->estate->id, estates[i].id)
+                                 : n == 1 && form->was == NULL) {
+            field.stored = options[i].id;
+        }
+    }
+    field.options = options;
+    field.options_len = n;
+    field.refreshes = true;
+    field.hint = form->was != NULL && !people_may(call, "") ? LT(call, MSG_PEOPLE_MOVE_LINE) : NULL;
+    const char *chosen = ledger_field(call, field);
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(options[i].id, chosen)) {
+            return pick_estate(call, estates[i].id);
+        }
+    }
+    return NULL;
+}
+
+static int32_t ask_building(const struct form *form, const struct estate *estate)
+{
+    struct ledger_call *call = form->call;
+    bool is_known = estate != NULL && estate == form->estate && form->building != 0;
+    struct ledger_field field =
+        menu_of(form, "building", MSG_REGISTER_BUILDING, is_known ? LN(call, form->building) : "");
+    field.options = pick_building_options(call, estate, &field.options_len);
+    field.refreshes = true;
+    return pick_building(call, estate, ledger_field(call, field));
+}
+
+/* The option "kept" stands for an imported unit that the content does not know. */
+static const char *ask_unit(const struct form *form, const struct estate *estate, int32_t number)
+{
+    struct ledger_call *call = form->call;
+    struct building building = {.units = 0};
+    const char *stored =
+        number != 0 && estate == form->estate && number == form->building ? form->details.unit : "";
+    bool is_odd = stored[0] != '\0';
+    if (number != 0) {
+        people_building(call->store, estate->id, number, &building);
+    }
+    size_t n = (size_t)building.units;
+    struct ledger_option *options = arena_array(call->arena, n + 1, sizeof *options);
+    for (size_t i = 0; i < n; i++) {
+        options[i].id = LN(call, (int64_t)i + 1);
+        options[i].label = LF(call, MSG_PEOPLE_UNIT, options[i].id);
+        is_odd = is_odd && !str_equal(stored, options[i].id);
+    }
+    if (is_odd) {
+        options[n++] =
+            (struct ledger_option){.id = "kept", .label = LF(call, MSG_PEOPLE_UNIT, stored)};
+    }
+    if (n == 0) {
+        return "";
+    }
+    struct ledger_field field = menu_of(form, "unit", MSG_REGISTER_UNIT, is_odd ? "kept" : stored);
+    field.options = options;
+    field.options_len = n;
+    field.is_optional = field.is_prompted = true;
+    const char *chosen = ledger_field(call, field);
+    return str_equal(chosen, "kept") ? stored : chosen;
+}
+
+static void ask_address(struct form *form)
+{
+    struct ledger_call *call = form->call;
+    if ((form->fields & FIELD_ADDRESS) == 0) {
+        return;
+    }
+    struct form asked = *form;
+    if (form->was != NULL && !call->is_browser) { /* A move at a kiosk asks for all of it. */
+        asked.estate = NULL;
+        asked.details = details_none;
+    }
+    const struct estate *estate = ask_estate(&asked);
+    int32_t building = ask_building(&asked, estate);
+    const char *unit = ask_unit(&asked, estate, building);
+    const char *room = add_text(
+        form,
+        (struct ledger_field){.kind = LEDGER_FIELD_NUMBER,
+                              .name = "room",
+                              .label = LT(call, MSG_PEOPLE_ROOM),
+                              .hint = call->is_browser ? NULL : LT(call, MSG_PEOPLE_ROOM_LINE),
+                              .stored = asked.details.room,
+                              .most = ROOM_MOST,
+                              .is_optional = true,
+                              .is_prompted = true});
+    room += str_equal(room, form->details.room) ? 0 : strspn(room, "0");
+    if (estate != form->estate || building != form->building ||
+        !str_equal(unit, form->details.unit) || !str_equal(room, form->details.room)) {
+        form->household = "";
+    }
+    form->estate = estate;
+    form->building = building;
+    form->details.unit = unit;
+    form->details.room = room;
+}
+
+/* ---- other people ---- */
+
+static void add_person(struct ledger_call *call, const struct entry *entry, const char *line)
+{
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_ROW,
+                                     .icon = "user",
+                                     .id = LP(call, "person.%d", (int)entry->person->number),
+                                     .label = entry->details->name,
+                                     .line = line,
+                                     .go = LP(call, PEOPLE_TO_RESIDENT "/%s", entry->person->id),
+                                     .is_for_browser = true,
+                                     .is_personal = true});
+}
+
+/* Whoever lives behind that door gives the household. */
+static void meet_housemates(struct form *form)
+{
+    struct ledger_call *call = form->call;
+    size_t shown = 0;
+    if (form->building == 0 || form->details.room[0] == '\0') {
+        return;
+    }
+    struct entries there = pick_entries(
+        call, (struct people_filter){.estate = form->estate->id, .building = form->building});
+    for (const struct entry *one = there.all; one < there.all + there.n; one++) {
+        if (one->details == NULL || !details_share_door(one->details, &form->details) ||
+            (form->was != NULL && str_equal(one->person->id, form->was->id))) {
+            continue;
+        }
+        form->household = form->household[0] != '\0' ? form->household : one->person->household;
+        if (shown == 0 && call->is_browser) {
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_HEADING,
+                                                   .label = LT(call, MSG_REGISTER_HOUSEMATES),
+                                                   .is_aside = true});
+        }
+        if (shown++ < HOUSEMATES_MOST) {
+            add_person(call, one,
+                       details_describe(one->details, call->now, call->lang, call->arena));
+        }
+    }
+}
+
+/* What was typed goes into the entry that exists. A field that was left empty changes nothing. */
+static void become(struct form *form, const struct entry *known)
+{
+    struct person_details typed = form->details;
+    form->was = known->person;
+    form->details = *known->details;
+    details_add(&form->details, &typed, form->call->arena);
+    bool stays = str_equal(form->estate->id, known->person->estate) &&
+                 form->building == known->person->building &&
+                 (typed.room[0] == '\0' || details_share_door(&typed, known->details));
+    if (stays) {
+        form->household = known->person->household;
+    } else {
+        form->details.unit = typed.unit;
+        form->details.room = typed.room;
+    }
+}
+
+/* The answer names the namesake, so it does not count for another one. */
+static void ask_about_namesake(struct form *form)
+{
+    struct ledger_call *call = form->call;
+    if (form->was != NULL || form->building == 0 || form->details.name[0] == '\0') {
+        return;
+    }
+    struct listing_building building = {form->estate->id, form->estate->grid, form->building};
+    struct listing_row row = listing_make_row(&building, &form->details);
+    const struct listing_row *like = alike_find(listing_read(call), &row);
+    struct entry known;
+    if (like == NULL || !pick_by_number(call, like->number, &known) || known.details == NULL) {
+        return;
+    }
+    const struct ledger_option options[] = {
+        {.id = LP(call, "same-%d", (int)like->number), .label = LT(call, MSG_REGISTER_IS_SAME)},
+        {.id = LP(call, "other-%d", (int)like->number), .label = LT(call, MSG_REGISTER_IS_OTHER)}};
+    const char *why = alike_say(alike_compare(&row, like), call->lang);
+    if (call->is_browser) {
+        ledger_heading(call, LT(call, MSG_REGISTER_NAMESAKE));
+        add_person(call, &known,
+                   LP(call, "%s %s",
+                      details_describe(known.details, call->now, call->lang, call->arena),
+                      pick_address(call, &known)));
+    }
+    const char *answer = ledger_field(
+        call, (struct ledger_field){
+                  .kind = LEDGER_FIELD_ONE,
+                  .name = "namesake",
+                  .label = LF(call, MSG_REGISTER_NAMESAKE_ASK,
+                              people_number_words(known.person, call->lang, call->arena)),
+                  .hint = why,
+                  .options = options,
+                  .options_len = sizeof options / sizeof options[0]});
+    if (str_equal(answer, options[0].id)) {
+        become(form, &known);
+    } else if (answer[0] != '\0') {
+        form->apart = known.person->id;
+    }
+}
+
+/* ---- the form ---- */
+
+static const struct ledger_deed *save(const struct form *form, const char *then)
+{
+    struct ledger_call *call = form->call;
+    if (!ledger_form_is_good(call) || form->estate == NULL || form->building == 0) {
+        return NULL;
+    }
+    json_t *body = resident_body(form->estate, form->building, form->household, form->was);
+    if (form->apart != NULL) {
+        json_object_set_new(body, "apart", json_string(form->apart));
+    }
+    return pick_save(call, body, &form->details,
+                     LP(call, "%s/%s", then, form->was != NULL ? form->was->id : LEDGER_OP),
+                     LT(call, MSG_PEOPLE_SAVED));
+}
+
+static void add_group(const struct form *form, enum msg title)
+{
+    if (form->call->is_browser) {
+        ledger_heading(form->call, LT(form->call, title));
+    }
+}
+
+/* At a kiosk the building was chosen before, so the door comes first. */
+static void add_form(struct form *form)
+{
+    struct ledger_call *call = form->call;
+    bool is_new = form->was == NULL;
+    if (!call->is_browser) {
+        ask_address(form);
+    }
+    add_group(form, MSG_REGISTER_WHO);
+    ask_detail(form, DETAIL_NAME);
+    ask_detail(form, DETAIL_SEX);
+    ask_detail(form, DETAIL_BORN);
+    ask_detail(form, DETAIL_PHONE);
+    if (call->is_browser) {
+        add_group(form, MSG_REGISTER_WHERE);
+        ask_address(form);
+    }
+    add_group(form, MSG_REGISTER_MORE);
+    ask_detail(form, DETAIL_CLASSES);
+    ask_detail(form, DETAIL_CONTACT);
+    ask_detail(form, DETAIL_CONTACT_PHONE);
+    ask_about_namesake(form);
+    meet_housemates(form);
+    ledger_submit(call, "people.save", LT(call, MSG_PEOPLE_SAVE),
+                  save(form, call->is_browser ? PEOPLE_TO_RESIDENT : PEOPLE_PERSON));
+    if (is_new && call->is_browser) {
+        ledger_submit(call, "people.save_more", LT(call, MSG_REGISTER_SAVE_MORE),
+                      save(form, "people/join"));
+    }
+}
+
+static struct form begin_new(struct ledger_call *call)
+{
+    ledger_form(call, MSG_PEOPLE_NEW, NULL);
+    ledger_title(call, LT(call, MSG_PEOPLE_NEW), NULL);
+    return (struct form){
+        .call = call, .fields = FIELDS_ALL, .household = "", .details = details_none};
 }
 
 bool people_show_new(struct ledger_call *call)
 {
-    struct form form = form_at(call);
-    if (!take_building(&form)) {
-        return false;
-    }
-    ledger_form(call, MSG_PEOPLE_NEW, NULL);
-    begin_from(&form, LP(call, "people/at/%s/%d", form.estate->id, (int)form.building));
-    if (ask_door(&form)) {
-        ask_who(&form);
-    }
+    struct form form = begin_new(call);
+    form.estate = pick_estate(call, call->args[1]);
+    form.building = pick_building(call, form.estate, call->args[2]);
+    call->page.up = form.building != 0
+                        ? LP(call, "people/at/%s/%d", form.estate->id, (int)form.building)
+                        : "people";
+    add_form(&form);
     return true;
 }
 
-/* The form holds them as they are. */
-static bool take_person(struct form *form)
+static bool find_named(struct ledger_call *call, struct entry *out)
 {
-    struct person *person = arena_alloc(form->call->arena, sizeof *person);
-    const struct person_details *details =
-        people_find_for(form->call, form->args[0], person) ? people_open(form->call, person) : NULL;
-    if (details == NULL) {
-        return false;
-    }
-    form->was = person;
-    form->estate = catalogue_find_estate(form->call->catalogue, person->estate);
-    form->building = person->building;
-    form->household = person->household;
-    form->details = *details;
-    step_on(form);
-    return true;
+    struct person *person = arena_alloc(call->arena, sizeof *person);
+    *out = (struct entry){
+        person, people_find_for(call, call->args[1], person) ? people_open(call, person) : NULL};
+    return out->details != NULL;
 }
 
 bool people_show_join(struct ledger_call *call)
 {
-    struct form form = form_at(call);
-    if (!take_person(&form) || form.estate == NULL) {
+    struct entry known;
+    if (!find_named(call, &known)) {
         return false;
     }
-    struct person_details details = details_none;
-    details.unit = form.details.unit;
-    details.room = form.details.room;
-    form.details = details;
-    form.was = NULL;
-    ledger_form(call, MSG_PEOPLE_NEW, NULL);
-    begin_from(&form, LP(call, "people/home/%s", form.household));
-    ask_who(&form);
+    struct form form = begin_new(call);
+    form.estate = pick_estate(call, known.person->estate);
+    form.building = known.person->building;
+    form.household = known.person->household;
+    form.details.unit = known.details->unit;
+    form.details.room = known.details->room;
+    if (form.estate != NULL && !call->is_browser) {
+        form.fields &= ~(unsigned)FIELD_ADDRESS;
+        ledger_fact(call, LT(call, MSG_PEOPLE_ADDRESS), pick_address(call, &known));
+    }
+    call->page.up = call->is_browser ? LP(call, PEOPLE_TO_RESIDENT "/%s", known.person->id)
+                                     : LP(call, "people/home/%s", form.household);
+    add_form(&form);
     return true;
 }
 
-/* ---- somebody known ---- */
-
-bool people_show_move(struct ledger_call *call)
+static unsigned find_fields(const struct ledger_call *call)
 {
-    struct form form = form_at(call);
-    if (!take_person(&form)) {
-        return false;
+    if (call->is_browser) {
+        return FIELDS_ALL;
     }
-    const struct estate *estate = pick_estate(call, form.args[0]);
-    ledger_form(call, MSG_PEOPLE_MOVE, form.path);
-    begin_from(&form, LP(call, PEOPLE_PERSON "/%s", form.was->id));
-    if (form.args[0][0] == '\0') {
-        ledger_title(call, LT(call, MSG_PEOPLE_MOVE), LT(call, MSG_PEOPLE_MOVE_LINE));
-        pick_estates(call, form.path);
-    } else if (estate != NULL && form.args[1][0] == '\0') {
-        pick_buildings(call, estate, form.path);
-    } else if (!take_building(&form)) {
-        return false;
-    } else if (ask_door(&form)) {
-        form.household = "";
-        meet_neighbours(&form);
-        ledger_title(call, LT(call, MSG_PEOPLE_MOVE), NULL);
-        ledger_fact(call, LT(call, MSG_PEOPLE_NAME), form.details.name);
-        add_address(&form);
-        add_save(&form);
-    }
-    return true;
-}
-
-/* Each touch is saved at once. */
-static void choose_classes(struct form *form)
-{
-    struct ledger_call *call = form->call;
-    const char *classes = form->details.classes;
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
-        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
-        if (catalogue_is_for(one->station, call->station)) {
-            bool has = classes_have(classes, one->id);
-            struct outline_part row = class_row(call, one, has);
-            form->details.classes = classes_with(classes, one->id, !has, call->arena);
-            row.deed = save(form, NULL);
-            ledger_add(call, row);
+    for (enum detail detail = 0; detail < DETAILS; detail++) {
+        if (str_equal(call->args[0], "set") && str_equal(call->args[2], detail_word(detail))) {
+            return 1U << detail;
         }
     }
+    return str_equal(call->args[0], "move") ? FIELD_ADDRESS : 0;
 }
 
-static void choose_sex(struct form *form)
+bool people_show_change(struct ledger_call *call)
 {
-    struct ledger_call *call = form->call;
-    const char *was = form->details.sex;
-    for (int i = 0; i < 2; i++) {
-        form->details.sex = i == 0 ? "f" : "m";
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_CHOICE,
-                       .id = LP(call, "sex.%s", form->details.sex),
-                       .label = LT(call, i == 0 ? MSG_PEOPLE_FEMALE : MSG_PEOPLE_MALE),
-                       .state = str_equal(was, form->details.sex) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                       .deed = save(form, call->page.up)});
-    }
-}
-
-bool people_show_set(struct ledger_call *call)
-{
-    struct form form = form_at(call);
-    enum detail detail = 0;
-    if (!take_person(&form) || form.estate == NULL) {
+    struct entry known;
+    unsigned fields = find_fields(call);
+    if (fields == 0 || !find_named(call, &known)) {
         return false;
     }
-    while (detail < DETAILS && !str_equal(form.args[0], detail_word(detail))) {
-        detail++;
+    const struct person *was = known.person;
+    struct form form = {.call = call,
+                        .was = was,
+                        .fields = fields,
+                        .estate = catalogue_find_estate(call->catalogue, was->estate),
+                        .building = was->building,
+                        .household = was->household,
+                        .details = *known.details};
+    form.fields |= form.estate == NULL ? FIELD_ADDRESS : 0U;
+    ledger_form(call, MSG_PEOPLE_FORM, LP(call, PEOPLE_PERSON "/%s", was->id));
+    if (call->is_browser) {
+        call->page.outline.title = LF(call, MSG_REGISTER_CHANGE_TITLE, known.details->name);
+    } else {
+        ledger_title(call, LT(call, fields == FIELD_ADDRESS ? MSG_PEOPLE_MOVE : MSG_PEOPLE_FORM),
+                     NULL);
+        ledger_fact(call, LT(call, MSG_PEOPLE_NAME), known.details->name);
     }
-    if (detail == DETAILS) {
-        return false;
-    }
-    const char *name = form.details.name;
-    step_on(&form);
-    ledger_form(call, MSG_PEOPLE_FORM, form.path);
-    begin_from(&form, LP(call, PEOPLE_PERSON "/%s", form.was->id));
-    ledger_title(call, detail_label(detail, call->lang), NULL);
-    if (detail == DETAIL_CLASSES || detail == DETAIL_SEX) {
-        ledger_fact(call, LT(call, MSG_PEOPLE_NAME), name);
-        (detail == DETAIL_SEX ? choose_sex : choose_classes)(&form);
-    } else if (ask_detail(&form, detail)) {
-        const char *value = detail_get(&form.details, detail);
-        ledger_fact(call, LT(call, MSG_PEOPLE_NAME), name);
-        ledger_fact(call, LT(call, MSG_PEOPLE_NOW),
-                    value[0] != '\0' ? value : LT(call, MSG_PEOPLE_UNKNOWN));
-        add_save(&form);
-    }
+    call->page.up =
+        LP(call, "%s/%s", call->is_browser ? PEOPLE_TO_RESIDENT : PEOPLE_PERSON, was->id);
+    add_form(&form);
     return true;
 }

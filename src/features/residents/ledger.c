@@ -7,6 +7,7 @@
 #include "features/residents/details.h"
 #include "features/residents/import.h"
 #include "features/residents/import_log.h"
+#include "features/residents/listing.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
 
@@ -217,7 +218,7 @@ static bool show_person(struct ledger_call *call)
     const char *state = people_say_state(call->store, &person, call->lang);
     call->page.up =
         has_ended ? building_path(call, &person) : LP(call, "people/home/%s", person.household);
-    if (call->memory != NULL) {
+    if (call->is_browser) {
         call->page.up = LP(call, PEOPLE_TO_RESIDENT "/%s", person.id);
     }
     ledger_title(
@@ -239,6 +240,9 @@ static bool show_person(struct ledger_call *call)
     if (!has_ended) {
         ledger_tool(call, "people.end", "exit", MSG_PEOPLE_END,
                     LP(call, "people/end/%s", person.id));
+    }
+    if (call->is_browser && details != NULL) {
+        return people_show_change(call);
     }
     const char *address = pick_address(call, &(struct entry){&person, details});
     if (details == NULL) {
@@ -275,28 +279,50 @@ static bool show_end(struct ledger_call *call)
 
 /* ---- by class of need ---- */
 
-static bool has_need(const struct entry *entry, const void *ctx)
+/* `id` NULL: of any class. */
+static bool is_in_class(const struct listing_row *row, const char *id)
 {
-    (void)ctx;
-    return entry->details != NULL && entry->details->classes[0] != '\0';
+    return (row->flags & LISTING_HAS_ENDED) == 0 && row->classes[0] != '\0' &&
+           (id == NULL || classes_have(row->classes, id));
 }
 
-static struct entries of_class(struct ledger_call *call, struct entries all, const char *id)
+static size_t count_class(struct listing all, const char *id)
 {
-    struct entries some = {arena_array(call->arena, all.n, sizeof *some.all), 0};
+    size_t n = 0;
     for (size_t i = 0; i < all.n; i++) {
-        if (classes_have(all.all[i].details->classes, id)) {
-            some.all[some.n++] = all.all[i];
+        n += is_in_class(&all.rows[i], id);
+    }
+    return n;
+}
+
+static struct listing read_needs(struct ledger_call *call)
+{
+    struct listing all = listing_read(call), some = {all.rows, 0};
+    for (size_t i = 0; i < all.n; i++) {
+        if (is_in_class(&all.rows[i], NULL)) {
+            some.rows[some.n++] = all.rows[i];
         }
     }
     return some;
+}
+
+static void add_class(struct ledger_call *call, struct listing all, const char *id,
+                      struct slice slice)
+{
+    struct entry entry;
+    for (size_t i = 0, n = 0; i < all.n && n < slice.to; i++) {
+        if (is_in_class(&all.rows[i], id) && n++ >= slice.from &&
+            pick_by_number(call, all.rows[i].number, &entry)) {
+            pick_row(call, &entry, PEOPLE_PERSON);
+        }
+    }
 }
 
 /* Its paper has figures alone, for the wall and the street office. */
 static bool show_needs(struct ledger_call *call)
 {
     const char *chosen = call->args[1];
-    struct entries all = pick_entries_if(call, (struct people_filter){0}, has_need, NULL);
+    struct listing all = read_needs(call);
     call->page.up = "";
     ledger_title(call, LT(call, MSG_PEOPLE_NEEDS), NULL);
     if (call->keys == NULL) {
@@ -307,8 +333,8 @@ static bool show_needs(struct ledger_call *call)
         const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
         const char *name = text_in(one->name, call->lang),
                    *path = LP(call, "people/needs/%s", one->id);
-        struct entries some = of_class(call, all, one->id);
-        const char *count = LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)some.n));
+        size_t n = count_class(all, one->id);
+        const char *count = LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)n));
         if (chosen[0] == '\0' && catalogue_is_for(one->station, call->station)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "class.%s", one->id),
@@ -319,11 +345,8 @@ static bool show_needs(struct ledger_call *call)
             ledger_print(call, name, count);
         } else if (str_equal(chosen, one->id)) {
             ledger_title(call, name, count);
-            struct slice slice = pick_slice(call, some.n, path, call->args[2]);
-            for (size_t k = slice.from; k < slice.to; k++) {
-                pick_row(call, &some.all[k], PEOPLE_PERSON);
-            }
-            if (some.n == 0) {
+            add_class(call, all, one->id, pick_slice(call, n, path, call->args[2]));
+            if (n == 0) {
                 ledger_note(call, OUTLINE_INFO, LT(call, MSG_PEOPLE_CLASS_EMPTY), NULL);
             }
             return true;
@@ -357,16 +380,16 @@ static bool show_import(struct ledger_call *call)
     return true;
 }
 
-static bool show(struct ledger_call *call)
+bool people_show(struct ledger_call *call)
 {
     static const struct {
         const char *step;
         bool (*show)(struct ledger_call *call);
     } pages[] = {
-        {"", show_first},           {"at", show_place},         {"lift", show_lift},
-        {"home", show_home},        {"person", show_person},    {"end", show_end},
-        {"needs", show_needs},      {"search", show_search},    {"new", people_show_new},
-        {"join", people_show_join}, {"move", people_show_move}, {"set", people_show_set},
+        {"", show_first},           {"at", show_place},           {"lift", show_lift},
+        {"home", show_home},        {"person", show_person},      {"end", show_end},
+        {"needs", show_needs},      {"search", show_search},      {"new", people_show_new},
+        {"join", people_show_join}, {"move", people_show_change}, {"set", people_show_change},
     };
     /* Other ledgers' tables come by this door too, also where there is no register. */
     if (str_equal(call->args[0], "import")) {
@@ -381,7 +404,7 @@ static bool show(struct ledger_call *call)
     return false;
 }
 
-static void offer(struct ledger_call *call)
+void people_offer(struct ledger_call *call)
 {
     if (!people_may_any(call)) {
         return;
@@ -401,5 +424,3 @@ static void offer(struct ledger_call *call)
                                                .go = "people/needs"});
     }
 }
-
-const struct ledger people_ledger = {.word = "people", .offer = offer, .show = show};

@@ -1,8 +1,9 @@
 /* The ledger 居民名册. Its paths, behind people/:
  *   at/ESTATE/BUILDING   home/HOUSEHOLD   person/ID   search   needs/CLASS   import
  *   lift/ESTATE/BUILDING
- *   new/ESTATE/BUILDING/UNIT   join/ID   (somebody new, behind that door or with that person)
- *   move/ID/ESTATE/BUILDING/UNIT   set/ID/DETAIL   end/ID */
+ *   new[/ESTATE/BUILDING]   join/ID   (somebody new, in that building or with that person)
+ *   move/ID   set/ID/DETAIL   end/ID
+ * features/register has the ledger itself, and the pages that only browsers get. */
 #ifndef FEATURES_RESIDENTS_PAGES_H
 #define FEATURES_RESIDENTS_PAGES_H
 
@@ -16,12 +17,12 @@
 #define PEOPLE_TO_RESIDENT "out/resident"     /* and /ID */
 #define PEOPLE_TO_NEW_FILES "out/care_files/" /* and the station */
 
-extern const struct ledger people_ledger;
+void people_offer(struct ledger_call *call);
+bool people_show(struct ledger_call *call);
 
 /* entry.c */
 bool people_show_new(struct ledger_call *call);
 bool people_show_join(struct ledger_call *call);
-bool people_show_move(struct ledger_call *call);
-bool people_show_set(struct ledger_call *call);
+bool people_show_change(struct ledger_call *call);
 
 #endif

@@ -13,7 +13,8 @@
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import_log.h"
-#include "features/residents/pages.h"
+#include "features/residents/listing.h"
+#include "features/residents/merged.h"
 #include "features/residents/sheet.h"
 
 /* ---- judges ---- */
@@ -80,13 +81,13 @@ static enum reason why_not_resident(struct application *a)
     }
     enum reason reason = why_not_there(a);
     if (reason != REASON_NONE || json_object_get(body, "person") == NULL) {
-        return reason;
+        return reason != REASON_NONE ? reason : merged_why_not(a, NULL);
     }
     reason = why_not_them(a, &person);
     return reason != REASON_NONE                         ? reason
            : !str_equal(person.station, a->body.station) ? REASON_UNKNOWN_RESIDENT
            : person.version != row_int(body, "version")  ? REASON_RESIDENT_CHANGED
-                                                         : REASON_NONE;
+                                                         : merged_why_not(a, &person);
 }
 
 static void judge_resident(struct application *a)
@@ -126,12 +127,18 @@ static void erase_at(struct application *a, int64_t op, instant at)
     }
 }
 
-/* The number of a resident whom an undone import brought is not given again. */
+static void drop_block(struct application *a, const struct person *person)
+{
+    listing_drop(a->store, person->station, person->estate, person->building);
+}
+
+/* The number of a merged duplicate, or of somebody from an undone import, is not given again. */
 static int64_t next_number(struct application *a)
 {
     return 1 + db_int(a->store->db, 0,
                       "SELECT coalesce(max(n), 0) FROM (SELECT max(number) AS n FROM resident"
                       " WHERE station = ?1 UNION ALL"
+                      " SELECT max(number) FROM resident_merged WHERE station = ?1 UNION ALL"
                       " SELECT max(last_number) FROM import_run WHERE station = ?1) AS given",
                       "s", a->body.station);
 }
@@ -156,6 +163,8 @@ static void resident_effect(struct application *a)
     struct person was;
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, id);
     const char *household = row_text(body, "household")[0] ? row_text(body, "household") : id;
+    listing_drop(a->store, a->body.station, row_text(body, "estate"),
+                 (int32_t)row_int(body, "building"));
     if (json_object_get(body, "person") == NULL) {
         db_run(a->store->db,
                "INSERT INTO resident(id, station, number, estate, building, household, state,"
@@ -165,6 +174,7 @@ static void resident_effect(struct application *a)
                row_text(body, "estate"), row_int(body, "building"), household, a->judged_at, a->n);
         a->stays_open = true;
         import_log_row(a, "new", id, 0, "");
+        merged_note_apart(a, id);
         feed_mark(a->store, "resident", id);
     } else if (people_find(a->store, row_text(body, "person"), &was)) {
         db_run(a->store->db,
@@ -172,7 +182,11 @@ static void resident_effect(struct application *a)
                " op = ?6 WHERE id = ?1",
                "ssisii", was.id, row_text(body, "estate"), row_int(body, "building"), household,
                row_int(body, "version") + 1, a->n);
-        retire_envelope(a, &was);
+        if (!merged_apply(a, &was)) {
+            retire_envelope(a, &was);
+        }
+        merged_note_apart(a, was.id);
+        drop_block(a, &was);
         a->stays_open = !person_has_ended(&was);
         a->over_at = was.state_at;
         feed_mark(a->store, "resident", was.id);
@@ -188,6 +202,7 @@ void people_restore_state(struct application *a, const struct person *person,
            person->id, person_state_word(state), since);
     erase_at(a, person->op,
              person_has_ended(&changed) ? since + PEOPLE_ERASE_DAYS * (instant)DAY_S : 0);
+    drop_block(a, person);
     feed_mark(a->store, "resident", person->id);
 }
 
@@ -209,16 +224,22 @@ void people_remove(struct application *a, const struct person *person)
     char scope[48];
     snprintf(scope, sizeof scope, "station:%s", person->station);
     db_run(a->store->db, "DELETE FROM resident WHERE id = ?1", "s", person->id);
+    drop_block(a, person);
     feed_put(a->store, "resident", person->id, scope, NULL);
 }
 
 void people_restore(struct application *a, const struct person *person, int64_t op, const char *was)
 {
+    struct person restored;
     db_run(a->store->db,
            "UPDATE resident SET estate = ?3 ->> 'estate',"
            " building = CAST(?3 ->> 'building' AS INTEGER),"
            " household = ?3 ->> 'household', version = version + 1, op = ?2 WHERE id = ?1",
            "sis", person->id, op, was);
+    drop_block(a, person);
+    if (people_find(a->store, person->id, &restored)) {
+        drop_block(a, &restored);
+    }
     erase_at(a, op,
              person_has_ended(person) ? person->state_at + PEOPLE_ERASE_DAYS * (instant)DAY_S : 0);
     feed_mark(a->store, "resident", person->id);
@@ -330,7 +351,7 @@ bool people_find_erased(struct application *a, struct person *out)
     return people_find(a->store, id, out);
 }
 
-/* The details that an import has replaced go too, and so does a stay in hospital. */
+/* The details that an import or a merge has replaced go too, and so does a stay in hospital. */
 static void follow_erasure(struct application *a)
 {
     struct person person;
@@ -340,12 +361,27 @@ static void follow_erasure(struct application *a)
     if (!a->store->is_rebuilding) {
         db_run(a->store->db,
                "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
-               " AND op IN (SELECT was_op FROM import_row WHERE subject = ?1)",
+               " AND op IN (SELECT was_op FROM import_row WHERE subject = ?1"
+               " OR subject IN (SELECT id FROM resident_merged WHERE kept = ?1)"
+               " UNION SELECT own_entry FROM resident_merged WHERE kept = ?1"
+               " UNION SELECT kept_entry FROM resident_merged WHERE kept = ?1)",
                "si", person.id, a->judged_at);
     }
+    drop_block(a, &person);
     if (person.state == PERSON_IN_HOSPITAL) {
         people_restore_state(a, &person, PERSON_HERE, a->judged_at);
     }
+}
+
+/* A block also says who has a care file. */
+static void attend(struct application *a)
+{
+    struct person person;
+    if ((a->kind == OP_CARE_OPEN || a->kind == OP_CARE_CLOSE) &&
+        people_find(a->store, row_text(a->body.json, "person"), &person)) {
+        drop_block(a, &person);
+    }
+    follow_erasure(a);
 }
 
 /* ---- replication ---- */
@@ -431,6 +467,8 @@ static const struct replica_row rows[] = {
 static const struct derived_row derived[] = {
     {"resident", "id, station, number, estate, building, household, state, state_at, version, op"},
     {"building", "estate, number, station, lift, floors, households"},
+    {"resident_merged", "id, kept, station, number, own_entry, kept_entry, op"},
+    {"resident_apart", "person, other"},
     {0},
 };
 static const enum op_kind vault_ops[] = {OP_RESIDENT, OP_RESIDENT_STATE, OP_KIND_COUNT};
@@ -446,6 +484,6 @@ const struct mechanism mechanism_people = {.schema = &residents_schema,
                                            .sheets = sheets,
                                            .rows = rows,
                                            .derived = derived,
-                                           .ledger = &people_ledger,
+                                           .redirect = merged_redirect,
                                            .vault = &vault,
-                                           .attend = follow_erasure};
+                                           .attend = attend};

@@ -5,9 +5,10 @@
  * they moved away or died.
  *
  * Ops, all of staff who may see the grid (people_may), or of the hub's operator:
- *   resident        station estate building [household] [person version]
+ *   resident        station estate building [household] [person version] [merge… | apart]
  *                   Without `person` somebody new, whose id is the op's; without `household` one of
  *                   their own, whose id is the op's too. `version` is that of the entry corrected.
+ *                   merged.h describes the last members.
  *                   Envelope: {name phone unit room born sex classes contact contact_phone}
  *   resident_state  person state
  *   building        station estate building lift floors households      (0: not known)
@@ -72,6 +73,8 @@ struct building {
 /* ---- reading, at any node ---- */
 
 bool people_find(struct store *store, const char *id, struct person *out);
+bool people_find_number(struct store *store, const char *station, int32_t number,
+                        struct person *out);
 
 /* NULL and 0: any. The station must be given. */
 struct people_filter {

@@ -14,6 +14,7 @@
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/lookup.h"
+#include "features/residents/merged.h"
 #include "features/residents/quick_copy.h"
 
 /* Somebody of the file, or of the register. */
@@ -37,8 +38,9 @@ struct planner {
     struct one *file;
     size_t n;
     struct lookup in_file, in_register;
-    struct lookup homes; /* by door: people whose household a newcomer joins */
-    struct lookup gone;  /* by mark: residents who moved away or died, and were erased */
+    struct lookup homes;  /* by door: people whose household a newcomer joins */
+    struct lookup gone;   /* by mark: residents who moved away or died, and were erased */
+    struct lookup merged; /* the entries that a merge has replaced */
     struct quick_reader reader;
     const struct op_id *new_households;
     struct arena arena, scratch;
@@ -78,19 +80,7 @@ static void add_identity(struct lookup *lookup, struct one *one)
 static void add_details(struct import *import, struct person_details *to,
                         const struct person_details *more)
 {
-    const char *classes = to->classes, *born = to->born;
-    for (enum detail detail = 0; detail < DETAILS; detail++) {
-        if (detail_get(more, detail)[0] != '\0') {
-            detail_set(to, detail, detail_get(more, detail));
-        }
-    }
-    for (size_t i = 0; i < catalogue_len(import->catalogue, CONTENT_HARDSHIP); i++) {
-        const char *id = catalogue_hardships(import->catalogue)[i].id;
-        classes = classes_have(more->classes, id) ? classes_with(classes, id, true, import->arena)
-                                                  : classes;
-    }
-    to->classes = classes;
-    to->born = str_starts(born, to->born) ? born : to->born;
+    details_add(to, more, import->arena);
     to->unit = more->unit[0] != '\0' ? more->unit : to->unit;
     to->room = more->room[0] != '\0' ? more->room : to->room;
 }
@@ -482,7 +472,8 @@ static const char *doubt_of(struct planner *p, const struct one *one)
     return NULL;
 }
 
-/* Says so, and returns true, if the row is a resident who moved away or died. */
+/* Says so, and returns true, if the row is a resident who moved away or died, or a duplicate
+ * that staff have merged. */
 static bool tell_if_gone(struct planner *p, const struct one *one)
 {
     struct import *import = p->import;
@@ -494,6 +485,11 @@ static bool tell_if_gone(struct planner *p, const struct one *one)
                            people_say_state(p->reader.store, was, import->lang)));
         }
         return person_has_ended(was);
+    }
+    if (has_key(&p->merged, merged_make_key(one->estate->id, one->building, &one->details))) {
+        import_tell(import, IMPORT_REMARK, row_place(one->row, one->name_column),
+                    IF(import, MSG_REGISTER_IMPORT_MERGED, one->details.name));
+        return true;
     }
     struct person_marks marks =
         quick_copy_make_marks(&p->reader.key, one->estate->id, one->building, &one->details);
@@ -542,6 +538,7 @@ void people_plan(struct import *import, const struct listed_person *listed, size
     p.in_register = lookup_make(&p.arena, 3 * n);
     p.homes = lookup_make(&p.arena, n);
     p.gone = lookup_make(&p.arena, n);
+    p.merged = merged_index(store, import->request->keys, import->request->station, &p.arena);
     quick_reader_init(&p.reader, store, import->request->keys);
     merge_listed(&p, listed, n);
     read_register(&p);

@@ -7,9 +7,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "features/residents/content.h"
+#include "features/residents/details.h"
+#include "features/residents/listing.h"
 #include "features/residents/pages.h"
 #include "features/residents/quick_copy.h"
-#include "lib/db/db.h"
 
 enum { FOUND_MOST = 40, PAGE_ROWS = 100, PAGES_AROUND = 5 };
 
@@ -74,19 +76,12 @@ const char *people_address(struct ledger_call *call, const struct person *person
 
 /* ---- rows ---- */
 
-/* 902 comes before 1001. */
-static int compare_numbers(const char *a, const char *b)
-{
-    return strlen(a) != strlen(b) ? (strlen(a) < strlen(b) ? -1 : 1) : strcmp(a, b);
-}
-
 static int by_door(const void *one, const void *other)
 {
     const struct entry *a = one, *b = other;
     int order = (a->details == NULL) - (b->details == NULL);
     if (a->details != NULL && b->details != NULL) {
-        order = compare_numbers(a->details->unit, b->details->unit);
-        order = order != 0 ? order : compare_numbers(a->details->room, b->details->room);
+        order = details_compare_doors(a->details, b->details);
     }
     order = order != 0 ? order : strcmp(a->person->household, b->person->household);
     return order != 0 ? order : a->person->number - b->person->number;
@@ -94,8 +89,6 @@ static int by_door(const void *one, const void *other)
 
 struct selection {
     struct ledger_call *call;
-    pick_test *is_wanted;
-    const void *ctx;
     struct buf entries;
 };
 
@@ -105,8 +98,7 @@ static void select_entry(void *ctx, const struct person *person,
     struct selection *selection = ctx;
     struct arena *arena = selection->call->arena;
     struct entry entry = {person, details};
-    if (!people_may(selection->call, person->grid) ||
-        (selection->is_wanted != NULL && !selection->is_wanted(&entry, selection->ctx))) {
+    if (!people_may(selection->call, person->grid)) {
         return;
     }
     entry.person = memcpy(arena_alloc(arena, sizeof *person), person, sizeof *person);
@@ -131,60 +123,49 @@ static struct entries end_selection(struct selection *selection)
     return entries;
 }
 
-struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
-                               pick_test *is_wanted, const void *ctx)
-{
-    struct selection selection = {.call = call, .is_wanted = is_wanted, .ctx = ctx};
-    filter.station = call->station;
-    people_each(call->store, call->keys, &filter, select_entry, &selection);
-    return end_selection(&selection);
-}
-
-/* The query reads only an index and the copies. The rest is fetched for the few who pass. */
-struct entries pick_by_details(struct ledger_call *call, const char *estate, int32_t building,
-                               pick_details_test *is_wanted, const void *ctx)
-{
-    struct selection selection = {.call = call};
-    struct arena scratch = {0};
-    struct quick_reader reader;
-    quick_reader_init(&reader, call->store, call->keys);
-    struct query *query =
-        db_query(store_db(call->store),
-                 "SELECT r.op, c.box, r.id FROM resident r LEFT JOIN resident_copy c ON c.op = r.op"
-                 " WHERE r.station = ?1 AND r.estate = ?2 AND r.building = ?3",
-                 "ssi", call->station, estate, (int64_t)building);
-    while (query_next(query)) {
-        struct person person;
-        struct person_details details;
-        size_t len = 0;
-        const unsigned char *box = query_blob(query, 1, &len);
-        if (quick_reader_open_box(&reader, query_int(query, 0), box, len, &scratch, &details) &&
-            is_wanted(&details, ctx) && people_find(call->store, query_text(query, 2), &person) &&
-            !person_has_ended(&person)) {
-            select_entry(&selection, &person, &details);
-        }
-        arena_wipe(&scratch);
-    }
-    quick_reader_fini(&reader);
-    arena_fini(&scratch);
-    struct entries entries = end_selection(&selection);
-    qsort(entries.all, entries.n, sizeof *entries.all, by_door);
-    return entries;
-}
-
 struct entries pick_entries(struct ledger_call *call, struct people_filter filter)
 {
-    struct entries entries = pick_entries_if(call, filter, NULL, NULL);
+    struct selection selection = {.call = call};
+    filter.station = call->station;
+    people_each(call->store, call->keys, &filter, select_entry, &selection);
+    struct entries entries = end_selection(&selection);
     if (filter.building != 0) {
         qsort(entries.all, entries.n, sizeof *entries.all, by_door);
     }
     return entries;
 }
 
+bool pick_by_number(struct ledger_call *call, int32_t number, struct entry *out)
+{
+    struct person *person = arena_alloc(call->arena, sizeof *person);
+    struct person_details *details = arena_alloc(call->arena, sizeof *details);
+    if (!people_find_number(call->store, call->station, number, person) ||
+        !people_may(call, person->grid)) {
+        return false;
+    }
+    struct quick_reader reader;
+    quick_reader_init(&reader, call->store, call->keys);
+    bool is_open = quick_reader_open(&reader, person->op, call->arena, details);
+    quick_reader_fini(&reader);
+    call->page.has_opened |= is_open;
+    *out = (struct entry){person, is_open ? details : NULL};
+    return true;
+}
+
+struct ledger_deed *pick_save(struct ledger_call *call, json_t *body,
+                              const struct person_details *details, const char *then,
+                              const char *said)
+{
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_RESIDENT, body, person_details_json(details), then, said);
+    deed->erase_days = PEOPLE_ERASE_DAYS;
+    return deed;
+}
+
 void pick_row(struct ledger_call *call, const struct entry *entry, const char *then)
 {
     const struct person *person = entry->person;
-    if (call->memory != NULL && str_equal(then, PEOPLE_PERSON)) {
+    if (call->is_browser && str_equal(then, PEOPLE_PERSON)) {
         then = PEOPLE_TO_RESIDENT;
     }
     ledger_add(call, (struct outline_part){
@@ -305,6 +286,58 @@ void pick_buildings(struct ledger_call *call, const struct estate *estate, const
     }
 }
 
+/* ---- options ---- */
+
+const struct ledger_option *pick_estate_options(struct ledger_call *call, size_t *n)
+{
+    const struct catalogue *catalogue = call->catalogue;
+    struct ledger_option *options =
+        arena_array(call->arena, catalogue->estates_len, sizeof *options);
+    *n = 0;
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        const struct estate *estate = &catalogue->estates[i];
+        if (is_seen(call, estate)) {
+            options[(*n)++] = (struct ledger_option){.id = estate->id,
+                                                     .label = text_in(estate->name, call->lang)};
+        }
+    }
+    return options;
+}
+
+const struct ledger_option *pick_building_options(struct ledger_call *call,
+                                                  const struct estate *estate, size_t *n)
+{
+    size_t runs = estate != NULL ? estate->buildings_len : 0, most = 0;
+    for (size_t i = 0; i < runs; i++) {
+        most += (size_t)(estate->buildings[i].last - estate->buildings[i].first) + 1;
+    }
+    struct ledger_option *options = arena_array(call->arena, most, sizeof *options);
+    *n = 0;
+    for (size_t i = 0; i < runs; i++) {
+        for (int32_t k = estate->buildings[i].first; k <= estate->buildings[i].last; k++) {
+            const char *id = LP(call, "%d", (int)k);
+            options[(*n)++] =
+                (struct ledger_option){.id = id, .label = LF(call, MSG_PEOPLE_BUILDING, id)};
+        }
+    }
+    return options;
+}
+
+const struct ledger_option *pick_class_options(struct ledger_call *call, size_t *n)
+{
+    size_t most = catalogue_len(call->catalogue, CONTENT_HARDSHIP);
+    struct ledger_option *options = arena_array(call->arena, most, sizeof *options);
+    *n = 0;
+    for (size_t i = 0; i < most; i++) {
+        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
+        if (catalogue_is_for(one->station, call->station)) {
+            options[(*n)++] =
+                (struct ledger_option){.id = one->id, .label = text_in(one->name, call->lang)};
+        }
+    }
+    return options;
+}
+
 /* ---- searching ---- */
 
 void pick_search_tool(struct ledger_call *call, const char *base)
@@ -316,16 +349,27 @@ void pick_search_tool(struct ledger_call *call, const char *base)
                                            .go = LP(call, "%s/search", base)});
 }
 
-static bool is_meant(const struct entry *entry, const void *ctx)
+/* Adds the first rows, and returns how many there are. Offline, a kiosk knows only the numbers. */
+static size_t add_found(struct ledger_call *call, const char *who, const char *then, bool has_ended)
 {
-    const char *who = ctx;
-    int64_t number = 0;
-    if (str_to_int(who, 1, INT32_MAX, &number) && number == entry->person->number) {
-        return true;
+    struct listing_words words = listing_parse_words(who, call->arena);
+    struct listing listing = listing_read(call);
+    struct entry entry;
+    size_t n = 0;
+    if (call->keys == NULL && words.number != 0 &&
+        pick_by_number(call, (int32_t)words.number, &entry) &&
+        (has_ended || !person_has_ended(entry.person))) {
+        pick_row(call, &entry, then);
+        return 1;
     }
-    return entry->details != NULL &&
-           (strstr(entry->details->name, who) != NULL ||
-            (strlen(who) >= 4 && strstr(entry->details->phone, who) != NULL));
+    for (const struct listing_row *row = listing.rows; row < listing.rows + listing.n; row++) {
+        if ((has_ended || (row->flags & LISTING_HAS_ENDED) == 0) &&
+            listing_has_words(row, &words) && n++ < FOUND_MOST &&
+            pick_by_number(call, row->number, &entry)) {
+            pick_row(call, &entry, then);
+        }
+    }
+    return n;
 }
 
 bool pick_search(struct ledger_call *call, const char *base, const char *step, const char *then,
@@ -344,12 +388,7 @@ bool pick_search(struct ledger_call *call, const char *base, const char *step, c
     if (who[0] == '\0') {
         return false;
     }
-    struct entries entries =
-        pick_entries_if(call, (struct people_filter){.has_ended = has_ended}, is_meant, who);
-    size_t n = entries.n;
-    for (size_t i = 0; i < n && i < FOUND_MOST; i++) {
-        pick_row(call, &entries.all[i], then);
-    }
+    size_t n = add_found(call, who, then, has_ended);
     ledger_title(call, LT(call, MSG_PEOPLE_SEARCH), NULL);
     if (n == 0 || n > FOUND_MOST) {
         ledger_note(call, OUTLINE_INFO,

@@ -3,7 +3,7 @@
 #ifndef FEATURES_RESIDENTS_PICK_H
 #define FEATURES_RESIDENTS_PICK_H
 
-#include "core/pages/ledger.h"
+#include "core/pages/form.h"
 #include "features/residents/people.h"
 
 struct entry {
@@ -17,16 +17,18 @@ struct entries {
 
 /* Those of one building come door by door. */
 struct entries pick_entries(struct ledger_call *call, struct people_filter filter);
-/* Those whom `is_wanted` accepts, by building and number. It also searches a large register
- * quickly. */
-typedef bool pick_test(const struct entry *entry, const void *ctx);
-struct entries pick_entries_if(struct ledger_call *call, struct people_filter filter,
-                               pick_test *is_wanted, const void *ctx);
-/* Those who live in one building and whose details pass the test, by door. It is the quickest way
- * through a large register. */
-typedef bool pick_details_test(const struct person_details *details, const void *ctx);
-struct entries pick_by_details(struct ledger_call *call, const char *estate, int32_t building,
-                               pick_details_test *is_wanted, const void *ctx);
+bool pick_by_number(struct ledger_call *call, int32_t number, struct entry *out);
+/* The op `resident` with these details. It takes over `body`. */
+struct ledger_deed *pick_save(struct ledger_call *call, struct json_t *body,
+                              const struct person_details *details, const char *then,
+                              const char *said);
+
+/* For fields and filters. `estate` may be NULL. */
+const struct ledger_option *pick_estate_options(struct ledger_call *call, size_t *n);
+const struct ledger_option *pick_building_options(struct ledger_call *call,
+                                                  const struct estate *estate, size_t *n);
+const struct ledger_option *pick_class_options(struct ledger_call *call, size_t *n);
+
 /* What a step of a path names; NULL and 0: nothing. */
 const struct estate *pick_estate(struct ledger_call *call, const char *id);
 int32_t pick_building(struct ledger_call *call, const struct estate *estate, const char *step);

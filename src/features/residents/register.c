@@ -54,16 +54,29 @@ static struct person read_person(struct query *query, const struct catalogue *ca
     return person;
 }
 
-bool people_find(struct store *store, const char *id, struct person *out)
+static bool read_first(struct query *query, const struct catalogue *catalogue, struct person *out)
 {
-    const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct query *query = db_query(store->db, PERSON_COLUMNS "WHERE id = ?1", "s", id);
     if (!query_next(query)) {
         return false;
     }
     *out = read_person(query, catalogue);
     query_end(query);
     return true;
+}
+
+bool people_find(struct store *store, const char *id, struct person *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    return read_first(db_query(store->db, PERSON_COLUMNS "WHERE id = ?1", "s", id), catalogue, out);
+}
+
+bool people_find_number(struct store *store, const char *station, int32_t number,
+                        struct person *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    return read_first(db_query(store->db, PERSON_COLUMNS "WHERE station = ?1 AND number = ?2", "si",
+                               station, (int64_t)number),
+                      catalogue, out);
 }
 
 static struct query *query_people(struct db *db, const struct people_filter *filter)

@@ -16,6 +16,7 @@
 #include "core/store/vault.h"
 #include "features/care/file.h"
 #include "features/emergency/alarm.h"
+#include "features/residents/merged.h"
 #include "features/sensors/danger.h"
 #include "features/sensors/pages.h"
 #include "features/sensors/receive.h"
@@ -214,6 +215,24 @@ static void follow_erasure(struct application *a)
     }
 }
 
+static void follow_merge(struct application *a)
+{
+    const char *duplicate = merged_find_duplicate(a);
+    if (duplicate == NULL) {
+        return;
+    }
+    const char *person = row_text(a->body.json, "person");
+    instant silent_at = find_silence(a->store, duplicate);
+    db_run(a->store->db, "UPDATE sensor_device SET person = ?2 WHERE person = ?1", "ss", duplicate,
+           person);
+    set_silence(a->store, duplicate, 0);
+    merged_recall(a, "silence");
+    if (silent_at > find_silence(a->store, person)) {
+        set_silence(a->store, person, silent_at);
+        feed_mark(a->store, "silence", person);
+    }
+}
+
 /* A care file that is opened again does not begin with an old alert. */
 static void attend(struct application *a)
 {
@@ -225,6 +244,7 @@ static void attend(struct application *a)
     notice_late_sign(a);
     link_to_device(a);
     follow_erasure(a);
+    follow_merge(a);
 }
 
 /* ---- replication ---- */

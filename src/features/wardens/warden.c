@@ -9,6 +9,7 @@
 #include "core/staff/member.h"
 #include "core/store/colleagues.h"
 #include "core/store/internal.h"
+#include "features/residents/merged.h"
 
 /* ---- a warden's charge ---- */
 
@@ -133,12 +134,25 @@ static void assign_effect(struct application *a)
     }
 }
 
+static void follow_merge(struct db *db, const char *duplicate, const char *person)
+{
+    db_run(db,
+           "INSERT INTO warden_elder(member, person) SELECT member, ?2 FROM warden_elder"
+           " WHERE person = ?1 ON CONFLICT DO NOTHING",
+           "ss", duplicate, person);
+    db_run(db, "DELETE FROM warden_elder WHERE person = ?1", "s", duplicate);
+    db_run(db, "UPDATE warden_report SET person = ?2 WHERE person = ?1", "ss", duplicate, person);
+}
+
 /* An account that is opened again begins with nothing, and an erased resident leaves no finding. */
 static void attend(struct application *a)
 {
     struct person erased;
+    const char *duplicate = merged_find_duplicate(a);
     if (a->kind == OP_MEMBER_END) {
         clear_charge(a);
+    } else if (duplicate != NULL) {
+        follow_merge(a->store->db, duplicate, row_text(a->body.json, "person"));
     } else if (people_find_erased(a, &erased)) {
         db_run(a->store->db, "DELETE FROM warden_elder WHERE person = ?1", "s", erased.id);
         db_run(a->store->db, "DELETE FROM warden_report WHERE person = ?1", "s", erased.id);

@@ -14,6 +14,7 @@
 #include "features/consent/outsiders.h"
 #include "features/escalation/straight.h"
 #include "features/record_search/index.h"
+#include "features/residents/listing.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/snapshots/census.h"
 #include "service/sync/identity.h"
@@ -213,14 +214,15 @@ static void handle_one(struct hub *hub, struct arena *arena, const struct hub_re
                                   .mac = reply.mac};
 }
 
-/* Returns whether work is left. The index waits for a step in which no kiosk does. */
+/* Returns whether work is left. The indexes wait for a step in which no kiosk does. */
 static bool catch_up(struct hub *hub, bool is_idle)
 {
     if (hub->is_disk_full) {
         return false;
     }
     bool has_copies_left = quick_copy_catch_up(hub->store, hub->keys);
-    return record_index_catch_up(hub->store, hub->keys, is_idle) || has_copies_left;
+    bool has_blocks_left = has_copies_left || listing_catch_up(hub->store, hub->keys, is_idle);
+    return record_index_catch_up(hub->store, hub->keys, is_idle) || has_blocks_left;
 }
 
 /* Emptying the log would give its reserved blocks away, so a full disk puts that off. */

@@ -59,6 +59,7 @@
     X(absent_staff)                                                                                \
     X(reach)                                                                                       \
     X(people)                                                                                      \
+    X(register)                                                                                    \
     X(people_references)                                                                           \
     X(import)                                                                                      \
     X(care)                                                                                        \

@@ -12,6 +12,7 @@
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
+#include "features/residents/merged.h"
 #include "service/staff_api/requests/request_summary.h"
 
 struct gathering {
@@ -19,6 +20,7 @@ struct gathering {
     const char *person;
     unsigned char contact[HASH_SIZE]; /* Zeroes match nothing. */
     const struct person_details *details;
+    struct former_entries former;
     struct buf housemates; /* their names, as pointers into the arena */
     struct buf entries;
     size_t of_others;
@@ -68,13 +70,26 @@ static bool is_other_sex(const char *title, const char *sex)
            (str_equal(sex, "m") && str_equal(title, text_get(LANG_ZH, MSG_CONTACT_MS)));
 }
 
+/* A wish may have been left with a phone number that is searched later. */
+static bool has_op(const struct gathering *gathering, int64_t op)
+{
+    const struct history_entry *all = (const void *)gathering->entries.data;
+    for (size_t i = 0; gathering->former.n > 0 && i < gathering->entries.len / sizeof *all; i++) {
+        if (all[i].op == op) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Adds a ticket that has the resident's phone number, unless it names somebody else. */
 static void add_by_phone(struct gathering *gathering, struct history_entry entry)
 {
     const struct person_details *details = gathering->details;
     json_t *sealed = ledger_open(gathering->call, entry.op);
     const char *name = row_text(sealed, "name");
-    entry.is_uncertain = details == NULL || !str_equal(name, details->name);
+    entry.is_uncertain = details == NULL || !(str_equal(name, details->name) ||
+                                              merged_has_name(gathering->former, name));
     if (entry.is_uncertain && details != NULL &&
         (lacks_surname(name, details->name) || is_housemate(gathering, name) ||
          is_other_sex(row_text(sealed, "address"), details->sex))) {
@@ -128,7 +143,8 @@ static void gather_requests(struct gathering *gathering)
         bool is_discreet = request_kind_is_discreet(
             catalogue,
             retired_find_request(gathering->call->store, entry.subject, gathering->call->arena));
-        if (!may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST)) {
+        if (!may_list(gathering, entry.ticket, is_discreet ? RIGHT_OPEN_REQUEST : RIGHT_LIST) ||
+            has_op(gathering, entry.op)) {
             continue;
         }
         if (query_int(query, 5) != 0) {
@@ -191,6 +207,34 @@ static void gather_visits(struct gathering *gathering)
     }
 }
 
+static void gather_tickets(struct gathering *gathering)
+{
+    gather_requests(gathering);
+    gather_bookings(gathering);
+    gather_loans(gathering);
+}
+
+/* The phone numbers that the resident's entries had before they were merged. */
+static enum status gather_former(struct gathering *gathering, const struct contact_cost *cost)
+{
+    const struct former_entry *all = gathering->former.all;
+    enum status status = OK;
+    for (size_t i = 0; i < gathering->former.n && status == OK; i++) {
+        const char *phone = all[i].details.phone;
+        bool is_new = phone_is_whole(phone) && !str_equal(phone, gathering->details->phone);
+        for (size_t k = 0; k < i; k++) {
+            is_new = is_new && !str_equal(phone, all[k].details.phone);
+        }
+        if (is_new) {
+            status = envelope_contact(gathering->call->store, cost, phone, gathering->contact);
+        }
+        if (is_new && status == OK) {
+            gather_tickets(gathering);
+        }
+    }
+    return status;
+}
+
 static int by_latest(const void *one, const void *other)
 {
     const struct history_entry *a = one, *b = other;
@@ -205,15 +249,18 @@ enum status resident_history_read(struct resident *resident, const struct contac
     struct gathering gathering = {
         .call = &resident->call, .person = person->id, .details = details};
     enum status status = OK;
+    if (details != NULL) {
+        gathering.former = merged_list(resident->call.store, resident->call.keys, person->id,
+                                       resident->call.arena);
+    }
     if (details != NULL && phone_is_whole(details->phone)) {
         status = envelope_contact(resident->call.store, cost, details->phone, gathering.contact);
         struct people_filter home = {
             .station = person->station, .household = person->household, .has_ended = true};
         people_each(resident->call.store, resident->call.keys, &home, add_housemate, &gathering);
     }
-    gather_requests(&gathering);
-    gather_bookings(&gathering);
-    gather_loans(&gathering);
+    gather_tickets(&gathering);
+    status = status == OK ? gather_former(&gathering, cost) : status;
     gather_visits(&gathering);
     size_t n = gathering.entries.len / sizeof *out->all;
     *out =

@@ -239,7 +239,7 @@ class Rights(Station):
                         "/counter/ledger/people/at/fangji/3"):
             page = self.manager.get(address)
             self.assertEqual(page.status, 200)
-            self.assertNotRegex(text(page), "王秀兰|她女儿|/counter/photo/|搬走", address)
+            self.assertNotRegex(text(page), "王秀兰|她女儿|/counter/photo/|搬走(?!或去世)", address)
         self.assertIn("李小寒", text(page))
         for address in ("/counter/resident/", "/counter/ledger/people/person/"):
             page = text(self.manager.get(address + self.her))

@@ -161,7 +161,7 @@ class ImportTest(StageTest):
         self.assertIn("已导入", self.send(head, plan=plan))
         self.send(head, plan=plan)
         self.assertEqual(self.count(), 20)
-        self.assertIn("王秀英，赵建国", head.ask("/counter/ledger/people/at/fangji/1")[1])
+        self.assertRegex(head.ask("/counter/ledger/people/at/fangji/1")[1], "(?s)王秀英.*赵建国")
         self.assertIn("7 层，没有电梯，42 户", head.ask("/counter/ledger/people/at/fangji/1")[1])
         self.assertNotIn("赵建国", self.send(head, table=sample("register.xlsx")))
         self.assertIn("赵建国", self.send(head, rows="all"))

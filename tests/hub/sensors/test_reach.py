@@ -13,8 +13,8 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "web"))
 
 from pages import PATIENCE_S, ROOT, wait_until  # noqa: E402
 from plain_client import Client, widen_content  # noqa: E402
-from test_intake import MessagingServer, Station, send, text  # noqa: E402
-from test_residents import press  # noqa: E402
+from test_intake import MessagingServer, Station, text  # noqa: E402
+from test_residents import open_files, press  # noqa: E402
 
 import ending  # noqa: E402
 
@@ -51,8 +51,7 @@ class ReachTest(Station):
                                   "--station", "demo", "--phone", MOBILE)
         self.manager = Client(self.hub.port)
         self.manager.sign_in(self.badge)
-        send(self.manager, self.manager.get("/counter/care_files"),
-             {"p." + self.her: "1", "to": "sun", "k.weekly-visit": "1"})
+        open_files(self.manager, self.her)
         self.server = self.enterContext(MessagingServer(now=clocks.now))
         self.robot, self.provider = self.server.add("wecom"), self.server.add("aliyun")
         self.hub.ctl("channel", "add", "--id", "chat", "--kind", "wecom", "--station", "demo",

@@ -4,6 +4,7 @@ import html
 import os
 import re
 
+from ledger_forms import read_values
 from pages import Form, PageTest
 
 import ending
@@ -29,6 +30,10 @@ class Tab:
         fields = {name: html.unescape(value) for name, value in hidden}
         address = address or re.search(r'action="([^"]*)"', form)[1]
         self.page = self.client.ask(address, fields | typed)[1]
+
+    def fill(self, part, values):
+        form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S) if part in one)
+        self.submit(part, **{**read_values(form), "part": part, **values})
 
     def text(self):
         """The page without its markup, whose random ids may contain any few digits."""
@@ -106,21 +111,16 @@ class DraftsTest(PageTest):
 
     def two_new_residents(self):
         tabs = [Tab(self.client, "/counter/ledger/people/join/" + self.her) for _ in range(2)]
-        second_step = []
         for tab, name in zip(tabs, ("孙立秋", "李腊梅")):
-            tab.write(name)
-            second_step.append(re.search(r'data-link="([^"]*)"', tab.page)[1])
-        tabs[0].write("13900000101")
-        tabs[1].write("13900000102")
-        self.assertIn("孙立秋", tabs[0].page)
-        self.assertNotIn("李腊梅", tabs[0].page)
-        # The back button finds each tab's own answer.
-        self.assertIn('value="13900000101"', Tab(self.client, "/counter" + second_step[0]).page)
-        for tab in tabs:
-            tab.submit('value="people.save"')
-        self.assertIn("孙立秋", tabs[0].page)
-        self.assertIn("0101", tabs[0].text())
-        self.assertNotIn("0102", tabs[0].text())
+            tab.fill("people.save", {"f.name": name, "f.phone": "139"})
+        # The back button finds each tab's own answers.
+        again = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', tabs[0].page)[1])
+        self.assertIn('value="孙立秋"', again.page)
+        self.assertNotIn("李腊梅", again.page)
+        for tab, phone in zip(tabs, ("13900000101", "13900000102")):
+            tab.fill("people.save", {"f.phone": phone})
+        self.assertRegex(tabs[0].page, "(?s)<h1>孙立秋</h1>.*tel:13900000101")
+        self.assertRegex(tabs[1].page, "(?s)<h1>李腊梅</h1>.*tel:13900000102")
         self.assertEqual(self.drafts(), 0)
 
     def typed_but_not_sent(self):
@@ -158,23 +158,18 @@ class DraftsTest(PageTest):
         return browser
 
     def a_second_browser_changes_the_draft(self):
+        """Each saves what its own page shows."""
         first = Tab(self.client, "/counter/ledger/people/join/" + self.her)
         second = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', first.page)[1])
-        first.write("孙小满")
-        second.write("李小寒")
-        first.write("13900000103")
-        self.assertIn("在另一个窗口里改过", first.page)
-        self.assertIn('value="13900000103"', first.page)
-        second.write("13900000104")
-        second.submit('value="people.save"')
-        self.assertIn("李小寒", second.page)
-        self.assertIn("0104", second.text())
-        self.assertNotIn("0103", second.text())
+        first.fill("people.save", {"f.name": "孙小满", "f.phone": "139"})
+        second.fill("people.save", {"f.name": "李小雪", "f.phone": "139"})
+        first.fill("people.save", {"f.phone": "13900000103"})
+        self.assertRegex(first.page, "(?s)<h1>孙小满</h1>.*tel:13900000103")
 
     def a_duplicated_tab_starts_afresh(self, browser):
         original, = browser.tabs()
         for path, field in (("/jot", "[name=what]"),
-                            ("/ledger/people/join/" + self.her, "[name=text]")):
+                            ("/ledger/people/join/" + self.her, "#field-name")):
             before = self.drafts()
             browser.open(self.page + "/counter" + path)
             browser.click(field)

@@ -1,7 +1,8 @@
-"""A resident's page, care files for many, and participant lists, without a script."""
+"""A resident's page and participant lists, without a script."""
 
 import re
 
+from ledger_forms import fill, tick
 from pages import wait_until
 from test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
 
@@ -13,8 +14,6 @@ REGISTER = """姓名,现住址,手机号码,性别,出生日期,困难类别,紧
 赵大勇,望河公寓1栋1单元101室,13800000031,男,1940-05-01,,,
 """
 LEAP = "SELECT 1 FROM meta WHERE key = 'leapt'"
-NEIGHBOURS = "".join("邻居%s,高楼新城1栋1单元%d0%d室,,,1980-01-01,,,\n"
-                     % (chr(0x4E30 + i), i // 4 + 1, i % 4 + 1) for i in range(50))
 
 
 def counts(page):
@@ -23,8 +22,11 @@ def counts(page):
     return [int(n) for n in re.findall(r"<small>(\d+)</small>", tabs)]
 
 
-def ticks(page):
-    return [name[2:] for form in page.forms for name in form.fields if name.startswith("p.")]
+def open_files(client, *ids, **values):
+    """Through the register's table, with the weekly visit."""
+    page = tick(client, client.get("/counter/ledger/people"), "files", *ids)
+    return fill(client, page, "people.open_files",
+                {"f.kinds.weekly-visit": "1", **{"f." + name: one for name, one in values.items()}})
 
 
 def press(client, page, part):
@@ -35,7 +37,7 @@ def press(client, page, part):
 class Residents(Station):
     def test_residents(self):
         self.open_station()
-        self.her, self.him, self.far, *_ = self.import_residents(REGISTER + NEIGHBOURS)
+        self.her, self.him, self.far = self.import_residents(REGISTER)
         self.officer = self.hire("liu", "officer", "--grids", "g1")
         self.manager = self.hire("sun", "head")
         self.greeter = self.hire("zhao", "greeter")
@@ -45,7 +47,7 @@ class Residents(Station):
         self.the_form_knows_the_caller()
         self.the_history_has_nothing_confidential()
         self.an_appointment_is_not_told_apart()
-        self.many_files_are_opened_once()
+        open_files(self.officer, self.her, self.him, to="sun")
         self.a_look_into_the_file_is_recorded()
         self.sessions_have_lists()
         self.the_log_is_filtered_by_the_resident()
@@ -58,9 +60,7 @@ class Residents(Station):
                              " WHERE staff = ? AND subject = ?", staff, subject)
 
     def the_register_leads_to_the_page(self):
-        building = self.officer.get("/counter/ledger/people/at/fangji/3")
-        home = self.officer.get(next(one for one in building.links if "/home/" in one))
-        self.assertIn(self.address, home.links)
+        self.assertIn(self.address, self.officer.get("/counter/ledger/people").links)
         page = self.officer.get(self.address)
         for words in ("<h1>王秀兰</h1>", "77 岁", "低保家庭", "tel:13800000022", "79 岁"):
             self.assertIn(words, text(page))
@@ -72,7 +72,7 @@ class Residents(Station):
 
     def rights_hold(self):
         for client, path, status in ((self.greeter, self.address, 403),
-                                     (self.greeter, "/counter/care_files", 403),
+                                     (self.greeter, "/counter/care_files", 200),
                                      (self.officer, "/counter/resident/" + self.far, 403),
                                      (self.officer, "/counter/resident/%3Cb%3E", 404),
                                      (self.greeter, "/counter/new?resident=" + self.her, 200)):
@@ -114,30 +114,6 @@ class Residents(Station):
         send(self.manager, page, {"f.a.about": "form", half_day: "1", **CALLER})
         self.assertEqual([counts(client.get(self.address))[1]
                           for client in (self.officer, self.manager)], [1, 2])
-
-    def many_files_are_opened_once(self):
-        start = next(one for one in self.officer.get("/counter/ledger/care/files").links
-                     if "/care_files" in one)
-        first, second = self.officer.get(start), self.officer.get(start + "&page=2")
-        self.assertEqual((len(ticks(first)), len(set(ticks(first) + ticks(second)))), (48, 52))
-        self.assertEqual(ticks(self.officer.get(start + "&class=low-income")), [self.her])
-        self.assertEqual(ticks(self.manager.get(start + "&age=80")), [self.far])
-        page = self.officer.get(start + "&estate=fangji&building=3")
-        self.assertEqual(ticks(page), [self.her, self.him])
-        values = {"p." + one: "1" for one in (self.her, self.him, self.far)}
-        self.assertIn("请先勾选", text(send(self.officer, page, {"to": "liu"})))
-        wrong = send(self.officer, page, {**values, "to": "zhao"})
-        self.assertEqual((text(wrong).count('" checked>'), self.count("care_file")), (2, 0))
-        for _ in range(2):
-            done = send(self.officer, page, {**values, "to": "sun", "k.weekly-visit": "1",
-                                             "k.daily-call": "1"})
-            self.assertRegex(text(done), "给 2 位居民建好了档案。 另有 1 位")
-        # A colleague's page from before must not take the files over.
-        late = send(self.officer, wrong, {**values, "to": "wang", "k.monthly-visit": "1"})
-        self.assertEqual((ticks(late), "给 0 位" in text(late)), ([], True))
-        self.assertEqual(self.hub.rows("SELECT steward, kind FROM care_file JOIN care_rhythm"
-                                       " USING(person)"),
-                         [{"steward": "sun", "kind": "weekly-visit"}] * 2)
 
     def a_look_into_the_file_is_recorded(self):
         entry = self.officer.get("/counter/ledger/care/enter/" + self.her)

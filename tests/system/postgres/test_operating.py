@@ -156,6 +156,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
              "DROP TABLE warden, warden_elder, warden_report;"
+             "DROP TABLE resident_block, resident_merged, resident_apart;"
              "DROP VIEW report_job, report_request; DROP TABLE job, job_step;"
              "ALTER TABLE request DROP COLUMN passed, DROP COLUMN party_name,"
              " DROP COLUMN party_name_en, DROP COLUMN party_comes_at, DROP COLUMN is_referred;"

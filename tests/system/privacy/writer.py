@@ -125,6 +125,8 @@ class Writer:
         markers, field = self.station.markers, name_field(form, control)
         if control.get("type") == "file" and "image" in control.get("accept", ""):
             return make_png()
+        if field == "f.born":
+            return "1950-01-01"
         if control.get("placeholder") in MOMENTS:
             needed = MOMENTS[control["placeholder"]] if "aria-required" in control else ""
             return control.get("value") or needed

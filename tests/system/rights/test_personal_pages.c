@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/pages/page.h"
+#include "core/pages/steps.h"
 #include "core/store/body.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -106,10 +107,14 @@ static void check_page(struct crawl *crawl, const char *path)
         shows = check_part(crawl, path, &page.outline.parts[i]) || shows;
     }
     add_path(crawl, page.input.kind != LEDGER_NO_INPUT ? page.input.then : NULL);
+    /* The record leaves out a form's step, which holds the choices. */
+    const char *step = strstr(page.path, STEP_FORM);
+    const char *recorded =
+        step != NULL ? arena_strndup(&arena, page.path, (size_t)(step - page.path)) : page.path;
     if (shows && !db_int(store_db(crawl->story->data.store), 0,
                          "SELECT 1 FROM report_access WHERE kind = 'read' AND staff = 'h'"
                          " AND subject = ?1",
-                         "s", page.path)) {
+                         "s", recorded)) {
         check_fail("%s: reading it is not recorded", path);
     }
     json_decref(answer);

@@ -10,6 +10,7 @@
 #include "core/staff/audit.h"
 #include "core/staff/member.h"
 #include "core/store/typed.h"
+#include "features/residents/merged.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/ledger_private.h"
 #include "service/public/job_sheet.h"
@@ -66,7 +67,8 @@ static bool is_record_id(const char *text)
     return strspn(text, "0123456789abcdef") == RECORD_ID_LEN;
 }
 
-/* The resident's tickets are those that the resident's page lists. */
+/* The resident's tickets are those that the resident's page lists. A merged duplicate's id is
+ * looked for as a ticket is. */
 static void take_resident(struct turn *turn, struct log_view *view)
 {
     const struct env *env = turn->counter->env;
@@ -84,7 +86,12 @@ static void take_resident(struct turn *turn, struct log_view *view)
     view->resident = resident.care.label;
     view->lacks_tickets =
         resident_history_read(&resident, turn->counter->costs->phone, &history) != OK;
-    const char **tickets = arena_array(turn->arena, history.n + 1, sizeof *tickets);
+    struct former_entries former =
+        merged_list(turn->store, NULL, view->filter.subject, turn->arena);
+    const char **tickets = arena_array(turn->arena, history.n + former.n + 1, sizeof *tickets);
+    for (size_t i = 0; i < former.n; i++) {
+        tickets[view->filter.tickets_len++] = former.all[i].duplicate;
+    }
     for (size_t i = 0; i < history.n; i++) {
         if (history.all[i].ticket[0] != '\0') {
             tickets[view->filter.tickets_len++] = history.all[i].ticket;

@@ -3,6 +3,7 @@
 #include "core/staff/administration.h"
 #include "core/store/erasure.h"
 #include "features/residents/details.h"
+#include "features/residents/merged.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
 #include "hub/web/administration/administration.h"
@@ -23,18 +24,7 @@ static bool may_use_register(const struct resident_page *page)
 
 static const char *describe(const struct html *html, const struct person_details *details)
 {
-    const char *parts[2];
-    size_t n = 0;
-    int age = residents_find_age(details, html->now);
-    if (details->sex[0] != '\0') {
-        parts[n++] = detail_words(details, DETAIL_SEX, store_catalogue(html->store), html->lang,
-                                  html->arena);
-    }
-    if (age >= 0) {
-        parts[n++] =
-            text_fmt(html->arena, html->lang, MSG_RESIDENT_AGE, text_number(html->arena, age));
-    }
-    return text_join(html->arena, html->lang, parts, n);
+    return details_describe(details, html->now, html->lang, html->arena);
 }
 
 /* ---- the head ---- */
@@ -234,6 +224,18 @@ static void put_household(struct resident_page *page)
 
 /* ---- the page ---- */
 
+/* The register's forms lead here. */
+static void put_outcome(struct resident_page *page)
+{
+    struct ledger_outcome *deed = &page->turn->session->deed;
+    if (deed->is_there && !page->turn->request->is_by_itself) {
+        struct outline_part news =
+            ledger_news(page->turn->lang, deed->status, &deed->verdict, deed->said);
+        html_outcome(&page->html, news.tone == OUTLINE_GOOD ? "good" : "bad", news.label);
+        deed->is_there = false;
+    }
+}
+
 /* The page is asked for again once the look is on record. If that has failed, it is shown without
  * the care file's notes. */
 static bool must_record_look(const struct resident_page *page)
@@ -248,6 +250,10 @@ enum counter_next residents_show_one(struct turn *turn)
     struct desk *desk = residents_make_desk(turn);
     struct resident_page page = {.turn = turn};
     struct resident *resident = &page.resident;
+    struct person kept;
+    if (merged_find_kept(turn->store, turn->rest, &kept)) {
+        return turn_go(turn, arena_printf(turn->arena, "/resident/%s", kept.id));
+    }
     enum status status = resident_open(desk, turn->rest, turn->lang, turn->arena, resident);
     if (status != OK) {
         counter_refuse(turn, status == ERR_AUTH ? 403 : 404,
@@ -258,14 +264,13 @@ enum counter_next residents_show_one(struct turn *turn)
     page.query = residents_query_station(turn, resident->call.station);
     page.has_looked = resident->care.has_file && care_has_looked(&resident->call, &resident->care);
     if (must_record_look(&page)) {
-        care_ops_add(turn, OP_CARE_LOOK, care_body(&resident->care),
-                     text_number(turn->arena, desk->now));
-        return care_ops_send(turn, resident_link_here(&page));
+        return resident_record_look(&page);
     }
     (void)str_copy(turn->station, sizeof turn->station, resident->call.station);
     turn->path = COUNTER_LEDGER "/people";
     frame_begin(turn, &page.html, NULL, "resident-page");
     put_head(&page);
+    put_outcome(&page);
     html_write(&page.html, "<div class=\"split first\"><div class=\"stack\">");
     put_basics(&page);
     /* The housemates' names would tell who the erased resident was. */

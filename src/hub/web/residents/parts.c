@@ -1,8 +1,5 @@
 #include "hub/web/residents/parts.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "base/str.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
@@ -62,21 +59,6 @@ struct markup residents_markup_phone(struct html *html, const char *classes, con
     return phone[0] != '\0' ? html_format(html, "<a class=\"%s\" href=\"tel:%s\">%s</a>", classes,
                                           phone, text_phone(html->arena, phone))
                             : MARKUP("");
-}
-
-/* A date of birth is YYYY-MM-DD or YYYY-MM. */
-int residents_find_age(const struct person_details *details, instant now)
-{
-    char *end = NULL;
-    struct date today = date_of_day(day_of_instant(now));
-    long year = strtol(details->born, &end, 10);
-    long month = *end == '-' ? strtol(end + 1, &end, 10) : 0;
-    long day = *end == '-' ? strtol(end + 1, &end, 10) : 1;
-    if (year < 1 || year > today.year || month < 1) {
-        return -1;
-    }
-    return today.year - (int)year -
-           (today.month < month || (today.month == month && today.day < day));
 }
 
 struct markup residents_markup_classes(struct html *html, const struct person_details *details)

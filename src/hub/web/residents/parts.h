@@ -20,19 +20,8 @@ void residents_put_button(struct html *html, const char *classes, const char *li
                           const char *label);
 /* Empty if the number is. */
 struct markup residents_markup_phone(struct html *html, const char *classes, const char *phone);
-/* In whole years; -1: the date of birth is not known. */
-int residents_find_age(const struct person_details *details, instant now);
 /* One tag for each class of need. */
 struct markup residents_markup_classes(struct html *html, const struct person_details *details);
-
-/* ---- care_ops.c ---- */
-
-/* Adds an op of the member about a care file to the turn's job. It takes over `body`. The ops after
- * a care_open are made only if that is accepted. */
-void care_ops_add(struct turn *turn, enum op_kind kind, struct json_t *body, const char *seed);
-/* Hands the ops to the writer. The browser then goes to `link` with `failed=1` added if they
- * were not stored. After opening files it has `done=N`, where N is how many were opened. */
-enum counter_next care_ops_send(struct turn *turn, const char *link);
 
 /* ---- the cards of a resident's page ---- */
 
@@ -51,6 +40,10 @@ static inline const char *resident_link_ledger(const struct resident_page *page,
     return arena_printf(page->turn->arena, COUNTER_LEDGER "/%s/%s%s", path,
                         page->resident.care.file.person.id, page->query);
 }
+
+/* look.c: records the look into the care file. The browser then asks for the page again, with
+ * `failed=1` if that was not stored. */
+enum counter_next resident_record_look(struct resident_page *page);
 
 /* history.c: the care file's card, and the history's. */
 void resident_put_records(struct resident_page *page);

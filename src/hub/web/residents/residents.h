@@ -1,4 +1,4 @@
-/* The pages about residents: one resident, care files for many, and who comes to a session. */
+/* The pages about residents: one resident, and who comes to a session. */
 #ifndef HUB_WEB_RESIDENTS_RESIDENTS_H
 #define HUB_WEB_RESIDENTS_RESIDENTS_H
 
@@ -6,7 +6,9 @@
 
 /* turn->rest is the resident's id. */
 turn_handler residents_show_one;
-turn_handler residents_show_new_files, residents_take_new_files;
+/* moved.c: the addresses of pages that the register's table has replaced. */
+turn_handler residents_go_to_files, residents_go_to_place, residents_go_to_class,
+    residents_go_to_search;
 /* The participants of the session in turn->rest. */
 turn_handler residents_show_participants;
 

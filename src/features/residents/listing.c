@@ -1,0 +1,330 @@
+#include "features/residents/listing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/store/internal.h"
+#include "features/residents/details.h"
+#include "features/residents/lookup.h"
+#include "features/residents/quick_copy.h"
+
+/* A block is the number of its rows, and then for each row its number, birth, door and flags, and
+ * its name, phone number and classes with their NULs. Numbers are big-endian. */
+enum { COUNT_SIZE = 4, NUMBERS_SIZE = 13, TEXTS = 3, PHONE_TAIL = 4 };
+
+struct listing_row listing_make_row(const struct listing_building *building,
+                                    const struct person_details *details)
+{
+    uint64_t door = hash_part(hash_part(HASH_BEGIN, details->unit), details->room);
+    bool has_door = details->room[0] != '\0';
+    bool is_whole = has_door && details->sex[0] != '\0' && details->born[0] != '\0';
+    return (struct listing_row){.building = building,
+                                .name = details->name,
+                                .phone = details->phone,
+                                .classes = details->classes,
+                                .born = details_read_birth(details),
+                                .door = has_door ? (uint32_t)(door ^ door >> 32) | 1U : 0,
+                                .flags = is_whole ? 0 : LISTING_IS_PARTIAL};
+}
+
+/* ---- one block ---- */
+
+struct block_place {
+    const char *station, *estate;
+    int32_t building;
+};
+
+/* Copies and the search's blocks use the same key, with rows that are nearer to zero. */
+static int64_t row_of(struct block_place place)
+{
+    uint64_t hash = hash_word(hash_part(hash_part(HASH_BEGIN, place.station), place.estate),
+                              (uint64_t)place.building);
+    return INT64_MIN + (int64_t)(hash >> 2);
+}
+
+struct occupant {
+    struct person_details details;
+    uint64_t household;
+    int32_t number;
+    unsigned flags;
+};
+
+static int by_door(const void *one, const void *other)
+{
+    const struct occupant *a = one, *b = other;
+    int order = details_compare_doors(&a->details, &b->details);
+    return order != 0 ? order : a->number - b->number;
+}
+
+static unsigned flags_of(const char *state, bool has_file)
+{
+    int parsed = person_state_parse(state);
+    if (parsed == PERSON_MOVED || parsed == PERSON_DIED) {
+        return LISTING_HAS_ENDED;
+    }
+    return (parsed == PERSON_IN_HOSPITAL ? LISTING_IS_IN_HOSPITAL : 0U) |
+           (has_file ? LISTING_HAS_FILE : 0U);
+}
+
+/* Returns how many bytes their block needs. */
+static size_t gather(const struct quick_reader *reader, struct block_place place,
+                     struct arena *arena, struct buf *out)
+{
+    size_t size = COUNT_SIZE;
+    struct query *query =
+        db_query(reader->store->db,
+                 "SELECT r.op, c.box, r.number, r.household, r.state,"
+                 " EXISTS (SELECT 1 FROM care_file f WHERE f.person = r.id AND f.closed_at = 0)"
+                 " FROM resident r LEFT JOIN resident_copy c ON c.op = r.op"
+                 " WHERE r.station = ?1 AND r.estate = ?2 AND r.building = ?3",
+                 "ssi", place.station, place.estate, (int64_t)place.building);
+    while (query_next(query)) {
+        struct occupant one = {details_none, hash_text(HASH_BEGIN, query_text(query, 3)),
+                               (int32_t)query_int(query, 2),
+                               flags_of(query_text(query, 4), query_int(query, 5) != 0)};
+        size_t len = 0;
+        const unsigned char *box = query_blob(query, 1, &len);
+        if (quick_reader_open_box(reader, query_int(query, 0), box, len, arena, &one.details) ||
+            (one.flags & LISTING_HAS_ENDED) == 0) {
+            buf_append(out, &one, sizeof one);
+            size += NUMBERS_SIZE + TEXTS + strlen(one.details.name) + strlen(one.details.phone) +
+                    strlen(one.details.classes);
+        }
+    }
+    return size;
+}
+
+static void put_occupant(const struct occupant *one, struct lookup *homes, struct buf *out)
+{
+    struct listing_row row = listing_make_row(NULL, &one->details);
+    unsigned flags = row.flags | one->flags;
+    if ((flags & LISTING_HAS_ENDED) == 0 && lookup_next(homes, one->household, NULL) == NULL) {
+        lookup_add(homes, one->household, NULL);
+        flags |= LISTING_BEGINS_HOME;
+    }
+    buf_put_u32(out, (uint32_t)one->number);
+    buf_put_u32(out, (uint32_t)row.born);
+    buf_put_u32(out, row.door);
+    buf_putc(out, (char)flags);
+    buf_append(out, row.name, strlen(row.name) + 1);
+    buf_append(out, row.phone, strlen(row.phone) + 1);
+    buf_append(out, row.classes, strlen(row.classes) + 1);
+}
+
+/* The caller wipes `out`. */
+static void make_block(const struct quick_reader *reader, struct block_place place, struct buf *out)
+{
+    struct arena scratch = {0};
+    struct buf gathered = {0};
+    buf_reserve(out, gather(reader, place, &scratch, &gathered));
+    struct occupant *all = (struct occupant *)(void *)gathered.data;
+    size_t n = gathered.len / sizeof *all;
+    struct lookup homes = lookup_make(&scratch, n);
+    if (n > 0) {
+        qsort(all, n, sizeof *all, by_door);
+    }
+    buf_put_u32(out, (uint32_t)n);
+    for (size_t i = 0; i < n; i++) {
+        put_occupant(&all[i], &homes, out);
+    }
+    buf_fini(&gathered);
+    arena_wipe(&scratch);
+    arena_fini(&scratch);
+}
+
+/* ---- writing ---- */
+
+void listing_drop(struct store *store, const char *station, const char *estate, int32_t building)
+{
+    if (is_hub(store)) {
+        db_run(store->db,
+               "INSERT INTO resident_block(station, estate, building) VALUES(?1, ?2, ?3)"
+               " ON CONFLICT(station, estate, building) DO UPDATE SET box = NULL"
+               " WHERE resident_block.box IS NOT NULL",
+               "ssi", station, estate, (int64_t)building);
+    }
+}
+
+static void store_block(const struct quick_reader *reader, struct block_place place)
+{
+    struct buf text = {0}, box = {0};
+    make_block(reader, place, &text);
+    buf_reserve(&box, text.len + COPY_OVERHEAD);
+    copy_key_seal(&reader->key, row_of(place), text.data, text.len, (unsigned char *)box.data);
+    db_run(
+        reader->store->db,
+        "UPDATE resident_block SET box = ?4 WHERE station = ?1 AND estate = ?2 AND building = ?3",
+        "ssib", place.station, place.estate, (int64_t)place.building, box.data,
+        text.len + COPY_OVERHEAD);
+    buf_wipe(&text);
+    buf_fini(&box);
+}
+
+bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has_time)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT station, estate, building FROM resident_block"
+                                   " WHERE box IS NULL ORDER BY station, estate, building LIMIT 1",
+                                   "");
+    if (!query_next(query)) {
+        return false;
+    }
+    struct arena arena = {0};
+    struct block_place place = {arena_strdup(&arena, query_text(query, 0)),
+                                arena_strdup(&arena, query_text(query, 1)),
+                                (int32_t)query_int(query, 2)};
+    query_end(query);
+    if (has_time) {
+        struct quick_reader reader;
+        quick_reader_init(&reader, store, keys);
+        store_block(&reader, place);
+        quick_reader_fini(&reader);
+    }
+    arena_fini(&arena);
+    return true;
+}
+
+/* ---- reading ---- */
+
+struct block {
+    struct listing_building building;
+    size_t rank; /* of its estate in the content */
+    const char *text;
+};
+
+static uint32_t read_u32(const char *text)
+{
+    const unsigned char *at = (const unsigned char *)text;
+    return (uint32_t)at[0] << 24 | (uint32_t)at[1] << 16 | (uint32_t)at[2] << 8 | at[3];
+}
+
+static const char *open_block(const struct quick_reader *reader, struct block_place place,
+                              const unsigned char *box, size_t len, struct arena *arena)
+{
+    char *opened = arena_alloc(arena, len);
+    if (len > 0 && copy_key_open(&reader->key, row_of(place), box, len, opened)) {
+        return opened;
+    }
+    struct buf text = {0};
+    make_block(reader, place, &text);
+    opened = memcpy(arena_alloc(arena, text.len), text.data, text.len);
+    buf_wipe(&text);
+    return opened;
+}
+
+static void open_blocks(struct ledger_call *call, struct buf *out)
+{
+    struct quick_reader reader;
+    quick_reader_init(&reader, call->store, call->keys);
+    struct query *query = db_query(call->store->db,
+                                   "SELECT estate, building, box FROM resident_block"
+                                   " WHERE station = ?1 ORDER BY estate, building",
+                                   "s", call->station);
+    while (query_next(query)) {
+        const struct estate *estate = catalogue_find_estate(call->catalogue, query_text(query, 0));
+        struct block block = {{arena_strdup(call->arena, query_text(query, 0)),
+                               estate != NULL ? estate->grid : "", (int32_t)query_int(query, 1)},
+                              estate != NULL ? (size_t)(estate - call->catalogue->estates)
+                                             : SIZE_MAX,
+                              NULL};
+        if (ledger_may(call, RIGHT_CARE, block.building.grid)) {
+            size_t len = 0;
+            const unsigned char *box = query_blob(query, 2, &len);
+            struct block_place place = {call->station, block.building.estate,
+                                        block.building.number};
+            block.text = open_block(&reader, place, box, len, call->arena);
+            buf_append(out, &block, sizeof block);
+        }
+    }
+    quick_reader_fini(&reader);
+}
+
+static int by_place(const void *one, const void *other)
+{
+    const struct block *a = one, *b = other;
+    int order = a->rank != b->rank ? (a->rank < b->rank ? -1 : 1)
+                                   : strcmp(a->building.estate, b->building.estate);
+    return order != 0 ? order : a->building.number - b->building.number;
+}
+
+static const char *take_string(const char **at)
+{
+    const char *text = *at;
+    *at += strlen(text) + 1;
+    return text;
+}
+
+static void add_rows(struct listing *listing, const struct block *block, struct arena *arena)
+{
+    struct listing_building *building = arena_alloc(arena, sizeof *building);
+    const char *at = block->text + COUNT_SIZE;
+    *building = block->building;
+    for (uint32_t left = read_u32(block->text); left > 0; left--) {
+        struct listing_row *row = &listing->rows[listing->n++];
+        row->building = building;
+        row->number = (int32_t)read_u32(at);
+        row->born = (int32_t)read_u32(at + 4);
+        row->door = read_u32(at + 8);
+        row->flags = (unsigned char)at[12];
+        at += NUMBERS_SIZE;
+        row->name = take_string(&at);
+        row->phone = take_string(&at);
+        row->classes = take_string(&at);
+    }
+}
+
+struct listing listing_read(struct ledger_call *call)
+{
+    struct buf opened = {0};
+    if (call->keys != NULL) {
+        open_blocks(call, &opened);
+    }
+    struct block *blocks = (struct block *)(void *)opened.data;
+    size_t n = opened.len / sizeof *blocks, rows = 0;
+    if (n > 0) {
+        qsort(blocks, n, sizeof *blocks, by_place);
+    }
+    for (size_t i = 0; i < n; i++) {
+        rows += read_u32(blocks[i].text);
+    }
+    struct listing listing = {arena_array(call->arena, rows, sizeof *listing.rows), 0};
+    for (size_t i = 0; i < n; i++) {
+        add_rows(&listing, &blocks[i], call->arena);
+    }
+    buf_fini(&opened);
+    return listing;
+}
+
+/* ---- words ---- */
+
+struct listing_words listing_parse_words(const char *typed, struct arena *arena)
+{
+    char *digits = arena_strdup(arena, typed), *end = digits;
+    utf8_tidy_typed(digits);
+    for (const char *at = digits; *at != '\0'; at++) {
+        if (*at != ' ' && *at != '-') {
+            *end++ = *at;
+        }
+    }
+    *end = '\0';
+    struct listing_words words = {typed, digits[strspn(digits, "0123456789")] == '\0' ? digits : "",
+                                  0};
+    if (words.digits[0] != '0') {
+        (void)str_to_int(words.digits, 1, INT32_MAX, &words.number);
+    }
+    return words;
+}
+
+/* If each further digit narrowed the list, ten tries a digit would reveal a masked number. */
+bool listing_has_words(const struct listing_row *row, const struct listing_words *words)
+{
+    if (words->digits[0] == '\0') {
+        return strstr(row->name, words->name) != NULL;
+    }
+    size_t len = strlen(row->phone);
+    return row->number == words->number || str_equal(row->phone, words->digits) ||
+           (len > PHONE_TAIL && str_equal(row->phone + len - PHONE_TAIL, words->digits));
+}

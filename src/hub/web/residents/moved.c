@@ -1,0 +1,57 @@
+/* Kiosks still lead through estates and buildings. A browser gets the register's table instead. */
+#include <string.h>
+
+#include "core/pages/page.h"
+#include "features/register/pages.h"
+#include "hub/web/residents/parts.h"
+#include "hub/web/residents/residents.h"
+
+/* Takes the next step from *rest. */
+static const char *take_step(struct turn *turn, const char **rest)
+{
+    size_t len = strcspn(*rest, "/");
+    const char *step = arena_strndup(turn->arena, *rest, len);
+    *rest += len + ((*rest)[len] == '/');
+    return step;
+}
+
+static const char *add_filter(struct turn *turn, const char *path, const char *name, const char *id)
+{
+    bool is_set = id != NULL && id[0] != '\0' && strchr(id, '/') == NULL &&
+                  ledger_path_is_good(id) && strcmp(id, "0") != 0;
+    return is_set ? arena_printf(turn->arena, "%s/_%s.%s", path, name, id) : path;
+}
+
+static enum counter_next go(struct turn *turn, const char *path)
+{
+    return turn_go(turn, arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", path,
+                                      residents_query_station(turn, residents_find_station(turn))));
+}
+
+enum counter_next residents_go_to_files(struct turn *turn)
+{
+    static const char *const names[] = {"estate", "building", "age", "class"};
+    const char *path = REGISTER_LIST "/unfiled";
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        path = add_filter(turn, path, names[i], turn_query(turn, names[i]));
+    }
+    return go(turn, path);
+}
+
+enum counter_next residents_go_to_place(struct turn *turn)
+{
+    const char *rest = turn->rest;
+    const char *path = add_filter(turn, "people", "estate", take_step(turn, &rest));
+    return go(turn, add_filter(turn, path, "building", take_step(turn, &rest)));
+}
+
+enum counter_next residents_go_to_class(struct turn *turn)
+{
+    const char *rest = turn->rest;
+    return go(turn, add_filter(turn, REGISTER_LIST "/needs", "class", take_step(turn, &rest)));
+}
+
+enum counter_next residents_go_to_search(struct turn *turn)
+{
+    return turn_go(turn, "/search");
+}

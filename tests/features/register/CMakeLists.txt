@@ -1,0 +1,6 @@
+yizhan_test(test_register_merge SOURCES test_merge.c LINKS store_fixture)
+
+add_test(NAME register_pages COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_pages.py)
+set_tests_properties(register_pages PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(register_pages)
+yizhan_test_seconds(30 register_pages)
