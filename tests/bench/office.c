@@ -79,6 +79,15 @@ static void make_database(struct office *office)
     bench_say("office: the database was made in %.0f s", seconds_now() - since);
 }
 
+/* The history is lived with the usual content. The hub then loads ten times as much. */
+static void multiply_content(struct office *office)
+{
+    if (!pacer_run_script((const char *[]){BENCH_OFFICE, "multiply", path_of(office, "content"),
+                                           path_of(office, "tenfold"), NULL})) {
+        bench_fail("the tenfold content cannot be written");
+    }
+}
+
 /* Signing in takes a quarter of a second on purpose. So the logins are stored as those of a hub
  * that was restarted, and their cookies go into the file `logins`. */
 static void sign_in_all(struct office *office, struct hub_data *data)
@@ -201,7 +210,7 @@ static void measure(struct office *office)
 {
     struct process hub = {0};
     const char *words[] = {BENCH_HUB,     "--db",      office->world.db,           "--listen",
-                           "127.0.0.1:0", "--content", path_of(office, "content"), NULL};
+                           "127.0.0.1:0", "--content", path_of(office, "tenfold"), NULL};
     double since = seconds_now();
     if (!hub_start(&hub, office->folder, words)) {
         bench_fail("the hub did not start");
@@ -239,6 +248,7 @@ json_t *bench_office_in(const char *kept)
         bench_fail("the cryptography cannot be started");
     }
     make_database(office);
+    multiply_content(office);
     prepare(office);
     measure(office);
     if (kept == NULL) {

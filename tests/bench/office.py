@@ -1,12 +1,14 @@
 """The staff's half of the benchmark `office` (office.c).
 
     office.py content SOURCE TARGET     writes the content
+    office.py multiply SOURCE TARGET    copies it, with ten times the demo station's objects
     office.py work FOLDER PORT          keeps the pages open, times clicks and searches, prints a
                                         letter as each phase begins, and writes FOLDER/pages.json
 """
 
 import asyncio
 import contextlib
+import copy
 import dataclasses
 import gzip
 import json
@@ -18,6 +20,8 @@ import sqlite3
 import sys
 import time
 import urllib.parse
+
+import yaml
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "hub/web"))
 
@@ -33,10 +37,29 @@ PAGES = (
     ("/matter/{request}", "head"),
     ("/guests", "greeter"),
     ("/resident/{resident}", "head"),
-    ("/care_files", "head"),
     ("/figures", "head street"),
     ("/admin", "head"),
+    ("/ledger/people", "head officer"),
+    ("/ledger/people/list/here/age/_p600", "head"),
+    ("/ledger/people/list/unfiled/_age.80", "head"),
+    ("/ledger/people/list/unfiled/_class.child-in-need", "head"),
+    ("/ledger/people/list/alike", "head"),
+    ("/ledger/people/_estate.towers/_building.2", "head"),
+    ("/ledger/people/needs", "head"),
+    ("/ledger/people/person/{resident}", "head"),
+    ("/ledger/care/files", "head"),
 )
+# The same for the content editor, whose limit is higher.
+EDITOR_PAGES = (
+    ("/content", "head"),
+    ("/content/series", "head"),
+    ("/content/series/edit/calligraphy", "head"),
+    ("/content/series/new", "head"),
+    ("/content/service", "head"),
+    ("/content/request/edit/home-repair", "head"),
+)
+# Words for the register's own filter, and whether they find somebody.
+REGISTER_WORDS = (("0042", True), ("没有这个人", False))
 SAMPLES = {
     "request": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 500",
     "resident": "SELECT r.id FROM resident r JOIN op o ON o.n = r.op"
@@ -58,10 +81,13 @@ SEARCHES = (
 # The pages that the other members keep open.
 OPEN_PAGES = ("", "", "/requests", "/guests")
 
-PAGE_MS, SEARCH_MS = 50, 200
+PAGE_MS, SEARCH_MS, EDITOR_MS = 50, 200, 200
 ROUNDS, IDLE_S, PAUSE_S, PATIENCE_S = 30, 8, 0.02, 120
 PULSE_S, STILL_S = 1, 60  # as in src/hub/web/shell/live.js
 STATIONS = 30
+# The sections of the demo station that grow over the years, and how often each object is there.
+GROWING = ("series", "rooms", "services", "requests", "notices", "pages", "lendables", "supplies")
+TIMES = 10
 
 STATION = """station:
   id: {id}
@@ -110,6 +136,32 @@ def write_content(source, target):
         (folder / name / "station.yaml").write_text((STATION + COURSE).format(id=name), "utf-8")
 
 
+def copy_object(node, nth):
+    """A copy has its own id and stock group, and leaves the room to the original."""
+    twin = copy.deepcopy(node)
+    twin.value = [(key, value) for key, value in twin.value if key.value != "room"]
+    for key, value in twin.value:
+        if key.value == "id":
+            value.value += "-%d" % nth
+        elif key.value == "group":
+            value.value += str(nth)
+    return twin
+
+
+def multiply_content(source, target):
+    """It works on YAML's nodes, because loading would turn 09:00 into a number."""
+    shutil.rmtree(target, ignore_errors=True)
+    for path in sorted(pathlib.Path(shutil.copytree(source, target), "demo").glob("*.yaml")):
+        root = yaml.compose(path.read_text("utf-8"), yaml.CSafeLoader)
+        sections = [value for key, value in root.value if key.value in GROWING]
+        for section in sections:
+            section.value += [copy_object(one, nth)
+                              for nth in range(1, TIMES) for one in section.value]
+        if sections:
+            text = yaml.serialize(root, Dumper=yaml.CSafeDumper, allow_unicode=True, width=10000)
+            path.write_text(text, "utf-8")
+
+
 @dataclasses.dataclass
 class Answer:
     status: int
@@ -149,11 +201,12 @@ class Browser:
         return answer
 
     async def visit(self, path):
-        """A resident's page records a look into the care file and then redirects to itself, so the
-        member waits for two answers. Any other redirect is left for the caller to complain of."""
+        """A resident's page records a look into the care file and then redirects to itself, and so
+        does a new form to get its tab. Any other redirect is left for the caller to complain of."""
         answer = await self.ask(path)
-        if answer.status == 303 and answer.headers.get("location") == "/counter" + path:
-            answer = await self.ask(path)
+        location = answer.headers.get("location", "")
+        if answer.status == 303 and location.partition("?")[0] == "/counter" + path:
+            answer = await self.ask(location[len("/counter"):])
         return answer
 
     async def open(self, path):
@@ -212,8 +265,9 @@ async def stay_live(browser, path, after, row):
 
 
 async def click(browsers, samples):
-    rows = [(Row("`/counter%s`" % path, who, PAGE_MS), path)
-            for path, members in PAGES for who in members.split()]
+    rows = [(Row("`/counter%s`" % path, who, limit), path)
+            for pages, limit in ((PAGES, PAGE_MS), (EDITOR_PAGES, EDITOR_MS))
+            for path, members in pages for who in members.split()]
     for _ in range(ROUNDS):
         for row, path in rows:
             address = path.format(**{name: random.choice(some) for name, some in samples.items()})
@@ -242,6 +296,26 @@ async def search(browsers):
     return [row for row, _, _ in rows]
 
 
+async def filter_register(browser):
+    """The words are sent as a form, which leads to the list's address."""
+    rows = [(Row("the register filtered by " + typed, browser.member, PAGE_MS),
+             Row("the same, with sending its form", browser.member, SEARCH_MS), typed, finds)
+            for typed, finds in REGISTER_WORDS]
+    for _ in range(ROUNDS):
+        for row, whole, typed, finds in rows:
+            with whole.timed():
+                sent = await browser.ask("/ledger", {"token": browser.token, "at": "people",
+                                                     "part": "-filter", "filter.find": typed})
+                whole.expect(sent, 303)
+                with row.timed():
+                    answer = await browser.ask(sent.headers.get("location", "")[len("/counter"):])
+            row.expect(answer)
+            if ('data-part="person.' in answer.text) != finds:
+                row.faults.add("it found the wrong rows")
+            await asyncio.sleep(PAUSE_S)
+    return [row for pair in rows for row in pair[:2]]
+
+
 def begin(letter):
     print(letter, end="", flush=True)
 
@@ -251,7 +325,7 @@ async def measure(probes, samples):
     begin("c")
     rows = await click(probes, samples)
     begin("s")
-    return rows + await search(probes)
+    return rows + await search(probes) + await filter_register(probes["head"])
 
 
 async def work(folder, port):
@@ -281,5 +355,7 @@ if __name__ == "__main__":
     random.seed(1)
     if sys.argv[1] == "content":
         write_content(*sys.argv[2:])
+    elif sys.argv[1] == "multiply":
+        multiply_content(*sys.argv[2:])
     else:
         asyncio.run(work(sys.argv[2], int(sys.argv[3])))

@@ -99,6 +99,20 @@ static const char *put_person(struct street *street, int64_t i)
                         PICK(surnames, i / 3), PICK(letters, i), PICK(letters, i / 30), i);
 }
 
+/* One resident in ten has a class of need, and three in all are children in need. */
+static const char *put_details(struct street *street, int64_t i)
+{
+    static const char *const classes[] = {"low-income", "old-alone very-old", "disabled"};
+    int64_t spread = i * 7919;
+    const char *class = i % (street->size.residents / 3) == 7 ? "child-in-need"
+                        : i % 10 == 0                         ? classes[i / 10 % 3]
+                                                              : "";
+    return arena_printf(&street->arena,
+                        "\"sex\":\"%s\",\"born\":\"%d-%02d-%02d\",\"classes\":\"%s\"",
+                        i % 2 == 0 ? "f" : "m", (int)(1930 + spread % 89),
+                        (int)(1 + spread / 89 % 12), (int)(1 + spread / 1068 % 28), class);
+}
+
 static unsigned char *seal(struct life *life, const char *personal, struct envelope *out)
 {
     struct buf plain = {0};
@@ -128,12 +142,12 @@ static instant enter_residents(struct life *life, struct story *story)
     for (; street->entered < street->size.residents; street->entered++) {
         struct envelope envelope;
         int door = (int)(street->entered / 3);
-        unsigned char *box =
-            seal(life,
-                 arena_printf(&street->arena, "{%s,\"unit\":\"%d\",\"room\":\"%d%02d\"}",
-                              put_person(street, street->entered), door / 100 % 4 + 1,
-                              door / 4 % 25 + 1, door % 4 + 1),
-                 &envelope);
+        unsigned char *box = seal(
+            life,
+            arena_printf(&street->arena, "{%s,%s,\"unit\":\"%d\",\"room\":\"%d%02d\"}",
+                         put_person(street, street->entered), put_details(street, street->entered),
+                         door / 100 % 4 + 1, door / 4 % 25 + 1, door % 4 + 1),
+            &envelope);
         submit_as_staff(life, demo, OP_RESIDENT,
                         arena_printf(&street->arena,
                                      "\"station\":\"demo\",\"estate\":\"towers\",\"building\":%d",
