@@ -3,7 +3,7 @@
 #   icon     an icon from assets/icons
 #   group    the prefix of these items' codes, in lowercase letters and digits, the same at every station.
 #            A wheelchair with YZT-CHAI-R000-1-… belongs to the group "chair". Codes have
-#            8 to 24 letters and digits; `yizhanctl thing --group chair --last 4` prints four.
+#            8 to 24 letters and digits. The web page prints their labels under 借还和物资.
 #   name     at most 8 characters; line: where to find them, or a useful tip
 #   lent     counted: borrowed anonymously with one tap; scanned: each item has its own code
 #   hours    the loan period in hours; or days: in days, until the end of the last day

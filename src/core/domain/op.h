@@ -253,7 +253,9 @@
     X(JOB_LOOK, "job_look")                                                                        \
     X(JOB_STOP, "job_stop")                                                                        \
     X(RECLASSIFY, "reclassify")                                                                    \
-    X(MERGE, "merge")
+    X(MERGE, "merge")                                                                              \
+    X(LOAN_EXTEND, "loan_extend")                                                                  \
+    X(LOAN_UNDO, "loan_undo")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -5,14 +5,13 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
-#include "core/store/retired.h"
-#include "features/lending/thing.h"
+#include "features/lending/loan_list.h"
 
 enum { PHONE_SHOWN_S = 10 * MINUTE_S };
 
 #define LOAN_COLUMNS                                                                               \
     "SELECT op, ticket, station, grp, thing, lent_at, due_at,"                                     \
-    " returned_at IS NOT NULL OR is_lost <> 0, item FROM loan"
+    " returned_at IS NOT NULL OR is_lost <> 0 FROM loan"
 /* Only items with a code have a borrower: nobody knows whose umbrella is still out. */
 #define OVERDUE_AT_STATION                                                                         \
     " WHERE station = ?1 AND due_at < ?2 AND returned_at IS NULL AND is_lost = 0 AND thing <> ''"
@@ -20,7 +19,6 @@ enum { PHONE_SHOWN_S = 10 * MINUTE_S };
 struct loan {
     int64_t op;
     char ticket[TICKET_SIZE], station[KIOSK_ID_SIZE], group[GROUP_SIZE], code[THING_SIZE];
-    char item[CONTENT_ID_SIZE];
     instant lent_at, due_at;
     bool is_over;
 };
@@ -35,7 +33,6 @@ static struct loan read_loan(struct query *query)
     str_copy(loan.station, sizeof loan.station, query_text(query, 2));
     str_copy(loan.group, sizeof loan.group, query_text(query, 3));
     str_copy(loan.code, sizeof loan.code, query_text(query, 4));
-    str_copy(loan.item, sizeof loan.item, query_text(query, 8));
     return loan;
 }
 
@@ -78,11 +75,7 @@ static void record_look(struct application *a)
 
 static const char *name_of(struct ledger_call *call, const struct loan *loan)
 {
-    const struct lendable *lendable =
-        catalogue_find_group(call->catalogue, loan->station, loan->group);
-    struct text name = lendable != NULL ? lendable->article.name
-                                        : retired_find_name(call->store, CONTENT_LENDABLE,
-                                                            loan->item, loan->group, call->arena);
+    struct text name = loan_list_name_group(call->store, loan->station, loan->group, call->arena);
     return LP(call, "%s %s", text_in(name, call->lang), loan->code);
 }
 

@@ -9,6 +9,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
+#include "core/store/retired_read.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "lib/db/db.h"
@@ -20,11 +21,44 @@
     " WHERE item = ?1 AND at >= ?2 UNION ALL SELECT made_op, made_at, number, 0, 0, ''"            \
     " FROM correction WHERE kind = 'hand_out' AND made_at >= ?2 AND item = ?1) h"
 
+const struct supply *receipts_find_supply(struct store *store, const char *id, struct arena *arena)
+{
+    const struct supply *supply = catalogue_find_supply(store_catalogue(store), id);
+    return supply != NULL ? supply : catalogue_find_supply(retired_read(store, id, arena), id);
+}
+
+size_t receipts_list_supplies(struct store *store, const char *station, instant now,
+                              struct arena *arena, const struct supply **out)
+{
+    enum { RETIRED_MOST = 20, YEAR_S = 366 * DAY_S };
+    const struct catalogue *catalogue = store_catalogue(store);
+    size_t n = 0, in_force = catalogue_len(catalogue, CONTENT_SUPPLY);
+    struct supply *all = arena_array(arena, in_force + RETIRED_MOST, sizeof *all);
+    for (size_t i = 0; i < in_force; i++) {
+        all[n] = catalogue_supplies(catalogue)[i];
+        n += all[n].is_signed && str_equal(all[n].article.station, station);
+    }
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT c.id FROM retired_content c WHERE c.kind = 'supply' AND EXISTS (SELECT 1 FROM"
+        " hand_out h WHERE h.item = c.id AND h.at > ?2 AND h.station = ?1) ORDER BY c.id LIMIT ?3",
+        "sii", station, now - YEAR_S, (int64_t)RETIRED_MOST);
+    while (query_next(query)) {
+        const struct supply *supply = receipts_find_supply(store, query_text(query, 0), arena);
+        if (supply != NULL && supply->is_signed) {
+            all[n++] = *supply;
+        }
+    }
+    *out = all;
+    return n;
+}
+
 /* Of the season that is, else of the one in which something was handed out last. */
 static instant season_start(const struct ledger_asker *asker, const struct supply *supply)
 {
     day_number day = day_of_instant(asker->now);
-    if (!supply_is_in_season(&supply->terms, day)) {
+    if (!supply_is_in_season(&supply->terms, day) ||
+        catalogue_find_supply(store_catalogue(asker->store), supply->article.id) == NULL) {
         day = day_of_instant(
             db_int(store_db(asker->store), asker->now,
                    "SELECT at FROM hand_out WHERE item = ?1 ORDER BY at DESC, op DESC LIMIT 1", "s",
@@ -33,12 +67,13 @@ static instant season_start(const struct ledger_asker *asker, const struct suppl
     return instant_of_day(supply_period(&supply->terms, PERIOD_SEASON, day).first, 0);
 }
 
-void receipts_put(const struct ledger_asker *asker, const char *which, struct buf *out)
+static void put_sheet(const struct ledger_asker *asker, const char *which, struct arena *arena,
+                      struct buf *out)
 {
     char id[CONTENT_ID_SIZE];
     int len = (int)strcspn(which, "/");
     snprintf(id, sizeof id, "%.*s", len, which);
-    const struct supply *supply = catalogue_find_supply(store_catalogue(asker->store), id);
+    const struct supply *supply = receipts_find_supply(asker->store, id, arena);
     if (supply == NULL || !catalogue_is_for(asker->member->station, supply->article.station)) {
         buf_printf(out, "{\"refused\":\"%s\"}", reason_word(REASON_NO_RIGHT));
         return;
@@ -73,6 +108,13 @@ void receipts_put(const struct ledger_asker *asker, const char *which, struct bu
     put_int(out, "sheet", sheet);
     put_int(out, "sheets", sheets);
     buf_putc(out, '}');
+}
+
+void receipts_put(const struct ledger_asker *asker, const char *which, struct buf *out)
+{
+    struct arena arena = {0};
+    put_sheet(asker, which, &arena, out);
+    arena_fini(&arena);
 }
 
 void receipts_take(const json_t *answer, struct receipts *out)

@@ -9,8 +9,11 @@
 #include "base/buf.h"
 #include "core/domain/verdict.h"
 
-struct ledger_asker;
+struct arena;
 struct json_t;
+struct ledger_asker;
+struct store;
+struct supply;
 
 enum { RECEIPTS_A_SHEET = 20 };
 
@@ -31,5 +34,12 @@ struct receipts {
  */
 void receipts_put(const struct ledger_asker *asker, const char *which, struct buf *out);
 void receipts_take(const struct json_t *answer, struct receipts *out);
+
+/* The sheets of a retired supply can still be printed. NULL: no version of it is known. */
+const struct supply *receipts_find_supply(struct store *store, const char *id, struct arena *arena);
+/* Lists the station's supplies that are signed for, and then the retired ones that were handed out
+ * within the last year. */
+size_t receipts_list_supplies(struct store *store, const char *station, instant now,
+                              struct arena *arena, const struct supply **out);
 
 #endif

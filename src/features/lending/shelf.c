@@ -9,10 +9,9 @@
 #include "core/pages/ledger.h"
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
-#include "core/store/retired.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
-#include "features/lending/thing.h"
+#include "features/lending/loan_list.h"
 #include "lib/db/db.h"
 
 enum { REACH_S = SHELF_DAYS * DAY_S };
@@ -158,10 +157,9 @@ static void add_stock(const struct look *look, int32_t least, bool comes_back)
     }
 }
 
-static void add_article(struct look *look)
+static void find_count(struct look *look)
 {
     const struct article *article = look->article;
-    const struct supply *supply = catalogue_supply_of(look->catalogue, article);
     struct query *query =
         db_query(store_db(look->asker->store),
                  "SELECT counted_at, counted_op FROM stock WHERE station = ?1 AND grp = ?2", "ss",
@@ -171,6 +169,13 @@ static void add_article(struct look *look)
         look->counted_op = query_int(query, 1);
         query_end(query);
     }
+}
+
+static void add_article(struct look *look)
+{
+    const struct article *article = look->article;
+    const struct supply *supply = catalogue_supply_of(look->catalogue, article);
+    find_count(look);
     add_wrongs(look);
     if (supply == NULL) {
         const struct lendable *lendable = catalogue_find_lendable(look->catalogue, article->id);
@@ -181,27 +186,25 @@ static void add_article(struct look *look)
     }
 }
 
-/* What is out with a code of a group that content has no more. */
+/* The open loans of groups that the content no longer has. */
 static void add_dropped(const struct ledger_asker *asker, const struct catalogue *catalogue,
                         struct gathered *shelf)
 {
     struct query *query =
         db_query(store_db(asker->store),
-                 "SELECT station, grp, max(item) FROM loan WHERE returned_at IS NULL"
-                 " AND thing <> '' AND (?1 = '' OR station = ?1) GROUP BY station, grp"
+                 "SELECT station, grp FROM loan WHERE returned_at IS NULL"
+                 " AND is_lost = 0 AND (?1 = '' OR station = ?1) GROUP BY station, grp"
                  " ORDER BY station, grp",
                  "s", asker->member->station);
     while (query_next(query)) {
         const char *station = query_text(query, 0), *group = query_text(query, 1);
         struct lendable was = {.article = {.station = station, .group = group}};
         if (catalogue_find_group(catalogue, station, group) == NULL) {
-            was.article.name = retired_find_name(asker->store, CONTENT_LENDABLE,
-                                                 query_text(query, 2), group, &shelf->arena);
-            add_loans(&(struct look){.asker = asker,
-                                     .catalogue = catalogue,
-                                     .article = &was.article,
-                                     .shelf = shelf},
-                      &was);
+            was.article.name = loan_list_name_group(asker->store, station, group, &shelf->arena);
+            struct look look = {
+                .asker = asker, .catalogue = catalogue, .article = &was.article, .shelf = shelf};
+            find_count(&look);
+            add_loans(&look, &was);
         }
     }
     query_end(query);

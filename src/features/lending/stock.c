@@ -9,7 +9,7 @@
 #include "core/store/internal.h"
 #include "features/lending/content.h"
 #include "features/lending/loan_item.h"
-#include "features/lending/thing.h"
+#include "features/lending/loan_list.h"
 
 enum { KEY_SIZE_MAX = KIOSK_ID_SIZE + GROUP_SIZE };
 
@@ -189,15 +189,13 @@ static void name_row(struct store *store, const struct article *article, struct 
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *station = catalogue_find_station(catalogue, row->station);
-    for (size_t i = 0; article == NULL && catalogue_article(catalogue, i) != NULL; i++) {
-        if (str_equal(catalogue_article(catalogue, i)->group, row->group)) {
-            article = catalogue_article(catalogue, i);
-        }
-    }
-    if (article != NULL) {
-        str_copy(row->zh, sizeof row->zh, article->name.zh);
-        str_copy(row->en, sizeof row->en, article->name.en);
-    }
+    struct arena arena = {0};
+    struct text name = article != NULL
+                           ? article->name
+                           : loan_list_name_group(store, row->station, row->group, &arena);
+    str_copy(row->zh, sizeof row->zh, name.zh);
+    str_copy(row->en, sizeof row->en, name.en);
+    arena_fini(&arena);
     if (station != NULL) {
         str_copy(row->place_zh, sizeof row->place_zh, station->name.zh);
         str_copy(row->place_en, sizeof row->place_en, station->name.en);

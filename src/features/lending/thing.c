@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "features/lending/content.h"
+#include "features/lending/desk_loan.h"
 #include "features/lending/loan_item.h"
 
 /* ---- what an op says ---- */
@@ -129,9 +130,13 @@ static void remind(struct application *a)
 }
 
 /* It is so. Only when it was, a terminal without a clock leaves to the hub. */
-static void accept(struct application *a)
+static void accept(struct application *a, const struct thing_said *said)
 {
-    if (a->has_clock) {
+    bool is_at_pc = op_is_of_kiosks(a->store, a->kind) && desk_loan_is_its(a);
+    enum reason reason = is_at_pc ? desk_loan_object(a, said) : REASON_NONE;
+    if (reason != REASON_NONE) {
+        verdict_set(a, VERDICT_REFUSED, reason);
+    } else if (a->has_clock) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_NO_CLOCK);
@@ -146,8 +151,9 @@ static void lend_judge(struct application *a)
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
         return;
     }
-    accept(a);
-    a->verdict.due_at = due_of(a, &said);
+    accept(a, &said);
+    instant until = desk_loan_is_its(a) ? row_int(a->body.json, "until") : 0;
+    a->verdict.due_at = until != 0 ? until : due_of(a, &said);
 }
 
 /* ---- acts, in the order in which they happened ---- */
@@ -195,7 +201,7 @@ static struct neighbour neighbour_of(struct application *a, const char *thing, i
 
 /* How the loan stands after all that is known: it ended with what was said of the thing next, but
  * for being lost, which ends when it turns up. */
-static void loan_settle(struct application *a, int64_t op)
+void loan_settle(struct application *a, int64_t op)
 {
     db_run(a->store->db,
            "UPDATE loan SET returned_at = (SELECT t.at FROM thing_act t WHERE t.thing = loan.thing"
@@ -300,7 +306,7 @@ static void lend_counted(struct application *a, const struct thing_said *said)
     stock_change(a, said->station, said->group, -1);
 }
 
-/* Closes so many loans, the oldest first; returns how many there were. */
+/* Closes so many loans, the oldest first unless the PC names one; returns how many there were. */
 static int32_t close_oldest(struct application *a, const struct thing_said *said)
 {
     bool is_lost = said->act == THING_LOST;
@@ -308,8 +314,9 @@ static int32_t close_oldest(struct application *a, const struct thing_said *said
         int64_t loan = db_int(a->store->db, 0,
                               "SELECT op FROM loan WHERE grp = ?1 AND thing = ''"
                               " AND returned_at IS NULL AND is_lost <= ?2"
-                              " ORDER BY is_lost, lent_at, op LIMIT 1",
-                              "si", said->group, (int64_t)!is_lost);
+                              " AND (?3 = '' OR ticket = ?3) ORDER BY is_lost, lent_at, op LIMIT 1",
+                              "sis", said->group, (int64_t)!is_lost,
+                              desk_loan_is_its(a) ? a->body.ticket : "");
         if (loan == 0) {
             return i;
         }
@@ -389,7 +396,7 @@ static void said_judge(struct application *a)
     } else if (is_of_staff && !is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
     } else {
-        accept(a);
+        accept(a, &said);
     }
 }
 

@@ -65,6 +65,9 @@ struct thing_said {
 /* Whether the staff member who signed the op may handle the items of this station. */
 bool thing_may_handle(struct application *a, const char *station);
 
+/* Sets when the loan of a coded item ended, from all that is known of the item (hub). */
+void loan_settle(struct application *a, int64_t op);
+
 /* stock.c: the stock changes by so many from then on, unless staff have counted since (hub). */
 void stock_change(struct application *a, const char *station, const char *group, int32_t delta);
 /* The act has another effect on the stock than before, since something came that happened earlier

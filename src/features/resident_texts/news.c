@@ -13,7 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/booking/heard.h"
-#include "features/lending/content.h"
+#include "features/lending/loan_list.h"
 #include "lib/messaging/variable.h"
 
 enum {
@@ -535,17 +535,16 @@ static void gather_loan(struct gathering *g, struct subject subject)
 {
     enum { FRESH_LOAN_S = 30 * MINUTE_S };
     struct query *query = db_query(g->store->db,
-                                   "SELECT item, lent_at, due_at FROM loan WHERE op = ?1"
+                                   "SELECT grp, lent_at, due_at, station FROM loan WHERE op = ?1"
                                    " AND returned_at IS NULL AND is_lost = 0 AND thing <> ''",
                                    "i", subject.op);
     if (!query_next(query)) {
         return;
     }
-    const struct lendable *item = catalogue_find_lendable(g->catalogue, query_text(query, 0));
-    struct text name = item != NULL ? item->article.name
-                                    : retired_find_name(g->store, CONTENT_LENDABLE,
-                                                        query_text(query, 0), "", g->arena);
+    struct text name =
+        loan_list_name_group(g->store, query_text(query, 3), query_text(query, 0), g->arena);
     instant lent_at = query_int(query, 1), due_at = query_int(query, 2);
+    subject.station = arena_strdup(g->arena, query_text(query, 3)); /* The PC has no kiosk. */
     query_end(query);
     instant at = loan_reminder_at(lent_at, due_at);
     subject.what = shorten(g->arena, name.zh);

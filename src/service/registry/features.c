@@ -87,6 +87,7 @@
     X(merged)                                                                                      \
     X(release)                                                                                     \
     X(resident_texts)                                                                              \
+    X(desk_loan)                                                                                   \
     X(overdue)                                                                                     \
     X(station_pages)                                                                               \
     X(missed_words)                                                                                \

@@ -1,7 +1,12 @@
 /* What residents are sent. */
+#include <stdlib.h>
+
 #include "base/str.h"
+#include "core/domain/number.h"
+#include "core/staff/envelope.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "core/store/submit.h"
 #include "features/jobs/job.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"
@@ -471,6 +476,31 @@ static void test_loans_that_fall_due(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
 }
 
+/* A loan at the PC has no kiosk that would tell its station. */
+static void test_a_loan_at_the_pc(struct stage *s)
+{
+    struct buf personal = {0};
+    struct envelope envelope = {0};
+    struct verdict verdict;
+    unsigned char *box = NULL;
+    char ticket[TICKET_SIZE];
+    number_make(NUMBER_OF_HUB, 1, ticket);
+    buf_puts(&personal, "{\"phone\":\"" MOBILE "\"}");
+    CHECK_INT(envelope_seal(s->store, &s->world.hub.env, &contact_cost_least, &personal, MOBILE,
+                            &box, &envelope),
+              OK);
+    const char *body = arena_printf(&s->arena,
+                                    "{\"ticket\":\"%s\",\"group\":\"chair\",\"thing\":\"CHAIR1\","
+                                    "\"station\":\"demo\",\"helper\":\"li\"}",
+                                    ticket);
+    struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(s->store, OP_LEND, body, &envelope, &context, NULL, &verdict), OK);
+    CHECK_STR(send_at(s, at(2, 16)), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
+    CHECK_INT(world_int(s->store, "SELECT count(*) FROM notification WHERE station = 'demo'"), 1);
+    free(box);
+    buf_fini(&personal);
+}
+
 int main(void)
 {
     static const struct {
@@ -503,7 +533,8 @@ int main(void)
                  {test_one_text_for_a_slip_with_several_dates, TEXTS},
                  {test_without_a_channel_and_after_adding_one, 0},
                  {test_a_restored_hub_repeats_nothing, TEXTS},
-                 {test_loans_that_fall_due, TEXTS}};
+                 {test_loans_that_fall_due, TEXTS},
+                 {test_a_loan_at_the_pc, TEXTS}};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, tests[i].ways);

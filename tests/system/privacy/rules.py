@@ -45,4 +45,5 @@ NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")
 # must be on its provider's host.
 NOT_STORED = ("* find", "* filter.find", "* who", "/counter/rights* *",
               "/counter/ledger/messages/* secret.url",
-              "/counter/ledger/messages/*/dingtalk* *", "/counter/ledger/messages/*/feishu* *")
+              "/counter/ledger/messages/*/dingtalk* *", "/counter/ledger/messages/*/feishu* *",
+              "/counter/shelf* code")

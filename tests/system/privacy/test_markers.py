@@ -43,6 +43,7 @@ from station import Station  # noqa: E402
 from writer import Writer  # noqa: E402
 
 DAY_S = 86400
+PC_LOAN = "/counter/shelf?code=POWR0020"
 OPEN = "coalesce(closed_at, 0) = 0"
 # Longer than any record is kept after its end.
 LATER_DAYS = 800
@@ -140,7 +141,14 @@ class MarkerTest(StageTest):
         for entry in ("words", "remove"):
             self.writer.fill("%s/%s/%s/write" % (wall, posting, entry))
 
+    def lend_at_the_pc(self):
+        """It comes first, because the number can be read only when the loan is overdue."""
+        self.manager.sign_in(self.station.badge + "\n " + self.station.pin)
+        page = self.manager.get(PC_LOAN)
+        self.writer.send(page, next(form for form in page.forms if "phone" in form.fields))
+
     def type_everywhere(self):
+        self.lend_at_the_pc()
         type_at_kiosk(self.typist)
         self.stage.clocks.pass_s(DAY_S)  # The class that was booked is about to begin.
         self.manager.sign_in(self.station.badge + "\n " + self.station.pin)
@@ -260,6 +268,11 @@ class MarkerTest(StageTest):
     def end_records(self):
         self.typist.return_thing()
         self.writer.press_buttons()
+        for row in self.hub.rows("SELECT thing FROM loan"
+                                 " WHERE returned_at IS NULL AND thing <> ''"):
+            page = self.manager.get("/counter/shelf?code=" + row["thing"])
+            self.manager.press(page, next(form for form in page.forms if "ticket" in form.fields),
+                               move="back")
         self.writer.end_records()
         for ticket in self.list_tickets(OPEN):
             self.writer.settle(ticket, "refuse")

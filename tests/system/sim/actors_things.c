@@ -4,6 +4,7 @@
 
 #include "actors.h"
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "lib/sqlite/db.h"
 
 #include "hub_node.h"
@@ -85,6 +86,50 @@ static void forgive(struct world *world)
     }
 }
 
+/* Returns whether the query has found its one text. */
+static bool find_text(struct world *world, const char *sql, char *out, size_t size)
+{
+    struct db *db = store_db(world->hub.ctl);
+    struct query *query = db_query(db, sql, "");
+    bool is_found = query_next(query) && str_copy(out, size, query_text(query, 0));
+    query_end(query);
+    db_clear(db);
+    return is_found;
+}
+
+#define LATEST_LOAN(which)                                                                         \
+    "SELECT '\"ticket\":\"' || ticket || '\",\"group\":\"' || grp || '\",\"thing\":\"' || thing"   \
+    " || '\"' FROM loan WHERE returned_at IS NULL" which " ORDER BY op DESC LIMIT 1"
+
+/* A clerk lends, takes back or extends at the PC, or undoes the last of those. */
+static void at_pc(struct world *world, struct rng *rng)
+{
+    char found[128], body[256], ticket[TICKET_SIZE] = "";
+    int64_t dice = rng_range(rng, 0, 99);
+    enum op_kind kind = dice < 25 ? OP_LEND : dice < 65 ? OP_RETURN : OP_LOAN_EXTEND;
+    if (kind == OP_LEND) {
+        char thing[96];
+        pick_thing(rng, rng_chance(rng, 500), thing);
+        number_make(NUMBER_OF_HUB, (uint32_t)rng_range(rng, 0, (1 << 30) - 1), ticket);
+        snprintf(found, sizeof found, "\"ticket\":\"%s\",%s", ticket, thing);
+    } else if (!find_text(world,
+                          kind == OP_RETURN ? LATEST_LOAN("") : LATEST_LOAN(" AND thing <> ''"),
+                          found, sizeof found)) {
+        return;
+    }
+    snprintf(body, sizeof body, "{%s,\"station\":\"demo\",\"%s\":\"officer-1\"}", found,
+             kind == OP_LOAN_EXTEND ? "by" : "helper");
+    actors_say_at_hub(world, kind, ticket, body);
+    if (world->hub.is_up && rng_chance(rng, 400) &&
+        find_text(world,
+                  "SELECT lower(hex(id)) FROM op WHERE kiosk = 'hub'"
+                  " AND kind IN('lend', 'return', 'loan_extend') ORDER BY n DESC LIMIT 1",
+                  found, sizeof found)) {
+        snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"officer-1\"}", found);
+        actors_say_at_hub(world, OP_LOAN_UNDO, "", body);
+    }
+}
+
 /* Staff carry a few to the other station, count, or let somebody off. */
 static void at_hub(struct world *world, struct rng *rng)
 {
@@ -115,6 +160,10 @@ void actors_things(struct world *world)
     }
     if (world->hub.is_up && rng_chance(&rng, 60)) {
         at_hub(world, &rng);
+        hub_stands(world);
+    }
+    if (world->hub.is_up && rng_chance(&rng, 100)) {
+        at_pc(world, &rng);
         hub_stands(world);
     }
     if (!world->is_calm) {

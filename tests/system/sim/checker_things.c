@@ -31,7 +31,8 @@ static const char all[] =
     " (SELECT coalesce(sum(t.spare), 0) FROM thing_act t WHERE t.op = o.n)"
     " FROM op o LEFT JOIN kiosk k ON k.id = o.kiosk"
     " WHERE o.kind IN('lend','return','count','move','hand_out') AND o.code = 'accepted'"
-    " ORDER BY o.judged_at, o.n";
+    " AND lower(hex(o.id)) NOT IN (SELECT u.body ->> 'op' FROM op u WHERE u.kind = 'loan_undo'"
+    " AND u.code = 'accepted') ORDER BY o.judged_at, o.n";
 
 static void read_history(struct db *db, struct history *out)
 {

@@ -80,20 +80,9 @@ static enum counter_next show_answer(struct turn *turn, const char *question,
     return frame_end(turn, &html);
 }
 
-static void put_shelf(struct html *html, const struct session *session, const json_t *answer)
-{
-    (void)session;
-    page_shelf(html, answer);
-}
-
 enum counter_next counter_show_tell(struct turn *turn)
 {
     return show_answer(turn, "concerned", page_tell);
-}
-
-enum counter_next counter_show_shelf(struct turn *turn)
-{
-    return show_answer(turn, "shelf", put_shelf);
 }
 
 enum counter_next counter_show_receipts(struct turn *turn)

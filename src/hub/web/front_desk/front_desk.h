@@ -49,8 +49,6 @@ void page_slip(struct html *html, const struct session *session, const struct me
                const struct slip_answers *answers, const char *ticket);
 /* Its part for another date or number of people, the answer to “held”; NULL: no booking. */
 void page_rebook(struct html *html, const struct json_t *held, const char *ticket);
-/* Shows the answer to “shelf”: the items that are lent, overdue or low in stock. */
-void page_shelf(struct html *html, const struct json_t *answer);
 /* 签领表, the answer to “receipts”. Returns false if there is no such sheet. */
 bool page_receipts(struct html *html, const struct json_t *answer);
 

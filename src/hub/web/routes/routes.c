@@ -19,6 +19,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/guide/guide.h"
 #include "hub/web/intake/intake.h"
+#include "hub/web/lending/lending.h"
 #include "hub/web/login/login.h"
 #include "hub/web/outbox.h"
 #include "hub/web/phone/phone.h"
@@ -104,7 +105,6 @@ static const struct route {
     {"/cancel", NULL, counter_take_cancel, NAV_ARRIVALS, 0},
     {"/rebook", NULL, counter_take_rebook, NAV_ARRIVALS, 0},
     {"/tell", counter_show_tell, NULL, NAV_TELL, 0},
-    {"/shelf", counter_show_shelf, NULL, NAV_LENDING, 0},
     {"/receipts/*", counter_show_receipts, NULL, NAV_LENDING, 0},
     {"/sessions", timetable_show, timetable_take_move, NAV_ACTIVITIES, 0},
     {"/sessions/*", timetable_show, NULL, NAV_ACTIVITIES, 0},
@@ -112,6 +112,11 @@ static const struct route {
     {"/hand_over", counter_show_hand_over, counter_take_receiver, NAV_NONE, 0},
     {COUNTER_RECEIVES, counter_show_hand_over, NULL, NAV_NONE, 0},
     {"/receive", NULL, counter_take_hand_over, NAV_NONE, 0},
+
+    /* Loans and stock */
+    {LENDING_ROOT, lending_show, lending_take_form, NAV_LENDING, ROUTE_NO_DRAFT},
+    {LENDING_ROOT "/count", lending_show_count, NULL, NAV_LENDING, 0},
+    {LENDING_ROOT "/labels", lending_show_labels, NULL, NAV_LENDING, 0},
 
     /* Residents */
     {"/resident/*", residents_show_one, NULL, NAV_RESIDENTS, 0},

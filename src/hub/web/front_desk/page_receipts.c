@@ -1,14 +1,9 @@
-/* Things: what is out, late or runs out, and the sheets on which hand-outs are signed for. Counting
- * is done where the things are, at a terminal. */
+/* The sheets on which hand-outs are signed for. */
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
-#include "core/store/body.h"
 #include "features/lending/content.h"
-#include "features/lending/overdue.h"
 #include "features/lending/receipts.h"
-#include "features/lending/shelf.h"
-#include "features/lending/shelf_text.h"
 #include "hub/web/front_desk/front_desk.h"
 
 static const char *title_of(const struct html *html, const struct supply *supply)
@@ -17,64 +12,12 @@ static const char *title_of(const struct html *html, const struct supply *supply
                     text_in(supply->article.name, html->lang));
 }
 
-/* sheet 0: the last one. */
 static void put_link(struct html *html, const struct supply *supply, int64_t sheet,
                      const char *words)
 {
     const char *href =
         html_address(html->arena, COUNTER_ROOT "/receipts/%s/%d", supply->article.id, sheet);
     html_write(html, "%s ", markup_button(html, (struct web_button){words, .href = href}));
-}
-
-static void put_row(struct html *html, const struct shelf_row *row)
-{
-    struct shelf_words words = text_shelf_row(html->arena, html->lang, row, html->now);
-    html_write(html, "<li><span class=\"grow\"><b>%s</b><small>%s</small></span>", words.title,
-               words.line);
-    if (words.tag != NULL && words.tag[0] != '\0') {
-        html_write(html, "<span class=\"tag%s\">%s</span>",
-                   row->kind <= SHELF_LATE ? " yellow" : "", words.tag);
-    }
-    if (row->overdue[0] != '\0') {
-        const char *href =
-            html_address(html->arena, COUNTER_ROOT "/ledger/" OVERDUE_PATH "%s", row->overdue);
-        html_button(html, (struct web_button){html_say(html, MSG_LOANS_OPEN), .classes = "little",
-                                              .href = href});
-    }
-    html_write(html, "</li>\n");
-}
-
-void page_shelf(struct html *html, const json_t *answer)
-{
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    const json_t *rows = json_object_get(answer, "rows");
-    size_t n = json_array_size(rows);
-    html_begin_head(html, text_get(html->lang, MSG_SHELF_TITLE));
-    html_write(html, "<p class=\"line end sheets\">");
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_SUPPLY); i++) {
-        const struct supply *supply = &catalogue_supplies(catalogue)[i];
-        if (supply->is_signed &&
-            catalogue_is_for(row_text(answer, "station"), supply->article.station)) {
-            put_link(html, supply, 0, title_of(html, supply));
-        }
-    }
-    html_write(html, "</p></div>\n");
-    html_card_begin(html, (struct web_card){.id = "live", .is_live = true});
-    size_t mark = html_mark(html);
-    for (size_t i = 0; i < n; i++) {
-        struct shelf_row row;
-        if (shelf_take_row(json_array_get(rows, i), &row)) {
-            put_row(html, &row);
-        }
-    }
-    struct markup items = html_cut(html, mark);
-    if (n > 0) {
-        html_write(html, "<ul class=\"rows\">\n%s</ul><footer class=\"small\">%s</footer>", items,
-                   html_say(html, MSG_SHELF_AT_TERMINAL));
-    } else {
-        html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_SHELF_NONE));
-    }
-    html_card_end(html);
 }
 
 static void put_table(struct html *html, const struct receipts *receipts)
@@ -110,7 +53,7 @@ bool page_receipts(struct html *html, const json_t *answer)
     const struct catalogue *catalogue = store_catalogue(html->store);
     struct receipts receipts;
     receipts_take(answer, &receipts);
-    const struct supply *supply = catalogue_find_supply(catalogue, receipts.supply);
+    const struct supply *supply = receipts_find_supply(html->store, receipts.supply, html->arena);
     const struct station *station =
         supply != NULL ? catalogue_find_station(catalogue, supply->article.station) : NULL;
     if (station == NULL) {

@@ -1,0 +1,59 @@
+#include "features/lending/label.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+enum { DIGITS = 4, LETTERS = 26 };
+
+/* Kiosks' numbers are never used again, so the station of the first one stays the first. */
+static bool is_first_station(struct store *store, const char *station)
+{
+    struct query *query =
+        db_query(store->db, "SELECT station FROM kiosk ORDER BY number LIMIT 1", "");
+    bool is_first = query_next(query) ? str_equal(query_text(query, 0), station)
+                                      : store_catalogue_locked(store)->stations_len == 1;
+    query_end(query);
+    return is_first;
+}
+
+void label_find_mark(struct store *store, const char *station, char out[LABEL_MARK_SIZE])
+{
+    unsigned char hash[HASH_SIZE];
+    memset(out, 0, LABEL_MARK_SIZE);
+    if (is_first_station(store, station)) {
+        return;
+    }
+    store->env->hash(store->env->ctx, station, strlen(station), hash);
+    for (size_t i = 0; i + 1 < LABEL_MARK_SIZE; i++) {
+        out[i] = (char)('A' + hash[i] % LETTERS);
+    }
+}
+
+struct code label_make_code(const char *group, const char *mark, int32_t number)
+{
+    struct code code = {.kind = CODE_THING};
+    int len = (int)(strlen(group) + strlen(mark));
+    int width = len + DIGITS < CODE_BODY_LEAST ? CODE_BODY_LEAST - len : DIGITS;
+    char text[3 * CODE_BODY_SIZE];
+    (void)snprintf(text, sizeof text, "%.15s%.4s%0*d", group, mark, width, (int)number);
+    for (size_t i = 0; text[i] != '\0' && i < CODE_BODY_MOST; i++) {
+        code.body[i] = (char)(text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i]);
+    }
+    return code;
+}
+
+int32_t label_read_number(const char *group, const char *body)
+{
+    if (!code_is_of_group(body, group)) {
+        return 0;
+    }
+    const char *rest = body + strlen(group);
+    size_t letters = strspn(rest, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    rest += letters == LABEL_MARK_SIZE - 1 ? letters : 0;
+    int64_t number = 0;
+    return str_to_int(rest + strspn(rest, "0"), 1, LABEL_NUMBER_MOST, &number) ? (int32_t)number
+                                                                               : 0;
+}

@@ -1,0 +1,159 @@
+#include "features/lending/loan_list.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+
+#define LOAN_COLUMNS                                                                               \
+    "SELECT l.op, l.ticket, l.station, l.grp, l.thing, l.lent_at, l.due_at,"                       \
+    " coalesce(l.returned_at, 0), l.is_lost, l.is_forgiven, (SELECT count(*) FROM envelope e"      \
+    " WHERE e.op = l.op AND e.contact IS NOT NULL) FROM loan l"
+#define OPEN_AT_STATION                                                                            \
+    " WHERE l.station = ?1 AND l.returned_at IS NULL AND l.is_lost = 0 AND (l.thing <> '' OR"      \
+    " l.due_at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"                  \
+    " AND s.grp = l.grp), 0))"
+/* Naming the groups lets the index find the time. */
+#define ACTS_SINCE                                                                                 \
+    " FROM thing_act WHERE station = ?1 AND grp IN (SELECT s.grp FROM stock s"                     \
+    " WHERE s.station = ?1) AND at >= ?2"
+
+static bool read_next(struct query *query, struct loan_row *out)
+{
+    if (!query_next(query)) {
+        return false;
+    }
+    *out = (struct loan_row){.op = query_int(query, 0),
+                             .lent_at = query_int(query, 5),
+                             .due_at = query_int(query, 6),
+                             .returned_at = query_int(query, 7),
+                             .is_lost = query_int(query, 8) != 0,
+                             .is_forgiven = query_int(query, 9) != 0,
+                             .has_phone = query_int(query, 10) != 0,
+                             .n = 1};
+    (void)str_copy(out->ticket, sizeof out->ticket, query_text(query, 1));
+    (void)str_copy(out->station, sizeof out->station, query_text(query, 2));
+    (void)str_copy(out->group, sizeof out->group, query_text(query, 3));
+    (void)str_copy(out->code, sizeof out->code, query_text(query, 4));
+    return true;
+}
+
+static bool read_one(struct query *query, struct loan_row *out)
+{
+    bool is_found = read_next(query, out);
+    query_end(query);
+    return is_found;
+}
+
+bool loan_list_find(struct store *store, const char *ticket, struct loan_row *out)
+{
+    return read_one(db_query(store->db, LOAN_COLUMNS " WHERE l.ticket = ?1", "s", ticket), out);
+}
+
+bool loan_list_find_code(struct store *store, const char *code, struct loan_row *out)
+{
+    return read_one(db_query(store->db,
+                             LOAN_COLUMNS " WHERE l.returned_at IS NULL AND l.op = (SELECT t.op"
+                                          " FROM thing_act t WHERE t.thing = ?1 AND t.thing <> ''"
+                                          " AND t.act = 'lent' ORDER BY t.at DESC, t.op DESC"
+                                          " LIMIT 1)",
+                             "s", code),
+                    out);
+}
+
+static struct loan_row *find_counted(struct loan_row *rows, size_t n, const struct loan_row *loan,
+                                     instant now)
+{
+    for (size_t i = 0; loan->code[0] == '\0' && i < n; i++) {
+        if (rows[i].code[0] == '\0' && str_equal(rows[i].group, loan->group) &&
+            (rows[i].due_at < now) == (loan->due_at < now)) {
+            return &rows[i];
+        }
+    }
+    return NULL;
+}
+
+size_t loan_list_open(struct store *store, const char *station, instant now, struct arena *arena,
+                      struct loan_row **out)
+{
+    size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM loan l" OPEN_AT_STATION,
+                                        "s", station);
+    struct loan_row *rows = arena_array(arena, room + 1, sizeof *rows);
+    struct query *query =
+        db_query(store->db, LOAN_COLUMNS OPEN_AT_STATION " ORDER BY l.due_at, l.op", "s", station);
+    while (n < room && read_next(query, &rows[n])) {
+        struct loan_row *same = find_counted(rows, n, &rows[n], now);
+        if (same != NULL) {
+            same->n++;
+        } else {
+            n++;
+        }
+    }
+    query_end(query);
+    *out = rows;
+    return n;
+}
+
+struct loan_day loan_list_today(struct store *store, const char *station, instant now,
+                                struct arena *arena)
+{
+    instant midnight = instant_of_day(day_of_instant(now), 0);
+    size_t room =
+        (size_t)db_int(store->db, 0, "SELECT count(*)" ACTS_SINCE, "si", station, midnight);
+    struct loan_day day = {.returns = arena_array(arena, room + 1, sizeof *day.returns)};
+    struct query *query = db_query(store->db,
+                                   "SELECT grp, thing, at, delta" ACTS_SINCE
+                                   " AND act = 'back' AND delta > 0 ORDER BY at DESC, op DESC",
+                                   "si", station, midnight);
+    while (day.returns_len < room && query_next(query)) {
+        struct loan_event *event = &day.returns[day.returns_len++];
+        *event = (struct loan_event){.at = query_int(query, 2), .n = query_int(query, 3)};
+        (void)str_copy(event->group, sizeof event->group, query_text(query, 0));
+        (void)str_copy(event->code, sizeof event->code, query_text(query, 1));
+        day.returned += event->n;
+    }
+    query_end(query);
+    day.lent = db_int(store->db, 0, "SELECT count(*)" ACTS_SINCE " AND act = 'lent'", "si", station,
+                      midnight);
+    return day;
+}
+
+int64_t loan_list_count_given(struct store *store, const struct article *article, instant since)
+{
+    return db_int(store->db, 0,
+                  "SELECT coalesce(-sum(delta), 0) FROM thing_act WHERE station = ?1 AND grp = ?2"
+                  " AND at > ?3 AND act = 'given'",
+                  "ssi", article->station, article->group, since);
+}
+
+instant loan_list_last_count(struct store *store, const char *station)
+{
+    return db_int(store->db, 0, "SELECT coalesce(max(counted_at), 0) FROM stock WHERE station = ?1",
+                  "s", station);
+}
+
+struct text loan_list_name_group(struct store *store, const char *station, const char *group,
+                                 struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct article *article = catalogue_find_article(catalogue, station, group);
+    for (size_t i = 0; article == NULL && catalogue_article(catalogue, i) != NULL; i++) {
+        if (str_equal(catalogue_article(catalogue, i)->group, group)) {
+            article = catalogue_article(catalogue, i);
+        }
+    }
+    if (article != NULL) {
+        return article->name;
+    }
+    struct query *query = db_query(
+        store->db,
+        "SELECT item FROM loan WHERE op = (SELECT t.op FROM thing_act t WHERE t.grp = ?1"
+        " AND t.station IN (SELECT s.station FROM stock s WHERE s.grp = ?1) AND t.act = 'lent'"
+        " ORDER BY t.at DESC, t.op DESC LIMIT 1)",
+        "s", group);
+    const char *item = arena_strdup(arena, query_next(query) ? query_text(query, 0) : "");
+    query_end(query);
+    /* The item is still in force if only its group was changed. */
+    const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
+    return lendable != NULL ? lendable->article.name
+                            : retired_find_name(store, CONTENT_LENDABLE, item, group, arena);
+}

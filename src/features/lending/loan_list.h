@@ -1,0 +1,47 @@
+/* A station's loans and stock as the hub knows them, for the staff's PC. Nothing here is personal.
+ */
+#ifndef FEATURES_LENDING_LOAN_LIST_H
+#define FEATURES_LENDING_LOAN_LIST_H
+
+#include "features/lending/thing.h"
+
+struct loan_row {
+    int64_t op;
+    char ticket[TICKET_SIZE], station[KIOSK_ID_SIZE], group[GROUP_SIZE];
+    char code[THING_SIZE]; /* "": the item is only counted */
+    instant lent_at, due_at, returned_at;
+    bool is_lost, is_forgiven, has_phone;
+    int64_t n; /* the loans that the row stands for; it describes the one that is due first */
+};
+
+bool loan_list_find(struct store *store, const char *ticket, struct loan_row *out);
+/* Finds the loan of a coded item that has not come back, even if it was reported lost. */
+bool loan_list_find_code(struct store *store, const char *code, struct loan_row *out);
+/* Lists the open loans by due time. A counted group has one row for its overdue loans and one for
+ * the others; those that were due before its last count are left out. */
+size_t loan_list_open(struct store *store, const char *station, instant now, struct arena *arena,
+                      struct loan_row **out);
+
+struct loan_event {
+    char group[GROUP_SIZE], code[THING_SIZE];
+    instant at;
+    int64_t n;
+};
+struct loan_day {
+    int64_t lent, returned;
+    struct loan_event *returns; /* the latest first */
+    size_t returns_len;
+};
+struct loan_day loan_list_today(struct store *store, const char *station, instant now,
+                                struct arena *arena);
+
+/* Returns how many of a supply were handed out since then. */
+int64_t loan_list_count_given(struct store *store, const struct article *article, instant since);
+/* Returns the time of the station's last count, or 0. */
+instant loan_list_last_count(struct store *store, const char *station);
+
+/* Returns the name of a group, also if only another station lends it or it was retired. */
+struct text loan_list_name_group(struct store *store, const char *station, const char *group,
+                                 struct arena *arena);
+
+#endif

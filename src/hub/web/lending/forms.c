@@ -1,0 +1,272 @@
+/* Turns the forms of these pages into ops (features/lending/desk_loan.h). */
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/domain/phone.h"
+#include "core/staff/envelope.h"
+#include "core/staff/stead.h"
+#include "core/store/body.h"
+#include "hub/form/form.h"
+#include "hub/web/lending/parts.h"
+#include "service/staff_api/desk.h"
+
+enum { NAME_MOST = 20, COUNT_MOST = 100000 };
+
+static const char *take(const struct lending_place *place, const char *name)
+{
+    return form_take_pasted(place->turn->request->form, name, false, place->turn->arena);
+}
+
+static int64_t take_time(const struct lending_place *place, const char *name)
+{
+    int64_t at = 0;
+    return str_to_int(take(place, name), 0, INT64_MAX, &at) ? at : 0;
+}
+
+static enum counter_next refuse(const struct lending_place *place, const char *page,
+                                const char *why)
+{
+    return turn_go(place->turn,
+                   lending_link(place, page, arena_printf(place->turn->arena, "refused=%s", why)));
+}
+
+/* ---- the job ---- */
+
+static void submit(struct counter_job *job, struct store *store)
+{
+    const struct env *env = job->counter->env;
+    const struct jot *jot = &job->jot;
+    if (job->status != OK) {
+        return;
+    }
+    job->status =
+        job->kind == OP_LEND || job->kind == OP_RETURN
+            ? stead_submit(store, env, job->kind, &job->op, jot->ticket, job->said.data,
+                           jot->box != NULL ? &jot->envelope : NULL, &job->verdict)
+            : desk_submit(store, env, job->kind, &job->op, job->said.data, NULL, &job->verdict);
+}
+
+static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    hex_encode(job->op.bytes, sizeof job->op.bytes, id);
+    const char *query = !is_stored || job->status != OK         ? "refused=failed"
+                        : job->verdict.code == VERDICT_ACCEPTED ? arena_printf(arena, "done=%s", id)
+                        : job->kind == OP_LOAN_UNDO             ? "refused=undo"
+                                                                : "refused=changed";
+    counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s",
+                                          counter_add_query(arena, job->onward, query)));
+}
+
+static enum counter_next start_job(const struct lending_place *place, const char *page)
+{
+    static const struct job_steps steps = {.change = submit, .finish = finish};
+    struct counter_job *job = place->turn->job;
+    job->steps = &steps;
+    (void)str_copy(job->onward, sizeof job->onward, lending_link(place, page, ""));
+    return COUNTER_CHANGES;
+}
+
+/* Takes over the body. */
+static enum counter_next send_signed(const struct lending_place *place, enum op_kind kind,
+                                     json_t *body)
+{
+    json_object_set_new(body, "by", json_string(place->turn->member.id));
+    char *text = json_dumps(body, JSON_COMPACT);
+    json_decref(body);
+    if (text == NULL) {
+        return refuse(place, "", "failed");
+    }
+    signed_whole(place->turn, kind, text);
+    free(text);
+    return start_job(place, kind == OP_COUNT ? "/count" : "");
+}
+
+/* Begins the body of a loan or a return, and makes its ids from the whole form. */
+static struct buf *begin_body(const struct lending_place *place, enum op_kind kind,
+                              const char *group, const char *code)
+{
+    struct turn *turn = place->turn;
+    struct counter_job *job = turn->job;
+    job->kind = kind;
+    stead_make_ids(turn->store, turn->counter->env, kind,
+                   arena_printf(turn->arena, "yizhan lending 1 %s %s %s", turn->cookie,
+                                op_kind_word(kind), turn->request->form),
+                   &job->op, kind == OP_LEND ? job->jot.ticket : NULL);
+    buf_printf(&job->said, "{\"station\":\"%s\"", place->station->id);
+    put_text(&job->said, "helper", turn->member.id);
+    put_text(&job->said, "group", group);
+    if (code[0] != '\0') {
+        put_text(&job->said, "thing", code);
+    }
+    return &job->said;
+}
+
+/* ---- lending ---- */
+
+static void seal_borrower(const struct lending_place *place, const struct contact_policy *contact,
+                          const char *name, const char *phone)
+{
+    struct turn *turn = place->turn;
+    struct counter_job *job = turn->job;
+    buf_puts(&job->personal, "{\"name\":");
+    buf_put_json(&job->personal, name);
+    put_text(&job->personal, "phone", phone);
+    buf_putc(&job->personal, '}');
+    job->status = envelope_seal(turn->store, turn->counter->env, turn->counter->costs->phone,
+                                &job->personal, phone, &job->jot.box, &job->jot.envelope);
+    job->jot.envelope.erase_days = contact->erase_days;
+}
+
+/* Only what the content asks for is taken. */
+static struct lending_typed take_borrower(const struct lending_place *place,
+                                          const struct contact_policy *contact,
+                                          char dialled[PHONE_SIZE])
+{
+    enum lang lang = place->turn->lang;
+    struct lending_typed typed = {.phone = contact->phone != PHONE_NONE ? take(place, "phone") : "",
+                                  .name = contact->name != NAME_NONE ? take(place, "name") : "",
+                                  .until = take_time(place, "until")};
+    if (!phone_dial(typed.phone, dialled) &&
+        (typed.phone[0] != '\0' || contact->phone == PHONE_REQUIRED)) {
+        typed.phone_error = text_get(lang, MSG_LOAN_DESK_BAD_PHONE);
+    }
+    if (utf8_count(typed.name) > NAME_MOST) {
+        typed.name_error = text_get(lang, MSG_LOAN_DESK_LONG_NAME);
+    }
+    return typed;
+}
+
+static enum counter_next take_loan(struct lending_place *place)
+{
+    struct lending_item item;
+    char phone[PHONE_SIZE];
+    if (!lending_find_item(place, take(place, "thing"), take(place, "group"), &item) ||
+        item.lendable == NULL || (item.code[0] == '\0' && item.lendable->lent == LENT_SCANNED)) {
+        return refuse(place, "", "changed");
+    }
+    struct lending_typed typed = take_borrower(place, &item.lendable->contact, phone);
+    if (typed.phone_error != NULL || typed.name_error != NULL) {
+        return lending_answer(place, &item, &typed);
+    }
+    struct buf *body = begin_body(place, OP_LEND, item.group, item.code);
+    put_text(body, "ticket", place->turn->job->jot.ticket);
+    put_text(body, "item", item.lendable->article.id);
+    if (typed.until != 0) {
+        put_int(body, "until", typed.until);
+    }
+    buf_putc(body, '}');
+    if (phone[0] != '\0' || typed.name[0] != '\0') {
+        seal_borrower(place, &item.lendable->contact, typed.name, phone);
+    }
+    return start_job(place, "");
+}
+
+/* ---- taking back ---- */
+
+static enum counter_next send_return(const struct lending_place *place, const char *group,
+                                     const char *code, const char *ticket, const char *move)
+{
+    struct buf *body = begin_body(place, OP_RETURN, group, code);
+    if (ticket[0] != '\0') {
+        put_text(body, "ticket", ticket);
+    }
+    if (!str_equal(move, "back")) {
+        put_text(body, "how", move);
+    }
+    buf_putc(body, '}');
+    return start_job(place, "");
+}
+
+static enum counter_next take_return(struct lending_place *place, const char *move)
+{
+    struct loan_row loan;
+    struct lending_item item;
+    if (loan_list_find(place->turn->store, take(place, "ticket"), &loan)) {
+        bool may = str_equal(loan.station, place->station->id) || !str_equal(move, "lost");
+        return may ? send_return(place, loan.group, loan.code, loan.ticket, move)
+                   : refuse(place, "", "changed");
+    }
+    return lending_find_item(place, take(place, "thing"), "", &item)
+               ? send_return(place, item.group, item.code, "", move)
+               : refuse(place, "", "changed");
+}
+
+/* An item that is out comes back at once. Any other gets its card. The text is never shown or
+ * stored, because it may be a badge. */
+static enum counter_next take_scan(struct lending_place *place)
+{
+    struct code code;
+    struct lending_item item;
+    if (!code_parse(take(place, "code"), &code) || code.kind != CODE_THING) {
+        return refuse(place, "", "code");
+    }
+    if (!lending_find_item(place, code.body, "", &item)) {
+        return refuse(place, "", "unknown");
+    }
+    return item.loan.op != 0
+               ? send_return(place, item.group, item.code, item.loan.ticket, "back")
+               : turn_go(place->turn,
+                         lending_link(place, "",
+                                      arena_printf(place->turn->arena, "code=%s", item.code)));
+}
+
+static enum counter_next take_count(const struct lending_place *place)
+{
+    const char *group = take(place, "group");
+    int64_t n = 0;
+    if (catalogue_find_article(place->catalogue, place->station->id, group) == NULL) {
+        return refuse(place, "/count", "changed");
+    }
+    return str_to_int(take(place, "n"), 0, COUNT_MOST, &n)
+               ? send_signed(place, OP_COUNT,
+                             json_pack("{ss ss sI}", "station", place->station->id, "group", group,
+                                       "n", (json_int_t)n))
+               : refuse(place, "/count", "number");
+}
+
+static enum counter_next take_about_loan(const struct lending_place *place, enum op_kind kind)
+{
+    struct loan_row loan;
+    if (!loan_list_find(place->turn->store, take(place, "ticket"), &loan)) {
+        return refuse(place, "", "changed");
+    }
+    json_t *body = json_pack("{ss}", "ticket", loan.ticket);
+    if (kind == OP_LOAN_EXTEND) {
+        json_object_set_new(body, "from", json_integer(take_time(place, "from")));
+    }
+    return send_signed(place, kind, body);
+}
+
+static enum counter_next take_undo(const struct lending_place *place)
+{
+    struct op_id op;
+    const char *id = take(place, "op");
+    return hex_decode(id, op.bytes, sizeof op.bytes)
+               ? send_signed(place, OP_LOAN_UNDO, json_pack("{ss}", "op", id))
+               : refuse(place, "", "undo");
+}
+
+enum counter_next lending_take_form(struct turn *turn)
+{
+    struct lending_place place;
+    if (!lending_find_place(turn, &place)) {
+        return COUNTER_ANSWERS;
+    }
+    const char *move = take(&place, "move");
+    if (str_equal(move, "back") || str_equal(move, "broken") || str_equal(move, "lost")) {
+        return take_return(&place, move);
+    }
+    return str_equal(move, "scan")      ? take_scan(&place)
+           : str_equal(move, "lend")    ? take_loan(&place)
+           : str_equal(move, "extend")  ? take_about_loan(&place, OP_LOAN_EXTEND)
+           : str_equal(move, "forgive") ? take_about_loan(&place, OP_FORGIVE)
+           : str_equal(move, "undo")    ? take_undo(&place)
+           : str_equal(move, "count")   ? take_count(&place)
+                                        : refuse(&place, "", "changed");
+}

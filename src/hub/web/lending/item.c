@@ -1,0 +1,266 @@
+/* The card of one item below the scan field: where it is, and what can be done with it. */
+#include <string.h>
+
+#include "base/str.h"
+#include "features/lending/label.h"
+#include "features/lending/loan_item.h"
+#include "hub/web/lending/parts.h"
+
+enum { NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20 };
+
+static bool is_body(const char *code)
+{
+    size_t len = strspn(code, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789");
+    return code[len] == '\0' && len >= CODE_BODY_LEAST && len <= CODE_BODY_MOST;
+}
+
+/* Finds the loan that is due first, and counts the group's open loans in it. */
+static void find_counted(const struct lending_place *place, struct lending_item *item)
+{
+    struct turn *turn = place->turn;
+    struct loan_row *loans = NULL;
+    size_t n = loan_list_open(turn->store, place->station->id, place->now, turn->arena, &loans);
+    for (size_t i = 0; i < n; i++) {
+        if (loans[i].code[0] != '\0' || !str_equal(loans[i].group, item->group)) {
+            continue;
+        }
+        if (item->loan.op == 0) {
+            item->loan = loans[i];
+        } else {
+            item->loan.n += loans[i].n;
+        }
+    }
+}
+
+bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
+                       struct lending_item *out)
+{
+    struct store *store = place->turn->store;
+    const char *station = place->station->id;
+    struct stock_row other;
+    *out = (struct lending_item){.lendable = NULL};
+    if (code[0] == '\0') {
+        (void)str_copy(out->group, sizeof out->group, group);
+        out->lendable = catalogue_find_group(place->catalogue, station, out->group);
+        find_counted(place, out);
+        return out->lendable != NULL || out->loan.op != 0;
+    }
+    if (!is_body(code)) {
+        return false;
+    }
+    const struct lendable *own = catalogue_find_scanned(place->catalogue, station, code);
+    group = loan_list_find_code(store, code, &out->loan) ? out->loan.group
+            : own != NULL                                ? own->article.group
+            : stock_find(store, code, &other)            ? other.group
+                                                         : "";
+    (void)str_copy(out->group, sizeof out->group, group);
+    (void)str_copy(out->code, sizeof out->code, code);
+    out->lendable = catalogue_find_group(place->catalogue, station, out->group);
+    out->is_broken = loan_item_read(store, out->group, code).is_broken;
+    return out->group[0] != '\0';
+}
+
+/* ---- lending ---- */
+
+static void begin_item_form(struct lending_place *place, const struct lending_item *item,
+                            const char *classes)
+{
+    lending_begin_form(place, classes);
+    html_hidden(&place->html, "group", item->group);
+    html_hidden(&place->html, "thing", item->code);
+}
+
+static void put_contact(struct html *html, const struct contact_policy *contact,
+                        const struct lending_typed *typed)
+{
+    bool is_needed = contact->phone == PHONE_REQUIRED;
+    if (contact->phone != PHONE_NONE) {
+        html_input(html,
+                   (struct web_field){
+                       html_say(html, MSG_LOAN_DESK_PHONE), "phone", typed->phone, "loan-phone",
+                       typed->phone_error, .classes = "grow",
+                       .beside = html_format(html, "<small>%s</small>",
+                                             html_say(html, is_needed ? MSG_LOAN_DESK_PHONE_WHY
+                                                                      : MSG_LOAN_DESK_OPTIONAL)),
+                       .more = html_attributes(html, " type=\"tel\" maxlength=\"30\"%a%a",
+                                               html_flag(is_needed, "required"),
+                                               html_flag(is_needed, "autofocus"))});
+    }
+    if (contact->name != NAME_NONE) {
+        html_input(html, (struct web_field){
+                             html_say(html, MSG_LOANS_NAME), "name", typed->name, "loan-name",
+                             typed->name_error, .classes = "grow",
+                             .more = html_attributes(html, " maxlength=\"%d\"", NAME_MOST)});
+    }
+}
+
+static void put_day(struct lending_place *place, int32_t days, instant chosen)
+{
+    struct html *html = &place->html;
+    instant at = loan_due(&(struct loan_term){.days = days}, place->now);
+    html_option(html, text_number(html->arena, at),
+                html_say(html, MSG_LOAN_DESK_FOR_DAYS, text_day(html->arena, html->lang, at), days),
+                at == chosen);
+}
+
+/* The usual period has the value 0, so that it counts from the moment of lending. */
+static void put_due_choice(struct lending_place *place, const struct loan_term *term,
+                           instant chosen)
+{
+    struct html *html = &place->html;
+    struct web_field field = {html_say(html, MSG_LOAN_DESK_UNTIL), .name = "until"};
+    instant usual = loan_due(term, place->now);
+    const char *label =
+        term->days > 0
+            ? html_say(html, MSG_LOAN_DESK_FOR_DAYS, text_day(html->arena, html->lang, usual),
+                       term->days)
+            : html_say(html, MSG_LOAN_DESK_FOR_HOURS,
+                       text_moment(html->arena, html->lang, usual, place->now), term->hours);
+    html_select_begin(html, &field);
+    html_option(html, "0", label, chosen == 0);
+    for (int32_t days = 1; days <= DAYS_OFFERED; days++) {
+        if (days != term->days) {
+            put_day(place, days, chosen);
+        }
+    }
+    html_select_end(html, &field);
+}
+
+static void put_lending(struct lending_place *place, const struct lending_item *item,
+                        const struct lending_typed *typed)
+{
+    struct html *html = &place->html;
+    bool has_code = item->code[0] != '\0';
+    begin_item_form(place, item, "line lend");
+    if (has_code) {
+        put_contact(html, &item->lendable->contact, typed);
+        put_due_choice(place, &item->lendable->term, typed->until);
+    }
+    html_write(html, "<div class=\"line\">");
+    html_button(html, (struct web_button){
+                          html_say(html, has_code ? MSG_LOAN_DESK_LEND : MSG_LOAN_DESK_LEND_ONE),
+                          "check", "primary", .name = "move", .value = "lend"});
+    html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_LEAVE), .classes = "plain",
+                                          .href = lending_href(place, "", "")});
+    html_write(html, "</div></form>\n");
+}
+
+/* For a PC without a scanner, and for an item whose label cannot be read. */
+static void put_numbers(struct lending_place *place, const struct article *article)
+{
+    struct html *html = &place->html;
+    char mark[LABEL_MARK_SIZE];
+    label_find_mark(html->store, article->station, mark);
+    html_write(html, "<p class=\"small\">%s <a href=\"%s\">%s</a></p><div class=\"line numbers\">",
+               html_say(html, MSG_LOAN_DESK_PICK),
+               lending_href(place, "/labels", arena_printf(html->arena, "g.%s=1", article->group)),
+               html_say(html, MSG_LOAN_DESK_LABELS));
+    for (int32_t number = 1; number <= article->count && number <= NUMBERS_SHOWN; number++) {
+        struct code code = label_make_code(article->group, mark, number);
+        struct loan_item state = loan_item_read(html->store, article->group, code.body);
+        const char *remark = state.is_out      ? html_say(html, MSG_SHELF_TAG_OUT)
+                             : state.is_broken ? html_say(html, MSG_SHELF_TAG_BROKEN)
+                                               : NULL;
+        html_button(html, (struct web_button){
+                              html_say(html, MSG_LOAN_DESK_NUMBER, number), .classes = "little",
+                              .href = lending_href(place, "",
+                                                   arena_printf(html->arena, "code=%s", code.body)),
+                              .after = html_some(html, "<small>%s</small>", remark)});
+    }
+    html_write(html, "</div>\n");
+}
+
+/* ---- the card ---- */
+
+static struct markup describe_state(struct lending_place *place, const struct lending_item *item)
+{
+    struct html *html = &place->html;
+    const struct article *article = item->lendable != NULL ? &item->lendable->article : NULL;
+    if (item->code[0] == '\0' && article != NULL) {
+        int32_t left = stock_left(html->store, article->station, article->group, article->count);
+        return html_format(html, "<span class=\"tag\">%s</span>",
+                           html_say(html, MSG_LOAN_DESK_HERE_N, left));
+    }
+    bool is_out = item->loan.op != 0;
+    enum msg state = item->loan.is_lost ? MSG_SHELF_TAG_LOST
+                     : is_out           ? MSG_SHELF_TAG_OUT
+                     : item->is_broken  ? MSG_SHELF_TAG_BROKEN
+                     : article == NULL  ? MSG_LOAN_DESK_NOT_OURS
+                                        : MSG_LOAN_DESK_FREE;
+    return html_format(html, "<span class=\"tag %s\">%s</span>",
+                       state == MSG_LOAN_DESK_FREE  ? "green"
+                       : state == MSG_SHELF_TAG_OUT ? "blue"
+                                                    : "yellow",
+                       html_say(html, state));
+}
+
+static void put_title(struct lending_place *place, const struct lending_item *item)
+{
+    struct html *html = &place->html;
+    struct code code = {.kind = CODE_THING};
+    char shown[CODE_SHOWN_SIZE] = "";
+    const char *line =
+        item->lendable != NULL ? text_in(item->lendable->article.line, html->lang) : "";
+    if (item->code[0] != '\0' && str_copy(code.body, sizeof code.body, item->code)) {
+        code_show(&code, shown);
+    }
+    html_write(html,
+               "<div class=\"line\">%s<div class=\"grow\"><h2>%s %s</h2>"
+               "<p class=\"small\">%s%s%s</p></div></div>\n",
+               markup_icon_as(html, item->lendable != NULL ? item->lendable->article.icon : "box",
+                              "i picture"),
+               lending_name(place, item->group, item->code), describe_state(place, item), shown,
+               shown[0] != '\0' && line[0] != '\0' ? " · " : "", line);
+}
+
+static void put_loan(struct lending_place *place, const struct loan_row *loan)
+{
+    struct html *html = &place->html;
+    const struct station *lender = catalogue_find_station(place->catalogue, loan->station);
+    html_write(html, "<dl class=\"facts across\">");
+    if (loan->code[0] == '\0') {
+        html_fact(html, html_say(html, MSG_LOAN_DESK_TAB_OUT), text_number(html->arena, loan->n));
+    } else if (lender == place->station) {
+        html_fact_markup(html, html_say(html, MSG_LOAN_DESK_WHO),
+                         lending_describe_borrower(place, loan));
+    } else if (lender != NULL) {
+        html_fact(html, html_say(html, MSG_LOAN_DESK_LENDER), text_in(lender->name, html->lang));
+    }
+    html_fact_markup(html, html_say(html, MSG_LOAN_DESK_SINCE), markup_time(html, loan->lent_at));
+    html_fact_markup(html, html_say(html, MSG_LOAN_DESK_DUE), lending_describe_due(place, loan));
+    html_write(html, "</dl>\n");
+}
+
+static void put_condition(struct lending_place *place, const struct lending_item *item)
+{
+    struct html *html = &place->html;
+    begin_item_form(place, item, "");
+    html_button(html,
+                (struct web_button){
+                    html_say(html, item->is_broken ? MSG_LOAN_DESK_MEND : MSG_LOAN_DESK_BREAK),
+                    .classes = item->is_broken ? "primary" : "plain little", .name = "move",
+                    .value = item->is_broken ? "back" : "broken"});
+    html_write(html, "</form>\n");
+}
+
+void lending_put_item(struct lending_place *place, const struct lending_item *item,
+                      const struct lending_typed *typed)
+{
+    struct html *html = &place->html;
+    const struct lendable *lendable = item->lendable;
+    bool has_code = item->code[0] != '\0', is_out = item->loan.op != 0;
+    html_write(html, "<div class=\"body stack close\" id=\"item\">");
+    put_title(place, item);
+    if (lendable != NULL && !has_code && lendable->lent == LENT_SCANNED) {
+        put_numbers(place, &lendable->article);
+    } else if (lendable != NULL && (!has_code || (!is_out && !item->is_broken))) {
+        put_lending(place, item, typed);
+    }
+    if (is_out) {
+        put_loan(place, &item->loan);
+        lending_put_moves(place, &item->loan, true);
+    } else if (has_code) {
+        put_condition(place, item);
+    }
+    html_write(html, "</div>\n");
+}

@@ -1,0 +1,111 @@
+/* The line that says how the last form went. It is read from the op, so it stays true when the
+ * page is opened again. */
+#include "base/str.h"
+#include "features/lending/desk_loan.h"
+#include "hub/web/lending/parts.h"
+
+static enum msg choose_sentence(const struct desk_act *act)
+{
+    switch (act->kind) {
+    case OP_LEND:
+        return MSG_LOAN_DESK_DID_LEND;
+    case OP_LOAN_EXTEND:
+        return MSG_LOAN_DESK_DID_EXTEND;
+    case OP_FORGIVE:
+        return MSG_LOAN_DESK_DID_FORGIVE;
+    case OP_COUNT:
+        return MSG_LOAN_DESK_DID_COUNT;
+    default:
+        return act->said.act == THING_LOST     ? MSG_LOAN_DESK_DID_LOSE
+               : act->said.act == THING_BROKEN ? MSG_LOAN_DESK_DID_BREAK
+               : act->ticket[0] == '\0'        ? MSG_LOAN_DESK_DID_MEND
+                                               : MSG_LOAN_DESK_DID_RETURN;
+    }
+}
+
+static struct markup describe_details(struct lending_place *place, const struct desk_act *act)
+{
+    struct html *html = &place->html;
+    if (act->kind == OP_COUNT) {
+        return html_format(html, "%s", html_say(html, MSG_LOAN_DESK_HERE_N, act->said.n));
+    }
+    if (act->kind != OP_LEND && act->kind != OP_LOAN_EXTEND) {
+        return markup_time(html, act->verdict.judged_at);
+    }
+    return html_format(
+        html, "%s",
+        html_say(html, MSG_SHELF_LINE_DUE,
+                 text_moment(html->arena, html->lang, act->verdict.due_at, place->now)));
+}
+
+/* A kiosk tells this to the borrower. At the PC the clerk does. */
+static void put_reminder(struct lending_place *place, const struct verdict *verdict)
+{
+    struct html *html = &place->html;
+    if (verdict->reason == REASON_PAUSED || verdict->reason == REASON_OVERDUE) {
+        html_notice(
+            html, "warn",
+            html_say(html,
+                     verdict->reason == REASON_PAUSED ? MSG_LOAN_DESK_PAUSED : MSG_LOAN_DESK_OWES,
+                     text_day(html->arena, html->lang, verdict->until)));
+    }
+}
+
+static void put_act(struct lending_place *place, const char *id)
+{
+    struct html *html = &place->html;
+    struct op_id op;
+    struct desk_act act;
+    if (!hex_decode(id, op.bytes, sizeof op.bytes) ||
+        !desk_loan_read_act(html->store, &op, place->now, &act)) {
+        return;
+    }
+    if (act.kind == OP_LOAN_UNDO || act.is_undone) {
+        html_write(html, "<footer id=\"outcome\"><p role=\"status\">%s %s</p></footer>\n",
+                   markup_icon(html, "undo"), html_say(html, MSG_LOAN_DESK_DID_UNDO));
+        return;
+    }
+    if (!str_equal(act.said.station, place->station->id)) {
+        return;
+    }
+    html_write(
+        html,
+        "<footer id=\"outcome\"><p class=\"grow\" role=\"status\">"
+        "<span class=\"green\">%s %s</span> <span class=\"small\">%s</span></p>",
+        markup_icon(html, "check"),
+        html_say(html, choose_sentence(&act), lending_name(place, act.said.group, act.said.thing)),
+        describe_details(place, &act));
+    if (act.may_undo) {
+        lending_begin_form(place, "");
+        html_hidden(html, "op", id);
+        html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_UNDO),
+                                              .classes = "plain little", .name = "move",
+                                              .value = "undo"});
+        html_write(html, "</form>");
+    }
+    put_reminder(place, &act.verdict);
+    html_write(html, "</footer>\n");
+}
+
+void lending_put_outcome(struct lending_place *place)
+{
+    static const struct {
+        const char *word;
+        enum msg sentence;
+    } refusals[] = {{"code", MSG_LOAN_DESK_BAD_CODE},     {"unknown", MSG_LOAN_DESK_UNKNOWN},
+                    {"changed", MSG_LOAN_DESK_CHANGED},   {"undo", MSG_LOAN_DESK_NO_UNDO},
+                    {"number", MSG_LOAN_DESK_BAD_NUMBER}, {"failed", MSG_LOAN_DESK_FAILED}};
+    struct html *html = &place->html;
+    const char *done = turn_query(place->turn, "done");
+    const char *refused = turn_query(place->turn, "refused");
+    for (size_t i = 0; refused != NULL && i < sizeof refusals / sizeof refusals[0]; i++) {
+        if (str_equal(refused, refusals[i].word)) {
+            html_write(html, "<div class=\"body\" id=\"outcome\">");
+            html_outcome(html, "bad", html_say(html, refusals[i].sentence));
+            html_write(html, "</div>\n");
+        }
+    }
+    if (done != NULL && refused == NULL) {
+        put_act(place, done);
+    }
+}

@@ -1,0 +1,80 @@
+/* The parts that the files of this folder share. */
+#ifndef HUB_WEB_LENDING_PARTS_H
+#define HUB_WEB_LENDING_PARTS_H
+
+#include "core/staff/access.h"
+#include "features/lending/loan_list.h"
+#include "features/lending/shelf_rows.h"
+#include "hub/web/lending/lending.h"
+
+/* ---- place.c ---- */
+
+/* One request at one station. */
+struct lending_place {
+    struct turn *turn;
+    struct html html;
+    const struct catalogue *catalogue;
+    const struct station *station;
+    const char *query; /* "", or "?station=…" for a member who works at several */
+    instant now;
+    struct access_shown shown; /* the loans whose borrowers the page names */
+};
+/* False: there is no station, and the answer says so. */
+bool lending_find_place(struct turn *turn, struct lending_place *out);
+/* Returns a link below COUNTER_ROOT; `page` follows LENDING_ROOT, and `query` may be "". */
+const char *lending_link(const struct lending_place *place, const char *page, const char *query);
+const char *lending_href(const struct lending_place *place, const char *page, const char *query);
+/* Writes the frame and the head of a page below the first one. */
+void lending_begin_page(struct lending_place *place, enum msg title, const char *classes);
+/* Opens a form for lending_take_form. */
+void lending_begin_form(struct lending_place *place, const char *classes);
+
+/* "Wheelchair no. 3"; with the code "", the group's name. */
+const char *lending_name(const struct lending_place *place, const char *group, const char *code);
+/* The name as a link to the item's card, with the amount if the item is only counted. */
+struct markup lending_link_item(struct lending_place *place, const char *group, const char *code,
+                                int64_t n);
+/* The borrower's name and the end of the phone number. The reading is added to `shown`. */
+struct markup lending_describe_borrower(struct lending_place *place, const struct loan_row *loan);
+/* The due time, or how late the loan is. */
+struct markup lending_describe_due(struct lending_place *place, const struct loan_row *loan);
+/* Writes a form with what staff may do about an open loan: the commonest two, or all of it. */
+void lending_put_moves(struct lending_place *place, const struct loan_row *loan, bool has_all);
+
+/* ---- item.c ---- */
+
+struct lending_item {
+    char group[GROUP_SIZE], code[THING_SIZE];
+    const struct lendable *lendable; /* NULL: this station does not lend it. */
+    struct loan_row loan;            /* of a coded item; its `op` is 0 if it is not out */
+    bool is_broken;
+};
+/* Finds an item by the body of its code, or else a group. */
+bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
+                       struct lending_item *out);
+
+/* The values of a form for lending that is shown again. */
+struct lending_typed {
+    const char *phone, *name;
+    const char *phone_error, *name_error;
+    instant until;
+};
+void lending_put_item(struct lending_place *place, const struct lending_item *item,
+                      const struct lending_typed *typed);
+
+/* ---- page.c ---- */
+
+/* `item` may be NULL. */
+enum counter_next lending_answer(struct lending_place *place, const struct lending_item *item,
+                                 const struct lending_typed *typed);
+
+/* ---- outcome.c ---- */
+
+/* Writes how the last form went, if the address says so. */
+void lending_put_outcome(struct lending_place *place);
+
+/* ---- stock.c ---- */
+
+void lending_put_stock(struct lending_place *place, const struct shelf *shelf);
+
+#endif
