@@ -214,6 +214,24 @@ static void test_notice_opens(struct world *world)
     CHECK(world_tap(world, "#found.page.urgent-help"));
 }
 
+/* The holiday care ends on 30 July. */
+static void test_ended_activity(struct world *world)
+{
+    CHECK(world_end(world));
+    world_publish_changed(world, "kiosk-config", "menu", "demo-resident",
+                          "{\"items\":[{\"id\":\"care\",\"icon\":\"child\",\"name\":\"托管\","
+                          "\"target\":\"series\",\"ref\":\"holiday-care\"}]}");
+    for (int has_ended = 0; has_ended < 2; has_ended++) {
+        app_go(&world->app, SCREEN_SEARCH, "");
+        world_type(world, "tuoguanban", 200);
+        CHECK_INT(world_tap(world, "#found.series.holiday-care"), !has_ended);
+        CHECK(world_tap(world, "#nav.home"));
+        CHECK_INT(world_tap(world, "#menu.care"), !has_ended);
+        world->now += 60 * DAY_S;
+        world_wait(world, 1000);
+    }
+}
+
 int main(void)
 {
     static struct world world;
@@ -224,6 +242,7 @@ int main(void)
     test_station(&world, "riverside");
     test_long_list(&world);
     test_notice_opens(&world);
+    test_ended_activity(&world);
     world_close(&world);
     return check_done();
 }

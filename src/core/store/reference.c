@@ -1,5 +1,6 @@
 #include "core/store/reference.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -27,6 +28,21 @@ const char *reference_find_estate(const struct reference_target *target)
     return estate != NULL && catalogue_is_for(estate->station, target->station)
                ? text_in(estate->name, target->lang)
                : NULL;
+}
+
+const char *reference_find_building(const struct reference_target *target)
+{
+    char *estate_id = NULL;
+    long number = strtol(target->id, &estate_id, 10);
+    const struct estate *estate = catalogue_find_estate(target->catalogue, estate_id + 1);
+    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
+        if (estate->buildings[i].first <= number && number <= estate->buildings[i].last) {
+            return text_fmt(target->arena, target->lang, MSG_PEOPLE_ESTATE_BUILDING,
+                            text_in(estate->name, target->lang),
+                            text_number(target->arena, number));
+        }
+    }
+    return NULL;
 }
 
 const char *reference_find_working_day(const struct reference_target *target)

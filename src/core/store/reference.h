@@ -31,6 +31,8 @@ struct reference_row {
 const char *reference_find_station(const struct reference_target *target);
 const char *reference_find_grid(const struct reference_target *target);
 const char *reference_find_estate(const struct reference_target *target);
+/* The id of a building is its number, a space and its estate. */
+const char *reference_find_building(const struct reference_target *target);
 const char *reference_find_working_day(const struct reference_target *target);
 
 struct reference {

@@ -187,10 +187,20 @@ static void add_articles(struct search_list *items)
     }
 }
 
+static bool has_ended(const struct catalogue *catalogue, enum content_kind kind, const char *id,
+                      instant now)
+{
+    const struct supply *supply =
+        kind == CONTENT_SUPPLY ? catalogue_find_supply(catalogue, id) : NULL;
+    return supply != NULL && supply->terms.until != 0 && day_of_instant(now) > supply->terms.until;
+}
+
 static const struct catalogue_kind kinds[] = {
     {CONTENT_LENDABLE, sizeof(struct lendable), read_lendable},
     {CONTENT_SUPPLY, sizeof(struct supply), read_supply},
     {0},
 };
-const struct catalogue_part lending_catalogue = {
-    .kinds = kinds, .add_to_search = add_articles, .search_place = SEARCH_BEFORE_PAGES};
+const struct catalogue_part lending_catalogue = {.kinds = kinds,
+                                                 .add_to_search = add_articles,
+                                                 .search_place = SEARCH_BEFORE_PAGES,
+                                                 .has_ended = has_ended};

@@ -1,4 +1,5 @@
 /* How assigned requests refer to the content (core/store/reference.h). */
+#include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/reference.h"
 #include "features/matching/content.h"
@@ -8,6 +9,24 @@ static const char *find_partner(const struct reference_target *target)
     const struct partner *found = catalogue_find_partner(target->catalogue, target->id);
     return found != NULL ? text_in(found->name, target->lang) : NULL;
 }
+
+static const char *find_help(const struct reference_target *target)
+{
+    const struct help *found = catalogue_find_help(target->catalogue, target->id);
+    return found != NULL ? text_in(found->name, target->lang) : NULL;
+}
+
+/* The id is the offer's sort. Jobs can be switched off by themselves. */
+static const char *find_pages(const struct reference_target *target)
+{
+    const struct matching *matching = catalogue_find_matching(target->catalogue, target->station);
+    bool is_job = str_equal(target->id, "job");
+    return matching == NULL || (is_job && matching->jobs.days == 0)
+               ? NULL
+               : text_get(target->lang, is_job ? MSG_MATCHING_JOBS : MSG_MATCHING_TITLE);
+}
+
+#define OFFER_STANDS " WHERE o.is_ended = 0 AND o.until > ?1 GROUP BY 1, 2"
 
 static const struct reference_row references[] = {
     {KIND(PARTNER),
@@ -19,6 +38,16 @@ static const struct reference_row references[] = {
      " JOIN kiosk k ON k.id = r.kiosk WHERE j.is_current = 1 AND j.party <> ''"
      " AND j.state IN('passed', 'accepted') GROUP BY 1, 2",
      find_partner, MSG_DANGLING_ORDERS},
+    {KIND(PARTNER), "SELECT o.station, o.partner, count(*), '' FROM offer o" OFFER_STANDS,
+     find_partner, MSG_DANGLING_OFFERS},
+    {KIND(HELP),
+     "SELECT o.station, k.value, count(*), '' FROM offer o,"
+     " json_each('[' || replace(json_quote(o.kinds), '.', '\",\"') || ']') k" OFFER_STANDS,
+     find_help, MSG_DANGLING_OFFERS},
+    {KIND(MATCHING),
+     "SELECT o.station, CASE WHEN o.sort = 'job' THEN 'job' ELSE '' END, count(*), ''"
+     " FROM offer o" OFFER_STANDS,
+     find_pages, MSG_DANGLING_OFFERS},
     {0},
 };
 const struct mechanism mechanism_need_references = {.references = references};

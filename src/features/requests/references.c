@@ -8,6 +8,12 @@ static const char *find_kind(const struct reference_target *target)
     return found != NULL ? text_in(found->shown, target->lang) : NULL;
 }
 
+static const char *find_helper(const struct reference_target *target)
+{
+    const struct staff *found = catalogue_find_staff(target->catalogue, target->id);
+    return found != NULL ? text_in(found->name, target->lang) : NULL;
+}
+
 static const struct reference_row references[] = {
     {KIND(REQUEST) | KIND(JOT),
      "SELECT k.station, r.kind, count(*), ''"
@@ -27,6 +33,11 @@ static const struct reference_row references[] = {
      " FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE " REQUEST_IS_OPEN
      " AND r.agreed_until > ?1 GROUP BY 1, 2",
      reference_find_working_day, MSG_DANGLING_VISITS},
+    {KIND(STAFF),
+     "SELECT k.station, r.owner, count(*), '' FROM request r JOIN kiosk k ON k.id = r.kiosk"
+     " WHERE " REQUEST_IS_OPEN " AND NOT EXISTS (SELECT 1 FROM member m WHERE m.id = r.owner)"
+     " GROUP BY 1, 2",
+     find_helper, MSG_DANGLING_HELPERS},
     {0},
 };
 const struct mechanism mechanism_request_references = {.references = references};

@@ -1,23 +1,28 @@
 /* How residents refer to the content (core/store/reference.h). */
-#include <stdlib.h>
+#include <string.h>
 
+#include "base/str.h"
 #include "core/store/reference.h"
-#include "features/residents/people.h"
+#include "features/residents/content.h"
 
-/* The id is the building's number, a space and the estate. The buildings of a removed estate count
- * as found, because the estate itself is reported. */
+/* The buildings of a removed estate count as found, because the estate itself is reported. */
 static const char *find_building(const struct reference_target *target)
 {
-    char *estate_id = NULL;
-    long number = strtol(target->id, &estate_id, 10);
-    const struct estate *estate = catalogue_find_estate(target->catalogue, estate_id + 1);
-    for (size_t i = 0; estate != NULL && i < estate->buildings_len; i++) {
-        if (estate->buildings[i].first <= number && number <= estate->buildings[i].last) {
-            return people_building_words(target->catalogue, target->lang, estate->id,
-                                         (int32_t)number, target->arena);
+    return catalogue_find_estate(target->catalogue, strchr(target->id, ' ') + 1) != NULL
+               ? reference_find_building(target)
+               : "";
+}
+
+static const char *find_class(const struct reference_target *target)
+{
+    for (size_t i = 0; i < catalogue_len(target->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *hardship = &catalogue_hardships(target->catalogue)[i];
+        if (str_equal(hardship->id, target->id) &&
+            catalogue_is_for(hardship->station, target->station)) {
+            return text_in(hardship->name, target->lang);
         }
     }
-    return estate == NULL ? "" : NULL;
+    return NULL;
 }
 
 static const struct reference_row references[] = {
@@ -29,6 +34,11 @@ static const struct reference_row references[] = {
      "SELECT station, building || ' ' || estate, count(*), '' FROM resident"
      " WHERE state NOT IN('moved', 'died') GROUP BY station, estate, building",
      find_building, MSG_DANGLING_RESIDENTS},
+    /* A resident's classes are encrypted, so everybody may be concerned. */
+    {KIND(HARDSHIP),
+     "SELECT p.station, c.id, p.n, '' FROM (SELECT station, count(*) AS n FROM resident"
+     " WHERE state NOT IN('moved', 'died') GROUP BY 1) AS p JOIN content c ON c.kind = 'hardship'",
+     find_class, MSG_DANGLING_CLASSES},
     {0},
 };
 const struct mechanism mechanism_people_references = {.references = references};

@@ -298,6 +298,10 @@ static const struct reference_row references[] = {
     {KIND(SENSOR),
      "SELECT station, type, count(*), '' FROM sensor_device WHERE detached_at = 0 GROUP BY 1, 2",
      find_type, MSG_DANGLING_SENSORS},
+    {KIND(ESTATE),
+     "SELECT station, building || ' ' || estate, count(*), '' FROM sensor_device"
+     " WHERE detached_at = 0 AND estate <> '' GROUP BY station, estate, building",
+     reference_find_building, MSG_DANGLING_DEVICES},
     {0},
 };
 static const struct op_row ops[] = {

@@ -1,7 +1,10 @@
 #include "features/teams/pages.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "features/teams/content.h"
 #include "features/teams/recap.h"
 
@@ -72,8 +75,11 @@ const char *teams_event_name(struct ledger_call *call, const char *event)
         recap.title[0] != '\0') {
         return recap.title;
     }
-    return recap_subject_find(call->catalogue, event, &subject) ? text_in(subject.name, call->lang)
-                                                                : LT(call, MSG_RECAP_UNNAMED);
+    const char *id = arena_strndup(call->arena, event, strcspn(event, "."));
+    struct text name = recap_subject_find(call->catalogue, event, &subject)
+                           ? subject.name
+                           : retired_find_title(call->store, false, id, call->arena);
+    return text_is_empty(name) ? LT(call, MSG_RECAP_UNNAMED) : text_in(name, call->lang);
 }
 
 void teams_lead(struct ledger_call *call, enum outline_part_kind kind, const char *id,

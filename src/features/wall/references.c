@@ -12,11 +12,21 @@ static const char *find_wall(const struct reference_target *target)
     return page != NULL ? text_in(page->name, target->lang) : wall->id;
 }
 
+static const char *find_photo(const struct reference_target *target)
+{
+    const struct photo *photo = catalogue_find_photo(target->catalogue, target->id);
+    return photo != NULL ? text_in(photo->name, target->lang) : NULL;
+}
+
 static const struct reference_row references[] = {
     {KIND(WALL),
      "SELECT station, wall, count(*), '' FROM posting"
      " WHERE ended_at = 0 AND is_removed = 0 GROUP BY 1, 2",
      find_wall, MSG_DANGLING_POSTINGS},
+    {KIND(PHOTO),
+     "SELECT station, said ->> 'photo', count(*), '' FROM posting"
+     " WHERE is_removed = 0 AND said ->> 'photo' <> '' GROUP BY 1, 2",
+     find_photo, MSG_DANGLING_PHOTOS},
     {0},
 };
 const struct mechanism mechanism_wall_references = {.references = references};

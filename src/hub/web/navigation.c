@@ -79,14 +79,30 @@ static const struct {
     const char *word;
     enum nav_entry entry;
 } ledgers[] = {
-    {"corrections", NAV_ARRIVALS},   {"loans", NAV_LENDING},      {"people", NAV_RESIDENTS},
-    {"imports", NAV_RESIDENTS},      {"care", NAV_CARE},          {"alarm", NAV_EMERGENCY},
-    {"response", NAV_EMERGENCY},     {"messages", NAV_EMERGENCY}, {"events", NAV_ACTIVITIES},
-    {"phone-pages", NAV_ACTIVITIES}, {"walls", NAV_WISHES},       {"concerns", NAV_WISHES},
-    {"matching", NAV_MATCHING},      {"volunteers", NAV_TEAMS},   {"roster", NAV_TEAMS},
-    {"expiry", NAV_CONTENT},         {"posters", NAV_CONTENT},    {"strike", NAV_CONTENT},
-    {"sensors", NAV_CARE},           {"figures", NAV_FIGURES},    {"map", NAV_FIGURES},
-    {"reports", NAV_FIGURES},        {NULL, NAV_FIGURES},
+    {"corrections", NAV_ARRIVALS},
+    {"loans", NAV_LENDING},
+    {"people", NAV_RESIDENTS},
+    {"imports", NAV_RESIDENTS},
+    {"care", NAV_CARE},
+    {"alarm", NAV_EMERGENCY},
+    {"response", NAV_EMERGENCY},
+    {"messages", NAV_EMERGENCY},
+    {"events", NAV_ACTIVITIES},
+    {"phone-pages", NAV_ACTIVITIES},
+    {"walls", NAV_WISHES},
+    {"concerns", NAV_WISHES},
+    {"matching", NAV_MATCHING},
+    {"volunteers", NAV_TEAMS},
+    {"roster", NAV_TEAMS},
+    {"expiry", NAV_CONTENT},
+    {"ended", NAV_CONTENT},
+    {"posters", NAV_CONTENT},
+    {"strike", NAV_CONTENT},
+    {"sensors", NAV_CARE},
+    {"figures", NAV_FIGURES},
+    {"map", NAV_FIGURES},
+    {"reports", NAV_FIGURES},
+    {NULL, NAV_FIGURES},
 };
 
 enum {

@@ -3,6 +3,7 @@
 #include "service/public/station_pages.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/ended.h"
 #include "core/crypto/ticket.h"
 #include "core/pages/ledger.h"
 #include "core/store/mechanism.h"
@@ -60,7 +61,8 @@ static void add_activities(struct ledger_call *call, const char *home)
     size_t listed = 0;
     for (size_t i = 0; i < call->catalogue->series_len; i++) {
         const struct series *series = &call->catalogue->series[i];
-        if (series->bookable.is_by_phone && catalogue_is_for(series->station, call->station)) {
+        if (series->bookable.is_by_phone && catalogue_is_for(series->station, call->station) &&
+            !ended_is_object(call->catalogue, CONTENT_SERIES, series->id, call->now)) {
             if (listed++ == 0) {
                 ledger_heading(call, LT(call, MSG_STATION_LINKS_BOOKABLE));
             }

@@ -27,6 +27,7 @@
     X(pool)                                                                                        \
     X(publish)                                                                                     \
     X(expiry)                                                                                      \
+    X(ended_services)                                                                              \
     X(publication)                                                                                 \
     X(publication_replica)                                                                         \
     X(shown)                                                                                       \
@@ -78,6 +79,11 @@
     X(roster)                                                                                      \
     X(roster_references)                                                                           \
     X(figures)                                                                                     \
+    X(poster_references)                                                                           \
+    X(warden_references)                                                                           \
+    X(amenity_references)                                                                          \
+    X(response_references)                                                                         \
+    X(recap_references)                                                                            \
     X(figures_references)                                                                          \
     X(map)                                                                                         \
     X(reports)                                                                                     \

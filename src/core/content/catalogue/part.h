@@ -26,6 +26,9 @@ struct catalogue_part {
                           struct search_item *item);
     /* Its share of departed_replace (departed.h). May be NULL. */
     void (*replace_departed)(struct catalogue *catalogue, const struct colleagues *staff);
+    /* Its share of ended_is_object (ended.h). May be NULL. */
+    bool (*has_ended)(const struct catalogue *catalogue, enum content_kind kind, const char *id,
+                      instant now);
 };
 
 #endif

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/search_items.h"
 #include "features/wall/content.h"
 #include "hub/public/frame/allow.h"
@@ -99,6 +101,22 @@ static void put_category(struct station_visit *page, const struct category *cate
     }
 }
 
+/* The index has all content, also notices of other days and activities that have ended. */
+static bool is_current(const struct station_visit *page, const struct search_item *item)
+{
+    instant now = page->visit.html.now;
+    if (item->kind != CONTENT_NOTICE) {
+        return !ended_is_object(page->catalogue, item->kind, item->id, now);
+    }
+    for (size_t i = 0;; i++) {
+        const struct notice *notice =
+            notices_find_shown(page->catalogue, page->visit.station->id, day_of_instant(now), i);
+        if (notice == NULL || str_equal(notice->id, item->id)) {
+            return notice != NULL;
+        }
+    }
+}
+
 static void put_hits(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
@@ -114,7 +132,9 @@ static void put_hits(struct station_visit *page, const char *typed)
             hits[i].function == FUNCTION_NONE
                 ? find_item(items, items_n, (int)hits[i].kind, hits[i].id)
                 : NULL;
-        const char *path = item != NULL ? station_path_of(page, item->kind, item->id) : NULL;
+        const char *path = item != NULL && is_current(page, item)
+                               ? station_path_of(page, item->kind, item->id)
+                               : NULL;
         if (path == NULL) {
             continue;
         }

@@ -2,6 +2,7 @@
 #include "kiosk/screens/booking/days.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/ended.h"
 #include "core/domain/calendar.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
@@ -269,7 +270,8 @@ static bool has_any(const struct app *app, const char *category)
     const struct catalogue *catalogue = app->setup.catalogue;
     for (size_t i = 0; i < catalogue->series_len; i++) {
         if (str_equal(catalogue->series[i].category, category) &&
-            catalogue_is_for(catalogue->series[i].station, app->setup.station)) {
+            catalogue_is_for(catalogue->series[i].station, app->setup.station) &&
+            !ended_is_object(catalogue, CONTENT_SERIES, catalogue->series[i].id, app->setup.now)) {
             return true;
         }
     }

@@ -1,6 +1,7 @@
 #include "kiosk/screens/browse/found.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/ended.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
 #include "features/teams/content.h"
@@ -33,7 +34,9 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
 {
     switch (hit->function) {
     case FUNCTION_NONE:
-        return hit->kind != CONTENT_NOTICE || find_notice(app, hit->id) != NULL;
+        return hit->kind == CONTENT_NOTICE
+                   ? find_notice(app, hit->id) != NULL
+                   : !ended_is_object(app->setup.catalogue, hit->kind, hit->id, app->setup.now);
     case FUNCTION_CALL:
         return call_is_offered(app);
     case FUNCTION_SPEAK:

@@ -1,3 +1,4 @@
+#include "core/content/catalogue/ended.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"
@@ -81,6 +82,7 @@ struct tiles {
 static bool is_there(const struct app *app, const struct menu_item *item)
 {
     return menu_item_is_shown(item, app->setup.now) &&
+           !ended_is_target(app->setup.catalogue, item, app->setup.now) &&
            (item->target != MENU_PLAN ||
             catalogue_find_plan(app->setup.catalogue, app->setup.station) != NULL);
 }

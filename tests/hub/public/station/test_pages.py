@@ -134,6 +134,8 @@ class PagesTest(StationTest):
         for typed in ("理发", "lifa", "haircut"):
             self.assert_says(self.ask("/S/demo/services?q=" + urllib.parse.quote(typed)),
                              "/service/haircut")
+        self.assert_says(self.ask("/S/demo/services?q=jiebing"), "#notice-icy-roads")
+        self.assertNotIn("#notice-choir-away", self.ask("/S/demo/services?q=hechangpailian").text)
         self.assert_says(self.ask("/S/demo/services?q=qqqqzz"), "没有找到")
         self.assert_says(self.ask("/S/demo/services?q=" + urllib.parse.quote(MARKUP)), "&lt;x-mark")
         for typed in ("%ff", "a" * 241):

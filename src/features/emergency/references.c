@@ -1,0 +1,17 @@
+/* How emergency responses that are on refer to the content (core/store/reference.h). */
+#include "core/store/reference.h"
+#include "features/emergency/content.h"
+
+static const char *find_response(const struct reference_target *target)
+{
+    const struct emergency *all = catalogue_find_emergency(target->catalogue, target->station);
+    const struct response *found = all != NULL ? emergency_find_response(all, target->id) : NULL;
+    return found != NULL ? text_in(found->name, target->lang) : NULL;
+}
+
+static const struct reference_row references[] = {
+    {KIND(EMERGENCY), "SELECT station, word, 1, '' FROM response_word WHERE topic = 'respond'",
+     find_response, MSG_DANGLING_RESPONSE},
+    {0},
+};
+const struct mechanism mechanism_response_references = {.references = references};

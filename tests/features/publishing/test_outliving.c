@@ -1,0 +1,506 @@
+/* Every section of the content, when an object is retired and when its last date has passed. The
+ * hub has the example content and the records that tests/system/rights/ops.txt leaves open.
+ *
+ * A section needs a row in `retirements`, and one in `endings` if any of its keys is a date. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/notices.h"
+#include "core/content/catalogue/staffing.h"
+#include "core/content/diff/copy.h"
+#include "core/content/diff/copy_catalogue.h"
+#include "core/pages/ledger.h"
+#include "core/store/reference.h"
+#include "core/store/revision.h"
+#include "features/lending/receipts.h"
+#include "features/lending/thing.h"
+#include "features/publishing/section_list.h"
+#include "features/riders/amenity.h"
+#include "features/teams/content.h"
+#include "lib/db/db.h"
+#include "service/registry/features.h"
+#include "support/check.h"
+#include "system/rights/story.h"
+
+/* ---- what staff and visitors get ---- */
+
+static const char *keep_text(struct story *story, struct buf *text)
+{
+    const char *kept = arena_strdup(&story->arena, text->data != NULL ? text->data : "");
+    buf_fini(text);
+    return kept;
+}
+
+static const char *ask(struct story *story, json_t *question)
+{
+    json_t *answer = story_ask(story, 'h', question);
+    char *text = json_dumps(answer, JSON_COMPACT);
+    const char *kept = arena_strdup(&story->arena, text != NULL ? text : "");
+    free(text);
+    json_decref(answer);
+    return kept;
+}
+
+static const char *read_list(struct story *story, const char *what)
+{
+    return ask(story, json_pack("{ss}", "what", what));
+}
+
+static const char *read_matter(struct story *story, const char *letter)
+{
+    char ticket[TICKET_SIZE];
+    story_ticket(letter[0], ticket);
+    return ask(story, json_pack("{ss ss}", "what", "matter", "ticket", ticket));
+}
+
+static struct ledger_asker make_asker(struct story *story)
+{
+    return (struct ledger_asker){story->data.store, &story->data.keys,
+                                 &story_actor(story, 'h')->member, story->clock.wall, LANG_ZH};
+}
+
+static const char *read_page(struct story *story, const char *path)
+{
+    struct buf text = {0};
+    struct ledger_place place = {.station = "demo"};
+    struct ledger_asker asker = make_asker(story);
+    (void)str_copy(place.path, sizeof place.path, path);
+    struct ledger_page page = ledger_make(&asker, &place, &story->arena);
+    for (size_t i = 0; str_equal(page.path, path) && i < page.outline.n; i++) {
+        const char *label = page.outline.parts[i].label;
+        buf_printf(&text, "%s\n", label != NULL ? label : "");
+    }
+    return keep_text(story, &text);
+}
+
+/* The name that kiosks are told for a group of items. */
+static const char *read_stock(struct story *story, const char *group)
+{
+    struct stock_row row;
+    stock_read(story->data.store, "demo", group, 0, &row);
+    return arena_strdup(&story->arena, row.zh);
+}
+
+static const char *read_sheets(struct story *story, const char *station)
+{
+    struct buf text = {0};
+    struct ledger_asker asker = make_asker(story);
+    const struct supply *all = NULL;
+    size_t n = receipts_list_supplies(asker.store, station, asker.now, &story->arena, &all);
+    for (size_t i = 0; i < n; i++) {
+        receipts_put(&asker, all[i].article.id, &text);
+    }
+    return keep_text(story, &text);
+}
+
+/* ---- retiring ---- */
+
+/* Further records, made by the manager or a visitor. */
+static const struct story_row records[] = {
+    {0, OP_LEND, "v", "'ticket':'@A','item':'umbrellas','group':'umbr'", NULL},
+    {0, OP_HAND_OUT, "v", "'item':'winter-parcels','group':'parcel','n':1", "'phone':'1'"},
+    {0, OP_FILE, "v",
+     "'ticket':'@B','request':'home-repair','grid':'g1','urgency':'usual','fields':{},"
+     "'spot':'amenity/microwave','what':'broken'",
+     NULL},
+    {0, OP_FILE, "v",
+     "'ticket':'@C','request':'home-repair','grid':'g1','urgency':'usual','fields':{}", NULL},
+    {0, OP_TAKE, "h", "'ticket':'@C'", NULL},
+    {0, OP_TRANSFER, "h", "'ticket':'@C','note':'给你','to':'desk'", NULL},
+    {0, OP_BOOK, "v", "'ticket':'@D','session':'meeting.2027-01-14.1000','seats':1,'pool':'hub'",
+     "'name':'王','phone':'1'"},
+    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'road/wutong-road/bus-stop'", NULL},
+    {0, OP_POSTER_ADD, "h", "'station':'demo','spot':'estate/fangji/2'", NULL},
+    {0, OP_SENSOR_ATTACH, "h",
+     "'station':'demo','source':'aep','code':'7','type':'smoke-detector','estate':'fangji',"
+     "'building':4",
+     NULL},
+    {0, OP_POSTING_CHANGE, "h", "'posting':'$posting','what':'photo','photo':'lane-lamp'", NULL},
+    {0, OP_OFFER_ENTER, "h",
+     "'station':'demo','sort':'resource','what':'梯子','kinds':'venue.equipment',"
+     "'partner':'xunda'",
+     NULL},
+    {0, OP_RECAP, "h",
+     "'station':'demo','event':'guest-show.2027-01-11.1000','date':'2027-01-11','version':1,"
+     "'came':5,'minutes':60,'words':'','teams':['choir-group']",
+     NULL},
+};
+
+static const struct retirement {
+    const char *section;
+    const char *id;    /* NULL: no record names this section, and `warns` says why */
+    const char *warns; /* parts of the warnings before it is published, with | between them */
+    /* After it is published, this answer still has these words. */
+    const char *(*read)(struct story *story, const char *argument);
+    const char *argument, *keeps;
+} retirements[] = {
+    {"station", "demo", .warns = "这里的工作人员|这里还在用的机器"},
+    {"grids", "g1", .warns = "管这个网格的工作人员|这个网格还有|队伍名册里还有"},
+    {"series", "calligraphy", "", read_list, "concerned", "1800667800,\"is_called_off\":1"},
+    {"series", "half-past-four", "", read_page, "events/month", "四点半课堂"},
+    {"rooms", "meeting", "", read_list, "concerned", "共享会议室"},
+    {"queues", "counter", .warns = "1 个号没叫到"},
+    {"requests", "home-repair", "件没办完", read_matter, "C", "\"may_open\":1"},
+    {"estates", "fangji", .warns = "位居民住在那里|1 张海报|楼栋长|1 台设备"},
+    {"roads", "wutong-road", .warns = "1 张海报"},
+    /* Only a past year can be retired. test_consequences has the warnings about new days off. */
+    {"calendar", "2026", "", read_matter, "1", "\"due_at\":1800000000"},
+    {"staff", "desk", .warns = "1 件事在这位同事手里"},
+    {"photos", "lane-lamp", .warns = "墙上还有 1 条用着它"},
+    {"amenities", "microwave", .warns = "1 条报修没办完"},
+    {"lendables", "umbrellas", "1 件借出去没还", read_list, "shelf", "雨伞"},
+    {"lendables", "power-banks", "1 件借出去没还", read_list, "shelf", "充电宝"},
+    {"lendables", "power-banks", "", read_stock, "powr", "充电宝"},
+    {"supplies", "winter-parcels", "", read_sheets, "demo", "\"n\":1"},
+    {"emergency", "demo-emergency", "正开着它", read_list, "list", "alarm/one/"},
+    {"hardships", "old-alone", .warns = "记着这一类的"},
+    {"care", "demo-care", .warns = "1 份关爱档案"},
+    {"walls", "works-wall", .warns = "墙上还有 1 条没办完"},
+    {"helps", "equipment", .warns = "1 条资源或岗位"},
+    {"partners", "anhe-care", .warns = "派给它的事没办完"},
+    {"partners", "xunda", .warns = "1 条资源或岗位"},
+    {"matching", "demo-matching", .warns = "2 条资源或岗位|1 条资源或岗位"},
+    {"teams", "choir-group", .warns = "1 条活动记录"},
+    {"occasions", "guest-show", .warns = "1 条活动记录"},
+    {"roster", "demo-roster", .warns = "队伍名册里还有 1 人"},
+    {"figures", "leaflets", .warns = "条补录和月底数"},
+    {"maps", "whole-map", .warns = "1 个位置"},
+    {"sensors", "smoke-detector", .warns = "1 台设备用着它"},
+    {"categories", .warns = "Only content names them, and its check refuses a missing one."},
+    {"services", .warns = "A request names its form, not the service that led to it."},
+    {"pages", .warns = "A posting names its wall, which cannot lose its page."},
+    {"menus", .warns = "They only lead somewhere."},
+    {"seasons", .warns = "The usual menu returns."},
+    {"plans", .warns = "A request keeps the words of its place."},
+    {"notices", .warns = "The session is on offer again; cancelled bookings stay so."},
+    {"changes", .warns = "Bookings follow their session back, as with any other move."},
+    {"gifts", .warns = "A check-in and a rider's card name no gift."},
+    {"broadcasts", .warns = "They only add addresses to an activity."},
+    {"duties", .warns = "The station's own phone is shown instead."},
+    {"escalation", .warns = "Running alarms go on with the default settings."},
+    {"overviews", .warns = "They only arrange figures."},
+    {"reports", .warns = "They only arrange figures."},
+    {"vocabulary", .warns = "It only adds words to the search."},
+    {"limits", .warns = "Verdicts keep the numbers that they were given."},
+    {"names", .warns = "An envelope has the name itself."},
+    {"readings", .warns = "They only change pinyin."},
+    {"sounds", .warns = "The voice speaks instead."},
+    {"texts", .warns = "No record names one."},
+};
+
+static const char *list_warnings(struct story *story, enum content_kind kind, const json_t *after)
+{
+    struct store *store = story->data.store;
+    struct catalogue next;
+    struct buf text = {0};
+    CHECK_INT(copy_load_catalogue(mechanisms, after, 0, &story->arena, &next), OK);
+    for (const struct reference *one =
+             references_read(store, UINT64_C(1) << kind, story->clock.wall, &story->arena);
+         one != NULL; one = one->next) {
+        const char *sentence =
+            reference_describe_dangling(one, store_catalogue(store), &next, LANG_ZH, &story->arena);
+        buf_puts(&text, sentence != NULL ? sentence : "");
+    }
+    return keep_text(story, &text);
+}
+
+static void check_has(const char *section, const char *text, const char *words)
+{
+    if (strstr(text, words) == NULL) {
+        check_fail("%s: no \"%s\" in: %.900s", section, words, text);
+    }
+}
+
+static void publish_without(struct story *story, const char *kind, const char *id)
+{
+    struct store *store = story->data.store;
+    const struct content_row *rows = NULL;
+    size_t n = 0, kept = 0;
+    int64_t revision = 0;
+    CHECK_INT(revision_read(store, &story->arena, &rows, &n), OK);
+    struct content_row *rest = arena_array(&story->arena, n, sizeof *rest);
+    for (size_t i = 0; i < n; i++) {
+        rest[kept] = rows[i];
+        kept += !str_equal(rows[i].kind, kind) || !str_equal(rows[i].id, id);
+    }
+    CHECK_INT(kept + 1, n);
+    CHECK_INT(revision_submit(store, rest, kept, &(struct revision_source){.by = "h"}, &revision),
+              OK);
+    CHECK_INT(revision_follow(store), OK);
+}
+
+static bool is_referred_to(enum content_kind kind)
+{
+    for (const struct mechanism *const *one = mechanisms; *one != NULL; one++) {
+        for (const struct reference_row *row = (*one)->references; row != NULL && row->sql != NULL;
+             row++) {
+            if ((row->kinds >> kind & 1U) != 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void check_retirement(struct story *story, const json_t *copy, enum content_kind kind,
+                             const struct retirement *row)
+{
+    const char *word = content_kind_word(kind);
+    if (row->id == NULL) {
+        CHECK_STR(is_referred_to(kind) ? "a section without records" : row->section, row->section);
+        return;
+    }
+    json_t *after = json_copy((json_t *)copy);
+    CHECK_INT(json_object_del(after, arena_printf(&story->arena, "%s/%s", word, row->id)), 0);
+    const char *warnings = row->warns[0] != '\0' ? list_warnings(story, kind, after) : "";
+    json_decref(after);
+    for (const char *at = row->warns; *at != '\0'; at += *at == '|') {
+        size_t len = strcspn(at, "|");
+        check_has(row->section, warnings, arena_strndup(&story->arena, at, len));
+        at += len;
+    }
+    if (row->read != NULL) {
+        story_mark(story);
+        publish_without(story, word, row->id);
+        check_has(row->section, row->read(story, row->argument), row->keeps);
+        story_undo(story);
+    }
+}
+
+/* ---- the last date ---- */
+
+struct look {
+    struct story *story;
+    const struct catalogue *catalogue;
+    enum content_kind kind;
+    const char *id;
+    instant now;
+};
+
+static bool is_found(const struct look *look)
+{
+    return !ended_is_object(look->catalogue, look->kind, look->id, look->now);
+}
+
+/* The search finds it, and its tile is shown. */
+static bool is_offered(const struct look *look)
+{
+    struct menu_item tile = {.ref = look->id,
+                             .target = look->kind == CONTENT_SERIES  ? MENU_SERIES
+                                       : look->kind == CONTENT_QUEUE ? MENU_QUEUE
+                                                                     : MENU_SUPPLIES};
+    CHECK_INT(ended_is_target(look->catalogue, &tile, look->now), !is_found(look));
+    return is_found(look);
+}
+
+static bool has_tile(const struct look *look)
+{
+    const struct menu *menu = catalogue_find_menu(look->catalogue, "demo", VISITOR_RESIDENT);
+    return menu_item_is_shown(&menu->items[0], look->now);
+}
+
+static bool is_in_season(const struct look *look)
+{
+    return catalogue_menu_of_day(look->catalogue, "demo", VISITOR_RESIDENT,
+                                 day_of_instant(look->now)) !=
+           catalogue_find_menu(look->catalogue, "demo", VISITOR_RESIDENT);
+}
+
+static bool is_notice_shown(const struct look *look)
+{
+    const struct notice *notice = NULL;
+    size_t i = 0;
+    do {
+        notice = notices_find_shown(look->catalogue, "demo", day_of_instant(look->now), i++);
+    } while (notice != NULL && !str_equal(notice->id, look->id));
+    CHECK_INT(is_found(look), notice != NULL);
+    return notice != NULL;
+}
+
+static bool keeps_its_activity(const struct look *look)
+{
+    return !ended_is_object(look->catalogue, CONTENT_SERIES, "holiday-care", look->now);
+}
+
+static bool is_gift_shown(const struct look *look)
+{
+    const struct gift *gift = catalogue_gift(look->catalogue, "demo", look->now, 0);
+    return gift != NULL && str_equal(gift->id, look->id);
+}
+
+static bool is_out_of_order(const struct look *look)
+{
+    const struct amenity_news *news = amenity_read(look->story->data.store, look->catalogue, "demo",
+                                                   look->now, &look->story->arena);
+    return news[catalogue_find_amenity(look->catalogue, look->id) -
+                catalogue_amenities(look->catalogue)]
+        .state.is_out;
+}
+
+static bool is_on_duty(const struct look *look)
+{
+    const struct station *station = catalogue_find_station(look->catalogue, "demo");
+    const struct duty *duty = staffing_find_phone(look->catalogue, station, look->now).duty;
+    return duty != NULL && str_equal(duty->id, look->id);
+}
+
+static bool has_its_subject(const struct look *look)
+{
+    const struct broadcast *broadcast = catalogue_broadcast_of(look->catalogue, "live-friday");
+    return !text_is_empty(broadcast_on(broadcast, day_of_instant(look->now)).name);
+}
+
+static const struct ending {
+    const char *section;
+    const char *id;      /* NULL: its dates end nothing, and `members` says why */
+    const char *members; /* are given to the object, which is made if it is missing */
+    const char *last;    /* At noon of this day it is shown, and a day later it is not. */
+    bool (*is_shown)(const struct look *look);
+} endings[] = {
+    {"series", "holiday-care", "{}", "2027-07-30", is_offered},
+    {"series", "fair-25", "{'repeat':{'every':'date','dates':['2027-01-05','2027-01-20']}}",
+     "2027-01-20", is_offered},
+    {"series", "fair-25", "{'repeat':{'every':'day','until':'2027-01-20','also':['2027-02-03']}}",
+     "2027-02-03", is_offered},
+    {"rooms", "meeting", "{'repeat':{'every':'day','until':'2027-01-20'}}", "2027-01-20", is_found},
+    {"queues", "counter", "{'repeat':{'every':'day','until':'2027-01-20'}}", "2027-01-20",
+     is_offered},
+    {"queues", "knives", "{'during':'holiday-care'}", "2027-07-30", is_offered},
+    {"supplies", "masks", "{'until':'2027-01-20'}", "2027-01-20", is_offered},
+    {"menus", "demo-resident",
+     "{'items':[],'later':[],'latest':[],'timed':[{'id':'a','icon':'doc','name':'事','place':0,"
+     "'target':'tickets','until':'2027-01-20'}]}",
+     "2027-01-20", has_tile},
+    {"seasons", "spring",
+     "{'name':'春','audience':'resident','from':'2027-01-13','until':'2027-01-20','items':[]}",
+     "2027-01-20", is_in_season},
+    {"notices", "icy-roads", "{}", "2027-02-15", is_notice_shown},
+    {"changes", "late",
+     "{'session':'holiday-care.2027-07-30','date':'2027-08-05','starts':'09:00','ends':'17:00',"
+     "'why':'雨'}",
+     "2027-08-05", keeps_its_activity},
+    {"gifts", "ginger-tea", "{}", "2027-02-28", is_gift_shown},
+    {"amenities", "fridge", "{'broken_until':'2027-01-20'}", "2027-01-20", is_out_of_order},
+    {"duties", "new-year", "{}", "2027-01-01", is_on_duty},
+    {"broadcasts", "studio", "{}", "2026-12-25", has_its_subject},
+    {"calendar", .members = "Staff are warned before it ends; test_consequences checks that."},
+    {"pages", .members = "Its date says when the text was last checked."},
+};
+
+static json_t *change_copy(struct story *story, const json_t *copy, const char *kind,
+                           const char *id, const char *members)
+{
+    char *text = arena_strdup(&story->arena, members);
+    for (char *at = strchr(text, '\''); at != NULL; at = strchr(at, '\'')) {
+        *at = '"';
+    }
+    const json_t *old = copy_object(copy, kind, id);
+    json_t *object =
+        old != NULL ? json_copy((json_t *)old) : json_pack("{ss ss}", "id", id, "station", "demo");
+    json_t *after = json_copy((json_t *)copy);
+    CHECK_INT(json_object_update_new(object, json_loads(text, 0, NULL)), 0);
+    json_object_set_new(after, arena_printf(&story->arena, "%s/%s", kind, id), object);
+    return after;
+}
+
+static instant noon_of(const char *day)
+{
+    struct date date = {0};
+    CHECK(date_parse(day, &date));
+    return instant_of_day(day_of_date(date), 12 * HOUR_S);
+}
+
+static void check_ending(struct story *story, const json_t *copy, enum content_kind kind,
+                         const struct ending *row)
+{
+    struct catalogue catalogue;
+    json_t *after = change_copy(story, copy, content_kind_word(kind), row->id, row->members);
+    enum status status = copy_load_catalogue(mechanisms, after, 0, &story->arena, &catalogue);
+    json_decref(after);
+    CHECK_STR(status == OK ? row->section : "content that loads", row->section);
+    for (int day = 0; status == OK && day < 2; day++) {
+        struct look look = {story, &catalogue, kind, row->id,
+                            noon_of(row->last) + day * (instant)DAY_S};
+        if (row->is_shown(&look) != (day == 0)) {
+            check_fail("%s: %s %s", row->section, row->id, day == 0 ? "ends early" : "outlives");
+        }
+    }
+}
+
+/* ---- all sections ---- */
+
+static void check_section(struct story *story, const json_t *copy,
+                          const struct listed_section *section)
+{
+    size_t rows = 0, dated_rows = 0;
+    for (size_t i = 0; i < sizeof retirements / sizeof retirements[0]; i++) {
+        if (str_equal(retirements[i].section, section->key)) {
+            check_retirement(story, copy, section->kind, &retirements[i]);
+            rows++;
+        }
+    }
+    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
+        bool is_its = str_equal(endings[i].section, section->key);
+        if (is_its && endings[i].id != NULL) {
+            check_ending(story, copy, section->kind, &endings[i]);
+        }
+        dated_rows += is_its;
+    }
+    if (rows == 0) {
+        check_fail("the section %s has no row in retirements", section->key);
+    }
+    if (dated_rows == 0 && section->has_date) {
+        check_fail("the section %s has a date, but no row in endings", section->key);
+    }
+}
+
+static void test_service_of_an_ended_activity(struct story *story, const json_t *copy)
+{
+    int64_t revision = 0;
+    size_t n = 0;
+    json_t *after = change_copy(story, copy, "series", "fair-25",
+                                "{'repeat':{'every':'date','dates':['2027-01-13']}}");
+    const struct content_row *rows = copy_to_rows(after, &story->arena, &n);
+    json_decref(after);
+    CHECK_INT(revision_add_pictures(story->data.store, &story->arena, &rows, &n), OK);
+    CHECK_INT(revision_submit(story->data.store, rows, n, &(struct revision_source){.by = "h"},
+                              &revision),
+              OK);
+    check_has("services", read_page(story, "ended"), "没有服务");
+    story->clock.wall += 2 * (instant)DAY_S;
+    check_has("services", read_page(story, "ended"), "已经结束的“医养大集”");
+    check_has("services", read_list(story, "list"), "已经结束的“医养大集”");
+}
+
+int main(void)
+{
+    static struct story story;
+    char folder[FOLDER_SIZE];
+    struct content_row *rows = NULL;
+    struct listed_section sections[CONTENT_KIND_COUNT];
+    size_t sections_len = section_list_gather(sections);
+    struct arena arena = {0};
+    folder_make(folder);
+    story_begin(&story, arena_printf(&arena, "%s/hub.db", folder), &contact_cost_least);
+    story_play(&story, NULL);
+    for (size_t i = 0; i < sizeof records / sizeof records[0]; i++) {
+        struct verdict verdict =
+            story_submit(&story, &records[i], records[i].who[0], STORY_AT_KIOSK);
+        CHECK_STR(verdict.code == VERDICT_ACCEPTED ? records[i].fields
+                                                   : reason_word(verdict.reason),
+                  records[i].fields);
+    }
+    size_t n = store_content(story.data.store, "", &arena, &rows);
+    json_t *copy = copy_of_rows(rows, n);
+    for (size_t i = 0; i < sections_len; i++) {
+        check_section(&story, copy, &sections[i]);
+    }
+    test_service_of_an_ended_activity(&story, copy);
+    json_decref(copy);
+    story_end(&story);
+    fixture_remove(folder);
+    arena_fini(&arena);
+    return check_done();
+}
