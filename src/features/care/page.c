@@ -3,9 +3,26 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/row.h"
 #include "core/store/internal.h"
 
 enum { LOOK_LASTS_S = 30 * MINUTE_S };
+
+struct care_cases care_cases_of(struct ledger_call *call, bool is_over)
+{
+    struct care_files files = care_files_of(call->store, call->station, is_over, call->arena);
+    struct care_cases cases = {arena_array(call->arena, files.n + 1, sizeof *cases.all), files.n};
+    for (size_t i = 0; i < files.n; i++) {
+        cases.all[i] = care_case_of(call, &files.all[i]);
+    }
+    return cases;
+}
+
+bool care_is_mine(const struct ledger_call *call, const struct care_case *one)
+{
+    return one->may &&
+           (one->file.steward[0] == '\0' || str_equal(one->file.steward, call->member->id));
+}
 
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file)
 {
@@ -50,8 +67,8 @@ json_t *care_body(const struct care_case *one)
     return json_pack("{ss}", "person", one->file.person.id);
 }
 
-static const char *result_words_with(struct ledger_call *call, enum care_way way,
-                                     enum care_result result, day_number back_on)
+const char *care_result_words_with(struct ledger_call *call, enum care_way way,
+                                   enum care_result result, day_number back_on)
 {
     return back_on != 0 ? LF(call, MSG_FOLLOW_BACK_ON, care_day_words(call, back_on))
                         : care_result_words(call, way, result);
@@ -77,7 +94,7 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     }
     struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then,
                                            LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
-                                              result_words_with(call, way, result, back_on)));
+                                              care_result_words_with(call, way, result, back_on)));
     deed->erase_days = one->plan->erase_days;
     return deed;
 }
@@ -230,19 +247,24 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
         }
         if (n++ == 0) {
             ledger_heading(call, LT(call, MSG_CARE_ENTRIES));
+            ROW_HEADS(call, MSG_CARE_RESULT, MSG_CARE_HOW, MSG_RECAP_BY);
+            if (with_notes) {
+                ROW_HEADS(call, MSG_CARE_FOUND);
+            }
         }
-        const char *line = care_join(call, text_word(call->lang, "care_way", query_text(query, 3)),
-                                     by[0] != '\0' ? ledger_member_name(call, by) : "");
         ledger_add(
             call, (struct outline_part){
                       .kind = OUTLINE_ROW,
                       .label = care_join(
                           call, care_day_words(call, (day_number)query_int(query, 2)),
-                          result_words_with(call, (enum care_way)way, (enum care_result)result,
-                                            (day_number)query_int(query, 6))),
-                      .line = care_join(
-                          call, line, with_notes ? care_read_notes(call, query_int(query, 1)) : ""),
+                          care_result_words_with(call, (enum care_way)way, (enum care_result)result,
+                                                 (day_number)query_int(query, 6))),
                       .is_personal = true});
+        ledger_value(call, text_word(call->lang, "care_way", query_text(query, 3)));
+        ledger_value(call, by[0] != '\0' ? ledger_member_name(call, by) : "");
+        if (with_notes) {
+            ledger_value(call, care_read_notes(call, query_int(query, 1)));
+        }
         json_t *body = json_pack("{sssssi}", "person", one->file.person.id, "op",
                                  query_text(query, 0), "restores", 1);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,

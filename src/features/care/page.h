@@ -18,6 +18,15 @@ struct care_case {
     const char *label, *building, *door, *address;
 };
 
+struct care_cases {
+    struct care_case *all;
+    size_t n;
+};
+/* The station's files that are over, or the others. */
+struct care_cases care_cases_of(struct ledger_call *call, bool is_over);
+/* A file without a steward is of all who may see it. */
+bool care_is_mine(const struct ledger_call *call, const struct care_case *one);
+
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file);
 /* For who has the right, and for any steward of the station while somebody must go there. */
 void care_case_open(struct ledger_call *call, struct care_case *one);
@@ -41,6 +50,9 @@ void care_lead_to_file(struct ledger_call *call, const struct care_case *one,
 bool care_has_looked(struct ledger_call *call, const struct care_case *one);
 
 const char *care_result_words(struct ledger_call *call, enum care_way way, enum care_result result);
+/* The same, but the day of the return if `back_on` is not 0. */
+const char *care_result_words_with(struct ledger_call *call, enum care_way way,
+                                   enum care_result result, day_number back_on);
 const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing);
 /* What to do after an unanswered door, and by when; "" if nobody has knocked. */
 const char *care_door_advice(struct ledger_call *call, const struct care_standing *standing);
@@ -54,11 +66,29 @@ void care_tab(struct ledger_call *call, const char *id, const char *label, bool 
               const char *go);
 void care_tool(struct ledger_call *call, const char *id, const char *icon, const char *label,
                const char *go);
+/* The heading of their building, unless that is `*last`, which it then becomes. */
+void care_head_building(struct ledger_call *call, const struct care_case *one, const char **last);
+/* The main button that opens a new file. */
+void care_put_new(struct ledger_call *call);
 /* Returns the notes of the entry that this op made, or "". The caller has checked the right. */
 const char *care_read_notes(struct ledger_call *call, int64_t op);
 /* Their last entries, the latest first, each with a button that takes it back. */
 void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
                       bool with_notes);
+
+/* ---- page_table.c: the columns that lists of people have in a browser ---- */
+
+void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth);
+/* Adds the row of an opened case. `first` and `fourth` are the values of those columns. */
+void care_table_add(struct ledger_call *call, const struct care_case *one, struct outline_part row,
+                    struct outline_part first, const char *fourth);
+/* The same for somebody who is sought, or whose curtain nobody has looked at, with its buttons. */
+void care_table_add_sought(struct ledger_call *call, struct care_case *one);
+/* A button for each usual result of a curtain or a call, or else the one that opens the form. */
+void care_table_add_actions(struct ledger_call *call, const struct care_case *one, const char *id,
+                            enum care_way way, bool is_due);
+/* Adds the filter of estates, and returns the chosen one or "". */
+const char *care_table_filter_estate(struct ledger_call *call);
 
 /* ---- pages; false as of `show` ---- */
 

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/row.h"
 #include "core/staff/member.h"
 
 static void put_main(struct ledger_call *call, const char *id, enum msg label,
@@ -81,69 +82,96 @@ bool care_page_steward(struct ledger_call *call, const struct care_case *one)
     return true;
 }
 
-/* ---- needs and ability: care/assess/PERSON/ABILITY/NEEDS/CARRIED ---- */
+/* ---- needs and ability ---- */
 
-struct assessed {
-    int64_t ability; /* from 1 */
-    int64_t needs, is_carried;
-};
-
-static const char *path_of(struct ledger_call *call, const struct care_case *one,
-                           struct assessed as)
+static const struct care_ability *ask_ability(struct ledger_call *call,
+                                              const struct care_plan *plan,
+                                              const struct care_ability *known)
 {
-    return LP(call, "%s/%d/%d/%d", care_path(call, "assess", one), (int)as.ability, (int)as.needs,
-              (int)as.is_carried);
-}
-
-static struct ledger_deed *assess_deed(struct ledger_call *call, const struct care_case *one,
-                                       struct assessed as)
-{
-    json_t *needs = json_array();
-    for (size_t i = 0; i < one->plan->needs_len; i++) {
-        if ((as.needs >> i & 1) != 0) {
-            json_array_append_new(needs, json_string(one->plan->needs[i].id));
+    if (plan->abilities_len == 0) {
+        return NULL;
+    }
+    struct ledger_option *options = arena_array(call->arena, plan->abilities_len, sizeof *options);
+    for (size_t i = 0; i < plan->abilities_len; i++) {
+        options[i] = (struct ledger_option){.id = plan->abilities[i].id,
+                                            .label = text_in(plan->abilities[i].name, call->lang)};
+    }
+    const char *id = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                              .name = "ability",
+                                                              .label = LT(call, MSG_CARE_ABILITY),
+                                                              .stored = known ? known->id : NULL,
+                                                              .is_optional = true,
+                                                              .refreshes = true,
+                                                              .options = options,
+                                                              .options_len = plan->abilities_len});
+    for (size_t i = 0; i < plan->abilities_len; i++) {
+        if (str_equal(id, plan->abilities[i].id)) {
+            return &plan->abilities[i];
         }
     }
-    struct ledger_deed *deed = ledger_deed(
-        call, OP_CARE_ASSESS,
-        json_pack("{sssb}", "person", one->file.person.id, "carried", (int)as.is_carried),
-        json_pack("{ssso}", "ability",
-                  as.ability > 0 ? one->plan->abilities[as.ability - 1].id : "", "needs", needs),
-        care_path(call, one->standing.dues_len == 0 ? "kinds" : "file", one),
-        LT(call, MSG_CARE_EVENT_CARE_ASSESS));
-    deed->erase_days = one->plan->erase_days;
-    return deed;
+    return NULL;
+}
+
+/* If the ability changes while this field is left alone, it errs towards carrying. */
+static bool ask_carried(struct ledger_call *call, bool is_carried)
+{
+    const struct ledger_option options[] = {{.id = "call", .label = LT(call, MSG_CARE_CALLED)},
+                                            {.id = "carry", .label = LT(call, MSG_CARE_CARRIED)}};
+    return str_equal(ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                              .name = "escape",
+                                                              .label = LT(call, MSG_CARE_ESCAPE),
+                                                              .stored = options[is_carried].id,
+                                                              .is_default = !is_carried,
+                                                              .options = options,
+                                                              .options_len = 2}),
+                     "carry");
+}
+
+static json_t *ask_needs(struct ledger_call *call, const struct care_plan *plan, uint32_t known)
+{
+    struct ledger_option options[CARE_NEEDS_MAX];
+    const char *ids = "";
+    json_t *needs = json_array();
+    for (size_t i = 0; i < plan->needs_len; i++) {
+        options[i] = (struct ledger_option){.id = plan->needs[i].id,
+                                            .label = text_in(plan->needs[i].name, call->lang)};
+        if ((known >> i & 1U) != 0) {
+            ids = LP(call, "%s%s%s", ids, ids[0] != '\0' ? "," : "", options[i].id);
+        }
+    }
+    if (plan->needs_len > 0) {
+        ids = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
+                                                       .name = "needs",
+                                                       .label = LT(call, MSG_CARE_NEEDS),
+                                                       .stored = ids,
+                                                       .is_optional = true,
+                                                       .options = options,
+                                                       .options_len = plan->needs_len});
+    }
+    for (size_t i = 0; i < plan->needs_len; i++) {
+        if (ledger_value_has(ids, options[i].id)) {
+            json_array_append_new(needs, json_string(options[i].id));
+        }
+    }
+    return needs;
 }
 
 bool care_page_assess(struct ledger_call *call, const struct care_case *one)
 {
-    const struct care_plan *plan = one->plan;
     struct care_assessment known = care_assessment_of(call, one);
-    struct assessed as = {known.ability != NULL ? known.ability - plan->abilities + 1 : 0,
-                          known.needs, one->file.is_carried};
-    (void)str_to_int(call->args[2], 0, (int64_t)plan->abilities_len, &as.ability);
-    (void)str_to_int(call->args[3], 0, (INT64_C(1) << plan->needs_len) - 1, &as.needs);
-    (void)str_to_int(call->args[4], 0, 1, &as.is_carried);
-    ledger_heading(call, LT(call, MSG_CARE_ABILITY));
-    for (size_t i = 0; i < plan->abilities_len; i++) {
-        struct assessed other = {(int64_t)i + 1, as.needs, plan->abilities[i].is_carried};
-        care_tab(call, LP(call, "ability.%zu", i + 1), text_in(plan->abilities[i].name, call->lang),
-                 as.ability == other.ability, path_of(call, one, other));
-    }
-    ledger_heading(call, LT(call, MSG_CARE_ESCAPE));
-    for (int64_t is_carried = 0; is_carried <= 1; is_carried++) {
-        care_tab(call, is_carried ? "escape.carry" : "escape.call",
-                 LT(call, is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED),
-                 as.is_carried == is_carried,
-                 path_of(call, one, (struct assessed){as.ability, as.needs, is_carried}));
-    }
-    ledger_heading(call, LT(call, MSG_CARE_NEEDS_ASK));
-    for (size_t i = 0; i < plan->needs_len; i++) {
-        struct assessed other = {as.ability, as.needs ^ INT64_C(1) << i, as.is_carried};
-        care_tab(call, LP(call, "need.%zu", i + 1), text_in(plan->needs[i].name, call->lang),
-                 (as.needs >> i & 1) != 0, path_of(call, one, other));
-    }
-    put_main(call, "care.save", MSG_CARE_SAVE, assess_deed(call, one, as));
+    ledger_form(call, MSG_CARE_ASSESS, care_path(call, "assess", one));
+    const struct care_ability *ability = ask_ability(call, one->plan, known.ability);
+    bool is_new = ability != NULL && ability != known.ability;
+    bool is_carried = ask_carried(call, is_new ? ability->is_carried : one->file.is_carried);
+    json_t *needs = ask_needs(call, one->plan, known.needs);
+    struct ledger_deed *deed = ledger_deed(
+        call, OP_CARE_ASSESS,
+        json_pack("{sssb}", "person", one->file.person.id, "carried", (int)is_carried),
+        json_pack("{ssso}", "ability", ability != NULL ? ability->id : "", "needs", needs),
+        care_path(call, one->standing.dues_len == 0 ? "kinds" : "file", one),
+        LT(call, MSG_CARE_EVENT_CARE_ASSESS));
+    deed->erase_days = one->plan->erase_days;
+    ledger_submit(call, "care.save", LT(call, MSG_CARE_SAVE), deed);
     return true;
 }
 
@@ -190,14 +218,16 @@ static void put_kind(struct ledger_call *call, const struct care_case *one, size
                                                                           : MSG_CARE_STOP)};
     if (!is_on && kind->needs_consent) {
         button.go = LP(call, "%s/%s", care_path(call, "kinds", one), kind->id);
+        button.opens_here = true;
     } else {
         button.deed = kind_deed(call, one, is_on ? OP_CARE_STOP : OP_CARE_BEGIN, kind, NULL);
     }
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .label = text_in(kind->name, call->lang),
-                                           .line = care_rhythm_words(call, kind),
-                                           .tag = is_on ? LT(call, MSG_CARE_IS_ON) : NULL,
-                                           .tone = OUTLINE_GOOD});
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .label = text_in(kind->name, call->lang),
+                               .line = care_rhythm_words(call, kind),
+                               .tag = is_on ? LT(call, MSG_CARE_IS_ON) : NULL,
+                               .tone = OUTLINE_GOOD};
+    ROW_ADD(call, row, row.line);
     ledger_add(call, button);
 }
 
@@ -205,13 +235,16 @@ static void put_lost(struct ledger_call *call, const struct care_case *one)
 {
     const char *id = arena_strdup(call->arena, one->standing.lost);
     const struct care_kind *kind = care_find_kind(one->plan, id),
-                           gone = {.id = id, .name = {id, id}};
+                           gone = {.id = id,
+                                   .name = {text_get(LANG_ZH, MSG_CARE_KIND_GONE),
+                                            text_get(LANG_EN, MSG_CARE_KIND_GONE)}};
     kind = kind != NULL ? kind : &gone;
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .label = text_in(kind->name, call->lang),
-                                           .line = LT(call, MSG_CARE_LOST_LINE),
-                                           .tag = LT(call, MSG_CARE_FILES_LOST),
-                                           .tone = OUTLINE_CAUTION});
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .label = text_in(kind->name, call->lang),
+                               .line = LT(call, MSG_CARE_LOST_LINE),
+                               .tag = LT(call, MSG_CARE_FILES_LOST),
+                               .tone = OUTLINE_CAUTION};
+    ROW_ADD(call, row, row.line);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                            .id = "stop.lost",
                                            .label = LT(call, MSG_CARE_STOP),
@@ -226,6 +259,7 @@ bool care_page_kinds(struct ledger_call *call, const struct care_case *one)
         return true;
     }
     ledger_heading(call, LT(call, MSG_CARE_KINDS));
+    ROW_HEADS(call, MSG_CARE_HOW, MSG_CARE_HOW_OFTEN, MSG_TABLE_STATE);
     if (one->standing.lost[0] != '\0') {
         put_lost(call, one);
     }

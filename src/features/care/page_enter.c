@@ -7,16 +7,18 @@
 
 #include "base/str.h"
 #include "core/pages/privacy.h"
+#include "core/pages/table.h"
 #include "features/requests/jot.h"
 
 enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
 
-/* care/enter/PERSON/WAY/DAYS_AGO/NOTES, where NOTES has a digit for each note: its option, from 1.
- */
+/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away]. The form begins with DAYS_AGO and NOTES, which has a
+ * digit for each note: its option, from 1. */
 struct choices {
     enum care_way way;
     int32_t days_ago;
     char notes[CARE_NOTES_MAX + 1];
+    const char *words, *wish;
 };
 
 static const char *path_of(struct ledger_call *call, const struct care_case *one,
@@ -31,7 +33,8 @@ static struct choices choices_of(const struct ledger_call *call, const struct ca
     int way = care_way_parse(call->args[2]);
     int64_t days_ago = 0;
     (void)str_to_int(call->args[3], 0, DAYS_OFFERED - 1, &days_ago);
-    struct choices choices = {way < 0 ? CARE_BY_VISIT : (enum care_way)way, (int32_t)days_ago, "0"};
+    struct choices choices = {way < 0 ? CARE_BY_VISIT : (enum care_way)way, (int32_t)days_ago, "0",
+                              "", ""};
     for (size_t i = 0; i < plan->notes_len; i++) {
         int digit = i < strlen(call->args[4]) ? call->args[4][i] - '0' : 0;
         choices.notes[i] =
@@ -69,7 +72,7 @@ static const char *notes_in(struct ledger_call *call, const struct care_plan *pl
 static json_t *sealed_of(struct ledger_call *call, const struct care_plan *plan,
                          const struct choices *choices)
 {
-    const char *zh = notes_in(call, plan, choices, LANG_ZH), *words = ledger_typed(call, "words");
+    const char *zh = notes_in(call, plan, choices, LANG_ZH), *words = choices->words;
     return zh[0] == '\0' && words[0] == '\0'
                ? NULL
                : json_pack("{s{ssss}ss}", "notes", "zh", zh, "en",
@@ -86,98 +89,188 @@ static void put_tabs(struct ledger_call *call, const struct care_case *one, stru
         struct choices other = chosen;
         other.way = way;
         if (way == CARE_BY_VISIT || way == chosen.way || care_due_by(&one->standing, way) != NULL) {
-            care_tab(call, LP(call, "way.%s", care_way_word(way)),
-                     text_word(call->lang, "care_way", care_way_word(way)), way == chosen.way,
-                     path_of(call, one, other));
+            ledger_add(call, (struct outline_part){
+                                 .kind = OUTLINE_TAB,
+                                 .id = LP(call, "way.%s", care_way_word(way)),
+                                 .label = text_word(call->lang, "care_way", care_way_word(way)),
+                                 .state = way == chosen.way ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                                 .go = path_of(call, one, other),
+                                 .opens_here = true});
         }
-    }
-    ledger_heading(call, LT(call, MSG_CARE_WHICH_DAY));
-    for (int32_t days_ago = 0; days_ago < DAYS_OFFERED; days_ago++) {
-        struct choices other = chosen;
-        other.days_ago = days_ago;
-        care_tab(call, LP(call, "day.%d", days_ago),
-                 care_day_words(call, day_of_instant(call->now) - days_ago),
-                 days_ago == chosen.days_ago, path_of(call, one, other));
     }
 }
 
-static void put_notes(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+/* As if it had been noted at the desk, with who it is for. */
+static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care_case *one,
+                                     const struct jot_form *form, const char *what)
 {
-    for (size_t i = 0; i < one->plan->notes_len; i++) {
-        const struct care_note *note = &one->plan->notes[i];
-        ledger_heading(call, text_in(note->name, call->lang));
-        for (size_t k = 0; k < note->options_len; k++) {
-            struct choices other = chosen;
-            bool is_chosen = chosen.notes[i] == "123456789"[k];
-            other.notes[i] = "0123456789"[is_chosen ? 0 : k + 1];
-            care_tab(call, LP(call, "note.%zu.%zu", i + 1, k + 1),
-                     text_in(note->options[k].name, call->lang), is_chosen,
-                     path_of(call, one, other));
-        }
-    }
+    json_t *body = json_pack(
+        "{sssssssss{}s{}}", "person", one->file.person.id, "request", form->kind->id, "urgency",
+        request_pick_urgency(form->kind, NULL, 0)->id, "kiosk", form->kiosk, "fields", "shown");
+    json_t *sealed = json_pack("{sssss{ss}s{s[s]}}", "name", one->label, "phone",
+                               one->details != NULL ? one->details->phone : "", "fields",
+                               form->what->id, care_join(call, what, one->address), "shown",
+                               form->what->id, text_in(form->what->label, call->lang));
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CARE_WISH, body, sealed, LP(call, LEDGER_AMID "%s", call->page.up),
+                    LT(call, MSG_CARE_WISHED));
+    deed->erase_days = form->kind->contact.erase_days;
+    return deed;
 }
 
-/* The usual one is the main button. Where notes follow, that stands behind them, and a visit
- * without any is entered above. */
+/* ---- the form ---- */
+
+static int32_t ask_day(struct ledger_call *call, int32_t days_ago)
+{
+    struct ledger_option days[DAYS_OFFERED];
+    for (int32_t i = 0; i < DAYS_OFFERED; i++) {
+        days[i] = (struct ledger_option){
+            .id = LN(call, i), .label = care_day_words(call, day_of_instant(call->now) - i)};
+    }
+    int64_t chosen = days_ago;
+    (void)str_to_int(ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                              .name = "day",
+                                                              .label = LT(call, MSG_CARE_WHICH_DAY),
+                                                              .stored = days[days_ago].id,
+                                                              .width = 4,
+                                                              .is_default = true,
+                                                              .options = days,
+                                                              .options_len = DAYS_OFFERED}),
+                     0, DAYS_OFFERED - 1, &chosen);
+    return (int32_t)chosen;
+}
+
+/* Returns the digit of the chosen option. */
+static char ask_note(struct ledger_call *call, const struct care_note *note, size_t index,
+                     char digit)
+{
+    struct ledger_option options[CARE_OPTIONS_MAX];
+    for (size_t k = 0; k < note->options_len; k++) {
+        options[k] = (struct ledger_option){.id = note->options[k].id,
+                                            .label = text_in(note->options[k].name, call->lang)};
+    }
+    const char *chosen = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                    .name = LP(call, "note_%zu", index + 1),
+                                    .label = text_in(note->name, call->lang),
+                                    .stored = digit != '0' ? options[digit - '1'].id : NULL,
+                                    .is_default = true,
+                                    .is_optional = true,
+                                    .options = options,
+                                    .options_len = note->options_len,
+                                    .width = note->options_len > 3 ? 2 : 1});
+    for (size_t k = 0; k < note->options_len; k++) {
+        if (str_equal(chosen, options[k].id)) {
+            return "123456789"[k];
+        }
+    }
+    return '0';
+}
+
+/* The texts are boxes, in which Enter does not send the form: that would say "seen". */
+static struct choices ask_findings(struct ledger_call *call, const struct care_case *one,
+                                   struct choices chosen)
+{
+    struct jot_form jot;
+    chosen.days_ago = ask_day(call, chosen.days_ago);
+    for (size_t i = 0; is_noted(one->plan, chosen.way) && i < one->plan->notes_len; i++) {
+        chosen.notes[i] = ask_note(call, &one->plan->notes[i], i, chosen.notes[i]);
+    }
+    chosen.words = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_LINES,
+                                                            .name = "words",
+                                                            .label = LT(call, MSG_CARE_WORDS),
+                                                            .hint = LT(call, MSG_CARE_WORDS_HINT),
+                                                            .is_optional = true,
+                                                            .width = 2});
+    /* A kiosk makes one op at a time, so it has a page of its own for a wish. */
+    if (call->is_browser && one->may &&
+        jot_find_at(call->store, call->member, call->station, &jot)) {
+        chosen.wish = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_LINES,
+                                                               .name = "wish",
+                                                               .label = LT(call, MSG_CARE_WISH),
+                                                               .hint = LT(call, MSG_CARE_WISH_GOES),
+                                                               .most = WISH_MOST,
+                                                               .is_optional = true,
+                                                               .width = 2});
+    }
+    return chosen;
+}
+
+/* The wish goes first, because nothing is taken for a resident who has moved. */
+static struct ledger_deed *make_entry(struct ledger_call *call, const struct care_case *one,
+                                      const struct choices *chosen, enum care_result result,
+                                      day_number back_on, const char *then)
+{
+    struct jot_form jot;
+    struct ledger_deed *entry =
+        care_entry_deed_until(call, one, chosen->way, result, chosen->days_ago, back_on,
+                              sealed_of(call, one->plan, chosen), then);
+    if (chosen->wish[0] == '\0' || !jot_find_at(call->store, call->member, call->station, &jot)) {
+        return entry;
+    }
+    struct ledger_deed *wish = wish_deed(call, one, &jot, chosen->wish);
+    wish->then = then;
+    wish->said = LF(call, MSG_CARE_ENTERED_WISH, entry->said);
+    return ledger_deed_join(wish, entry);
+}
+
+/* Each result is a button that sends the form, so none is chosen beforehand. The usual one is the
+ * main button. */
 static void put_results(struct ledger_call *call, const struct care_case *one,
-                        const struct choices *chosen)
+                        const struct choices *chosen, const char *here)
 {
-    bool has_notes = is_noted(one->plan, chosen->way);
-    struct outline_part main = {0};
-    ledger_heading(call, LT(call, has_notes ? MSG_CARE_RESULT : MSG_CARE_OR_ELSE));
     for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
         if (!care_result_fits(result, chosen->way) ||
             !care_may_enter(call->member, &one->file, &one->standing, chosen->way, result)) {
             continue;
         }
-        /* Who has moved is on no list any more; in the file it can be taken back. */
+        const char *id = LP(call, "result.%s", care_result_word(result));
+        const char *label = care_result_words(call, chosen->way, result);
+        /* A resident who has moved is on no list any more; in the file it can be taken back. */
         const char *then = result == CARE_MOVED ? care_path(call, "file", one) : call->page.up;
         if (result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) {
             then = care_path(call, "enter", one); /* It says what to do next. */
         }
-        struct outline_part part = {
-            .kind = OUTLINE_TOOL,
-            .id = LP(call, "result.%s", care_result_word(result)),
-            .label = care_result_words(call, chosen->way, result),
-            .deed = care_entry_deed(call, one, chosen->way, result, chosen->days_ago,
-                                    sealed_of(call, one->plan, chosen), then)};
         if (result == CARE_AWAY) {
-            part.deed = NULL;
-            part.go = LP(call, "%s/away", path_of(call, one, *chosen));
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                                   .id = id,
+                                                   .label = label,
+                                                   .go = LP(call, "%s/away", here),
+                                                   .submits = true,
+                                                   .opens_here = true});
+        } else {
+            ledger_submit(call, id, result == CARE_SEEN ? LF(call, MSG_CARE_SAVE_AS, label) : label,
+                          make_entry(call, one, chosen, result, 0, then));
         }
-        if (has_notes || main.id != NULL) {
-            ledger_add(call, part);
-        }
-        main = main.id != NULL ? main : part;
     }
-    main.kind = OUTLINE_MAIN;
-    main.icon = "check";
-    if (has_notes) {
-        main.id = "care.save";
-        main.label = LF(call, MSG_CARE_SAVE_AS, main.label);
-    }
-    ledger_add(call, main);
 }
 
-/* Staff choose the day of the return, and that makes the entry. */
-static void put_returns(struct ledger_call *call, const struct care_case *one,
-                        const struct choices *chosen)
+static void put_return(struct ledger_call *call, const struct care_case *one, struct choices chosen)
 {
     static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};
+    enum { DAYS = sizeof days / sizeof days[0] };
+    struct ledger_option options[DAYS];
+    day_number today = day_of_instant(call->now);
     const char *then = call->page.up;
-    call->page.up = path_of(call, one, *chosen);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_FOLLOW_BACK_WHEN),
-                LT(call, MSG_FOLLOW_BACK_HINT));
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++) {
-        day_number back_on = day_of_instant(call->now) + days[i];
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_TOOL,
-                                         .id = LP(call, "back.%d", (int)days[i]),
-                                         .label = care_day_words(call, back_on),
-                                         .deed = care_entry_deed_until(
-                                             call, one, chosen->way, CARE_AWAY, chosen->days_ago,
-                                             back_on, sealed_of(call, one->plan, chosen), then)});
+    call->page.up = path_of(call, one, chosen);
+    for (size_t i = 0; i < DAYS; i++) {
+        options[i] = (struct ledger_option){.id = LN(call, days[i]),
+                                            .label = care_day_words(call, today + days[i])};
     }
+    int64_t back_in = 0;
+    (void)str_to_int(
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "back",
+                                                 .label = LT(call, MSG_FOLLOW_BACK_WHEN),
+                                                 .hint = LT(call, MSG_FOLLOW_BACK_HINT),
+                                                 .width = 4,
+                                                 .options = options,
+                                                 .options_len = DAYS}),
+        0, CARE_EVERY_DAYS_MAX, &back_in);
+    chosen = ask_findings(call, one, chosen);
+    ledger_submit(call, "care.save",
+                  LF(call, MSG_CARE_SAVE_AS, care_result_words(call, chosen.way, CARE_AWAY)),
+                  make_entry(call, one, &chosen, CARE_AWAY, today + (day_number)back_in, then));
 }
 
 static void put_alert(struct ledger_call *call, const struct care_case *one)
@@ -202,21 +295,16 @@ static void put_alert(struct ledger_call *call, const struct care_case *one)
 
 static void put_more(struct ledger_call *call, const struct care_case *one, struct choices chosen)
 {
-    ledger_heading(call, LT(call, MSG_CARE_BESIDES));
-    care_tool(call, "care.words", "pen", LT(call, MSG_CARE_WORDS),
-              LP(call, "%s/words", path_of(call, one, chosen)));
-    if (one->may) {
-        struct outline_part file = {.kind = OUTLINE_TOOL,
-                                    .id = "care.file",
-                                    .icon = "doc",
-                                    .label = LT(call, MSG_CARE_LOOK)};
+    struct outline_part file = {
+        .kind = OUTLINE_TOOL, .id = "care.file", .icon = "doc", .label = LT(call, MSG_CARE_LOOK)};
+    if (!call->is_browser) {
+        ledger_heading(call, LT(call, MSG_CARE_BESIDES));
         care_tool(call, "care.wish", "raise", LT(call, MSG_CARE_WISH),
                   LP(call, "%s/%s/%d/%s", care_path(call, "wish", one), care_way_word(chosen.way),
                      chosen.days_ago, chosen.notes));
-        care_lead_to_file(call, one, &file);
-        ledger_add(call, file);
     }
-    ledger_fact(call, LT(call, MSG_CARE_WORDS), ledger_typed(call, "words"));
+    care_lead_to_file(call, one, &file);
+    ledger_add(call, file);
 }
 
 bool care_page_enter(struct ledger_call *call, const struct care_case *one)
@@ -229,20 +317,13 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
         (is_curtain && care_due_by(&one->standing, CARE_BY_CURTAIN) == NULL)) {
         return false;
     }
-    if (str_equal(call->args[5], "words")) {
-        call->page.up = path_of(call, one, chosen);
-        ledger_title(call, LT(call, MSG_CARE_WORDS), LT(call, MSG_CARE_WORDS_HINT));
-        ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "words", NULL, LEDGER_TEXT_MOST, true,
-                                               call->page.up});
-        return true;
-    }
     bool is_own = str_equal(one->file.steward, call->member->id);
     call->page.up = is_alert || (one->standing.is_unseen && !is_own)
                         ? "care/alerts"
                         : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all",
                              care_way_word(chosen.way), (int)one->file.person.number);
     if (str_equal(call->args[5], "away") && !is_curtain) {
-        put_returns(call, one, &chosen);
+        put_return(call, one, chosen);
         return true;
     }
     if (is_alert) {
@@ -251,34 +332,16 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
         ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
     }
     put_tabs(call, one, chosen);
-    put_results(call, one, &chosen);
-    if (is_noted(one->plan, chosen.way)) {
-        put_notes(call, one, chosen);
+    struct choices found = ask_findings(call, one, chosen);
+    put_results(call, one, &found, path_of(call, one, chosen));
+    if (one->may) {
+        put_more(call, one, found);
     }
-    put_more(call, one, chosen);
     care_put_entries(call, one, ENTRIES_SHOWN, false);
     return true;
 }
 
 /* ---- a wish ---- */
-
-/* As if it had been noted at the desk, with who it is for. */
-static struct ledger_deed *wish_deed(struct ledger_call *call, const struct care_case *one,
-                                     const struct jot_form *form, const char *what)
-{
-    json_t *body = json_pack(
-        "{sssssssss{}s{}}", "person", one->file.person.id, "request", form->kind->id, "urgency",
-        request_pick_urgency(form->kind, NULL, 0)->id, "kiosk", form->kiosk, "fields", "shown");
-    json_t *sealed = json_pack("{sssss{ss}s{s[s]}}", "name", one->label, "phone",
-                               one->details != NULL ? one->details->phone : "", "fields",
-                               form->what->id, care_join(call, what, one->address), "shown",
-                               form->what->id, text_in(form->what->label, call->lang));
-    struct ledger_deed *deed =
-        ledger_deed(call, OP_CARE_WISH, body, sealed, LP(call, LEDGER_AMID "%s", call->page.up),
-                    LT(call, MSG_CARE_WISHED));
-    deed->erase_days = form->kind->contact.erase_days;
-    return deed;
-}
 
 /* care/wish/PERSON, and the choices of the entry to which it leads back. */
 bool care_page_wish(struct ledger_call *call, const struct care_case *one)

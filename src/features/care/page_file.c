@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/pages/row.h"
 #include "core/store/internal.h"
 
 enum { ENTRIES_SHOWN = 5 };
@@ -118,7 +119,8 @@ static const char *event_words(struct ledger_call *call, const struct care_case 
 {
     const char *word = query_text(event, 0), *ref = query_text(event, 1);
     const struct care_kind *kind = care_find_kind(one->plan, ref);
-    const char *name = kind != NULL ? text_in(kind->name, call->lang) : ref;
+    const char *name =
+        kind != NULL ? text_in(kind->name, call->lang) : LT(call, MSG_CARE_KIND_GONE);
     char number[NUMBER_SHOWN_SIZE];
     switch (op_kind_parse(word)) {
     case OP_CARE_STEWARD:
@@ -148,16 +150,20 @@ static void put_events(struct ledger_call *call, const struct care_case *one, bo
     for (int n = 1; query_next(query); n++) {
         bool is_wish = op_kind_parse(query_text(query, 0)) == OP_CARE_WISH;
         instant at = query_int(query, 3);
+        const char *when = LP(call, "%s %s", date_of(call, at), text_clock(call->arena, at));
+        const char *by = ledger_member_name(call, query_text(query, 4));
+        if (n == 1) {
+            ROW_HEADS(call, MSG_TABLE_WHAT, MSG_TABLE_WHEN, MSG_TABLE_WHO);
+        }
         ledger_add(call,
                    (struct outline_part){
                        .kind = OUTLINE_ROW,
                        .id = LP(call, "event.%d", n),
                        .label = event_words(call, one, query),
-                       .line = care_join(
-                           call, LP(call, "%s %s", date_of(call, at), text_clock(call->arena, at)),
-                           ledger_member_name(call, query_text(query, 4))),
                        .go = is_wish ? LP(call, LEDGER_TO_MATTER "%s", query_text(query, 1)) : NULL,
                        .is_personal = true});
+        ledger_value(call, when);
+        ledger_value(call, by);
     }
 }
 

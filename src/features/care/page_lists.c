@@ -1,33 +1,11 @@
-/* Many people at once: the day's list, who must be looked for, all files, and the desk's reminders.
+/* Many people at once: the day's list, who must be looked for, and the desk's reminders.
  */
 #include "core/store/vault.h"
 #include "features/care/page.h"
 
 #include "base/str.h"
+#include "core/pages/row.h"
 #include "core/store/internal.h"
-#include "features/residents/pages.h"
-
-struct cases {
-    struct care_case *all;
-    size_t n;
-};
-
-static struct cases cases_of(struct ledger_call *call, bool is_over)
-{
-    struct care_files files = care_files_of(call->store, call->station, is_over, call->arena);
-    struct cases cases = {arena_array(call->arena, files.n + 1, sizeof *cases.all), files.n};
-    for (size_t i = 0; i < files.n; i++) {
-        cases.all[i] = care_case_of(call, &files.all[i]);
-    }
-    return cases;
-}
-
-/* A file without a steward is of all who may see it. */
-static bool is_mine(const struct ledger_call *call, const struct care_case *one)
-{
-    return one->may &&
-           (one->file.steward[0] == '\0' || str_equal(one->file.steward, call->member->id));
-}
 
 /* Patrols stand with visits. */
 static enum care_way list_of(enum care_way way)
@@ -48,7 +26,7 @@ static const struct care_due *due_in(const struct ledger_call *call, const struc
     return NULL;
 }
 
-static void head_building(struct ledger_call *call, const struct care_case *one, const char **last)
+void care_head_building(struct ledger_call *call, const struct care_case *one, const char **last)
 {
     if (!str_equal(*last, one->building)) {
         ledger_heading(call, one->building);
@@ -69,7 +47,7 @@ struct counts {
     int64_t alerts, unseen, due, without, lost;
 };
 
-static struct counts count(struct ledger_call *call, struct cases cases)
+static struct counts count(struct ledger_call *call, struct care_cases cases)
 {
     struct counts n = {0};
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
@@ -77,7 +55,7 @@ static struct counts count(struct ledger_call *call, struct cases cases)
         n.unseen += one->standing.is_unseen;
         n.without += one->may && one->file.steward[0] == '\0';
         n.lost += one->may && one->standing.lost[0] != '\0';
-        n.due += is_mine(call, one) &&
+        n.due += care_is_mine(call, one) &&
                  (due_in(call, one, CARE_BY_VISIT) || due_in(call, one, CARE_BY_CURTAIN) ||
                   due_in(call, one, CARE_BY_CALL));
     }
@@ -114,7 +92,7 @@ void care_remind(struct ledger_call *call)
     if (catalogue_find_care(call->catalogue, call->station) == NULL) {
         return;
     }
-    struct counts n = count(call, cases_of(call, false));
+    struct counts n = count(call, care_cases_of(call, false));
     put_alerts(call, n);
     if (vault_has_gaps(call->store)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -184,7 +162,7 @@ static void put_due(struct ledger_call *call, struct care_case *one, enum care_w
                                .is_personal = true};
     (void)tag_entry(call, one, list, &row);
     care_case_open(call, one);
-    head_building(call, one, building);
+    care_head_building(call, one, building);
     const char *what = list == CARE_BY_CALL && one->details != NULL
                            ? text_phone(call->arena, one->details->phone)
                        : list == CARE_BY_VISIT && due != NULL ? text_in(due->kind->name, call->lang)
@@ -211,9 +189,9 @@ static void put_due(struct ledger_call *call, struct care_case *one, enum care_w
 }
 
 /* To take along on the round: numbers and doors, no names. */
-static void print_due(struct ledger_call *call, const struct care_case *one, enum care_way list)
+static void print_due(struct ledger_call *call, const struct care_case *one,
+                      const struct care_due *due)
 {
-    const struct care_due *due = due_in(call, one, list);
     if (due == NULL) {
         return;
     }
@@ -232,7 +210,7 @@ static void print_due(struct ledger_call *call, const struct care_case *one, enu
 }
 
 /* Who is done stays in place, so that a second touch meets nobody else. False: there is nobody. */
-static bool put_list(struct ledger_call *call, struct cases cases, enum care_way list)
+static bool put_list(struct ledger_call *call, struct care_cases cases, enum care_way list)
 {
     const struct person **people =
         (const struct person **)arena_array(call->arena, cases.n + 1, sizeof *people);
@@ -252,16 +230,16 @@ static bool put_list(struct ledger_call *call, struct cases cases, enum care_way
     }
     for (size_t i = slice.from; i < slice.to; i++) {
         put_due(call, &cases.all[i], list, &building);
-        print_due(call, &cases.all[i], list);
+        print_due(call, &cases.all[i], due_in(call, &cases.all[i], list));
     }
     return n > 0;
 }
 
-/* care/day/WHOSE/LIST/NUMBER; without LIST the first on which something is due. */
-bool care_page_day(struct ledger_call *call)
+/* A kiosk has a tab for each list. Without LIST it shows the first on which something is due. */
+static bool show_lists(struct ledger_call *call)
 {
     static const enum care_way lists[] = {CARE_BY_VISIT, CARE_BY_CURTAIN, CARE_BY_CALL};
-    struct cases cases = cases_of(call, false), shown = {cases.all, 0};
+    struct care_cases cases = care_cases_of(call, false), shown = {cases.all, 0};
     bool is_all = str_equal(call->args[1], "all");
     int chosen = care_way_parse(call->args[2]);
     int64_t n[CARE_WAY_COUNT] = {0};
@@ -269,7 +247,7 @@ bool care_page_day(struct ledger_call *call)
     call->page.up = "";
     put_alerts(call, count(call, cases));
     for (size_t i = 0; i < cases.n; i++) {
-        if (is_all ? cases.all[i].may : is_mine(call, &cases.all[i])) {
+        if (is_all ? cases.all[i].may : care_is_mine(call, &cases.all[i])) {
             shown.all[shown.n++] = cases.all[i];
         }
     }
@@ -298,9 +276,211 @@ bool care_page_day(struct ledger_call *call)
     return true;
 }
 
+/* ---- the same in a browser, where all lists are one table ---- */
+
+enum view { VIEW_TODAY, VIEW_WEEK, VIEW_ALERTS, VIEW_FILES };
+enum { WEEK_DAYS = 7 };
+
+struct scope {
+    bool is_all;              /* else only the member's own residents */
+    const char *estate, *way; /* "": all */
+};
+
+static bool is_sought(const struct care_case *one)
+{
+    return one->standing.alert != CARE_CALM || one->standing.is_unseen;
+}
+
+static bool is_in_scope(const struct ledger_call *call, const struct care_case *one,
+                        const struct scope *scope, enum care_way way)
+{
+    return (scope->is_all ? one->may : care_is_mine(call, one)) &&
+           (scope->estate[0] == '\0' || str_equal(scope->estate, one->file.person.estate)) &&
+           (scope->way[0] == '\0' || str_equal(scope->way, care_way_word(way)));
+}
+
+/* What is due in this way within so many days from today, unless the row of an alert has it. */
+static const struct care_due *due_within(const struct ledger_call *call,
+                                         const struct care_case *one, enum care_way way, int days)
+{
+    const struct care_due *due = care_due_by(&one->standing, way);
+    bool is_listed =
+        one->standing.alert != CARE_CALM || (one->standing.is_unseen && way == CARE_BY_CURTAIN);
+    return !is_listed && due != NULL && due->day < day_of_instant(call->now) + days ? due : NULL;
+}
+
+static void put_views(struct ledger_call *call, struct care_cases cases, const struct scope *scope,
+                      enum view shown)
+{
+    const char *whose = scope->is_all ? "all" : "mine";
+    const struct {
+        const char *id, *go;
+        enum msg label;
+    } tabs[] = {{"care.day", LP(call, "care/day/%s", whose), MSG_CARE_TAB_TODAY},
+                {"care.week", LP(call, "care/week/%s", whose), MSG_CARE_TAB_WEEK},
+                {"care.alerts", "care/alerts", MSG_CARE_TAB_ALERTS},
+                {"care.files", "care/files", MSG_CARE_TAB_FILES}};
+    int64_t n[VIEW_FILES + 1] = {0};
+    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        n[VIEW_ALERTS] += is_sought(one);
+        n[VIEW_FILES] += one->may;
+        for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+            bool is_in = is_in_scope(call, one, scope, way);
+            n[VIEW_TODAY] += is_in && due_within(call, one, way, 1) != NULL;
+            n[VIEW_WEEK] += is_in && due_within(call, one, way, WEEK_DAYS) != NULL;
+        }
+    }
+    n[VIEW_TODAY] += n[VIEW_ALERTS];
+    n[VIEW_WEEK] += n[VIEW_ALERTS];
+    for (enum view view = 0; view <= VIEW_FILES; view++) {
+        care_tab(call, tabs[view].id,
+                 LP(call, "%s %s", LT(call, tabs[view].label), LN(call, n[view])), view == shown,
+                 tabs[view].go);
+    }
+}
+
+static void put_filters(struct ledger_call *call, struct scope *scope)
+{
+    struct ledger_option options[CARE_WAY_COUNT];
+    for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+        options[way] =
+            (struct ledger_option){.id = care_way_word(way),
+                                   .label = text_word(call->lang, "care_way", care_way_word(way))};
+    }
+    scope->estate = care_table_filter_estate(call);
+    scope->way = ledger_filter(call, "way", LT(call, MSG_CARE_HOW), LT(call, MSG_CARE_ALL_WAYS),
+                               options, CARE_WAY_COUNT);
+}
+
+static struct outline_part say_when(struct ledger_call *call, const struct care_due *due)
+{
+    day_number today = day_of_instant(call->now);
+    bool is_timed = due->kind->way == CARE_BY_CURTAIN || due->kind->way == CARE_BY_CALL;
+    if (is_timed && due->day <= today) {
+        return (struct outline_part){
+            .label = LF(call, MSG_CARE_BY_HOUR,
+                        text_clock(call->arena, instant_of_day(today, due->kind->until_s)))};
+    }
+    if (due->day < today) {
+        return (struct outline_part){.label = LF(call, MSG_CARE_LATE, LN(call, today - due->day)),
+                                     .mark = OUTLINE_YELLOW};
+    }
+    return (struct outline_part){.label = care_day_words(call, due->day)};
+}
+
+static bool has_entry_today(struct ledger_call *call, const struct care_case *one,
+                            enum care_way way)
+{
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3"
+                  " AND undone = '' LIMIT 1",
+                  "sis", one->file.person.id, (int64_t)day_of_instant(call->now),
+                  care_way_word(way)) != 0;
+}
+
+/* `due` is NULL if it was done today. */
+static void put_task(struct ledger_call *call, struct care_case *one, enum care_way way,
+                     const struct care_due *due)
+{
+    const struct care_due *next = care_due_by(&one->standing, way);
+    const char *word = care_way_word(way);
+    const char *how = next != NULL ? text_in(next->kind->name, call->lang)
+                                   : text_word(call->lang, "care_way", word);
+    struct outline_part row = {.id = LP(call, "%s.%d", word, one->file.person.number),
+                               .go = LP(call, "%s/%s", care_path(call, "enter", one), word)};
+    struct outline_part when = {.tag = LT(call, MSG_CARE_IS_NOTED), .tone = OUTLINE_GOOD};
+    if (one->label == NULL) {
+        care_case_open(call, one);
+    }
+    if (way == CARE_BY_CALL && one->details != NULL) {
+        how = LP(call, "%s %s", how, text_phone(call->arena, one->details->phone));
+    }
+    care_table_add(call, one, row, due != NULL ? say_when(call, due) : when, how);
+    care_table_add_actions(call, one, row.id, next != NULL ? way : CARE_BY_VISIT,
+                           due != NULL && due->day <= day_of_instant(call->now));
+}
+
+/* Those who are sought come first, whatever the filters say. The others stay in the order of their
+ * buildings when they are done, so that a second click meets nobody else. Returns the rows. */
+static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
+                        const struct scope *scope, int days)
+{
+    size_t n = 0;
+    for (int is_alert = 1; is_alert >= 0; is_alert--) {
+        for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+            if (is_sought(one) && (one->standing.alert != CARE_CALM) == is_alert) {
+                if (n++ == 0) {
+                    care_table_begin(call, MSG_CARE_WHEN, MSG_CARE_HOW);
+                }
+                care_table_add_sought(call, one);
+            }
+        }
+    }
+    for (struct care_case *one = cases.all; days > 0 && one < cases.all + cases.n; one++) {
+        for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+            const struct care_due *due = due_within(call, one, way, days);
+            if (!is_in_scope(call, one, scope, way) ||
+                (due == NULL && (days > 1 || is_sought(one) || !has_entry_today(call, one, way)))) {
+                continue;
+            }
+            if (n++ == 0) {
+                care_table_begin(call, MSG_CARE_WHEN, MSG_CARE_HOW);
+            }
+            put_task(call, one, way, due);
+            if (due != NULL && days == 1) {
+                print_due(call, one, due);
+            }
+        }
+    }
+    return n;
+}
+
+void care_put_new(struct ledger_call *call)
+{
+    if (call->keys != NULL) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                               .id = "care.new",
+                                               .icon = "plus",
+                                               .label = LT(call, MSG_CARE_NEW),
+                                               .is_aside = call->is_browser,
+                                               .go = "care/pick"});
+    }
+}
+
+/* care/day/WHOSE/LIST/NUMBER, and care/week/WHOSE. Only a kiosk uses LIST and NUMBER. */
+bool care_page_day(struct ledger_call *call)
+{
+    if (!call->is_browser) {
+        return show_lists(call);
+    }
+    struct care_cases cases = care_cases_of(call, false);
+    bool is_week = str_equal(call->args[0], "week");
+    struct scope scope = {.is_all = str_equal(call->args[1], "all")};
+    ledger_title(call, LT(call, MSG_CARE_TITLE), NULL);
+    call->page.up = "";
+    /* The tabs count what the filters let through, but are shown before them. */
+    put_filters(call, &scope);
+    ledger_clear(call);
+    put_views(call, cases, &scope, is_week ? VIEW_WEEK : VIEW_TODAY);
+    put_filters(call, &scope);
+    care_tool(call, scope.is_all ? "care.mine" : "care.all", "users",
+              LT(call, scope.is_all ? MSG_CARE_ONLY_MINE : MSG_CARE_EVERYBODYS),
+              ledger_filtered(
+                  call,
+                  LP(call, "care/%s/%s", is_week ? "week" : "day", scope.is_all ? "mine" : "all"),
+                  NULL, ""));
+    if (put_tasks(call, cases, &scope, is_week ? WEEK_DAYS : 1) == 0) {
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, is_week ? MSG_CARE_NONE_IN_WEEK : MSG_CARE_NONE_DUE),
+                    cases.n == 0 ? LT(call, MSG_CARE_BEGIN_WITH_NEW) : NULL);
+    }
+    care_put_new(call);
+    return true;
+}
+
 /* ---- who must be looked for ---- */
 
-static size_t put_sought(struct ledger_call *call, struct cases cases, bool is_alert)
+static size_t put_sought(struct ledger_call *call, struct care_cases cases, bool is_alert)
 {
     size_t n = 0;
     for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
@@ -330,84 +510,19 @@ static size_t put_sought(struct ledger_call *call, struct cases cases, bool is_a
 
 bool care_page_alerts(struct ledger_call *call)
 {
-    struct cases cases = cases_of(call, false);
+    struct care_cases cases = care_cases_of(call, false);
     ledger_title(call, LT(call, MSG_CARE_ALERTS), NULL);
     call->page.up = LEDGER_TO_DESK;
-    size_t n = put_sought(call, cases, true);
-    n += put_sought(call, cases, false);
+    static const struct scope own = {false, "", ""};
+    if (call->is_browser && care_may_be_steward(call->member, call->station)) {
+        put_views(call, cases, &own, VIEW_ALERTS);
+    }
+    size_t n = call->is_browser ? put_tasks(call, cases, &own, 0) : put_sought(call, cases, true);
+    n += call->is_browser ? 0 : put_sought(call, cases, false);
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NO_ALERTS), NULL);
     } else if (call->keys == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_MAY_BE_OLD), NULL);
-    }
-    return true;
-}
-
-/* ---- files ---- */
-
-static void put_file(struct ledger_call *call, struct care_case *one, const char **building)
-{
-    const struct person *person = &one->file.person;
-    care_case_open(call, one);
-    head_building(call, one, building);
-    struct outline_part row = {
-        .kind = OUTLINE_ROW,
-        .id = LP(call, "file.%d", person->number),
-        .label = one->label,
-        .line = care_join(call, one->door,
-                          one->file.is_over ? "" : care_steward_words(call, &one->file)),
-        .tag =
-            person->state != PERSON_HERE ? people_say_state(call->store, person, call->lang) : NULL,
-        .is_personal = true};
-    care_lead_to_file(call, one, &row);
-    ledger_add(call, row);
-}
-
-/* care/files/WHICH/GRID */
-bool care_page_files(struct ledger_call *call)
-{
-    static const char *const tabs[] = {"all", "mine", "without", "over"};
-    const char *which = call->args[1][0] != '\0' ? call->args[1] : tabs[0];
-    const char *grid = call->args[2], *building = "";
-    struct cases cases = cases_of(call, str_equal(which, "over"));
-    ledger_title(call, LT(call, MSG_CARE_FILES), NULL);
-    call->page.up = "care";
-    for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
-        care_tab(call, LP(call, "files.%s", tabs[i]), text_word(call->lang, "care_files", tabs[i]),
-                 str_equal(which, tabs[i]), LP(call, "care/files/%s", tabs[i]));
-    }
-    if (str_equal(which, "lost")) {
-        care_tab(call, "files.lost", LT(call, MSG_CARE_FILES_LOST), true, "care/files/lost");
-    }
-    for (size_t i = 0; cases.n > LEDGER_PARTS_MAX / 4 && i < call->catalogue->grids_len; i++) {
-        const struct grid *one = &call->catalogue->grids[i];
-        if (str_equal(one->station, call->station)) {
-            care_tab(call, LP(call, "grid.%zu", i + 1), text_in(one->name, call->lang),
-                     str_equal(grid, one->id), LP(call, "care/files/%s/%s", which, one->id));
-        }
-    }
-    for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
-        bool is_kept = str_equal(which, "mine")      ? is_mine(call, one)
-                       : str_equal(which, "without") ? one->file.steward[0] == '\0'
-                       : str_equal(which, "lost")    ? one->standing.lost[0] != '\0'
-                                                     : true;
-        if (one->may && is_kept && (grid[0] == '\0' || str_equal(grid, one->file.person.grid))) {
-            put_file(call, one, &building);
-        }
-    }
-    if (building[0] == '\0') {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NO_FILES), NULL);
-    }
-    if (call->memory != NULL && people_may_any(call)) {
-        care_tool(call, "care.many", "users", LT(call, MSG_FILES_TITLE),
-                  LP(call, PEOPLE_TO_NEW_FILES "%s", call->station));
-    }
-    if (call->keys != NULL) {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                               .id = "care.new",
-                                               .icon = "plus",
-                                               .label = LT(call, MSG_CARE_NEW),
-                                               .go = "care/pick"});
     }
     return true;
 }

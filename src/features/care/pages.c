@@ -93,7 +93,8 @@ static bool show(struct ledger_call *call)
     }
     return str_equal(word, "files")
                ? care_page_files(call)
-               : (word[0] == '\0' || str_equal(word, "day")) && care_page_day(call);
+               : (word[0] == '\0' || str_equal(word, "day") || str_equal(word, "week")) &&
+                     care_page_day(call);
 }
 
 const struct ledger care_ledger = {"care", care_offer, care_remind, show};

@@ -7,6 +7,7 @@
 #include "core/store/internal.h"
 #include "features/escalation/stage.h"
 #include "support/check.h"
+#include "support/steps.h"
 
 #define CHECK_SENT(stage, routes) CHECK_STR(stage_take_routes(stage), routes)
 #define CALL(phone) "call " phone
@@ -382,7 +383,12 @@ static void test_she_is_away_until_tomorrow(void)
     char person[PERSON_ID_SIZE], path[3 * PERSON_ID_SIZE];
     start_at_door(&stage, person);
     snprintf(path, sizeof path, "care/enter/%s/visit/0/0/away", person);
-    press_on(&stage, &stage.liu, path, "Tomorrow");
+    struct arena arena = {0};
+    struct ledger_asker asker = {stage.world.kiosks[0].store, NULL, &stage.liu.member,
+                                 stage.world.clock.wall, LANG_EN};
+    struct ledger_page form = steps_walk(&asker, path, STEPS("back.1"), &arena);
+    press_on(&stage, &stage.liu, form.path, ledger_page_part(&form, "care.save")->label);
+    arena_fini(&arena);
     CHECK_SENT(&stage, "robot care.closed, " TEXT(HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
     stage_leap(&stage, 2, 11);
     CHECK_SENT(&stage, "");

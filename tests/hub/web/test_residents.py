@@ -29,11 +29,6 @@ def open_files(client, *ids, **values):
                 {"f.kinds.weekly-visit": "1", **{"f." + name: one for name, one in values.items()}})
 
 
-def press(client, page, part):
-    form = next(one for one in page.forms if one.fields.get("part") == [part])
-    return client.submit(form, {name: values[0] for name, values in form.fields.items()})
-
-
 class Residents(Station):
     def test_residents(self):
         self.open_station()
@@ -117,7 +112,7 @@ class Residents(Station):
 
     def a_look_into_the_file_is_recorded(self):
         entry = self.officer.get("/counter/ledger/care/enter/" + self.her)
-        press(self.officer, entry, next(one for one in offered(entry, "part") if "seen" in one))
+        self.officer.fill(entry, "f.words", part="result.seen")
         self.assertIn("没能记下", text(self.manager.get(self.address + "?failed=1")))
         self.assertEqual(self.looks("sun", self.her), [])
         for _ in range(2):

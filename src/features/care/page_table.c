@@ -1,0 +1,134 @@
+/* A list of residents as a table: who they are, what was found last time, and what to do. */
+#include "features/care/page.h"
+
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/pages/row.h"
+#include "core/store/internal.h"
+
+enum { NAME_COLUMN = 1, FOUND_MOST = 60 };
+
+void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth)
+{
+    ROW_HEADS(call, first, MSG_CARE_RESIDENT, MSG_CARE_LIVES, fourth, MSG_CARE_LAST);
+}
+
+static const char *shorten(struct ledger_call *call, const char *text)
+{
+    char *cut = arena_strdup(call->arena, text);
+    size_t n = utf8_count(text);
+    for (size_t i = n; i > FOUND_MOST; i--) {
+        utf8_drop_last(cut);
+    }
+    return n > FOUND_MOST ? LP(call, "%s…", cut) : cut;
+}
+
+/* The last entry. If it has no notes, those of the last visit follow with their day, so that a
+ * daily call does not hide them. */
+static struct outline_part read_last(struct ledger_call *call, const struct care_case *one)
+{
+    struct outline_part value = {.kind = OUTLINE_VALUE, .is_personal = true};
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT op, day, way, result, back_on FROM care_entry WHERE person = ?1 AND undone = ''"
+        " AND day >= ?2 ORDER BY day DESC, at DESC, turn DESC LIMIT 100",
+        "si", one->file.person.id, (int64_t)day_of_instant(call->now) - CARE_REACH_DAYS);
+    while (query_next(query)) {
+        int way = care_way_parse(query_text(query, 2));
+        int result = care_result_parse(query_text(query, 3));
+        bool is_visit = way == CARE_BY_VISIT && result == CARE_SEEN;
+        if (way < 0 || result < 0 || (value.label != NULL && !is_visit)) {
+            continue;
+        }
+        const char *day = care_day_words(call, (day_number)query_int(query, 1));
+        const char *notes = shorten(call, care_read_notes(call, query_int(query, 0)));
+        if (value.label == NULL) {
+            value.label =
+                care_join(call, day,
+                          care_result_words_with(call, (enum care_way)way, (enum care_result)result,
+                                                 (day_number)query_int(query, 4)));
+            value.line = notes;
+        } else if (notes[0] != '\0') {
+            value.line = LP(call, "(%s) %s", day, notes);
+        }
+        if (is_visit || notes[0] != '\0') {
+            break;
+        }
+    }
+    query_end(query);
+    return value;
+}
+
+void care_table_add(struct ledger_call *call, const struct care_case *one, struct outline_part row,
+                    struct outline_part first, const char *fourth)
+{
+    row.kind = OUTLINE_ROW;
+    row.label = one->label;
+    row.column = NAME_COLUMN;
+    row.is_personal = true;
+    first.kind = OUTLINE_VALUE;
+    ledger_add(call, row);
+    ledger_add(call, first);
+    ledger_value(call, one->address);
+    ledger_value(call, fourth);
+    ledger_add(call,
+               one->may ? read_last(call, one) : (struct outline_part){.kind = OUTLINE_VALUE});
+}
+
+void care_table_add_actions(struct ledger_call *call, const struct care_case *one, const char *id,
+                            enum care_way way, bool is_due)
+{
+    bool is_call = way == CARE_BY_CALL;
+    const enum care_result usual[] = {is_call ? CARE_PHONED : CARE_OPEN,
+                                      is_call ? CARE_UNANSWERED : CARE_SHUT};
+    for (size_t i = 0; is_due && (is_call || way == CARE_BY_CURTAIN) && i < 2; i++) {
+        if (care_may_enter(call->member, &one->file, &one->standing, way, usual[i])) {
+            ledger_add(call, (struct outline_part){
+                                 .kind = OUTLINE_BUTTON,
+                                 .id = LP(call, "%s.%s", id, care_result_word(usual[i])),
+                                 .label = care_result_words(call, way, usual[i]),
+                                 .deed = care_entry_deed(call, one, way, usual[i], 0, NULL, NULL)});
+        }
+    }
+    row_add_opener(call, &(struct outline_part){.id = id}, "enter", LT(call, MSG_CARE_ENTER),
+                   LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way)));
+}
+
+void care_table_add_sought(struct ledger_call *call, struct care_case *one)
+{
+    bool is_alert = one->standing.alert != CARE_CALM;
+    enum care_way way = is_alert ? CARE_BY_VISIT : CARE_BY_CURTAIN;
+    struct outline_part row = {
+        .id = LP(call, "sought.%d", one->file.person.number),
+        .tone = is_alert ? OUTLINE_WRONG : OUTLINE_INFO,
+        .go = LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way))};
+    care_case_open(call, one);
+    care_table_add(
+        call, one, row,
+        (struct outline_part){.label = LT(call, is_alert ? MSG_CARE_GO_NOW : MSG_CARE_NOT_LOOKED),
+                              .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
+        is_alert ? care_alert_words(call, &one->standing)
+                 : text_word(call->lang, "care_way", care_way_word(way)));
+    care_table_add_actions(call, one, row.id, way, true);
+    if (one->standing.knocked_at != 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
+                                               .tone = OUTLINE_WRONG,
+                                               .label = care_door_advice(call, &one->standing)});
+    }
+}
+
+const char *care_table_filter_estate(struct ledger_call *call)
+{
+    const struct catalogue *all = call->catalogue;
+    struct ledger_option *options = arena_array(call->arena, all->estates_len + 1, sizeof *options);
+    size_t n = 0;
+    for (size_t i = 0; i < all->estates_len; i++) {
+        if (str_equal(all->estates[i].station, call->station)) {
+            options[n++] = (struct ledger_option){
+                .id = all->estates[i].id, .label = text_in(all->estates[i].name, call->lang)};
+        }
+    }
+    return n > 1 ? ledger_filter(call, "estate", LT(call, MSG_CARE_ESTATE),
+                                 LT(call, MSG_CARE_ALL_ESTATES), options, n)
+                 : "";
+}
