@@ -34,6 +34,7 @@ enum chain_state {
 
 /* Where a link is mended. The comments say what its `ref` is, which may also be "". */
 enum chain_remedy {
+    REMEDY_WEEK,    /* the rota as a week */
     REMEDY_ROTA,    /* a duty */
     REMEDY_STATION, /* its phones are wrong */
     REMEDY_PHONE,   /* a member */

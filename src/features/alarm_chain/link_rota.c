@@ -47,7 +47,7 @@ static struct chain_link judge_gap(const struct chain_question *question, const 
         CHAIN_FILL(question, MSG_CHAIN_ROTA_GAP, CHAIN_WHEN(question, shift->at)),
         first != NULL ? CHAIN_FILL(question, MSG_CHAIN_ROTA_INSTEAD, first->who)
                       : CHAIN_SAY(question, MSG_CHAIN_ROTA_NO_NIGHT_PHONE),
-        REMEDY_ROTA,
+        REMEDY_WEEK,
         "",
         CHAIN_SAY(question, MSG_CHAIN_DO_FILL)};
 }
@@ -66,7 +66,7 @@ struct chain_link link_judge_rota(const struct chain_question *question, const s
                                            CHAIN_FILL(question, MSG_CHAIN_ROTA_LEFT,
                                                       CHAIN_WHEN(question, shift->at), one->name),
                                            CHAIN_SAY(question, MSG_CHAIN_ROTA_LEFT_DETAIL),
-                                           REMEDY_ROTA,
+                                           REMEDY_WEEK,
                                            one->on.duty->id,
                                            CHAIN_SAY(question, MSG_CHAIN_DO_REPLACE)};
             }
@@ -89,7 +89,7 @@ struct chain_link link_judge_rota(const struct chain_question *question, const s
                                    CHAIN_SAY(question, MSG_CHAIN_ROTA_GOOD),
                                    is_holiday ? CHAIN_FILL(question, MSG_CHAIN_ROTA_INSTEAD, who)
                                               : who,
-                                   REMEDY_ROTA,
+                                   REMEDY_WEEK,
                                    "",
                                    CHAIN_SAY(question, MSG_CHAIN_SEE_ROTA)};
     }

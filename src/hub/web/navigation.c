@@ -87,6 +87,7 @@ static const struct {
     {"alarm", NAV_EMERGENCY},
     {"response", NAV_EMERGENCY},
     {"messages", NAV_EMERGENCY},
+    {"rota", NAV_EMERGENCY},
     {"events", NAV_ACTIVITIES},
     {"phone-pages", NAV_ACTIVITIES},
     {"walls", NAV_WISHES},
@@ -135,7 +136,7 @@ const char *navigation_find_instead(const char *path)
 
 bool navigation_is_live(const char *path)
 {
-    return ledgers[find_ledger(path)].entry == NAV_EMERGENCY;
+    return ledgers[find_ledger(path)].entry == NAV_EMERGENCY && !is_at_or_below(path, "rota");
 }
 
 static struct ledger_page list_ledgers(const struct turn *turn)

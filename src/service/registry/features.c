@@ -100,6 +100,7 @@
     X(concern_words)                                                                               \
     X(strike)                                                                                      \
     X(data_rights)                                                                                 \
+    X(rota)                                                                                        \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \

@@ -36,6 +36,10 @@ static const char *find_remedy(const struct turn *turn, const struct chain_link 
     const char *path = NULL;
     bool may = drill_may_plan(&turn->member, station);
     switch (link->remedy) {
+    case REMEDY_WEEK:
+        path = COUNTER_LEDGER "/rota";
+        may = publication_may(turn->store, &turn->member, station);
+        break;
     case REMEDY_ROTA:
         path = add_ref(arena, COUNTER_CONTENT "/duty", "/edit", link->ref);
         may = publication_may(turn->store, &turn->member, station);

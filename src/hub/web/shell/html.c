@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/pages/page.h"
 #include "features/residents/pages.h"
+#include "features/rota/pages.h"
 
 const char *ledger_link(struct arena *arena, const char *path)
 {
@@ -17,6 +18,10 @@ const char *ledger_link(struct arena *arena, const char *path)
     }
     if (str_starts(path, PEOPLE_TO_RESIDENT)) {
         return arena_printf(arena, COUNTER_ROOT "/resident%s", path + strlen(PEOPLE_TO_RESIDENT));
+    }
+    if (str_starts(path, ROTA_TO_EDITOR)) {
+        return arena_printf(arena, COUNTER_ROOT COUNTER_CONTENT "/duty?station=%s",
+                            path + strlen(ROTA_TO_EDITOR));
     }
     if (str_starts(path, PEOPLE_TO_NEW_FILES)) {
         return arena_printf(arena, COUNTER_ROOT "/care_files?station=%s",

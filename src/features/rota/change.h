@@ -1,0 +1,40 @@
+/* Changes of a station's rota, as edits of its content (core/content/diff/edit.h). The caller owns
+ * the arrays that are returned. */
+#ifndef FEATURES_ROTA_CHANGE_H
+#define FEATURES_ROTA_CHANGE_H
+
+#include "core/pages/ledger.h"
+
+/* The person of a duty. */
+struct rota_person {
+    struct text name;
+    const char *member; /* the account, or "" */
+    const char *mobile; /* a mobile number that the rota already shows for the person, or "" */
+};
+bool rota_is_person_of(const struct duty *duty, const struct rota_person *person);
+
+enum rota_scope {
+    ROTA_ONCE,   /* that day, which gets duties with its date */
+    ROTA_WEEKLY, /* that weekday, except on days that have duties with their date */
+    ROTA_ALL,    /* all duties of the person who is replaced */
+};
+
+struct rota_change {
+    day_number day;
+    int32_t starts_s, ends_s;
+    const struct duty *replaced; /* NULL: the shift has nobody */
+    struct rota_person person;
+    enum rota_scope scope;
+};
+
+/* The public phone that the shift has after the change. It is never somebody else's mobile. */
+const char *rota_find_phone(const struct ledger_call *call, const struct rota_change *change);
+struct json_t *rota_edit(struct ledger_call *call, const struct rota_change *change);
+/* The day loses the duties with its date, so that the weekly ones count again. */
+struct json_t *rota_edit_usual(struct ledger_call *call, day_number day);
+/* Whether this day has dated duties that can be repeated a week later: neither day is a holiday,
+ * and the later one has none. */
+bool rota_can_repeat(const struct ledger_call *call, day_number day);
+struct json_t *rota_edit_repeat(struct ledger_call *call, day_number monday);
+
+#endif

@@ -1,0 +1,214 @@
+/* The form behind a cell of the week: who takes that shift, and how often. */
+#include "features/rota/pages.h"
+
+#include "base/str.h"
+#include "base/utf8.h"
+
+#include "core/domain/phone.h"
+#include "core/pages/form.h"
+#include "core/staff/member.h"
+#include "features/notifications/staff_phone.h"
+#include "features/rota/change.h"
+
+enum { NAME_MOST = 8 }; /* characters of a duty's name */
+
+struct candidates {
+    struct rota_person *people;
+    struct ledger_option *options;
+    size_t n;
+};
+
+/* Her name and mobile number as the rota has them, if it does. */
+static struct rota_person look_up(const struct ledger_call *call, struct rota_person person)
+{
+    struct rota_person found = person;
+    char dialled[PHONE_SIZE];
+    for (size_t i = 0; i < call->catalogue->duties_len; i++) {
+        const struct duty *duty = &call->catalogue->duties[i];
+        if (str_equal(duty->station, call->station) && !duty->is_vacant &&
+            rota_is_person_of(duty, &person)) {
+            found.name = duty->name;
+            if (phone_dial(duty->phone, dialled) && phone_is_mobile(dialled)) {
+                found.mobile = duty->phone;
+            }
+        }
+    }
+    return found;
+}
+
+static bool has(const struct week_cell *cell, const struct rota_person *person)
+{
+    for (size_t i = 0; i < cell->n; i++) {
+        if ((cell->state == WEEK_MANNED || cell->state == WEEK_LEFT) &&
+            !cell->duties[i]->is_vacant && rota_is_person_of(cell->duties[i], person)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add(struct ledger_call *call, struct candidates *all, const struct week *week,
+                const struct week_cell *cell, const char *id, struct rota_person person)
+{
+    int64_t shifts = 0;
+    for (size_t i = 0; i < week->n * WEEK_DAYS; i++) {
+        shifts += has(&week->rows[i / WEEK_DAYS].cells[i % WEEK_DAYS], &person);
+    }
+    person = look_up(call, person);
+    bool has_mobile = person.mobile[0] != '\0' || staff_phone_is_known(call->store, person.member);
+    all->people[all->n] = person;
+    all->options[all->n++] = (struct ledger_option){
+        .id = id,
+        .label = text_in(person.name, call->lang),
+        .line = has(cell, &person) ? LT(call, MSG_ROTA_HAS_IT)
+                                   : LF(call, has_mobile ? MSG_ROTA_LOAD : MSG_ROTA_LOAD_NO_MOBILE,
+                                        LN(call, shifts)),
+        .is_disabled = has(cell, &person)};
+}
+
+/* The colleagues who sign in here, and those whom the rota names without an account. */
+static struct candidates list_candidates(struct ledger_call *call, const struct week *week,
+                                         const struct week_cell *cell)
+{
+    size_t room = member_list(call->store, call->station, NULL, 0) + 1;
+    struct member *staff = arena_array(call->arena, room, sizeof *staff);
+    size_t n = member_list(call->store, call->station, staff, room);
+    size_t most = room + call->catalogue->duties_len;
+    struct candidates all = {arena_array(call->arena, most, sizeof *all.people),
+                             arena_array(call->arena, most, sizeof *all.options), 0};
+    for (struct member *one = staff; one < staff + (n < room ? n : room); one++) {
+        char *name = arena_strdup(call->arena, one->name);
+        while (utf8_count(name) > NAME_MOST) {
+            utf8_drop_last(name);
+        }
+        if (one->is_active) {
+            add(call, &all, week, cell, one->id, (struct rota_person){{name, ""}, one->id, ""});
+        }
+    }
+    for (size_t i = 0; i < call->catalogue->duties_len; i++) {
+        const struct duty *duty = &call->catalogue->duties[i];
+        bool is_new = str_equal(duty->station, call->station) && !duty->is_vacant;
+        for (size_t k = 0; is_new && k < all.n; k++) {
+            is_new = !rota_is_person_of(duty, &all.people[k]);
+        }
+        if (is_new) {
+            add(call, &all, week, cell, LP(call, "of.%s", duty->id),
+                (struct rota_person){duty->name, duty->member, ""});
+        }
+    }
+    return all;
+}
+
+static bool ask_person(struct ledger_call *call, const struct week *week,
+                       const struct week_cell *cell, struct rota_person *out)
+{
+    struct candidates all = list_candidates(call, week, cell);
+    const char *id = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                              .name = "who",
+                                                              .label = LT(call, MSG_ROTA_WHO),
+                                                              .hint = LT(call, MSG_ROTA_WHO_HINT),
+                                                              .width = 4,
+                                                              .options = all.options,
+                                                              .options_len = all.n});
+    for (size_t i = 0; i < all.n; i++) {
+        if (str_equal(id, all.options[i].id)) {
+            *out = all.people[i];
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cell *cell,
+                                 const struct duty *replaced)
+{
+    struct ledger_option options[ROTA_ALL + 1] = {{.id = "once", .label = LT(call, MSG_ROTA_ONCE)}};
+    size_t n = 1;
+    if (!week_is_dated(call->catalogue, call->station, cell->day) &&
+        !week_is_holiday(call->catalogue, cell->day)) {
+        options[n++] = (struct ledger_option){
+            .id = "weekly",
+            .label =
+                LF(call, MSG_ROTA_WEEKLY, text_weekday(call->lang, instant_of_day(cell->day, 0))),
+            .line = LT(call, MSG_ROTA_WEEKLY_LINE)};
+    }
+    if (replaced != NULL && cell->state != WEEK_HOLIDAY) {
+        options[n++] = (struct ledger_option){
+            .id = "all", .label = LF(call, MSG_ROTA_ALL, text_in(replaced->name, call->lang))};
+    }
+    const char *id = ledger_field(
+        call,
+        (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                              .name = "scope",
+                              .label = LT(call, MSG_ROTA_SCOPE),
+                              .stored = replaced != NULL && replaced->is_vacant ? "all" : "once",
+                              .is_default = true,
+                              .width = 4,
+                              .options = options,
+                              .options_len = n});
+    return str_equal(id, "all") ? ROTA_ALL : str_equal(id, "weekly") ? ROTA_WEEKLY : ROTA_ONCE;
+}
+
+/* Returns the duty that the path names, if any, and offers the others. */
+static const struct duty *choose_duty(struct ledger_call *call, const struct week_cell *cell,
+                                      const char *path)
+{
+    const struct duty *chosen = NULL;
+    for (size_t i = 0; i < cell->n; i++) {
+        chosen = str_equal(rota_name_step(call, cell->duties[i]), call->args[2]) ? cell->duties[i]
+                                                                                 : chosen;
+    }
+    for (size_t i = 0; cell->n > 1 && i < cell->n; i++) {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TAB,
+                             .id = LP(call, "instead.%zu", i + 1),
+                             .label = LF(call, MSG_ROTA_INSTEAD,
+                                         text_in(cell->duties[i]->name, call->lang)),
+                             .state = cell->duties[i] == chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                             .go = LP(call, "%s/%s", path, rota_name_step(call, cell->duties[i])),
+                             .opens_here = true});
+    }
+    return chosen;
+}
+
+bool rota_show_shift(struct ledger_call *call, const struct week *week,
+                     const struct week_cell *cell)
+{
+    const char *path = LP(call, "%s/%s", rota_path(call, cell->day), call->args[1]);
+    const struct duty *replaced = choose_duty(call, cell, path);
+    if (replaced == NULL && (cell->n > 0 || !str_equal(call->args[2], "-"))) {
+        return false;
+    }
+    struct rota_change change = {.day = cell->day,
+                                 .starts_s = cell->starts_s,
+                                 .ends_s = replaced != NULL ? replaced->ends_s : cell->ends_s,
+                                 .replaced = replaced};
+    ledger_form(call, MSG_ROTA_TITLE, LP(call, "%s/%s", path, call->args[2]));
+    ledger_title(call,
+                 replaced != NULL && cell->state != WEEK_HOLIDAY
+                     ? LF(call, MSG_ROTA_REPLACE, text_in(replaced->name, call->lang))
+                     : LT(call, MSG_ROTA_TAKE),
+                 LP(call, "%s %s", text_day(call->arena, call->lang, instant_of_day(cell->day, 0)),
+                    rota_say_hours(call, change.starts_s, change.ends_s)));
+    if (cell->state == WEEK_HOLIDAY) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_HOLIDAY), NULL);
+    }
+    bool is_chosen = ask_person(call, week, cell, &change.person);
+    change.scope = ask_scope(call, cell, replaced);
+    struct ledger_deed *deed = NULL;
+    if (is_chosen && ledger_form_is_good(call)) {
+        deed = rota_publish(call, rota_edit(call, &change), cell->day,
+                            LF(call, MSG_ROTA_SAID, text_in(change.person.name, call->lang),
+                               rota_find_phone(call, &change)));
+    }
+    ledger_submit(call, "rota.save", LT(call, MSG_ROTA_SAVE), deed);
+    if (week_is_dated(call->catalogue, call->station, cell->day)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "rota.usual",
+                                               .icon = "undo",
+                                               .label = LT(call, MSG_ROTA_USUAL),
+                                               .go = LP(call, "%s/usual", call->page.up),
+                                               .opens_here = true});
+    }
+    return true;
+}

@@ -1,0 +1,329 @@
+#include "features/rota/pages.h"
+
+#include <jansson.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/store/mechanism.h"
+#include "features/publishing/publication.h"
+#include "features/rota/change.h"
+
+enum { DAYS_AHEAD = 366 };
+
+const char *rota_path(struct ledger_call *call, day_number day)
+{
+    char date[DATE_TEXT_SIZE];
+    date_write(day, date);
+    return LP(call, "rota/%s", date);
+}
+
+const char *rota_name_step(struct ledger_call *call, const struct duty *duty)
+{
+    if (duty == NULL) {
+        return "-";
+    }
+    uint64_t hash =
+        hash_part(hash_part(hash_part(HASH_BEGIN, duty->id), duty->name.zh), duty->member);
+    return LP(call, "%08x", (unsigned)(hash_word(hash, 0) >> 32));
+}
+
+const char *rota_say_hours(struct ledger_call *call, int32_t starts_s, int32_t ends_s)
+{
+    instant from = instant_of_day(1, starts_s), until = instant_of_day(1, ends_s);
+    return ends_s > DAY_S ? LF(call, MSG_ROTA_OVERNIGHT, text_clock(call->arena, from),
+                               text_clock(call->arena, until))
+                          : text_span(call->arena, from, until);
+}
+
+struct ledger_deed *rota_publish(struct ledger_call *call, json_t *edits, day_number day,
+                                 const char *said)
+{
+    json_t *body =
+        json_pack("{ss so sb}", "station", call->station, "edits", edits, "keeps_draft", 1);
+    return ledger_deed(call, OP_EDIT, body, NULL, rota_path(call, day), said);
+}
+
+static bool may_change(const struct ledger_call *call)
+{
+    return call->keys != NULL && publication_may(call->store, call->member, call->station);
+}
+
+static const char *say_day(struct ledger_call *call, day_number day)
+{
+    return text_day(call->arena, call->lang, instant_of_day(day, 0));
+}
+
+/* ---- the week ---- */
+
+static const char *say_names(struct ledger_call *call, const struct week_cell *cell)
+{
+    const char *names[WEEK_CELL_DUTIES_MAX];
+    for (size_t i = 0; i < cell->n; i++) {
+        names[i] = text_in(cell->duties[i]->name, call->lang);
+    }
+    return text_join(call->arena, call->lang, names, cell->n);
+}
+
+static struct outline_part describe(struct ledger_call *call, const struct week_row *row,
+                                    const struct week_cell *cell)
+{
+    struct outline_part part = {.kind = OUTLINE_CELL, .label = say_names(call, cell)};
+    switch (cell->state) {
+    case WEEK_OVER:
+        part.label = LT(call, MSG_ROTA_OVER);
+
+        break;
+    case WEEK_MANNED:
+        part.line = cell->ends_s != row->ends_s ? rota_say_hours(call, cell->starts_s, cell->ends_s)
+                    : instant_of_day(cell->day, cell->starts_s) <= call->now
+                        ? LT(call, MSG_ROTA_NOW)
+                        : NULL;
+        break;
+    case WEEK_LEFT:
+        part.mark = OUTLINE_RED;
+        part.line = cell->n == 1
+                        ? LT(call, MSG_ROTA_LEFT)
+                        : LF(call, MSG_ROTA_ONE_LEFT, text_in(cell->duties[0]->name, call->lang));
+        break;
+    case WEEK_HOLIDAY:
+    case WEEK_GAP:
+        part.mark = OUTLINE_YELLOW;
+        part.label = LT(call, MSG_ROTA_NOBODY);
+        part.line = cell->state == WEEK_HOLIDAY ? LT(call, MSG_ROTA_HOLIDAY_CELL)
+                    : may_change(call)          ? LT(call, MSG_ROTA_FILL)
+                                                : NULL;
+        break;
+    case WEEK_DESK:
+        part.label = LT(call, MSG_ROTA_DESK);
+        break;
+    case WEEK_NIGHT:
+        part.label = LT(call, MSG_ROTA_NIGHT_PHONE);
+        break;
+    case WEEK_OTHER:
+        part.label = LT(call, MSG_ROTA_OTHER);
+        break;
+    }
+    return part;
+}
+
+static void put_table(struct ledger_call *call, const struct week *week)
+{
+    bool may = may_change(call);
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
+                                           .id = "rota.week",
+                                           .label = LT(call, MSG_ROTA_SHIFT)});
+    for (int i = 0; i < WEEK_DAYS; i++) {
+        instant midnight = instant_of_day(week->monday + i, 0);
+        bool is_today = week->monday + i == day_of_instant(call->now);
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_CELL,
+                                         .column = i + 1,
+                                         .id = is_today ? "rota.today" : NULL,
+                                         .label = is_today ? LT(call, MSG_CARE_TAB_TODAY)
+                                                           : text_weekday(call->lang, midnight),
+                                         .line = text_date(call->arena, call->lang, midnight)});
+    }
+    for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
+        int minute = (int)(row->starts_s / MINUTE_S);
+        ledger_add(
+            call, (struct outline_part){.kind = OUTLINE_CELL,
+                                        .label = rota_say_hours(call, row->starts_s, row->ends_s)});
+        for (int i = 0; i < WEEK_DAYS; i++) {
+            struct outline_part part = describe(call, row, &row->cells[i]);
+            part.column = i + 1;
+            bool is_over = row->cells[i].state == WEEK_OVER;
+            part.id = LP(call, "%s.%d.%02d%02d", is_over ? "over" : "shift", i + 1, minute / 60,
+                         minute % 60);
+            if (may && !is_over) {
+                part.go =
+                    LP(call, "%s/%d/%s", rota_path(call, week->monday + i), minute,
+                       rota_name_step(call, row->cells[i].n > 0 ? row->cells[i].duties[0] : NULL));
+                part.opens_here = true;
+            }
+            ledger_add(call, part);
+        }
+    }
+}
+
+static void print_days(struct ledger_call *call, const struct week *week)
+{
+    for (int i = 0; i < WEEK_DAYS; i++) {
+        const char *text = "";
+        for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
+            const struct week_cell *cell = &row->cells[i];
+            if (cell->state == WEEK_OVER || cell->state == WEEK_OTHER) {
+                continue;
+            }
+            bool is_manned = cell->state == WEEK_MANNED;
+            text = LP(call, "%s%s%s %s%s%s", text, text[0] != '\0' ? "\n" : "",
+                      rota_say_hours(call, cell->starts_s, cell->ends_s),
+                      cell->state == WEEK_LEFT ? describe(call, row, cell).line
+                                               : describe(call, row, cell).label,
+                      is_manned ? " " : "", is_manned ? cell->duties[0]->phone : "");
+        }
+        if (text[0] != '\0') {
+            (void)ledger_print(call, say_day(call, week->monday + i), text);
+        }
+    }
+    call->page.paper.title = LT(call, MSG_ROTA_TITLE);
+    call->page.paper.remark = call->page.outline.line;
+}
+
+static int64_t count(const struct week *week, enum week_state state)
+{
+    int64_t n = 0;
+    for (size_t i = 0; i < week->n * WEEK_DAYS; i++) {
+        n += week->rows[i / WEEK_DAYS].cells[i % WEEK_DAYS].state == state;
+    }
+    return n;
+}
+
+static void put_verdict(struct ledger_call *call, const struct station *station,
+                        const struct week *week)
+{
+    int64_t left = count(week, WEEK_LEFT), gaps = count(week, WEEK_GAP) + count(week, WEEK_HOLIDAY);
+    const char *empty = gaps > 0 ? LF(call, MSG_ROTA_GAPS, LN(call, gaps)) : NULL;
+    if (left > 0) {
+        ledger_note(call, OUTLINE_WRONG, LF(call, MSG_ROTA_LEFT_N, LN(call, left)), empty);
+    } else if (gaps > 0) {
+        ledger_note(call, OUTLINE_CAUTION, empty,
+                    station->night_phone[0] != '\0'
+                        ? LF(call, MSG_ROTA_GAPS_NIGHT, station->night_phone)
+                        : LT(call, MSG_ROTA_GAPS_NO_NIGHT));
+    }
+    if (call->keys == NULL) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OFFLINE), NULL);
+    }
+}
+
+/* The days that a repetition would change, or "". */
+static const char *say_repeated(struct ledger_call *call, day_number monday)
+{
+    const char *days[WEEK_DAYS];
+    size_t n = 0;
+    for (day_number day = monday; day < monday + WEEK_DAYS; day++) {
+        if (rota_can_repeat(call, day)) {
+            days[n++] = say_day(call, day + WEEK_DAYS);
+        }
+    }
+    return text_join(call->arena, call->lang, days, n);
+}
+
+static void put_tools(struct ledger_call *call, day_number monday)
+{
+    day_number today = day_of_instant(call->now);
+    /* Sunday's night shift lasts into Monday. */
+    if (monday >= today) {
+        ledger_tool(call, "rota.before", "back", MSG_ROTA_BEFORE, rota_path(call, monday - 1));
+    }
+    if (monday + WEEK_DAYS <= today + DAYS_AHEAD) {
+        ledger_tool(call, "rota.after", "next", MSG_ROTA_AFTER,
+                    rota_path(call, monday + WEEK_DAYS));
+    }
+    if (may_change(call) && say_repeated(call, monday)[0] != '\0') {
+        ledger_tool(call, "rota.repeat", "redo", MSG_ROTA_REPEAT,
+                    LP(call, "%s/repeat", rota_path(call, monday)));
+    }
+    if (may_change(call) && call->is_browser) {
+        ledger_tool(call, "rota.shifts", "pencil", MSG_ROTA_SHIFTS,
+                    LP(call, ROTA_TO_EDITOR "%s", call->station));
+    }
+}
+
+static void show_week(struct ledger_call *call, const struct station *station,
+                      const struct week *week)
+{
+    ledger_title(call, LT(call, MSG_ROTA_TITLE),
+                 LF(call, MSG_VOLUNTEER_SPAN,
+                    text_date(call->arena, call->lang, instant_of_day(week->monday, 0)),
+                    text_date(call->arena, call->lang, instant_of_day(week->monday + SUNDAY, 0))));
+    call->page.up = "";
+    put_verdict(call, station, week);
+    put_tools(call, week->monday);
+    put_table(call, week);
+    print_days(call, week);
+}
+
+/* ---- changes of whole days ---- */
+
+static bool show_repeat(struct ledger_call *call, day_number monday)
+{
+    const char *days = say_repeated(call, monday);
+    ledger_title(call, LT(call, MSG_ROTA_REPEAT), NULL);
+    ledger_note(call, OUTLINE_INFO, LF(call, MSG_ROTA_REPEAT_DAYS, days),
+                LT(call, MSG_ROTA_REPEAT_LINE));
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_MAIN,
+                         .id = "rota.save",
+                         .label = LT(call, MSG_ROTA_REPEAT),
+                         .deed = rota_publish(call, rota_edit_repeat(call, monday),
+                                              monday + WEEK_DAYS, LT(call, MSG_ROTA_CHANGED))});
+    return days[0] != '\0';
+}
+
+static bool show_usual(struct ledger_call *call, day_number day)
+{
+    ledger_title(call, LT(call, MSG_ROTA_USUAL), say_day(call, day));
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ROTA_USUAL_LINE),
+                week_is_holiday(call->catalogue, day) ? LT(call, MSG_ROTA_HOLIDAY) : NULL);
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "rota.save",
+                                           .label = LT(call, MSG_ROTA_USUAL),
+                                           .deed = rota_publish(call, rota_edit_usual(call, day),
+                                                                day, LT(call, MSG_ROTA_CHANGED))});
+    return week_is_dated(call->catalogue, call->station, day);
+}
+
+/* ---- the ledger ---- */
+
+static bool show_change(struct ledger_call *call, const struct week *week, day_number day)
+{
+    int64_t minute = -1;
+    call->page.up = rota_path(call, day);
+    if (str_equal(call->args[1], "repeat")) {
+        return show_repeat(call, week->monday);
+    }
+    if (str_equal(call->args[1], "usual")) {
+        return show_usual(call, day);
+    }
+    (void)str_to_int(call->args[1], 0, DAY_S / MINUTE_S, &minute);
+    for (const struct week_row *row = week->rows; row < week->rows + week->n; row++) {
+        const struct week_cell *cell = &row->cells[day - week->monday];
+        if (row->starts_s == minute * MINUTE_S && cell->state != WEEK_OVER) {
+            return rota_show_shift(call, week, cell);
+        }
+    }
+    return false;
+}
+
+static bool show(struct ledger_call *call)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    day_number today = day_of_instant(call->now), day = today;
+    struct date date;
+    if (call->args[0][0] != '\0') {
+        day = date_parse(call->args[0], &date) ? day_of_date(date) : 0;
+    }
+    if (day < today - WEEK_DAYS || day > today + DAYS_AHEAD + WEEK_DAYS) {
+        return false;
+    }
+    struct week week = week_make(call->catalogue, station, day, call->now, call->arena);
+    if (call->args[1][0] != '\0') {
+        return may_change(call) && show_change(call, &week, day);
+    }
+    show_week(call, station, &week);
+    return true;
+}
+
+static void offer(struct ledger_call *call)
+{
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "ledger.rota",
+                                           .icon = "calendar",
+                                           .label = LT(call, MSG_ROTA_TITLE),
+                                           .line = LT(call, MSG_ROTA_LINE),
+                                           .go = "rota"});
+}
+
+static const struct ledger pages = {"rota", offer, NULL, show};
+const struct mechanism mechanism_rota = {.ledger = &pages};

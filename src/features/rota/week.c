@@ -1,0 +1,184 @@
+#include "features/rota/week.h"
+
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/staffing.h"
+
+bool week_duty_has_date(const struct duty *duty, day_number day)
+{
+    return days_contain(duty->dates, duty->dates_len, day);
+}
+
+static bool is_of(const struct duty *duty, const char *station)
+{
+    return duty->ends_s != 0 && str_equal(duty->station, station);
+}
+
+bool week_is_dated(const struct catalogue *catalogue, const char *station, day_number day)
+{
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        if (is_of(&catalogue->duties[i], station) &&
+            week_duty_has_date(&catalogue->duties[i], day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool week_lists(const struct catalogue *catalogue, const struct duty *duty, const char *station,
+                day_number day)
+{
+    bool has_weekday = (duty->weekday_mask >> (unsigned)weekday_of_day(day) & 1U) != 0;
+    return is_of(duty, station) && (week_duty_has_date(duty, day) ||
+                                    (has_weekday && !week_is_dated(catalogue, station, day)));
+}
+
+bool week_is_holiday(const struct catalogue *catalogue, day_number day)
+{
+    return days_contain(catalogue->calendar.holidays, catalogue->calendar.holidays_len, day);
+}
+
+/* ---- rows ---- */
+
+static int compare_rows(const void *a, const void *b)
+{
+    return ((const struct week_row *)a)->starts_s - ((const struct week_row *)b)->starts_s;
+}
+
+/* Counts the duty in its row. A weekly one has a row even in a week that has replaced it. */
+static void add_duty(struct week *week, const struct duty *duty, size_t days)
+{
+    struct week_row *row = week->rows;
+    while (row < week->rows + week->n && row->starts_s != duty->starts_s) {
+        row++;
+    }
+    week->n += row == week->rows + week->n;
+    row->starts_s = duty->starts_s;
+    if (row->ends_s == 0 || days > row->duties) {
+        row->ends_s = duty->ends_s;
+    }
+    row->duties += days;
+}
+
+static void add_fillers(struct week *week)
+{
+    size_t n = week->n;
+    int32_t reach = 0;
+    for (size_t i = 0; i < n; i++) {
+        reach = week->rows[i].ends_s - DAY_S > reach ? week->rows[i].ends_s - DAY_S : reach;
+    }
+    for (size_t i = 0; i < n; i++) {
+        int32_t next = i + 1 < n ? week->rows[i + 1].starts_s : week->rows[0].starts_s + DAY_S;
+        reach = week->rows[i].ends_s > reach ? week->rows[i].ends_s : reach;
+        if (reach < next) {
+            int32_t shift = reach >= DAY_S ? DAY_S : 0;
+            week->rows[week->n++] = (struct week_row){
+                .starts_s = reach - shift, .ends_s = next - shift, .is_filler = true};
+        }
+    }
+}
+
+static void list_rows(const struct catalogue *catalogue, const struct station *station,
+                      struct week *week)
+{
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        const struct duty *duty = &catalogue->duties[i];
+        size_t days = 0;
+        for (int day = 0; day < WEEK_DAYS; day++) {
+            days += week_lists(catalogue, duty, station->id, week->monday + day);
+        }
+        if (days > 0 || (is_of(duty, station->id) && duty->weekday_mask != 0)) {
+            add_duty(week, duty, days);
+        }
+    }
+    if (week->n == 0) {
+        bool has_hours = station->desk.opens_s < station->desk.closes_s;
+        week->rows[week->n++] =
+            (struct week_row){.starts_s = has_hours ? station->desk.opens_s : 0,
+                              .ends_s = has_hours ? station->desk.closes_s : DAY_S};
+    }
+    qsort(week->rows, week->n, sizeof *week->rows, compare_rows);
+    add_fillers(week);
+    qsort(week->rows, week->n, sizeof *week->rows, compare_rows);
+}
+
+/* ---- cells ---- */
+
+/* Whether rows with more duties have all its hours, so that their cells show its gaps. */
+static bool is_within_others(const struct week *week, const struct week_row *row)
+{
+    int32_t reach = row->starts_s;
+    for (const struct week_row *other = week->rows; other < week->rows + week->n; other++) {
+        if (other->duties > row->duties && other->starts_s <= reach && other->ends_s > reach) {
+            reach = other->ends_s;
+        }
+    }
+    return reach >= row->ends_s;
+}
+
+static enum week_state judge_empty(const struct catalogue *catalogue, const struct station *station,
+                                   const struct week *week, const struct week_row *row,
+                                   day_number day)
+{
+    struct staffing staffing =
+        staffing_find(catalogue, station, instant_of_day(day, row->starts_s));
+    bool is_staffed =
+        staffing.is_there &&
+        (staffing.changes_at == 0 || staffing.changes_at >= instant_of_day(day, row->ends_s));
+    if (calendar_is_working_day(&catalogue->calendar, day) &&
+        station->desk.opens_s <= row->starts_s && row->ends_s <= station->desk.closes_s) {
+        return WEEK_DESK;
+    }
+    if (is_staffed || is_within_others(week, row)) {
+        return WEEK_OTHER;
+    }
+    return row->is_filler && station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_GAP;
+}
+
+static void fill(const struct catalogue *catalogue, const char *station, struct week_cell *cell)
+{
+    for (int is_vacant = 1; is_vacant >= 0; is_vacant--) {
+        for (size_t i = 0; i < catalogue->duties_len && cell->n < WEEK_CELL_DUTIES_MAX; i++) {
+            const struct duty *duty = &catalogue->duties[i];
+            if (duty->is_vacant == is_vacant && duty->starts_s == cell->starts_s &&
+                week_lists(catalogue, duty, station, cell->day)) {
+                cell->duties[cell->n++] = duty;
+            }
+        }
+    }
+}
+
+struct week week_make(const struct catalogue *catalogue, const struct station *station,
+                      day_number any_day, instant now, struct arena *arena)
+{
+    struct week week = {.monday = any_day - (day_number)weekday_of_day(any_day)};
+    week.rows = arena_array(arena, 2 * catalogue->duties_len + 2, sizeof *week.rows);
+    list_rows(catalogue, station, &week);
+    for (struct week_row *row = week.rows; row < week.rows + week.n; row++) {
+        for (int i = 0; i < WEEK_DAYS; i++) {
+            struct week_cell *cell = &row->cells[i];
+            *cell = (struct week_cell){.day = week.monday + i, .starts_s = row->starts_s};
+            cell->duties = (const struct duty **)arena_array(arena, WEEK_CELL_DUTIES_MAX,
+                                                             sizeof(const struct duty *));
+            fill(catalogue, station->id, cell);
+            cell->ends_s = cell->n > 0 ? cell->duties[0]->ends_s : row->ends_s;
+            int32_t last_s = cell->ends_s;
+            for (size_t k = 1; k < cell->n; k++) {
+                last_s = cell->duties[k]->ends_s > last_s ? cell->duties[k]->ends_s : last_s;
+            }
+            if (instant_of_day(cell->day, last_s) <= now) {
+                cell->state = WEEK_OVER;
+            } else if (cell->n == 0) {
+                cell->state = judge_empty(catalogue, station, &week, row, cell->day);
+            } else if (cell->duties[0]->is_vacant) {
+                cell->state = WEEK_LEFT;
+            } else {
+                bool is_weekly = cell->duties[0]->dates_len == 0;
+                cell->state =
+                    is_weekly && week_is_holiday(catalogue, cell->day) ? WEEK_HOLIDAY : WEEK_MANNED;
+            }
+        }
+    }
+    return week;
+}

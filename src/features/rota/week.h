@@ -1,0 +1,54 @@
+/* A station's rota as a week: a row for each shift, and a cell for each of its days. Pure. */
+#ifndef FEATURES_ROTA_WEEK_H
+#define FEATURES_ROTA_WEEK_H
+
+#include "base/arena.h"
+#include "core/content/catalogue/catalogue.h"
+
+enum { WEEK_DAYS = 7, WEEK_CELL_DUTIES_MAX = 32 };
+
+enum week_state {
+    WEEK_OVER, /* The content does not say who was there. */
+    WEEK_MANNED,
+    WEEK_LEFT,    /* One of its duties names a colleague who has left. */
+    WEEK_HOLIDAY, /* It has only weekly duties, which do not count on a holiday. */
+    WEEK_DESK,    /* It has no duty, and lies within the desk's hours. */
+    WEEK_OTHER,   /* It has no duty, and another row says who is there. */
+    WEEK_NIGHT,   /* The rota has no such shift, and the station has a night phone. */
+    WEEK_GAP,
+};
+
+struct week_cell {
+    day_number day;
+    int32_t starts_s, ends_s; /* of its first duty, or else of its row */
+    enum week_state state;
+    const struct duty **duties; /* those of colleagues who have left come first */
+    size_t n;
+};
+
+/* The duties that begin at one time of the day. Hours that no row has get a row of their own. */
+struct week_row {
+    int32_t starts_s, ends_s;
+    size_t duties; /* in this week */
+    bool is_filler;
+    struct week_cell cells[WEEK_DAYS];
+};
+
+struct week {
+    day_number monday;
+    struct week_row *rows; /* by their start */
+    size_t n;
+};
+
+struct week week_make(const struct catalogue *catalogue, const struct station *station,
+                      day_number any_day, instant now, struct arena *arena);
+
+bool week_duty_has_date(const struct duty *duty, day_number day);
+/* Whether the day has duties with its date, which replace all weekly ones. */
+bool week_is_dated(const struct catalogue *catalogue, const char *station, day_number day);
+/* Whether the rota lists this duty for that day, also if its colleague has left. */
+bool week_lists(const struct catalogue *catalogue, const struct duty *duty, const char *station,
+                day_number day);
+bool week_is_holiday(const struct catalogue *catalogue, day_number day);
+
+#endif
