@@ -11,15 +11,10 @@ struct view {
 
 static const struct {
     const char *word;
-    enum msg label;
-} filters[FILTERS] = {
-    {"kind", MSG_MATCHING_KIND}, {"grid", MSG_MATCHING_GRID}, {"time", MSG_MATCHING_TIME}};
-
-static const char *path_of(struct ledger_call *call, struct view view)
-{
-    return LP(call, "matching/list/%s/%s/%s/%s", view.which, matching_step(view.filters[KIND]),
-              matching_step(view.filters[GRID]), matching_step(view.filters[TIME]));
-}
+    enum msg label, all;
+} filters[FILTERS] = {{"kind", MSG_MATCHING_KIND, MSG_MATCHING_ALL_KINDS},
+                      {"grid", MSG_MATCHING_GRID, MSG_MATCHING_ALL_GRIDS},
+                      {"time", MSG_MATCHING_TIME, MSG_MATCHING_ALL_TIMES}};
 
 static bool passes(struct ledger_call *call, const struct view *view, const char *kinds,
                    const char *grids, const char *times)
@@ -37,24 +32,7 @@ static bool offer_passes(struct ledger_call *call, const struct view *view,
 
 /* ---- the filter ---- */
 
-static void show_filter(struct ledger_call *call, struct view view, int filter)
-{
-    const char *chosen = view.filters[filter];
-    ledger_title(call, LT(call, filters[filter].label), NULL);
-    struct matching_choice choice = {"", LT(call, MSG_MATCHING_ALL)};
-    for (size_t i = 0; choice.id != NULL;
-         choice = matching_choice(call, filters[filter].word, i++)) {
-        view.filters[filter] = choice.id;
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_CHOICE,
-                             .id = LP(call, "only.%s", choice.id[0] != '\0' ? choice.id : "all"),
-                             .label = choice.name,
-                             .state = str_equal(chosen, choice.id) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                             .go = path_of(call, view)});
-    }
-}
-
-static void add_head(struct ledger_call *call, const struct view *view)
+static void add_head(struct ledger_call *call, struct view *view)
 {
     static const struct {
         const char *word;
@@ -65,27 +43,19 @@ static void add_head(struct ledger_call *call, const struct view *view)
                 {"partners", MSG_MATCHING_PARTNERS}};
     ledger_title(call, LT(call, MSG_MATCHING_TITLE), NULL);
     for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
-        struct view other = *view;
-        other.which = tabs[i].word;
+
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
                                                .id = LP(call, "tab.%s", tabs[i].word),
                                                .label = LT(call, tabs[i].label),
                                                .state = str_equal(view->which, tabs[i].word)
                                                             ? OUTLINE_CHOSEN
                                                             : OUTLINE_PLAIN,
-                                               .go = path_of(call, other)});
+                                               .go = LP(call, "matching/list/%s", tabs[i].word)});
     }
     for (int i = 0; i < FILTERS; i++) {
-        bool is_set = view->filters[i][0] != '\0';
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_TOOL,
-                       .id = LP(call, "filter.%s", filters[i].word),
-                       .icon = "down",
-                       .label = is_set ? matching_set_words(call, filters[i].word, view->filters[i])
-                                       : LT(call, filters[i].label),
-                       .state = is_set ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                       .go = LP(call, "%s/%s", path_of(call, *view), filters[i].word)});
+        struct matching_options options = matching_list_options(call, filters[i].word);
+        view->filters[i] = ledger_filter(call, filters[i].word, LT(call, filters[i].label),
+                                         LT(call, filters[i].all), options.all, options.n);
     }
 }
 
@@ -111,7 +81,10 @@ static size_t add_needs(struct ledger_call *call, const struct view *view)
         row.tag = is_ordered    ? LT(call, MSG_MATCHING_ORDERED)
                   : fitting > 0 ? LF(call, MSG_MATCHING_FITTING, LN(call, fitting))
                                 : LT(call, MSG_MATCHING_UNMATCHED);
-        ledger_add(call, row);
+        matching_add_need(call, need, row, n == 1);
+        if (!is_ordered) {
+            row_add_opener(call, &row, "find", LT(call, MSG_MATCHING_FIND), row.go);
+        }
     }
     return n;
 }
@@ -128,13 +101,20 @@ static void add_new(struct ledger_call *call, const struct offer *like, enum msg
     }
 }
 
+static void add_listed(struct ledger_call *call, const struct offer *offer, size_t n)
+{
+    struct outline_part row = matching_offer_row(call, offer, n);
+    matching_add_offer(call, offer, row, n == 1);
+    matching_add_offer_actions(call, offer, &row);
+}
+
 static size_t add_offers(struct ledger_call *call, const struct view *view, enum offer_sort sort)
 {
     struct offers offers = matching_offers(call, call->now - OFFER_LAPSED_S);
     size_t n = 0;
     for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
         if (offer->sort == sort && offer_passes(call, view, offer)) {
-            ledger_add(call, matching_offer_row(call, offer, ++n));
+            add_listed(call, offer, ++n);
         }
     }
     add_new(call, &(struct offer){.sort = sort, .kinds = view->filters[KIND]},
@@ -157,10 +137,21 @@ static size_t add_partners(struct ledger_call *call, const struct view *view)
             }
         }
         if (len > 0 || (is_all && str_equal(partner->station, call->station))) {
-            matching_add_link(call, LP(call, "partner.%zu", ++n), partner->icon,
-                              text_in(partner->name, call->lang),
-                              len > 0 ? text_join(call->arena, call->lang, names, len) : NULL,
-                              LP(call, "matching/partner/%s", partner->id));
+            struct outline_part row = {
+                .kind = OUTLINE_ROW,
+                .id = LP(call, "partner.%zu", ++n),
+                .icon = partner->icon,
+                .label = text_in(partner->name, call->lang),
+                .line = len > 0 ? text_join(call->arena, call->lang, names, len) : NULL,
+                .go = LP(call, "matching/partner/%s", partner->id)};
+            if (n == 1) {
+                ROW_HEADS(call, MSG_TABLE_NAME, MSG_MATCHING_WHAT, MSG_MATCHING_PHONE);
+            }
+            ledger_add(call, row);
+            if (call->is_browser) {
+                ledger_value(call, row.line);
+                ledger_value(call, text_phone_written(call->arena, partner->phone));
+            }
         }
     }
     return n;
@@ -168,18 +159,11 @@ static size_t add_partners(struct ledger_call *call, const struct view *view)
 
 bool matching_show_list(struct ledger_call *call)
 {
-    struct view view = {call->args[1][0] != '\0' ? call->args[1] : "needs",
-                        {matching_arg(call, 2), matching_arg(call, 3), matching_arg(call, 4)}};
+    struct view view = {call->args[1][0] != '\0' ? call->args[1] : "needs", {"", "", ""}};
     enum offer_sort sort = OFFER_RESOURCE;
     bool is_needs = str_equal(view.which, "needs"), is_partners = str_equal(view.which, "partners");
     if (!is_needs && !is_partners && (!offer_sort_parse(view.which, &sort) || sort == OFFER_JOB)) {
         return false;
-    }
-    for (int i = 0; i < FILTERS; i++) {
-        if (str_equal(call->args[5], filters[i].word)) {
-            show_filter(call, view, i);
-            return true;
-        }
     }
     call->page.up = "";
     add_head(call, &view);
@@ -226,7 +210,7 @@ bool matching_show_confirm(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_MATCHING_TO_CONFIRM), NULL);
     for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
         if (offer->until != 0 && offer->until <= call->now + OFFER_REMIND_S) {
-            ledger_add(call, matching_offer_row(call, offer, ++n));
+            add_listed(call, offer, ++n);
         }
     }
     if (n == 0) {
@@ -252,7 +236,8 @@ bool matching_show_incoming(struct ledger_call *call)
                                   .kinds = one->kinds,
                                   .grids = one->grids,
                                   .times = one->times});
-        ledger_add(call, row);
+        matching_add_need(call, one, row, i == 0);
+        row_add_opener(call, &row, "enter", LT(call, MSG_MATCHING_SAVE), row.go);
     }
     if (handed.len == 0) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_MATCHING_INCOMING_NONE), NULL);

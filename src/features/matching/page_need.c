@@ -34,7 +34,9 @@ static void add_helpers(struct ledger_call *call, const struct need *need)
             }
             struct outline_part row = matching_offer_row(call, offer, ++n);
             row.go = LP(call, "matching/pair/%s/%s", need->ticket, offer->id);
-            ledger_add(call, row);
+            row.opens_here = true;
+            matching_add_offer(call, offer, row, n == before + 1);
+            row_add_opener(call, &row, "pair", LT(call, MSG_MATCHING_ORDER), row.go);
         }
         if (n == 0 && is_fitting) {
             ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MATCHING_NONE_OFFERS),
@@ -99,7 +101,17 @@ bool matching_show_pair(struct ledger_call *call)
     ledger_add(call, matching_need_row(call, &need, 1));
     ledger_add(call, matching_offer_row(call, offer, 1));
     add_owner(call, &need);
-    if (need.owner[0] == '\0') {
+    json_t *order = json_pack("{ssss}", "ticket", need.ticket, "offer", offer->id);
+    struct ledger_deed *ordered = ledger_deed(call, OP_NEED_ORDER, order, NULL, call->page.up,
+                                              LF(call, MSG_MATCHING_ORDER_SAID, from));
+    if (need.owner[0] == '\0' && call->is_browser) {
+        button.id = "pair.take";
+        button.label = LT(call, MSG_MATCHING_TAKE_ORDER);
+        button.deed =
+            ledger_deed_join(ledger_deed(call, OP_TAKE, json_pack("{ss}", "ticket", need.ticket),
+                                         NULL, ordered->then, ordered->said),
+                             ordered);
+    } else if (need.owner[0] == '\0') {
         button.id = "pair.take";
         button.label = LT(call, MSG_MATCHING_TAKE);
         button.deed = ledger_deed(call, OP_TAKE, json_pack("{ss}", "ticket", need.ticket), NULL,
@@ -107,9 +119,7 @@ bool matching_show_pair(struct ledger_call *call)
     } else if (may_settle(call, &need)) {
         button.id = "pair.order";
         button.label = LT(call, MSG_MATCHING_ORDER);
-        button.deed = ledger_deed(call, OP_NEED_ORDER,
-                                  json_pack("{ssss}", "ticket", need.ticket, "offer", offer->id),
-                                  NULL, call->page.up, LF(call, MSG_MATCHING_ORDER_SAID, from));
+        button.deed = ordered;
     } else {
         ledger_note(call, OUTLINE_CAUTION,
                     LF(call, MSG_MATCHING_NOT_YOURS, ledger_member_name(call, need.owner)), NULL);

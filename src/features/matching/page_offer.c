@@ -95,7 +95,8 @@ static void add_tools(struct ledger_call *call, const struct offer *offer, const
                                            .id = "offer.end",
                                            .icon = "trash",
                                            .label = LT(call, MSG_MATCHING_END),
-                                           .go = LP(call, "%s/end", path)});
+                                           .go = LP(call, "%s/end", path),
+                                           .opens_here = true});
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "offer.renew",
@@ -115,7 +116,8 @@ static void add_fitting(struct ledger_call *call, const struct offer *offer)
         if (matching_fits(call, need, offer) && matching_taker(call, need)[0] == '\0') {
             struct outline_part row = matching_need_row(call, need, ++n);
             row.go = LP(call, "matching/pair/%s/%s", need->ticket, offer->id);
-            ledger_add(call, row);
+            matching_add_need(call, need, row, n == 1);
+            row_add_opener(call, &row, "pair", LT(call, MSG_MATCHING_ORDER), row.go);
         }
     }
     if (n == 0) {
@@ -141,7 +143,7 @@ static void add_ordered(struct ledger_call *call, const char *partner, const cha
             struct outline_part row = matching_need_row(call, need, ++n);
             row.id = LP(call, "%s.%zu", is_done ? "did" : "doing", n);
             row.tag = text_date(call->arena, call->lang, need->filed_at);
-            ledger_add(call, row);
+            matching_add_need(call, need, row, n == 1);
         }
     }
 }
@@ -198,13 +200,15 @@ bool matching_show_partner(struct ledger_call *call)
     }
     struct offers offers = matching_offers(call, call->now);
     size_t n = 0;
-    call->page.up = "matching/list/partners/-/-/-";
+    call->page.up = "matching/list/partners";
     ledger_title(call, text_in(partner->name, call->lang), NULL);
     ledger_fact(call, LT(call, MSG_MATCHING_PHONE),
                 text_phone_written(call->arena, partner->phone));
     for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
         if (str_equal(offer->partner, partner->id)) {
-            ledger_add(call, matching_offer_row(call, offer, ++n));
+            struct outline_part row = matching_offer_row(call, offer, ++n);
+            matching_add_offer(call, offer, row, n == 1);
+            matching_add_offer_actions(call, offer, &row);
         }
     }
     add_ordered(call, partner->id, NULL);

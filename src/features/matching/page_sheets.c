@@ -25,7 +25,7 @@ static const char *numbered(struct ledger_call *call, const char *lines, size_t 
 
 /* Its needs that nobody has been given, then what is on offer of it. Guests take the sheet home, so
  * it has no ticket's number, by which that ticket is looked up. */
-static struct tally print_kind(struct ledger_call *call, struct matching_choice kind,
+static struct tally print_kind(struct ledger_call *call, struct ledger_option kind,
                                struct needs needs, struct offers offers)
 {
     struct tally tally = {0};
@@ -45,11 +45,11 @@ static struct tally print_kind(struct ledger_call *call, struct matching_choice 
         }
     }
     if (tally.needs > 0) {
-        (void)ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_NEEDS)),
+        (void)ledger_print(call, matching_line(call, kind.label, LT(call, MSG_MATCHING_NEEDS)),
                            wanted);
     }
     if (tally.offers > 0) {
-        (void)ledger_print(call, matching_line(call, kind.name, LT(call, MSG_MATCHING_WHO_CAN)),
+        (void)ledger_print(call, matching_line(call, kind.label, LT(call, MSG_MATCHING_WHO_CAN)),
                            offered);
     }
     return tally;
@@ -63,7 +63,8 @@ bool matching_show_council(struct ledger_call *call)
     struct need_reader reader = matching_reader(call);
     struct needs needs = need_list_open(&reader);
     struct offers offers = matching_offers(call, call->now);
-    struct matching_choice kind;
+    struct matching_options kinds = matching_list_options(call, "kind");
+    size_t n = 0;
     call->page.up = MATCHING_HOME;
     call->page.paper.title = LT(call, MSG_MATCHING_TITLE);
     call->page.paper.foot = LT(call, MSG_MATCHING_COUNCIL_FOOT);
@@ -75,21 +76,27 @@ bool matching_show_council(struct ledger_call *call)
     ledger_title(
         call, LT(call, MSG_MATCHING_COUNCIL),
         below(call, at != 0 ? call->page.paper.remark : "", LT(call, MSG_MATCHING_COUNCIL_LINE)));
-    for (size_t i = 0; (kind = matching_choice(call, "kind", i)).id != NULL; i++) {
+    for (size_t i = 0; i < kinds.n; i++) {
+        struct ledger_option kind = kinds.all[i];
         struct tally tally = print_kind(call, kind, needs, offers);
         if (tally.needs + tally.offers == 0) {
             continue;
         }
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "kind.%s", kind.id),
-                             .icon = catalogue_find_help(call->catalogue, kind.id)->icon,
-                             .label = kind.name,
-                             .line = LF(call, MSG_MATCHING_TALLY, LN(call, (int64_t)tally.needs),
-                                        LN(call, (int64_t)tally.offers)),
-                             .tag = tally.offers == 0 ? LT(call, MSG_MATCHING_UNMATCHED) : NULL,
-                             .tone = OUTLINE_CAUTION,
-                             .go = LP(call, "matching/list/needs/%s/-/-", kind.id)});
+        if (n++ == 0) {
+            ROW_HEADS(call, MSG_MATCHING_KIND, MSG_MATCHING_NEEDS, MSG_MATCHING_RESOURCES,
+                      MSG_TABLE_STATE);
+        }
+        struct outline_part row = {
+            .kind = OUTLINE_ROW,
+            .id = LP(call, "kind.%s", kind.id),
+            .icon = catalogue_find_help(call->catalogue, kind.id)->icon,
+            .label = kind.label,
+            .line = LF(call, MSG_MATCHING_TALLY, LN(call, (int64_t)tally.needs),
+                       LN(call, (int64_t)tally.offers)),
+            .tag = tally.offers == 0 ? LT(call, MSG_MATCHING_UNMATCHED) : NULL,
+            .tone = OUTLINE_CAUTION,
+            .go = LP(call, MATCHING_HOME "/_kind.%s", kind.id)};
+        ROW_ADD(call, row, LN(call, (int64_t)tally.needs), LN(call, (int64_t)tally.offers));
     }
     return true;
 }
@@ -132,7 +139,14 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
                       : passed_say_state(call->lang, "counter_state",
                                          request_state_word(need->state), need->is_referred);
     row.tone = is_late ? OUTLINE_WRONG : OUTLINE_INFO;
-    ledger_add(call, row);
+    if (n == 1) {
+        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_TERMS, MSG_MATCHING_OWNER, MSG_MATCHING_TAKER,
+                  MSG_MATCHING_MEASURE, MSG_TABLE_STATE);
+    }
+    bool has_owner = need->owner[0] != '\0';
+    ROW_ADD(call, row, matching_need_terms(call, need),
+            has_owner ? ledger_member_name(call, need->owner) : LT(call, MSG_MATCHING_NOBODY),
+            has_owner && taker[0] == '\0' ? LT(call, MSG_MATCHING_OURSELVES) : taker, measure);
     (void)ledger_print(call, matching_line(call, row.label, row.tag), line);
 }
 

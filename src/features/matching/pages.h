@@ -1,18 +1,18 @@
 /* What the pages of the ledger share. Its paths, behind "matching/"; "-" stands for none, or all:
  *
- *   list/WHICH/KIND/GRID/TIME[/FILTER]   needs, resource, skill or partners
+ *   list/WHICH   needs, resource, skill or partners
  *   need/TICKET   offer/ID[/end, /look/OP]   partner/ID   pair/TICKET/ID
- *   enter/SORT/SOURCE/KINDS/GRIDS/TIMES/PARTNER[/STEP]   SOURCE: a ticket, or an offer to correct
+ *   enter/SORT/SOURCE/KINDS/GRIDS/TIMES/PARTNER   SOURCE: a ticket, or an offer to correct
  *   incoming   jobs   confirm   council   delivery/WHICH */
 #ifndef FEATURES_MATCHING_PAGES_H
 #define FEATURES_MATCHING_PAGES_H
 
-#include "core/pages/ledger.h"
+#include "core/pages/row.h"
 #include "features/matching/need.h"
 
 extern const struct ledger matching_ledger;
 
-#define MATCHING_HOME "matching/list/needs/-/-/-"
+#define MATCHING_HOME "matching/list/needs"
 #define MATCHING_JOBS "matching/jobs"
 
 /* ---- rows.c ---- */
@@ -29,11 +29,12 @@ const char *matching_line(struct ledger_call *call, const char *one, const char 
 void matching_add_link(struct ledger_call *call, const char *id, const char *icon,
                        const char *label, const char *line, const char *go);
 
-/* The i-th that can be chosen of "kind", "grid", "time" or "partner"; id NULL: no more. */
-struct matching_choice {
-    const char *id, *name;
+/* All that can be chosen of "kind", "grid", "time" or "partner". */
+struct matching_options {
+    struct ledger_option *all;
+    size_t n;
 };
-struct matching_choice matching_choice(struct ledger_call *call, const char *of, size_t i);
+struct matching_options matching_list_options(struct ledger_call *call, const char *of);
 /* A set of kinds, grids or times. */
 const char *matching_set_words(struct ledger_call *call, const char *of, const char *set);
 
@@ -64,6 +65,15 @@ const char *matching_taker(struct ledger_call *call, const struct need *need);
 struct outline_part matching_need_row(struct ledger_call *call, const struct need *need, size_t n);
 struct outline_part matching_offer_row(struct ledger_call *call, const struct offer *offer,
                                        size_t n);
+
+/* Add such a row with its columns, and the heads before the first of a table. */
+void matching_add_need(struct ledger_call *call, const struct need *need, struct outline_part row,
+                       bool is_first);
+void matching_add_offer(struct ledger_call *call, const struct offer *offer,
+                        struct outline_part row, bool is_first);
+/* The buttons of an offer's row in a list of offers. */
+void matching_add_offer_actions(struct ledger_call *call, const struct offer *offer,
+                                const struct outline_part *row);
 
 /* ---- the pages; false as of struct ledger's show ---- */
 bool matching_show_list(struct ledger_call *call);

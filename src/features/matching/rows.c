@@ -1,4 +1,6 @@
 /* Needs and offers as every page of the ledger shows them. */
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
@@ -67,33 +69,41 @@ void matching_add_link(struct ledger_call *call, const char *id, const char *ico
             .kind = OUTLINE_ROW, .id = id, .icon = icon, .label = label, .line = line, .go = go});
 }
 
-struct matching_choice matching_choice(struct ledger_call *call, const char *of, size_t i)
+struct matching_options matching_list_options(struct ledger_call *call, const char *of)
 {
 #define TIME_WORD(name, word) word,
     static const char *const times[] = {OFFER_TIME_LIST(TIME_WORD)};
+    enum { TIMES = sizeof times / sizeof times[0] };
     const struct catalogue *all = call->catalogue;
-    if (str_equal(of, "time") && i < sizeof times / sizeof times[0]) {
-        return (struct matching_choice){times[i], text_word(call->lang, "offer_time", times[i])};
+    size_t helps = catalogue_len(all, CONTENT_HELP), partners = catalogue_len(all, CONTENT_PARTNER);
+    struct matching_options out = {
+        arena_array(call->arena, TIMES + helps + all->grids_len + partners, sizeof *out.all), 0};
+    for (size_t k = 0; str_equal(of, "time") && k < TIMES; k++) {
+        out.all[out.n++] = (struct ledger_option){
+            .id = times[k], .label = text_word(call->lang, "offer_time", times[k])};
     }
-    for (size_t k = 0; str_equal(of, "kind") && k < catalogue_len(all, CONTENT_HELP); k++) {
-        if (str_equal(catalogue_helps(all)[k].station, call->station) && i-- == 0) {
-            return (struct matching_choice){catalogue_helps(all)[k].id,
-                                            text_in(catalogue_helps(all)[k].name, call->lang)};
+    for (size_t k = 0; str_equal(of, "kind") && k < helps; k++) {
+        const struct help *help = &catalogue_helps(all)[k];
+        if (str_equal(help->station, call->station)) {
+            out.all[out.n++] =
+                (struct ledger_option){.id = help->id, .label = text_in(help->name, call->lang)};
         }
     }
     for (size_t k = 0; str_equal(of, "grid") && k < all->grids_len; k++) {
-        if (str_equal(all->grids[k].station, call->station) && i-- == 0) {
-            return (struct matching_choice){all->grids[k].id,
-                                            text_in(all->grids[k].name, call->lang)};
+        const struct grid *grid = &all->grids[k];
+        if (str_equal(grid->station, call->station)) {
+            out.all[out.n++] =
+                (struct ledger_option){.id = grid->id, .label = text_in(grid->name, call->lang)};
         }
     }
-    for (size_t k = 0; str_equal(of, "partner") && k < catalogue_len(all, CONTENT_PARTNER); k++) {
-        if (str_equal(catalogue_partners(all)[k].station, call->station) && i-- == 0) {
-            return (struct matching_choice){catalogue_partners(all)[k].id,
-                                            text_in(catalogue_partners(all)[k].name, call->lang)};
+    for (size_t k = 0; str_equal(of, "partner") && k < partners; k++) {
+        const struct partner *partner = &catalogue_partners(all)[k];
+        if (str_equal(partner->station, call->station)) {
+            out.all[out.n++] = (struct ledger_option){.id = partner->id,
+                                                      .label = text_in(partner->name, call->lang)};
         }
     }
-    return (struct matching_choice){NULL, NULL};
+    return out;
 }
 
 const char *matching_set_words(struct ledger_call *call, const char *of, const char *set)
@@ -114,8 +124,7 @@ struct offers matching_offers(struct ledger_call *call, instant since)
 
 const char *matching_list_path(struct ledger_call *call, enum offer_sort sort)
 {
-    return sort == OFFER_JOB ? MATCHING_JOBS
-                             : LP(call, "matching/list/%s/-/-/-", offer_sort_word(sort));
+    return sort == OFFER_JOB ? MATCHING_JOBS : LP(call, "matching/list/%s", offer_sort_word(sort));
 }
 
 const char *matching_entry_path(struct ledger_call *call, const struct offer *like)
@@ -215,4 +224,56 @@ struct outline_part matching_offer_row(struct ledger_call *call, const struct of
                      text_date(call->arena, call->lang, offer->until - 1));
     }
     return row;
+}
+
+void matching_add_need(struct ledger_call *call, const struct need *need, struct outline_part row,
+                       bool is_first)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    number_show(need->ticket, number);
+    if (is_first) {
+        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_TERMS, MSG_MATCHING_NUMBER, MSG_MATCHING_OWNER,
+                  MSG_TABLE_STATE);
+    }
+    ROW_ADD(call, row, matching_terms(call, need->grids, need->times),
+            arena_strdup(call->arena, number),
+            need->owner[0] != '\0' ? ledger_member_name(call, need->owner)
+                                   : LT(call, MSG_MATCHING_NOBODY));
+}
+
+void matching_add_offer(struct ledger_call *call, const struct offer *offer,
+                        struct outline_part row, bool is_first)
+{
+    bool is_job = offer->sort == OFFER_JOB;
+    if (is_first) {
+        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_FROM, MSG_MATCHING_DETAILS, MSG_TABLE_STATE);
+    }
+    ROW_ADD(call, row, offer_from_words(call->catalogue, offer, call->lang, call->arena),
+            is_job ? matching_line(call, offer->place, offer->pay)
+                   : matching_line(call, matching_set_words(call, "kind", offer->kinds),
+                                   matching_terms(call, offer->grids, offer->times)));
+}
+
+void matching_add_offer_actions(struct ledger_call *call, const struct offer *offer,
+                                const struct outline_part *row)
+{
+    if (!call->is_browser || offer->until == 0 || !matching_may_edit(call)) {
+        return;
+    }
+    if (offer->until <= call->now + OFFER_REMIND_S) {
+        const char *days = LN(
+            call, offer_days(catalogue_find_matching(call->catalogue, call->station), offer->sort));
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_BUTTON,
+                       .id = LP(call, "%s.renew", row->id),
+                       .label = LF(call, MSG_MATCHING_RENEW, days),
+                       .deed = ledger_deed(call, OP_OFFER_RENEW, json_pack("{ss}", "op", offer->id),
+                                           NULL, NULL, LF(call, MSG_MATCHING_RENEW_SAID, days))});
+    } else {
+        row_add_opener(call, row, "change", LT(call, MSG_MATCHING_CHANGE),
+                       matching_entry_path(call, offer));
+    }
+    row_add_opener(call, row, "end", LT(call, MSG_MATCHING_END),
+                   LP(call, "matching/offer/%s/end", offer->id));
 }

@@ -101,10 +101,19 @@ static void put_routine(const struct roster_view *view, const struct roster_term
         json_pack("{s:s, s:s, s:s*, s:o*}", "routine", routine->id, "day",
                   roster_day_word(view, turn.is_done ? turn.last : view->today), "grid",
                   grid[0] != '\0' ? grid : NULL, "undo", turn.is_done ? json_true() : NULL);
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .icon = turn.is_done ? "check" : "calendar",
-                                           .label = roster_text(view, routine->name),
-                                           .line = line});
+    const struct outline *so_far = &call->page.outline;
+    if (so_far->n == 0 || so_far->parts[so_far->n - 1].kind != OUTLINE_BUTTON) {
+        ROW_HEADS(call, MSG_TABLE_NAME, MSG_TABLE_WHEN, MSG_TABLE_WHAT, MSG_TABLE_STATE);
+    }
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .icon = turn.is_done ? "check" : "calendar",
+                               .label = roster_text(view, routine->name),
+                               .line = line};
+    if (call->is_browser && turn.is_done) {
+        row.tag = LF(call, MSG_ROSTER_DONE_ON, roster_day_name(view, turn.last));
+        row.tone = OUTLINE_GOOD;
+    }
+    ROW_ADD(call, row, when_of(view, routine, turn), roster_text(view, routine->line));
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_BUTTON,
                          .id = LP(call, "%s.%s", turn.is_done ? "undo" : "done", routine->id),

@@ -1,16 +1,24 @@
-/* Somebody takes a post, or another: one question a page, each answer one step more of the path. */
+/* The form with which somebody takes a post, or with which their card is corrected. */
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/roster/pages.h"
 
 #define FROM_STEP "from."
-#define MEMBER "member."
-enum { ARG_WHO = 1, ARG_POST, ARG_PLACE, ARG_BACKGROUND, ARG_WAY, ARG_STEP };
+#define NO_MEMBER "-"
+enum { ARG_POST = 2, ARG_PLACE, NAME_MOST = 20, PHONE_MOST = 13 };
+
+struct entry {
+    const struct roster_view *view;
+    const struct roster_card *person; /* NULL: a new one */
+    const json_t *notes;              /* what the form begins with */
+    json_t *body;
+};
 
 int64_t roster_own_offer(const struct roster_view *view, const char *ticket)
 {
@@ -25,228 +33,226 @@ int64_t roster_own_offer(const struct roster_view *view, const char *ticket)
     return op;
 }
 
-/* The path as far as before this step. */
-static const char *path_before(struct ledger_call *call, int step)
+/* Adds a field for the note `name`, whose value is a text or a number. */
+static const char *ask(const struct entry *entry, const char *name, enum msg label,
+                       const struct ledger_option *options, size_t n, bool refreshes)
 {
-    const char *path = "roster";
-    for (int i = 0; i < step; i++) {
-        path = LP(call, "%s/%s", path, call->args[i]);
-    }
-    return path;
+    struct ledger_call *call = entry->view->call;
+    int64_t number = row_int(entry->notes, name);
+    return ledger_field(call,
+                        (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                              .name = name,
+                                              .label = LT(call, label),
+                                              .stored = number != 0 ? LN(call, number)
+                                                                    : row_text(entry->notes, name),
+                                              .is_default = entry->person == NULL,
+                                              .refreshes = refreshes,
+                                              .is_menu = true,
+                                              .options = options,
+                                              .options_len = n});
 }
 
-static void put_answer(const struct roster_view *view, int step, const char *answer,
-                       const char *label, const char *line)
+static void set(const struct entry *entry, const char *name, const char *value)
 {
-    ledger_add(view->call,
-               (struct outline_part){
-                   .kind = OUTLINE_CHOICE,
-                   .id = LP(view->call, "pick.%.50s", answer),
-                   .label = label,
-                   .line = line != NULL && line[0] != '\0' ? line : NULL,
-                   .go = LP(view->call, "%s/%s", path_before(view->call, step), answer)});
-}
-
-/* False: the path has an answer here, which is none. */
-static bool ask_term(const struct roster_view *view, int step, struct roster_terms terms,
-                     enum msg title, const char *line)
-{
-    ledger_title(view->call, LT(view->call, title), line);
-    for (size_t i = 0; i < terms.n; i++) {
-        const struct roster_term *term = &terms.at[i];
-        put_answer(view, step, term->id, roster_text(view, term->name),
-                   roster_text(view, term->line));
-    }
-    return view->call->args[step][0] == '\0';
+    json_object_set_new(entry->body, name, json_string(value));
 }
 
 /* ---- the place ---- */
 
-static void put_number(const struct roster_view *view, enum msg name, int32_t number)
+static int64_t ask_number(const struct entry *entry, const char *name, enum msg label,
+                          enum msg option, const struct building_run *runs, size_t runs_len)
 {
-    struct ledger_call *call = view->call;
-    roster_link(view, OUTLINE_TOOL, LP(call, "place.%d", number), LF(call, name, LN(call, number)),
-                LP(call, "%s.%d", path_before(call, ARG_PLACE + 1), number), false);
-}
-
-/* Cuts off the number behind the last dot; 0: there is none. */
-static int64_t take_number(char *text)
-{
-    int64_t number = 0;
-    char *dot = strrchr(text, '.');
-    if (dot != NULL && str_to_int(dot + 1, 1, INT16_MAX, &number)) {
-        *dot = '\0';
+    struct ledger_call *call = entry->view->call;
+    size_t n = 0;
+    for (size_t r = 0; r < runs_len; r++) {
+        n += (size_t)(runs[r].last - runs[r].first + 1);
     }
+    struct ledger_option *options = arena_array(call->arena, n + 1, sizeof *options);
+    n = 0;
+    for (size_t r = 0; r < runs_len; r++) {
+        for (int32_t at = runs[r].first; at <= runs[r].last; at++) {
+            options[n++] =
+                (struct ledger_option){.id = LN(call, at), .label = LF(call, option, LN(call, at))};
+        }
+    }
+    int64_t number = 0;
+    (void)str_to_int(ask(entry, name, label, options, n, true), 1, INT32_MAX, &number);
+    json_object_set_new(entry->body, name, json_integer(number));
     return number;
 }
 
-static void ask_area(const struct roster_view *view, enum post_level level)
+static void ask_place(const struct entry *entry, enum post_level level)
 {
-    const struct catalogue *catalogue = view->call->catalogue;
-    for (size_t i = 0; level == POST_OF_GRID && i < catalogue->grids_len; i++) {
-        const struct grid *grid = &catalogue->grids[i];
-        if (str_equal(grid->station, view->call->station)) {
-            put_answer(view, ARG_PLACE, grid->id, roster_text(view, grid->name), NULL);
+    struct ledger_call *call = entry->view->call;
+    const struct catalogue *all = call->catalogue;
+    struct ledger_option *options = NULL;
+    if (level == POST_OF_GRID) {
+        size_t grids = roster_list_grids(entry->view, &options);
+        set(entry, "grid", ask(entry, "grid", MSG_ROSTER_WHICH_PLACE, options, grids, false));
+    }
+    if (level < POST_OF_BUILDING) {
+        return;
+    }
+    size_t n = 0;
+    options = arena_array(call->arena, all->estates_len + 1, sizeof *options);
+    for (size_t i = 0; i < all->estates_len; i++) {
+        if (str_equal(all->estates[i].station, call->station)) {
+            options[n++] = (struct ledger_option){
+                .id = all->estates[i].id, .label = text_in(all->estates[i].name, call->lang)};
         }
     }
-    for (size_t i = 0; level > POST_OF_GRID && i < catalogue->estates_len; i++) {
-        const struct estate *estate = &catalogue->estates[i];
-        if (str_equal(estate->station, view->call->station)) {
-            put_answer(view, ARG_PLACE, estate->id, roster_text(view, estate->name), NULL);
-        }
+    const struct estate *estate =
+        catalogue_find_estate(all, ask(entry, "estate", MSG_CARE_ESTATE, options, n, true));
+    if (estate == NULL) {
+        return;
     }
-    if (level == POST_OF_COMMUNITY) {
-        put_answer(view, ARG_PLACE, "-", LT(view->call, MSG_ROSTER_COMMUNITY), NULL);
+    set(entry, "grid", estate->grid);
+    set(entry, "estate", estate->id);
+    const struct building_run *run = roster_find_run(
+        estate, ask_number(entry, "building", MSG_ROSTER_BUILDING, MSG_PLACE_BUILDING_NAME,
+                           estate->buildings, estate->buildings_len));
+    if (run != NULL && level == POST_OF_UNIT && run->units > 0) {
+        (void)ask_number(entry, "unit", MSG_ROSTER_UNIT, MSG_PLACE_UNIT_NAME,
+                         &(struct building_run){.first = 1, .last = run->units}, 1);
     }
 }
 
-/* Notes the place in the body if it is whole; else the page asks for the next part of it. */
-static bool take_place(const struct roster_view *view, enum post_level level, json_t *body)
+static void ask_post(const struct entry *entry)
 {
-    struct ledger_call *call = view->call;
-    char *area = arena_strdup(call->arena, call->args[ARG_PLACE]);
-    int64_t last = take_number(area), first = take_number(area);
-    int64_t building = first != 0 ? first : last, unit = first != 0 ? last : 0;
-    const struct estate *estate = catalogue_find_estate(call->catalogue, area);
-    if (level == POST_OF_COMMUNITY && str_equal(area, "-")) {
-        return true;
+    const struct roster_view *view = entry->view;
+    struct roster_terms posts = view->roster->posts, backgrounds = view->roster->backgrounds;
+    const struct roster_term *post =
+        roster_find_term(posts, ask(entry, "post", MSG_ROSTER_WHICH_POST,
+                                    roster_list_terms(view, posts), posts.n, true));
+    if (post != NULL) {
+        set(entry, "post", post->id);
+        ask_place(entry, post->post_level);
     }
-    if (level == POST_OF_GRID && roster_find_grid(call->catalogue, call->station, area) != NULL) {
-        return json_object_set_new(body, "grid", json_string(area)) == 0;
-    }
-    if (level < POST_OF_BUILDING || estate == NULL) {
-        ask_area(view, level);
-        return false;
-    }
-    const struct building_run *run = roster_find_run(estate, building);
-    for (size_t r = 0; run == NULL && r < estate->buildings_len; r++) {
-        for (int32_t at = estate->buildings[r].first; at <= estate->buildings[r].last; at++) {
-            put_number(view, MSG_PLACE_BUILDING_NAME, at);
-        }
-    }
-    bool lacks_unit = run != NULL && level == POST_OF_UNIT && run->units > 0 && unit == 0;
-    for (int32_t at = 1; lacks_unit && at <= run->units; at++) {
-        put_number(view, MSG_PLACE_UNIT_NAME, at);
-    }
-    json_object_update_new(body, json_pack("{s:s, s:s, s:I, s:o*}", "grid", estate->grid, "estate",
-                                           estate->id, "building", (json_int_t)building, "unit",
-                                           unit != 0 ? json_integer(unit) : NULL));
-    return run != NULL && !lacks_unit;
+    set(entry, "background",
+        ask(entry, "background", MSG_ROSTER_BACKGROUND, roster_list_terms(view, backgrounds),
+            backgrounds.n, false));
+#define X(name, word) {.id = (word), .label = LT(view->call, MSG_ROSTER_WAY_##name)},
+    const struct ledger_option ways[] = {ROSTER_WAY_LIST(X)};
+#undef X
+    set(entry, "way", ask(entry, "way", MSG_ROSTER_WAY, ways, sizeof ways / sizeof ways[0], false));
 }
 
 /* ---- who ---- */
 
-static void ask_who(const struct roster_view *view, const char *line)
+/* An account that has ended stays on the card until another is chosen. Returns whether the person
+ * has one. */
+static bool ask_member(const struct entry *entry)
 {
+    struct ledger_call *call = entry->view->call;
+    const char *was = row_text(entry->notes, "member");
     struct member *members;
-    ledger_title(view->call, LT(view->call, MSG_ROSTER_WHO), line);
-    put_answer(view, ARG_STEP, "name", LT(view->call, MSG_ROSTER_TYPE_NAME), NULL);
-    for (size_t i = 0, n = roster_members(view, &members); i < n; i++) {
-        put_answer(view, ARG_STEP, LP(view->call, MEMBER "%s", members[i].id), members[i].name,
-                   NULL);
+    size_t all = roster_members(entry->view, &members), n = 0;
+    struct ledger_option *options = arena_array(call->arena, all + 2, sizeof *options);
+    bool is_listed = was[0] == '\0';
+    options[n++] = (struct ledger_option){.id = NO_MEMBER, .label = LT(call, MSG_ROSTER_NO_BADGE)};
+    for (size_t i = 0; i < all; i++) {
+        options[n++] = (struct ledger_option){.id = members[i].id, .label = members[i].name};
+        is_listed = is_listed || str_equal(members[i].id, was);
     }
+    if (!is_listed) {
+        options[n++] = (struct ledger_option){.id = was, .label = ledger_member_name(call, was)};
+    }
+    bool is_asked = entry->person == NULL && !call->is_browser;
+    const char *id = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                              .name = "member",
+                                                              .label = LT(call, MSG_ROSTER_BADGE),
+                                                              .stored = was[0] != '\0' ? was
+                                                                        : is_asked     ? NULL
+                                                                                       : NO_MEMBER,
+                                                              .is_default = entry->person == NULL,
+                                                              .refreshes = true,
+                                                              .is_menu = true,
+                                                              .options = options,
+                                                              .options_len = n});
+    id = str_equal(id, NO_MEMBER) ? "" : id;
+    if (!str_equal(id, was)) {
+        set(entry, "member", id);
+    }
+    return id[0] != '\0';
 }
 
-/* contact: without a name nothing is sealed. */
-static bool show_review(const struct roster_view *view, json_t *body, struct roster_contact contact)
+/* Returns what is to be sealed, or NULL if the card's envelope stays. */
+static json_t *ask_contact(const struct entry *entry, struct roster_contact was, bool has_member)
+{
+    struct ledger_call *call = entry->view->call;
+    bool is_hidden = entry->person != NULL && call->keys == NULL; /* Only the hub opens it. */
+    const char *name = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_TEXT,
+                                    .name = "name",
+                                    .label = LT(call, MSG_ROSTER_NAME),
+                                    .hint = is_hidden ? LT(call, MSG_MATCHING_KEEPS_CONTACT) : NULL,
+                                    .stored = was.name,
+                                    .most = NAME_MOST,
+                                    .is_optional = has_member || is_hidden});
+    const char *phone = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
+                                    .name = "phone",
+                                    .label = LT(call, MSG_ROSTER_PHONE),
+                                    .hint = LT(call, MSG_ROSTER_PHONE_LINE),
+                                    .stored = was.phone,
+                                    .most = PHONE_MOST,
+                                    .is_optional = true,
+                                    .is_prompted = entry->person == NULL && !has_member &&
+                                                   was.name[0] == '\0'});
+    bool is_same = str_equal(name, was.name) && str_equal(phone, was.phone);
+    if (phone[0] != '\0' && !str_equal(phone, was.phone) && !phone_is_whole(phone)) {
+        ledger_field_error(call, "phone", LT(call, MSG_PEOPLE_BAD_PHONE));
+    }
+    if (is_hidden && name[0] == '\0' && phone[0] != '\0') {
+        ledger_field_error(call, "name", LT(call, MSG_MATCHING_BOTH));
+    }
+    bool is_needed = entry->person != NULL ? !is_same : name[0] != '\0' || phone[0] != '\0';
+    return is_needed ? json_pack("{ss ss}", "name", name, "phone", phone) : NULL;
+}
+
+/* ---- the page ---- */
+
+/* The notes that a new card begins with. */
+static json_t *read_path(struct ledger_call *call, bool is_offered)
+{
+    char *area = arena_strdup(call->arena, call->args[ARG_PLACE]), *dot = strchr(area, '.');
+    int64_t building = 0;
+    if (dot != NULL) {
+        *dot = '\0';
+        (void)str_to_int(dot + 1, 1, INT16_MAX, &building);
+    }
+    return json_pack("{ss ss ss sI ss}", "post", call->args[ARG_POST], "grid", area, "estate", area,
+                     "building", (json_int_t)building, "way", is_offered ? "self" : "");
+}
+
+bool roster_show_entry(struct roster_view *view, const char *who)
 {
     struct ledger_call *call = view->call;
-    bool is_new = json_object_get(body, "person") == NULL;
-    const char *member = row_text(body, "member");
-    struct ledger_deed *deed =
-        is_new ? roster_deed(view, OP_ROSTER_ADD, json_incref(body), "roster/person/" LEDGER_OP,
-                             MSG_ROSTER_ADDED)
-               : roster_deed(view, OP_ROSTER_CHANGE, json_incref(body),
-                             LP(call, "roster/person/%s", call->args[ARG_WHO]), MSG_ROSTER_NOTED);
-    ledger_title(call, LT(call, MSG_ROSTER_CHECK), NULL);
-    if (contact.name != NULL) {
-        roster_seal(view, deed, contact);
-    }
-    ledger_fact(call, LT(call, MSG_ROSTER_NAME),
-                member[0] ? ledger_member_name(call, member) : NULL);
-    ledger_fact(call, LT(call, MSG_ROSTER_POST),
-                roster_term_name(view, view->roster->posts, row_text(body, "post")));
-    ledger_fact(call, LT(call, MSG_ROSTER_PLACE), roster_place_name(view, body));
-    ledger_fact(call, LT(call, MSG_ROSTER_BACKGROUND),
-                roster_term_name(view, view->roster->backgrounds, row_text(body, "background")));
-    ledger_fact(call, LT(call, MSG_ROSTER_WAY), roster_way_name(view, row_text(body, "way")));
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                           .id = "roster.save",
-                                           .label = LT(call, MSG_ROSTER_SAVE),
-                                           .deed = deed});
-    return true;
-}
-
-static bool show_stranger(const struct roster_view *view, json_t *body, const char *line)
-{
-    struct ledger_call *call = view->call;
-    const char *step = call->args[ARG_STEP], *path = path_before(call, ARG_STEP);
-    if (roster_way_name(view, call->args[ARG_WAY]) == NULL) {
-        ledger_title(call, LT(call, MSG_ROSTER_WAY), line);
-        for (const struct roster_way *way = roster_ways; way->word != NULL; way++) {
-            put_answer(view, ARG_WAY, way->word, LT(call, way->name), NULL);
-        }
-        return call->args[ARG_WAY][0] == '\0';
-    }
-    json_object_set_new(body, "way", json_string(call->args[ARG_WAY]));
-    if (str_starts(step, MEMBER)) {
-        json_object_set_new(body, "member", json_string(step + strlen(MEMBER)));
-        return show_review(view, body, (struct roster_contact){0});
-    }
-    if (str_equal(step, "ok")) {
-        struct roster_contact typed = {ledger_typed(call, "name"), ledger_typed(call, "phone")};
-        call->page.up = LP(call, "%s/phone", path);
-        return typed.name[0] != '\0' &&
-               (roster_ask_again(view, path, typed.phone) || show_review(view, body, typed));
-    }
-    if (step[0] == '\0') {
-        ask_who(view, line);
-        return true;
-    }
-    return roster_ask_contact(view, path, step, (struct roster_contact){0});
-}
-
-/* offer: the op in whose envelope name and phone are, or 0. */
-static bool show_step(const struct roster_view *view, json_t *body, int64_t offer)
-{
-    struct ledger_call *call = view->call;
-    const struct roster *roster = view->roster;
-    const struct roster_term *post = roster_find_term(roster->posts, call->args[ARG_POST]);
-    if (post == NULL) {
-        call->page.up = json_object_get(body, "person") != NULL
-                            ? LP(call, "roster/person/%s", call->args[ARG_WHO])
-                            : "roster";
-        return ask_term(view, ARG_POST, roster->posts, MSG_ROSTER_WHICH_POST, NULL);
-    }
-    json_object_set_new(body, "post", json_string(post->id));
-    if (!take_place(view, post->post_level, body)) {
-        ledger_title(call, LT(call, MSG_ROSTER_WHICH_PLACE), roster_text(view, post->name));
-        return call->args[ARG_BACKGROUND][0] == '\0';
-    }
-    if (json_object_get(body, "person") != NULL) {
-        return show_review(view, body, (struct roster_contact){0});
-    }
-    const char *line =
-        LP(call, "%s · %s", roster_text(view, post->name), roster_place_name(view, body));
-    if (roster_find_term(roster->backgrounds, call->args[ARG_BACKGROUND]) == NULL) {
-        return ask_term(view, ARG_BACKGROUND, roster->backgrounds, MSG_ROSTER_BACKGROUND, line);
-    }
-    json_object_set_new(body, "background", json_string(call->args[ARG_BACKGROUND]));
-    return offer != 0 ? show_review(view, body, roster_open(view, offer))
-                      : show_stranger(view, body, line);
-}
-
-bool roster_show_entry(struct roster_view *view)
-{
-    const char *who = view->call->args[ARG_WHO];
     const char *ticket = str_starts(who, FROM_STEP) ? who + strlen(FROM_STEP) : "";
-    int64_t offer = view->call->keys != NULL ? roster_own_offer(view, ticket) : 0;
-    json_t *body = offer != 0 ? json_pack("{s:s, s:s}", "from", ticket, "way", "self")
-                   : roster_find_person(view, who) != NULL ? json_pack("{s:s}", "person", who)
-                   : str_equal(who, "new")                 ? json_object()
-                                                           : NULL;
-    ledger_form(view->call, MSG_ROSTER_TITLE, NULL);
-    bool is_shown = body != NULL && show_step(view, body, offer);
-    json_decref(body);
-    return is_shown;
+    int64_t offer = call->keys != NULL ? roster_own_offer(view, ticket) : 0;
+    const struct roster_card *person = roster_find_person(view, who);
+    if (offer == 0 && person == NULL && !str_equal(who, "new")) {
+        return false;
+    }
+    json_t *notes = person != NULL ? json_incref(person->notes) : read_path(call, offer != 0);
+    struct entry entry = {view, person, notes, json_pack("{ss}", "station", call->station)};
+    const char *card = LP(call, "roster/person/%s", person != NULL ? who : LEDGER_OP);
+    ledger_form(call, MSG_ROSTER_TITLE,
+                person != NULL || offer != 0 ? LP(call, "roster/enter/%s", who) : NULL);
+    ledger_title(call, LT(call, person != NULL ? MSG_ROSTER_CORRECT : MSG_ROSTER_ADD), NULL);
+    call->page.up = person != NULL ? card : "roster";
+    if (person != NULL || offer != 0) {
+        set(&entry, person != NULL ? "person" : "from", person != NULL ? who : ticket);
+    }
+    ask_post(&entry);
+    bool has_member = offer == 0 && ask_member(&entry);
+    json_t *contact =
+        ask_contact(&entry, roster_open(view, person != NULL ? person->sealed : offer), has_member);
+    struct ledger_deed *deed =
+        ledger_deed(call, person != NULL ? OP_ROSTER_CHANGE : OP_ROSTER_ADD, entry.body, contact,
+                    card, LT(call, person != NULL ? MSG_ROSTER_NOTED : MSG_ROSTER_ADDED));
+    deed->erase_days = ROSTER_ERASE_DAYS;
+    ledger_submit(call, "roster.save", LT(call, MSG_ROSTER_SAVE), deed);
+    json_decref(notes);
+    return true;
 }

@@ -18,6 +18,53 @@ static void put_add(const struct roster_view *view)
 
 /* ---- teams ---- */
 
+static void put_person(struct roster_view *view, const struct roster_card *person, enum msg head,
+                       const char *more)
+{
+    struct ledger_call *call = view->call;
+    struct outline_part row = roster_row(view, person);
+    roster_add_row(view, person, row, head, more, MSG_ROSTER_CORRECT);
+    row_add_opener(call, &row, "change", LT(call, MSG_ROSTER_CORRECT),
+                   LP(call, "roster/enter/%s", person->id));
+}
+
+static const char *say_abilities(const struct roster_view *view, const json_t *abilities)
+{
+    struct ledger_call *call = view->call;
+    struct roster_terms all = view->roster->abilities;
+    const char **names = (const char **)arena_array(call->arena, all.n + 1, sizeof(const char *));
+    size_t n = 0;
+    for (size_t i = 0; i < all.n; i++) {
+        if (json_object_get(abilities, all.at[i].id) != NULL) {
+            names[n++] = roster_text(view, all.at[i].name);
+        }
+    }
+    return text_join(call->arena, call->lang, names, n);
+}
+
+/* A kiosk has a tab for each term, and a browser a filter beside the tabs of the roster. The path
+ * may name one in both. */
+static const char *choose(const struct roster_view *view, const char *name, enum msg label,
+                          const struct ledger_option *options, size_t n)
+{
+    struct ledger_call *call = view->call;
+    const char *chosen = call->args[1];
+    if (call->is_browser && chosen[0] == '\0') {
+        return ledger_filter(call, name, LT(call, label),
+                             LT(call, label == MSG_MATCHING_GRID ? MSG_MATCHING_ALL_GRIDS
+                                                                 : MSG_ROSTER_ALL_ABILITIES),
+                             options, n);
+    }
+    roster_link(view, OUTLINE_TAB, LP(call, "%s.all", name), LT(call, MSG_ROSTER_EVERYBODY),
+                LP(call, "roster/%s", call->args[0]), chosen[0] == '\0');
+    for (size_t i = 0; i < n; i++) {
+        roster_link(view, OUTLINE_TAB, LP(call, "%s.%s", name, options[i].id), options[i].label,
+                    LP(call, "roster/%s/%s", call->args[0], options[i].id),
+                    str_equal(chosen, options[i].id));
+    }
+    return chosen;
+}
+
 static void put_short(const struct roster_view *view, const char *grid)
 {
     struct ledger_call *call = view->call;
@@ -48,19 +95,25 @@ static bool show_team(struct roster_view *view)
         return false;
     }
     ledger_title(call, LT(call, MSG_ROSTER_TEAMS), NULL);
-    roster_link(view, OUTLINE_TAB, "grid.all", LT(call, MSG_ROSTER_EVERYBODY), "roster/team",
-                grid[0] == '\0');
-    roster_grid_tabs(view, "roster/team", grid);
+    struct ledger_option *options = NULL;
+    size_t n = roster_list_grids(view, &options);
+    grid = choose(view, "grid", MSG_MATCHING_GRID, options, n);
+    const char *words = call->is_browser ? ledger_search(call, LT(call, MSG_VOLUNTEER_FIND)) : "";
     if (grid[0] != '\0') {
         put_short(view, grid);
     }
     for (size_t i = 0; i < view->people.n; i++) {
-        if (grid[0] == '\0' || str_equal(row_text(view->people.at[i].notes, "grid"), grid)) {
-            ledger_add(call, roster_row(view, &view->people.at[i]));
+        const struct roster_card *person = &view->people.at[i];
+        if ((grid[0] == '\0' || str_equal(row_text(person->notes, "grid"), grid)) &&
+            (words[0] == '\0' || strstr(roster_name(view, person), words) != NULL)) {
+            put_person(view, person, MSG_ROSTER_BACKGROUND,
+                       roster_term_name(view, view->roster->backgrounds,
+                                        row_text(person->notes, "background")));
         }
     }
     if (view->rows == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROSTER_NOBODY),
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, words[0] != '\0' ? MSG_VOLUNTEER_NOT_FOUND : MSG_ROSTER_NOBODY),
                     LT(call, MSG_ROSTER_NOBODY_LINE));
     }
     put_add(view);
@@ -71,18 +124,16 @@ static bool show_team(struct roster_view *view)
 static bool show_able(struct roster_view *view)
 {
     struct ledger_call *call = view->call;
-    const char *chosen = call->args[1];
-    ledger_title(call, LT(call, MSG_ROSTER_CAN), LT(call, MSG_ROSTER_CAN_LINE));
-    for (size_t i = 0; i < view->roster->abilities.n; i++) {
-        const struct roster_term *one = &view->roster->abilities.at[i];
-        roster_link(view, OUTLINE_TAB, LP(call, "can.%s", one->id), roster_text(view, one->name),
-                    LP(call, "roster/can/%s", one->id), str_equal(one->id, chosen));
-    }
+    ledger_title(call, LT(call, MSG_ROSTER_CAN),
+                 call->is_browser ? NULL : LT(call, MSG_ROSTER_CAN_LINE));
+    const char *chosen =
+        choose(view, "can", MSG_ROSTER_ABLE, roster_list_terms(view, view->roster->abilities),
+               view->roster->abilities.n);
     for (size_t i = 0; i < view->people.n; i++) {
         const json_t *abilities = json_object_get(view->people.at[i].notes, "abilities");
         if (chosen[0] != '\0' ? json_object_get(abilities, chosen) != NULL
                               : json_object_size(abilities) > 0) {
-            ledger_add(call, roster_row(view, &view->people.at[i]));
+            put_person(view, &view->people.at[i], MSG_ROSTER_ABLE, say_abilities(view, abilities));
         }
     }
     if (view->rows == 0) {
@@ -156,19 +207,26 @@ static bool show_vacant(struct roster_view *view)
         return chosen != NULL && put_vacant(view, chosen, true) > 0;
     }
     ledger_title(call, LT(call, MSG_ROSTER_VACANT), NULL);
+    int estates = 0;
     for (size_t i = 0; i < call->catalogue->estates_len; i++) {
         const struct estate *estate = &call->catalogue->estates[i];
         int n = put_vacant(view, estate, false);
         if (n > 0) {
-            ledger_add(call,
-                       (struct outline_part){.kind = OUTLINE_ROW,
-                                             .id = LP(call, "place.%s", estate->id),
-                                             .label = roster_text(view, estate->name),
-                                             .tag = LF(call, MSG_ROSTER_VACANT_COUNT, LN(call, n)),
-                                             .go = LP(call, "roster/vacant/%s", estate->id)});
+            if (estates++ == 0) {
+                ROW_HEADS(call, MSG_CARE_ESTATE, MSG_MATCHING_GRID, MSG_ROSTER_VACANT);
+            }
+            const struct grid *grid =
+                roster_find_grid(call->catalogue, call->station, estate->grid);
+            struct outline_part row = {.kind = OUTLINE_ROW,
+                                       .id = LP(call, "place.%s", estate->id),
+                                       .label = roster_text(view, estate->name),
+                                       .tag = LF(call, MSG_ROSTER_VACANT_COUNT, LN(call, n)),
+                                       .go = LP(call, "roster/vacant/%s", estate->id)};
+            ROW_ADD(call, row, grid != NULL ? roster_text(view, grid->name) : "");
+            row_add_opener(call, &row, "add", LT(call, MSG_ROSTER_ADD), row.go);
         }
     }
-    if (call->page.outline.n == 0) {
+    if (estates == 0) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_ROSTER_VACANT_NONE), NULL);
     }
     return true;
@@ -198,7 +256,10 @@ static void put_offer(const struct roster_view *view, struct query *query, int n
         row.go = LP(call, LEDGER_TO_MATTER "%s", ticket);
         row.tag = LF(call, MSG_ROSTER_OFFERS_OTHER, ledger_member_name(call, owner));
     }
-    ledger_add(call, row);
+    if (number == 1) {
+        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_RECAP_WHEN, MSG_TABLE_STATE);
+    }
+    row_add_doing(call, row, LT(call, MSG_MATCHING_TAKE), &row.line, 1);
 }
 
 /* Returns how many wait; `is_shown`: and adds them. */
@@ -227,7 +288,8 @@ static int put_offers(const struct roster_view *view, bool is_shown)
 static bool show_offers(struct roster_view *view)
 {
     struct ledger_call *call = view->call;
-    ledger_title(call, LT(call, MSG_ROSTER_OFFERS), LT(call, MSG_ROSTER_OFFERS_LINE));
+    ledger_title(call, LT(call, MSG_ROSTER_OFFERS),
+                 call->is_browser ? NULL : LT(call, MSG_ROSTER_OFFERS_LINE));
     if (put_offers(view, true) == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROSTER_OFFERS_NONE), NULL);
     }
@@ -236,18 +298,27 @@ static bool show_offers(struct roster_view *view)
 
 /* ---- the first page ---- */
 
-static void put_door(struct ledger_call *call, const char *word, const char *icon, enum msg label,
-                     const char *tag)
+/* A row at a kiosk, and a tab in a browser. */
+static void put_door(const struct roster_view *view, const char *word, const char *icon,
+                     enum msg label, const char *tag)
 {
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = LP(call, "roster.%s", word),
-                                           .icon = icon,
-                                           .label = LT(call, label),
-                                           .tag = tag,
-                                           .go = LP(call, "roster/%s", word)});
+    struct ledger_call *call = view->call;
+    const char *id = LP(call, "roster.%s", word), *go = LP(call, "roster/%s", word);
+    if (call->is_browser) {
+        roster_link(view, OUTLINE_TAB, id,
+                    tag != NULL ? LP(call, "%s · %s", LT(call, label), tag) : LT(call, label), go,
+                    str_equal(word, call->args[0][0] != '\0' ? call->args[0] : "team"));
+    } else {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = id,
+                                               .icon = icon,
+                                               .label = LT(call, label),
+                                               .tag = tag,
+                                               .go = go});
+    }
 }
 
-static bool show_first(struct roster_view *view)
+static void put_doors(struct roster_view *view)
 {
     struct ledger_call *call = view->call;
     int offers = call->keys != NULL ? put_offers(view, false) : 0, untrained = 0, vacant = 0;
@@ -257,26 +328,39 @@ static bool show_first(struct roster_view *view)
     for (size_t i = 0; i < call->catalogue->estates_len; i++) {
         vacant += put_vacant(view, &call->catalogue->estates[i], false);
     }
-    ledger_title(call, LT(call, MSG_ROSTER_TITLE), NULL);
-    if (offers > 0) {
-        put_door(call, "offers", "raise", MSG_ROSTER_OFFERS,
+    if (offers > 0 || str_equal(call->args[0], "offers")) {
+        put_door(view, "offers", "raise", MSG_ROSTER_OFFERS,
                  LF(call, MSG_ROSTER_COUNT, LN(call, offers)));
     }
-    put_door(call, "team", "users", MSG_ROSTER_TEAMS,
+    put_door(view, "team", "users", MSG_ROSTER_TEAMS,
              LF(call, MSG_ROSTER_COUNT, LN(call, (int64_t)view->people.n)));
     if (view->roster->courses.n > 0) {
-        put_door(call, "training", "cap", MSG_ROSTER_TRAINING,
+        put_door(view, "training", "cap", MSG_ROSTER_TRAINING,
                  untrained > 0 ? LF(call, MSG_ROSTER_TRAINING_COUNT, LN(call, untrained)) : NULL);
     }
     if (view->roster->abilities.n > 0) {
-        put_door(call, "can", "toolbox", MSG_ROSTER_CAN, NULL);
+        put_door(view, "can", "toolbox", MSG_ROSTER_CAN, NULL);
     }
     if (head_post(view->roster) != NULL) {
-        put_door(call, "vacant", "building", MSG_ROSTER_VACANT,
+        put_door(view, "vacant", "building", MSG_ROSTER_VACANT,
                  LF(call, MSG_ROSTER_VACANT_COUNT, LN(call, vacant)));
     }
+}
+
+static bool show_first(struct roster_view *view)
+{
+    if (view->call->is_browser) {
+        return show_team(view);
+    }
+    ledger_title(view->call, LT(view->call, MSG_ROSTER_TITLE), NULL);
+    put_doors(view);
     put_add(view);
     return true;
+}
+
+static bool show_entry(struct roster_view *view)
+{
+    return roster_show_entry(view, view->call->args[1]);
 }
 
 /* ---- the ledger ---- */
@@ -325,22 +409,28 @@ static bool show(struct ledger_call *call)
     static const struct {
         const char *word;
         bool (*show)(struct roster_view *view);
-    } pages[] = {{"", show_first},
-                 {"team", show_team},
-                 {"can", show_able},
-                 {"vacant", show_vacant},
-                 {"offers", show_offers},
-                 {"training", roster_show_training},
-                 {"person", roster_show_person},
-                 {"enter", roster_show_entry},
-                 {"calendar", roster_show_calendar}};
+        bool is_tab;
+    } pages[] = {{"", show_first, true},
+                 {"team", show_team, true},
+                 {"can", show_able, true},
+                 {"vacant", show_vacant, true},
+                 {"offers", show_offers, true},
+                 {"training", roster_show_training, true},
+                 {"person", roster_show_person, false},
+                 {"enter", show_entry, false},
+                 {"calendar", roster_show_calendar, false}};
     struct roster_view view;
     bool is_shown = false;
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(pages[i].word, call->args[0]) && begin(call, &view)) {
             view.people = roster_people_read(call->store, call->station, call->arena);
             sort_people(&view);
+            bool is_tab = call->is_browser && pages[i].is_tab && call->args[1][0] == '\0';
+            if (is_tab) {
+                put_doors(&view);
+            }
             is_shown = pages[i].show(&view);
+            call->page.up = is_tab ? "" : call->page.up;
             roster_people_fini(&view.people);
         }
     }

@@ -2,13 +2,13 @@
  *
  *   team/GRID   can/ABILITY   vacant/ESTATE   offers   calendar/GRID
  *   training/COURSE/on/DAY/GRID
- *   person/PERSON/WHAT
- *   enter/WHO/POST/PLACE/BACKGROUND/WAY/STEP   WHO: "new", "from.TICKET", or a PERSON whose post
- *                                              changes; PLACE: "-", GRID or ESTATE.BUILDING.UNIT */
+ *   person/PERSON[/end]
+ *   enter/WHO[/POST/PLACE]   the form. WHO: "new", "from.TICKET", or a PERSON who is corrected. It
+ *                            begins with POST and PLACE, which is GRID or ESTATE.BUILDING */
 #ifndef FEATURES_ROSTER_PAGES_H
 #define FEATURES_ROSTER_PAGES_H
 
-#include "core/pages/ledger.h"
+#include "core/pages/row.h"
 #include "features/roster/card.h"
 #include "features/roster/content.h"
 
@@ -39,8 +39,15 @@ struct roster_contact roster_open(const struct roster_view *view, int64_t op);
 const char *roster_name(const struct roster_view *view, const struct roster_card *person);
 /* Numbered; it leads to their page. */
 struct outline_part roster_row(struct roster_view *view, const struct roster_card *person);
+/* Adds such a row with its columns. `more` is the text of the column `head`. The heads come before
+ * the first row, and after a heading. In a browser, a deed gets a button with the label `does`. */
+void roster_add_row(const struct roster_view *view, const struct roster_card *person,
+                    struct outline_part row, enum msg head, const char *more, enum msg does);
 void roster_link(const struct roster_view *view, enum outline_part_kind kind, const char *id,
                  const char *label, const char *go, bool is_chosen);
+/* As options. The grids are the station's, and their number is returned. */
+struct ledger_option *roster_list_terms(const struct roster_view *view, struct roster_terms terms);
+size_t roster_list_grids(const struct roster_view *view, struct ledger_option **out);
 /* A tab for each grid, which leads to PATH/GRID. */
 void roster_grid_tabs(const struct roster_view *view, const char *path, const char *chosen);
 /* Takes over the body, to which the station is added. */
@@ -57,14 +64,6 @@ bool roster_show_training(struct roster_view *view);
 bool roster_show_person(struct roster_view *view);
 /* NULL: nobody has a post under this id. */
 const struct roster_card *roster_find_person(const struct roster_view *view, const char *id);
-/* The steps "name" and "phone" behind `path`, which end at "ok"; false: it is neither. */
-bool roster_ask_contact(const struct roster_view *view, const char *path, const char *step,
-                        struct roster_contact before);
-/* True: this is no whole number, and the page asks for it once more. */
-bool roster_ask_again(const struct roster_view *view, const char *path, const char *phone);
-/* Shows them as facts, and gives them to the deed for its envelope. */
-void roster_seal(const struct roster_view *view, struct ledger_deed *deed,
-                 struct roster_contact contact);
 /* Those who sign in at the station. */
 size_t roster_members(const struct roster_view *view, struct member **out);
 extern const struct roster_way {
@@ -75,7 +74,7 @@ extern const struct roster_way {
 const char *roster_way_name(const struct roster_view *view, const char *word);
 
 /* enter.c */
-bool roster_show_entry(struct roster_view *view);
+bool roster_show_entry(struct roster_view *view, const char *who);
 /* The op of the open offer with this ticket if the member has taken it; else 0. */
 int64_t roster_own_offer(const struct roster_view *view, const char *ticket);
 

@@ -70,18 +70,19 @@ void roster_put_courses(const struct roster_view *view, const struct roster_card
         }
         if (!has_heading) {
             ledger_heading(call, LT(call, MSG_ROSTER_TRAINING));
+            ROW_HEADS(call, MSG_TABLE_NAME, MSG_ROSTER_WHICH_DAY, MSG_TABLE_STATE);
         }
         has_heading = true;
         /* What was had leads to that day's sheet, where it can be taken back. */
         const char *sheet = is_lacked ? "" : LP(call, "/%s", roster_day_word(view, last));
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "course.%s", course->id),
-                             .label = roster_text(view, course->name),
-                             .line = had_words(view, person, course),
-                             .tag = is_lacked ? LT(call, MSG_ROSTER_UNTRAINED) : NULL,
-                             .tone = OUTLINE_CAUTION,
-                             .go = LP(call, "roster/training/%s/on%s", course->id, sheet)});
+        struct outline_part row = {.kind = OUTLINE_ROW,
+                                   .id = LP(call, "course.%s", course->id),
+                                   .label = roster_text(view, course->name),
+                                   .line = had_words(view, person, course),
+                                   .tag = is_lacked ? LT(call, MSG_ROSTER_UNTRAINED) : NULL,
+                                   .tone = OUTLINE_CAUTION,
+                                   .go = LP(call, "roster/training/%s/on%s", course->id, sheet)};
+        ROW_ADD(call, row, row.line);
     }
 }
 
@@ -99,14 +100,17 @@ static void put_course(const struct roster_view *view, const struct roster_term 
     for (size_t i = 0; i < view->people.n; i++) {
         n += lacks(view, &view->people.at[i], course);
     }
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = LP(call, "course.%s", course->id),
-                         .label = roster_text(view, course->name),
-                         .line = holds_words(view, course),
-                         .tag = n > 0 ? LF(call, MSG_ROSTER_TRAINING_COUNT, LN(call, n)) : NULL,
-                         .tone = OUTLINE_CAUTION,
-                         .go = LP(call, "roster/training/%s", course->id)});
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .id = LP(call, "course.%s", course->id),
+                               .label = roster_text(view, course->name),
+                               .line = holds_words(view, course),
+                               .tag =
+                                   n > 0 ? LF(call, MSG_ROSTER_TRAINING_COUNT, LN(call, n)) : NULL,
+                               .tone = OUTLINE_CAUTION,
+                               .go = LP(call, "roster/training/%s", course->id)};
+    ROW_ADD(call, row, row.line);
+    row_add_opener(call, &row, "note", LT(call, MSG_ROSTER_NOTE_TRAINING),
+                   LP(call, "%s/on", row.go));
 }
 
 static void show_courses(const struct roster_view *view)
@@ -120,6 +124,7 @@ static void show_courses(const struct roster_view *view)
             if (view->roster->courses.at[i].course_level == level) {
                 if (n++ == 0) {
                     ledger_heading(view->call, LT(view->call, levels[level]));
+                    ROW_HEADS(view->call, MSG_TABLE_NAME, MSG_CARE_HOW_OFTEN, MSG_TABLE_STATE);
                 }
                 put_course(view, &view->roster->courses.at[i]);
             }
@@ -133,7 +138,9 @@ static void show_course(struct roster_view *view, const struct roster_term *cour
     ledger_title(call, roster_text(view, course->name), holds_words(view, course));
     for (size_t i = 0; i < view->people.n; i++) {
         if (lacks(view, &view->people.at[i], course)) {
-            ledger_add(call, roster_row(view, &view->people.at[i]));
+            const struct roster_card *person = &view->people.at[i];
+            roster_add_row(view, person, roster_row(view, person), MSG_ROSTER_WHICH_DAY,
+                           had_words(view, person, course), MSG_ROSTER_CAME);
         }
     }
     int lacking = view->rows;
@@ -149,7 +156,8 @@ static void show_course(struct roster_view *view, const struct roster_term *cour
             struct outline_part row = roster_row(view, person);
             row.line = LP(call, "%s · %s", row.line, had_words(view, person, course));
             row.tag = NULL;
-            ledger_add(call, row);
+            roster_add_row(view, person, row, MSG_ROSTER_WHICH_DAY, had_words(view, person, course),
+                           MSG_ROSTER_CAME);
         }
     }
     roster_link(view, OUTLINE_MAIN, "training.note", LT(call, MSG_ROSTER_NOTE_TRAINING),
@@ -217,7 +225,8 @@ static void show_sheet(struct roster_view *view, const struct roster_term *cours
     const char *path = LP(call, "%s/%s", days_path, roster_day_word(view, day));
     json_t *rest = json_array();
     ledger_title(call, roster_text(view, course->name),
-                 LF(call, MSG_ROSTER_SHEET_LINE, roster_day_name(view, day)));
+                 call->is_browser ? roster_day_name(view, day)
+                                  : LF(call, MSG_ROSTER_SHEET_LINE, roster_day_name(view, day)));
     roster_link(view, OUTLINE_TAB, "grid.all", LT(call, MSG_ROSTER_EVERYBODY), path,
                 grid[0] == '\0');
     roster_grid_tabs(view, path, grid);
@@ -234,7 +243,8 @@ static void show_sheet(struct roster_view *view, const struct roster_term *cours
         row.tag = has_come                      ? LT(call, MSG_ROSTER_CAME)
                   : lacks(view, person, course) ? row.tag
                                                 : NULL;
-        ledger_add(call, row);
+        roster_add_row(view, person, row, MSG_ROSTER_WHICH_DAY, had_words(view, person, course),
+                       has_come ? MSG_ROSTER_UNDO : MSG_ROSTER_CAME);
         if (!has_come) {
             json_array_append_new(rest, json_string(person->id));
         }

@@ -84,6 +84,21 @@ struct outline_part roster_row(struct roster_view *view, const struct roster_car
         .is_personal = true};
 }
 
+void roster_add_row(const struct roster_view *view, const struct roster_card *person,
+                    struct outline_part row, enum msg head, const char *more, enum msg does)
+{
+    struct ledger_call *call = view->call;
+    const struct outline *so_far = &call->page.outline;
+    if (view->rows == 1 || so_far->parts[so_far->n - 1].kind == OUTLINE_HEADING) {
+        ROW_HEADS(call, MSG_ROSTER_NAME, MSG_ROSTER_POST, MSG_ROSTER_PLACE, head,
+                  MSG_ROSTER_TRAINING);
+    }
+    const char *const values[] = {
+        roster_term_name(view, view->roster->posts, row_text(person->notes, "post")),
+        roster_place_name(view, person->notes), more};
+    row_add_doing(call, row, LT(call, does), values, sizeof values / sizeof values[0]);
+}
+
 void roster_link(const struct roster_view *view, enum outline_part_kind kind, const char *id,
                  const char *label, const char *go, bool is_chosen)
 {
@@ -95,16 +110,42 @@ void roster_link(const struct roster_view *view, enum outline_part_kind kind, co
                                      .state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN});
 }
 
-void roster_grid_tabs(const struct roster_view *view, const char *path, const char *chosen)
+struct ledger_option *roster_list_terms(const struct roster_view *view, struct roster_terms terms)
 {
-    struct ledger_call *call = view->call;
+    struct ledger_option *options = arena_array(view->call->arena, terms.n + 1, sizeof *options);
+    for (size_t i = 0; i < terms.n; i++) {
+        options[i] =
+            (struct ledger_option){.id = terms.at[i].id,
+                                   .label = roster_text(view, terms.at[i].name),
+                                   .line = view->call->is_browser || text_is_empty(terms.at[i].line)
+                                               ? NULL
+                                               : roster_text(view, terms.at[i].line)};
+    }
+    return options;
+}
+
+size_t roster_list_grids(const struct roster_view *view, struct ledger_option **out)
+{
+    const struct ledger_call *call = view->call;
+    size_t n = 0;
+    *out = arena_array(call->arena, call->catalogue->grids_len + 1, sizeof **out);
     for (size_t i = 0; i < call->catalogue->grids_len; i++) {
         const struct grid *grid = &call->catalogue->grids[i];
         if (str_equal(grid->station, call->station)) {
-            roster_link(view, OUTLINE_TAB, LP(call, "grid.%s", grid->id),
-                        roster_text(view, grid->name), LP(call, "%s/%s", path, grid->id),
-                        str_equal(grid->id, chosen));
+            (*out)[n++] =
+                (struct ledger_option){.id = grid->id, .label = roster_text(view, grid->name)};
         }
+    }
+    return n;
+}
+
+void roster_grid_tabs(const struct roster_view *view, const char *path, const char *chosen)
+{
+    struct ledger_call *call = view->call;
+    struct ledger_option *grids = NULL;
+    for (size_t i = 0, n = roster_list_grids(view, &grids); i < n; i++) {
+        roster_link(view, OUTLINE_TAB, LP(call, "grid.%s", grids[i].id), grids[i].label,
+                    LP(call, "%s/%s", path, grids[i].id), str_equal(grids[i].id, chosen));
     }
 }
 

@@ -89,48 +89,94 @@ void teams_lead(struct ledger_call *call, enum outline_part_kind kind, const cha
                (struct outline_part){.kind = kind, .id = id, .label = LT(call, label), .go = go});
 }
 
-int32_t teams_minutes_offered(size_t n)
+int32_t teams_ask_minutes(struct ledger_call *call, enum msg label, int64_t stored)
 {
-    static const int32_t minutes[] = {30, 60, 90, 120, 150, 180, 210, 240, 300, 360, 420, 480};
-    return n < sizeof minutes / sizeof minutes[0] ? minutes[n] : 0;
+    static const int32_t usual[] = {30, 60, 90, 120, 150, 180, 210, 240, 300, 360, 420, 480};
+    enum { USUAL = sizeof usual / sizeof usual[0] };
+    struct ledger_option options[USUAL + 1];
+    size_t n = 0;
+    for (size_t i = 0; i <= USUAL; i++) {
+        if (stored > (i > 0 ? usual[i - 1] : 0) && (i == USUAL || stored < usual[i])) {
+            options[n++] =
+                (struct ledger_option){.id = LN(call, stored), .label = teams_hours(call, stored)};
+        }
+        if (i < USUAL) {
+            options[n++] = (struct ledger_option){.id = LN(call, usual[i]),
+                                                  .label = teams_hours(call, usual[i])};
+        }
+    }
+    int64_t minutes = 0;
+    (void)str_to_int(
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "minutes",
+                                                 .label = LT(call, label),
+                                                 .stored = stored > 0 ? LN(call, stored) : NULL,
+                                                 .is_default = true,
+                                                 .is_menu = true,
+                                                 .options = options,
+                                                 .options_len = n}),
+        1, RECAP_MINUTES_MAX, &minutes);
+    return (int32_t)minutes;
 }
 
-void teams_put_occasions(struct ledger_call *call, const char *path)
+size_t teams_list_occasions(struct ledger_call *call, struct ledger_option *out)
 {
+    size_t n = 0;
     for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OCCASION); i++) {
         const struct occasion *occasion = &catalogue_occasions(call->catalogue)[i];
         if (occasion->series.len == 0 && catalogue_is_for(occasion->station, call->station)) {
-            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                                   .id = LP(call, "occasion.%s", occasion->id),
-                                                   .icon = occasion->icon,
-                                                   .label = text_in(occasion->name, call->lang),
-                                                   .go = LP(call, "%s/%s", path, occasion->id)});
+            out[n++] = (struct ledger_option){.id = occasion->id,
+                                              .label = text_in(occasion->name, call->lang)};
         }
     }
+    return n;
 }
 
-void teams_put_days(struct ledger_call *call, const char *path, const char *until,
-                    const char *(*go)(struct ledger_call *call, day_number day))
+static bool has_begun(const struct ledger_call *call, const struct series *series, day_number day)
 {
-    enum { ROWS = 14, REACH_DAYS = 400 };
-    day_number today = day_of_instant(call->now), day = today;
-    if (!teams_day_parse(until, &day) || day > today) {
-        day = today;
+    struct session_ref ref = {.day = day, .start_s = -1};
+    struct session_plan plan;
+    if (series == NULL) {
+        return day <= day_of_instant(call->now);
     }
-    int n = 0;
-    for (day_number end = day - REACH_DAYS; day > end && n < ROWS; day--) {
-        const char *to = go(call, day);
-        if (to != NULL) {
-            ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
-                                                   .id = LP(call, "day.%d", ++n),
-                                                   .label = teams_day(call, day),
-                                                   .go = to});
+    (void)str_copy(ref.bookable, sizeof ref.bookable, series->id);
+    return catalogue_plan_session(call->catalogue, series, &ref, &plan) && !plan.is_withdrawn &&
+           plan.starts_at <= call->now;
+}
+
+bool teams_ask_day(struct ledger_call *call, const struct series *series, day_number *out)
+{
+    enum { DAYS = 7, REACH_DAYS = 400 };
+    struct ledger_option options[DAYS + 1];
+    day_number today = day_of_instant(call->now);
+    size_t n = 0;
+    for (day_number day = today; day > today - REACH_DAYS && n < DAYS; day--) {
+        if (has_begun(call, series, day)) {
+            options[n++] =
+                (struct ledger_option){.id = teams_date(call, day), .label = teams_day(call, day)};
         }
     }
-    if (n == ROWS) {
-        teams_lead(call, OUTLINE_TOOL, "day.earlier", MSG_RECAP_EARLIER,
-                   LP(call, "%s/%s", path, teams_date(call, day)));
-    } else if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_RECAP_NO_DAYS), NULL);
+    options[n++] = (struct ledger_option){.id = "earlier", .label = LT(call, MSG_RECAP_EARLIER)};
+    const char *date = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                    .name = "day",
+                                    .label = LT(call, MSG_RECAP_WHEN),
+                                    .hint = n == 1 ? LT(call, MSG_RECAP_NO_DAYS) : NULL,
+                                    .refreshes = true,
+                                    .width = 4,
+                                    .options = options,
+                                    .options_len = n});
+    if (!str_equal(date, "earlier")) {
+        return teams_day_parse(date, out);
     }
+    date = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_DATE,
+                                                    .name = "date",
+                                                    .label = LT(call, MSG_RECAP_DATE),
+                                                    .refreshes = true});
+    bool is_good = teams_day_parse(date, out) && has_begun(call, series, *out);
+    if (!is_good && date[0] != '\0') {
+        ledger_field_error(call, "date",
+                           LT(call, series != NULL ? MSG_RECAP_NOT_THEN : MSG_ROSTER_DAY_WRONG));
+    }
+    return is_good;
 }

@@ -2,17 +2,17 @@
 #ifndef FEATURES_TEAMS_PAGES_H
 #define FEATURES_TEAMS_PAGES_H
 
-#include "core/pages/ledger.h"
+#include "core/pages/row.h"
 
 /* events                      what is over and not noted
- * events/what[/ID[/UNTIL]]    any other event: of which occasion, on which day
- * events/dates/ID[/UNTIL]     … the same of an activity
+ * events/what[/ID]            the form for any other event, beginning with that occasion
+ * events/dates/ID             … or that activity
  * events/month/DATE           what was noted
- * events/note/EVENT/…         the form (recap_form.c)
+ * events/note/EVENT           the form for that event
  * events/one/EVENT[/drop]     one that is noted */
 extern const struct ledger recap_ledger;
-/* volunteers[/at/EVENT][/find|found|name|new]   the list; with an event, who helped at it
- * volunteers/one/ID/…                           hours, name, certificate */
+/* volunteers[/at/EVENT][/name]   the list, or adding to it; with an event, who helped
+ * volunteers/one/ID/…            hours, name, certificate */
 extern const struct ledger volunteer_ledger;
 
 /* ---- pages.c ---- */
@@ -32,17 +32,17 @@ const char *teams_event_name(struct ledger_call *call, const char *event);
 /* A row, a small button or the main one that only leads somewhere. */
 void teams_lead(struct ledger_call *call, enum outline_part_kind kind, const char *id,
                 enum msg label, const char *go);
-/* The times that are offered to tap, in minutes: the n-th, 0 past the last. */
-int32_t teams_minutes_offered(size_t n);
-/* Rows `occasion.ID` for those of the station that stand in no calendar, leading to PATH/ID. */
-void teams_put_occasions(struct ledger_call *call, const char *path);
-/* Rows `day.N` for the days up to `until`, a date or "" for today, which lead to go(day); and the
- * way to earlier ones, PATH/DATE. go answers NULL where there is nothing on that day. */
-void teams_put_days(struct ledger_call *call, const char *path, const char *until,
-                    const char *(*go)(struct ledger_call *call, day_number day));
+/* Adds the field "minutes", and returns its value. `stored` may be 0. */
+int32_t teams_ask_minutes(struct ledger_call *call, enum msg label, int64_t stored);
+/* Writes the station's occasions that stand in no calendar, and returns their number. */
+size_t teams_list_occasions(struct ledger_call *call, struct ledger_option *out);
+/* Adds the field "day" with the last days on which the series began, or with all if it is NULL, and
+ * "date" for an earlier one. False: no good day is chosen. */
+bool teams_ask_day(struct ledger_call *call, const struct series *series, day_number *out);
 
 /* ---- recap_form.c ---- */
 bool recap_form_show(struct ledger_call *call);
+bool recap_form_show_other(struct ledger_call *call);
 
 /* ---- volunteer_list.c ---- */
 struct volunteer {
@@ -51,9 +51,8 @@ struct volunteer {
 };
 /* One of the call's station whose name is there. */
 bool volunteer_open(struct ledger_call *call, const char *id, struct volunteer *out);
-/* The name that was typed, and the rows that put it on the list or, with an id, correct that one's.
- * False: none was typed. */
-bool volunteer_put_kinds(struct ledger_call *call, const char *id, const char *then);
+/* The form that puts somebody on the list or, if `known` has an id, corrects that one. */
+void volunteer_put_form(struct ledger_call *call, struct volunteer known, const char *then);
 const struct ledger_deed *volunteer_hours_deed(struct ledger_call *call, const char *id,
                                                const char *event, int32_t minutes,
                                                const char *then);

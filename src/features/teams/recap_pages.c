@@ -129,82 +129,25 @@ static bool show_waiting(struct ledger_call *call)
     put_tabs(call, true);
     for (size_t i = 0; i < n; i++) {
         const struct session_plan *plan = &waiting[i].plan;
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .id = LP(call, "event.%zu", i + 1),
-                                               .icon = plan->series->icon,
-                                               .label = text_in(plan->series->shown, call->lang),
-                                               .line = text_moment(call->arena, call->lang,
-                                                                   plan->starts_at, call->now),
-                                               .go = LP(call, "events/note/%s", waiting[i].event)});
+        if (i == 0) {
+            ROW_HEADS(call, MSG_RECAP_EVENT, MSG_TABLE_WHEN);
+        }
+        struct outline_part row = {
+            .kind = OUTLINE_ROW,
+            .id = LP(call, "event.%zu", i + 1),
+            .icon = plan->series->icon,
+            .label = text_in(plan->series->shown, call->lang),
+            .line = text_moment(call->arena, call->lang, plan->starts_at, call->now),
+            .go = LP(call, "events/note/%s", waiting[i].event)};
+        ledger_add(call, row);
+        ledger_value(call, row.line);
+        row_add_opener(call, &row, "note", LT(call, MSG_RECAP_NOTE_IT), row.go);
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_RECAP_NONE_WAITS),
                     LT(call, MSG_RECAP_NONE_WAITS_DO));
     }
     teams_lead(call, OUTLINE_MAIN, "events.other", MSG_RECAP_OTHER, "events/what");
-    return true;
-}
-
-/* ---- any other ---- */
-
-static bool show_what(struct ledger_call *call)
-{
-    ledger_title(call, LT(call, MSG_RECAP_WHAT), NULL);
-    teams_put_occasions(call, "events/what");
-    ledger_heading(call, LT(call, MSG_RECAP_OF_CALENDAR));
-    for (size_t i = 0; i < call->catalogue->series_len; i++) {
-        const struct series *series = &call->catalogue->series[i];
-        if (catalogue_is_for(series->station, call->station)) {
-            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                                   .id = LP(call, "series.%s", series->id),
-                                                   .icon = series->icon,
-                                                   .label = text_in(series->name, call->lang),
-                                                   .go = LP(call, "events/dates/%s", series->id)});
-        }
-    }
-    return true;
-}
-
-static const char *to_session(struct ledger_call *call, day_number day)
-{
-    struct waiting one;
-    struct recap recap;
-    if (!plan_day(call, catalogue_find_series(call->catalogue, call->args[1]), day, &one) ||
-        one.plan.starts_at > call->now) {
-        return NULL;
-    }
-    bool is_there = recap_find(call->store, one.event, call->arena, &recap) && recap.minutes > 0;
-    return LP(call, "events/%s/%s", is_there ? "one" : "note", one.event);
-}
-
-/* A new one, named by the minute in which it is entered or the next that is free. 00:00 is for
- * volunteers' hours that are noted by hand. */
-static const char *to_occasion(struct ledger_call *call, day_number day)
-{
-    enum { MINUTES = DAY_S / MINUTE_S - 1 };
-    char event[CONTENT_ID_SIZE];
-    int32_t minute = second_of_instant(call->now) / MINUTE_S;
-    for (int32_t i = 0; i < MINUTES; i++) {
-        session_id_make(call->args[1], day, ((minute + i) % MINUTES + 1) * MINUTE_S, event);
-        if (!is_noted(call, event)) {
-            return LP(call, "events/note/%s", event);
-        }
-    }
-    return NULL;
-}
-
-static bool show_days(struct ledger_call *call, bool is_series)
-{
-    const struct series *series = catalogue_find_series(call->catalogue, call->args[1]);
-    const struct occasion *occasion = catalogue_find_occasion(call->catalogue, call->args[1]);
-    if (is_series ? series == NULL : occasion == NULL) {
-        return false;
-    }
-    ledger_title(call, LT(call, MSG_RECAP_WHEN),
-                 text_in(is_series ? series->name : occasion->name, call->lang));
-    call->page.up = "events/what";
-    teams_put_days(call, LP(call, "events/%s/%s", call->args[0], call->args[1]), call->args[2],
-                   is_series ? to_session : to_occasion);
     return true;
 }
 
@@ -229,13 +172,28 @@ static void put_month(struct ledger_call *call, day_number first, day_number nex
                                LF(call, MSG_RECAP_PEOPLE, LN(call, recap.came)),
                                teams_hours(call, recap.minutes)};
         came += recap.came;
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "event.%lld", (long long)++n),
-                             .label = teams_event_name(call, recap.event),
-                             .line = text_join(call->arena, call->lang, parts, 3),
-                             .tag = recap.is_imported ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
-                             .go = LP(call, "events/one/%s", recap.event)});
+        if (n == 0) {
+            ROW_HEADS(call, MSG_RECAP_EVENT, MSG_RECAP_WHEN, MSG_RECAP_CAME, MSG_RECAP_HOW_LONG,
+                      MSG_RECAP_WORDS);
+        }
+        struct recap_subject subject = {0};
+        bool is_known = recap_subject_find(call->catalogue, recap.event, &subject);
+        struct outline_part row = {.kind = OUTLINE_ROW,
+                                   .id = LP(call, "event.%lld", (long long)++n),
+                                   .label = teams_event_name(call, recap.event),
+                                   .line = text_join(call->arena, call->lang, parts, 3),
+                                   .tag =
+                                       recap.is_imported ? LT(call, MSG_SUPPLEMENT_IMPORTED) : NULL,
+                                   .go = LP(call, "events/one/%s", recap.event)};
+        ledger_add(call, row);
+        for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+            ledger_value(call, parts[i]);
+        }
+        ledger_value(call, recap_words(&subject, recap.words, call->lang));
+        if (is_known || recap.is_imported) {
+            row_add_opener(call, &row, "correct", LT(call, MSG_RECAP_CORRECT),
+                           LP(call, "events/note/%s", recap.event));
+        }
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_RECAP_MONTH_EMPTY), NULL);
@@ -350,11 +308,11 @@ static bool show(struct ledger_call *call)
     if (!teams_are_kept(call)) {
         return false;
     }
-    if (str_equal(page, "what")) {
-        return call->args[1][0] == '\0' ? show_what(call) : show_days(call, false);
+    if (str_equal(page, "what") || str_equal(page, "dates")) {
+        return recap_form_show_other(call);
     }
-    return page[0] == '\0'            ? show_waiting(call)
-           : str_equal(page, "dates") ? show_days(call, true)
+    return page[0] == '\0' ? show_waiting(call)
+
            : str_equal(page, "month") ? show_month(call)
            : str_equal(page, "note")  ? recap_form_show(call)
                                       : str_equal(page, "one") && show_one(call);

@@ -96,21 +96,33 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
                                .label = one->name,
                                .line = one->is_student ? LT(call, MSG_VOLUNTEER_STUDENT) : NULL,
                                .is_personal = true};
-    if (list->event == NULL) {
-        row.tag = teams_hours(
-            call, db_int(db, 0, "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1",
-                         "s", one->id));
-        row.go = LP(call, "volunteers/one/%s", one->id);
-    } else {
-        int64_t minutes =
-            db_int(db, 0, "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
-                   "ss", one->id, list->event->event);
-        row.tag = minutes > 0 ? teams_hours(call, minutes) : LT(call, MSG_VOLUNTEER_ABSENT);
-        row.tone = minutes > 0 ? OUTLINE_GOOD : OUTLINE_INFO;
-        row.deed = volunteer_hours_deed(call, one->id, list->event->event,
-                                        minutes > 0 ? 0 : list->event->minutes, NULL);
+    const char *kind = LT(call, one->is_student ? MSG_VOLUNTEER_STUDENT : MSG_VOLUNTEER_ONE);
+    if (number == 1) {
+        ROW_HEADS(call, MSG_VOLUNTEER_NAME, MSG_MATCHING_KIND,
+                  list->event == NULL ? MSG_VOLUNTEER_SUM : MSG_VOLUNTEER_HOW_LONG);
     }
-    ledger_add(call, row);
+    if (list->event == NULL) {
+        int64_t sum = db_int(db, 0, "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1",
+                             "s", one->id);
+        row.tag = teams_hours(call, sum);
+        row.go = LP(call, "volunteers/one/%s", one->id);
+        ROW_ADD(call, row, kind);
+        row_add_opener(call, &row, "hours", LT(call, MSG_VOLUNTEER_HOURS_ADD),
+                       LP(call, "%s/add", row.go));
+        if (sum > 0 && call->is_browser) {
+            teams_lead(call, OUTLINE_BUTTON, LP(call, "%s.paper", row.id), MSG_VOLUNTEER_PAPER,
+                       LP(call, "%s/paper", row.go));
+        }
+        return;
+    }
+    int64_t minutes =
+        db_int(db, 0, "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
+               "ss", one->id, list->event->event);
+    row.tag = minutes > 0 ? teams_hours(call, minutes) : LT(call, MSG_VOLUNTEER_ABSENT);
+    row.tone = minutes > 0 ? OUTLINE_GOOD : OUTLINE_INFO;
+    row.deed = volunteer_hours_deed(call, one->id, list->event->event,
+                                    minutes > 0 ? 0 : list->event->minutes, NULL);
+    row_add_doing(call, row, LT(call, minutes > 0 ? MSG_ROSTER_UNDO : MSG_ROSTER_CAME), &kind, 1);
 }
 
 /* The newest first: an order that no tick changes under the finger. */
@@ -136,17 +148,16 @@ static void put_rows(struct ledger_call *call, const struct list *list)
     }
 }
 
-static void show_list(struct ledger_call *call, const struct list *list)
+static void show_list(struct ledger_call *call, struct list *list)
 {
     if (list->event != NULL) {
-        ledger_title(call, LT(call, MSG_VOLUNTEER_WHO), teams_event_name(call, list->event->event));
+        ledger_title(call, LT(call, call->is_browser ? MSG_RECAP_VOLUNTEERS : MSG_VOLUNTEER_WHO),
+                     teams_event_name(call, list->event->event));
         call->page.up = LP(call, "events/one/%s", list->event->event);
     } else {
         ledger_title(call, LT(call, MSG_VOLUNTEER_TITLE), NULL);
     }
-    if (list->sought[0] != '\0') {
-        call->page.up = list->path;
-    }
+
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_OFFLINE),
                     LT(call, MSG_VOLUNTEER_OFFLINE_DO));
@@ -154,11 +165,15 @@ static void show_list(struct ledger_call *call, const struct list *list)
     }
     if (db_int(call->store->db, 0, "SELECT count(*)" VOLUNTEER_NAMED, "s", call->station) >=
         FOUND_FROM) {
-        teams_lead(call, OUTLINE_TOOL, "volunteers.find", MSG_VOLUNTEER_FIND,
-                   LP(call, "%s/find", list->path));
+        list->sought = ledger_search(call, LT(call, MSG_VOLUNTEER_FIND));
     }
-    teams_lead(call, list->event != NULL ? OUTLINE_TOOL : OUTLINE_MAIN, "volunteers.add",
-               MSG_VOLUNTEER_ADD, LP(call, "%s/name", list->path));
+    ledger_add(call,
+               (struct outline_part){.kind = list->event != NULL ? OUTLINE_TOOL : OUTLINE_MAIN,
+                                     .id = "volunteers.add",
+                                     .icon = "plus",
+                                     .label = LT(call, MSG_VOLUNTEER_ADD),
+                                     .go = LP(call, "%s/name", list->path),
+                                     .opens_here = true});
     put_rows(call, list);
     if (list->event != NULL) {
         teams_lead(call, OUTLINE_MAIN, "volunteers.done", MSG_RECAP_CHOSEN,
@@ -166,25 +181,33 @@ static void show_list(struct ledger_call *call, const struct list *list)
     }
 }
 
-bool volunteer_put_kinds(struct ledger_call *call, const char *id, const char *then)
+void volunteer_put_form(struct ledger_call *call, struct volunteer known, const char *then)
 {
-    struct volunteer one = {.id = id, .name = ledger_typed(call, "name")};
-    ledger_fact(call, LT(call, MSG_VOLUNTEER_NAME), one.name);
+    const struct ledger_option kinds[] = {
+        {.id = "resident", .label = LT(call, MSG_VOLUNTEER_AS_RESIDENT)},
+        {.id = "student", .label = LT(call, MSG_VOLUNTEER_AS_STUDENT)}};
     struct consent_facts consent = {.subject = CONSENT_VOLUNTEER,
                                     .erase_days = VOLUNTEER_KEPT_DAYS};
+    struct volunteer one = known;
+    one.name = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_TEXT,
+                                                        .name = "name",
+                                                        .label = LT(call, MSG_VOLUNTEER_NAME),
+                                                        .hint = LT(call, MSG_VOLUNTEER_NAME_HINT),
+                                                        .stored = known.name,
+                                                        .most = VOLUNTEER_NAME_MOST});
+    one.is_student =
+        str_equal(ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                           .name = "kind",
+                                                           .label = LT(call, MSG_MATCHING_KIND),
+                                                           .stored = kinds[known.is_student].id,
+                                                           .is_default = known.id == NULL,
+                                                           .options = kinds,
+                                                           .options_len = 2}),
+                  "student");
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_TELL),
                 consent_word_paragraph(&consent, call->lang, call->arena));
-    for (int i = 0; i < 2; i++) {
-        one.is_student = i == 1;
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = one.is_student ? "volunteer.student" : "volunteer.resident",
-                             .icon = one.is_student ? "cap" : "raise",
-                             .label = LT(call, one.is_student ? MSG_VOLUNTEER_AS_STUDENT
-                                                              : MSG_VOLUNTEER_AS_RESIDENT),
-                             .deed = volunteer_deed(call, one, then)});
-    }
-    return one.name[0] != '\0';
+    ledger_submit(call, "volunteer.save", LT(call, MSG_RECAP_SAVE),
+                  volunteer_deed(call, one, then));
 }
 
 static bool show(struct ledger_call *call)
@@ -205,28 +228,14 @@ static bool show(struct ledger_call *call)
         list = (struct list){LP(call, "volunteers/at/%s", event.event), &event, ""};
         step = call->args[2];
     }
-    bool is_find = str_equal(step, "find");
     if (str_equal(step, "name") || str_equal(step, "new")) {
         ledger_form(call, MSG_VOLUNTEER_ADD, NULL);
-    }
-    if (is_find || str_equal(step, "name")) {
-        ledger_title(call, LT(call, is_find ? MSG_VOLUNTEER_FIND : MSG_VOLUNTEER_NAME),
-                     is_find ? NULL : LT(call, MSG_VOLUNTEER_NAME_HINT));
-        ledger_ask(call, (struct ledger_input){
-                             .kind = LEDGER_TEXT,
-                             .name = "name",
-                             .most = VOLUNTEER_NAME_MOST,
-                             .then = LP(call, "%s/%s", list.path, is_find ? "found" : "new")});
+        ledger_title(call, LT(call, MSG_VOLUNTEER_ADD), NULL);
+        volunteer_put_form(call, (struct volunteer){0},
+                           list.event != NULL ? list.path : "volunteers/one/" LEDGER_OP);
         return true;
     }
-    if (str_equal(step, "new")) {
-        ledger_title(call, LT(call, MSG_VOLUNTEER_ADD), NULL);
-        return volunteer_put_kinds(call, NULL,
-                                   list.event != NULL ? list.path : "volunteers/one/" LEDGER_OP);
-    }
-    if (str_equal(step, "found")) {
-        list.sought = ledger_typed(call, "name");
-    } else if (step[0] != '\0') {
+    if (step[0] != '\0') {
         return false;
     }
     show_list(call, &list);

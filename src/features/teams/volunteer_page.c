@@ -1,7 +1,7 @@
 /* One volunteer, below volunteers/one/ID:
  *   hours/EVENT                 how long they helped there
- *   add[/OCCASION[/UNTIL]]      hours by hand: at what, on which day
- *   name, named, end            correcting the name; leaving the list
+ *   add[/OCCASION]              hours by hand: at what, on which day, how long
+ *   name, end                   correcting the name; leaving the list
  *   paper[/FROM/UNTIL[/END]]    the certificate for these dates; END, from or until, is being
  * chosen
  */
@@ -53,14 +53,18 @@ static bool show_main(struct ledger_call *call, const struct page_of *page)
                                    " WHERE volunteer = ?1 ORDER BY day DESC, event",
                                    "s", page->who.id);
     for (int n = 1; query_next(query); n++) {
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "hours.%d", n),
-                             .label = teams_event_name(call, query_text(query, 0)),
-                             .line = teams_day(call, (day_number)query_int(query, 1)),
-                             .tag = teams_hours(call, query_int(query, 2)),
-                             .is_personal = true,
-                             .go = LP(call, "%s/hours/%s", page->path, query_text(query, 0))});
+        if (n == 1) {
+            ROW_HEADS(call, MSG_VOLUNTEER_WHAT, MSG_RECAP_WHEN, MSG_VOLUNTEER_HOW_LONG);
+        }
+        struct outline_part row = {.kind = OUTLINE_ROW,
+                                   .id = LP(call, "hours.%d", n),
+                                   .label = teams_event_name(call, query_text(query, 0)),
+                                   .line = teams_day(call, (day_number)query_int(query, 1)),
+                                   .tag = teams_hours(call, query_int(query, 2)),
+                                   .is_personal = true,
+                                   .go = LP(call, "%s/hours/%s", page->path, query_text(query, 0))};
+        ROW_ADD(call, row, row.line);
+        row_add_opener(call, &row, "change", LT(call, MSG_RECAP_CORRECT), row.go);
     }
     if (sum == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOLUNTEER_NO_HOURS),
@@ -83,54 +87,62 @@ static bool show_hours(struct ledger_call *call, const struct page_of *page)
                          "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
                          "ss", page->who.id, event);
     call->page.up = page->path;
-    ledger_title(call, LT(call, MSG_VOLUNTEER_HOW_LONG), teams_event_name(call, event));
-    int32_t minutes = 0;
-    for (size_t i = 0; (minutes = teams_minutes_offered(i)) != 0; i++) {
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_TOOL,
-                                         .id = LP(call, "minutes.%d", minutes),
-                                         .label = teams_hours(call, minutes),
-                                         .state = minutes == was ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                                         .deed = volunteer_hours_deed(call, page->who.id, event,
-                                                                      minutes, page->path)});
-    }
+    ledger_form(call, MSG_VOLUNTEER_HOURS_ADD, LP(call, "%s/hours/%s", page->path, event));
+    ledger_title(call, LT(call, MSG_VOLUNTEER_HOURS_ADD), teams_event_name(call, event));
+    int32_t minutes = teams_ask_minutes(call, MSG_VOLUNTEER_HOW_LONG, was);
+    ledger_submit(call, "hours.save", LT(call, MSG_RECAP_SAVE),
+                  volunteer_hours_deed(call, page->who.id, event, minutes, page->path));
     if (was > 0) {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "hours.drop",
                                                .label = LT(call, MSG_VOLUNTEER_HOURS_DROP),
-                                               .is_aside = true,
+
                                                .deed = volunteer_hours_deed(call, page->who.id,
                                                                             event, 0, page->path)});
     }
     return true;
 }
 
-static const char *to_hours(struct ledger_call *call, day_number day)
-{
-    char event[CONTENT_ID_SIZE];
-    session_id_make(call->args[3], day, 0, event);
-    return LP(call, "volunteers/one/%s/hours/%s", call->args[1], event);
-}
-
 static bool show_add(struct ledger_call *call, const struct page_of *page)
 {
-    const char *path = LP(call, "%s/add", page->path);
-    const struct occasion *occasion = catalogue_find_occasion(call->catalogue, call->args[3]);
-    if (occasion != NULL) {
-        ledger_title(call, LT(call, MSG_RECAP_WHEN), text_in(occasion->name, call->lang));
-        call->page.up = path;
-        teams_put_days(call, LP(call, "%s/%s", path, occasion->id), call->args[4], to_hours);
-        return true;
+    struct ledger_option *options = arena_array(
+        call->arena, catalogue_len(call->catalogue, CONTENT_OCCASION) + 1, sizeof *options);
+    size_t n = teams_list_occasions(call, options);
+    char event[CONTENT_ID_SIZE] = "";
+    day_number day = 0;
+    call->page.up = page->path;
+    ledger_form(call, MSG_VOLUNTEER_HOURS_ADD, LP(call, "%s/add", page->path));
+    ledger_title(call, LT(call, MSG_VOLUNTEER_HOURS_ADD), NULL);
+    if (n > 0) {
+        const char *what =
+            ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                     .name = "what",
+                                                     .label = LT(call, MSG_VOLUNTEER_WHAT),
+                                                     .hint = LT(call, MSG_VOLUNTEER_WHAT_HINT),
+                                                     .stored = call->args[3],
+                                                     .is_default = true,
+                                                     .refreshes = true,
+                                                     .width = 4,
+                                                     .options = options,
+                                                     .options_len = n});
+        if (teams_ask_day(call, NULL, &day) && what[0] != '\0') {
+            session_id_make(what, day, 0, event);
+        }
+        /* One occasion has one entry a day, which is shown before it is replaced. */
+        int64_t was =
+            db_int(call->store->db, 0,
+                   "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2", "ss",
+                   page->who.id, event);
+        int32_t minutes = teams_ask_minutes(call, MSG_VOLUNTEER_HOW_LONG, was);
+        if (was > 0) {
+            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_RECAP_WAS_NOTED),
+                        teams_hours(call, was));
+        }
+        ledger_submit(call, "hours.save", LT(call, MSG_RECAP_SAVE),
+                      volunteer_hours_deed(call, page->who.id, event, minutes, page->path));
     }
-    ledger_title(call, LT(call, MSG_VOLUNTEER_WHAT), NULL);
-    teams_put_occasions(call, path);
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = "volunteer.event",
-                                           .icon = "calendar",
-                                           .label = LT(call, MSG_RECAP_OF_CALENDAR),
-                                           .line = LT(call, MSG_VOLUNTEER_AT_EVENT),
-                                           .go = "events/month"});
-    return call->args[3][0] == '\0';
+    teams_lead(call, OUTLINE_TOOL, "volunteer.event", MSG_RECAP_OF_CALENDAR, "events/month");
+    return true;
 }
 
 /* ---- the name ---- */
@@ -138,20 +150,9 @@ static bool show_add(struct ledger_call *call, const struct page_of *page)
 static bool show_name(struct ledger_call *call, const struct page_of *page)
 {
     ledger_form(call, MSG_VOLUNTEER_RENAME, page->path);
-    ledger_title(call, LT(call, MSG_VOLUNTEER_NAME), LT(call, MSG_VOLUNTEER_NAME_HINT));
-    ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
-                                           .name = "name",
-                                           .text = page->who.name,
-                                           .most = VOLUNTEER_NAME_MOST,
-                                           .then = LP(call, "%s/named", page->path)});
-    return true;
-}
-
-static bool show_named(struct ledger_call *call, const struct page_of *page)
-{
-    ledger_form(call, MSG_VOLUNTEER_RENAME, page->path);
     ledger_title(call, LT(call, MSG_VOLUNTEER_RENAME), NULL);
-    return volunteer_put_kinds(call, page->who.id, page->path);
+    volunteer_put_form(call, page->who, page->path);
+    return true;
 }
 
 static bool show_end(struct ledger_call *call, const struct page_of *page)
@@ -264,7 +265,8 @@ static bool show_paper(struct ledger_call *call, const struct page_of *page)
                              .id = LP(call, "paper.%s", end),
                              .label = LT(call, i == 0 ? MSG_VOLUNTEER_FROM : MSG_VOLUNTEER_UNTIL),
                              .line = dated(call, i == 0 ? period.first : period.last),
-                             .go = LP(call, "%s/%s", paper_path(call, page, period), end)});
+                             .go = LP(call, "%s/%s", paper_path(call, page, period), end),
+                             .opens_here = true});
     }
     ledger_fact(call, LT(call, MSG_VOLUNTEER_NAME), page->who.name);
     put_paper(call, page, period);
@@ -276,9 +278,8 @@ bool volunteer_page_show(struct ledger_call *call)
     static const struct {
         const char *step;
         bool (*show)(struct ledger_call *call, const struct page_of *page);
-    } pages[] = {{"", show_main},      {"hours", show_hours}, {"add", show_add},
-                 {"name", show_name},  {"named", show_named}, {"end", show_end},
-                 {"paper", show_paper}};
+    } pages[] = {{"", show_main},     {"hours", show_hours}, {"add", show_add},
+                 {"name", show_name}, {"end", show_end},     {"paper", show_paper}};
     struct page_of page = {.path = LP(call, "volunteers/one/%s", call->args[1])};
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(call->args[2], pages[i].step)) {

@@ -1,10 +1,10 @@
-/* Whatever staff say in public is said one way: a ready phrase or their own words, a last look, one
- * touch. */
+/* Whatever staff say in public is said one way: a ready phrase or their own words. */
 #include <string.h>
 
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/pages/form.h"
 #include "features/wall/pages.h"
 
 enum { DAYS_OFFERED = 4 };
@@ -13,7 +13,7 @@ struct entry {
     const struct wall *wall;
     const struct posting *posting;
     const char *source;
-    const char *path, *home; /* of its phrases; of where it leads back to */
+    const char *path, *home; /* of its form; of where it leads back to */
     const char *title;
     enum op_kind kind;
     int step; /* its index; -1: it is none */
@@ -79,21 +79,12 @@ static const char *caution(struct ledger_call *call, const struct entry *entry)
                                                      : MSG_WALL_DESK_PUBLIC);
 }
 
-static void add_choice(struct ledger_call *call, const struct entry *entry, const char *which,
-                       const char *label, const char *icon)
-{
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                           .id = LP(call, "phrase.%s", which),
-                                           .label = label,
-                                           .icon = icon,
-                                           .go = LP(call, "%s/%s", entry->path, which)});
-}
-
-static void add_undo(struct ledger_call *call, const struct entry *entry, enum msg label)
+static void add_undo(struct ledger_call *call, const struct entry *entry,
+                     enum outline_part_kind kind, enum msg label)
 {
     json_t *body = json_pack("{s:s, s:s, s:i}", "posting", entry->posting->id, "step",
                              entry->wall->steps[entry->step].id, "undo", 1);
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+    ledger_add(call, (struct outline_part){.kind = kind,
                                            .id = "posting.undo",
                                            .label = LT(call, label),
                                            .icon = "undo",
@@ -103,79 +94,122 @@ static void add_undo(struct ledger_call *call, const struct entry *entry, enum m
                                                                LT(call, MSG_WALL_DESK_SAVED))});
 }
 
-static void show_phrases(struct ledger_call *call, const struct entry *entry)
+/* The path's phrase, else the one that is on the wall. A browser begins with the box for one's own
+ * words, while a kiosk asks. */
+static const char *find_usual(struct ledger_call *call, const struct entry *entry)
 {
-    add_choice(call, entry, "write", LT(call, MSG_WALL_DESK_WRITE), "pen");
-    for (size_t i = 0; i < entry->phrases.len; i++) {
-        add_choice(call, entry, LN(call, (int64_t)i + 1), words_in(call, entry->phrases.list[i]),
-                   NULL);
+    const char *which = call->args[ARG_WHICH];
+    int64_t n = 0;
+    if (str_to_int(which, 1, (int64_t)entry->phrases.len, &n)) {
+        return LN(call, n);
     }
-    if (entry->may_be_empty) {
-        add_choice(call, entry, "none", LT(call, MSG_WALL_DESK_NO_WORDS), NULL);
+    if (entry->may_be_empty && str_equal(which, "none")) {
+        return which;
     }
-    if (entry->step > 0 && posting_step(entry->posting, entry->wall, (size_t)entry->step).at != 0) {
-        add_undo(call, entry, MSG_WALL_DESK_UNDO);
+    if (!call->is_browser && which[0] == '\0') {
+        return NULL;
     }
-}
-
-static bool add_days(struct ledger_call *call, const struct entry *entry, json_t *body)
-{
-    int64_t ago = 0;
-    if (call->args[ARG_DAYS][0] != '\0' &&
-        !str_to_int(call->args[ARG_DAYS], 0, DAYS_OFFERED - 1, &ago)) {
-        return false;
-    }
-    day_number today = day_of_instant(call->now);
-    /* Noon, so that the deed is the same whenever the page is made that day. */
-    for (int i = 0;
-         i < DAYS_OFFERED && (i == 0 || today - i >= day_of_instant(entry->posting->posted_at));
-         i++) {
-        instant noon = instant_of_day(today - i, DAY_S / 2);
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_CHOICE,
-                             .id = LP(call, "day.%d", i),
-                             .label = text_day_near(call->arena, call->lang, noon, call->now),
-                             .state = i == ago ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                             .go = LP(call, "%s/%s/%d", entry->path, call->args[ARG_WHICH], i)});
-        if (i == ago && i > 0) {
-            json_object_set_new(body, "at", json_integer(noon));
+    for (size_t i = 0; which[0] == '\0' && i < entry->phrases.len; i++) {
+        if (str_equal(entry->phrases.list[i].zh, entry->was.zh)) {
+            return LN(call, (int64_t)i + 1);
         }
     }
-    return true;
+    return "write";
 }
 
-/* Such words must not even get into an op that is refused. */
-static bool tell_leak(struct ledger_call *call, const struct entry *entry, const char *words)
+static const char *ask_phrase(struct ledger_call *call, const struct entry *entry)
 {
-    const char *word = "";
-    enum wall_leak leak = wall_find_leak(call->catalogue, entry->wall, words, &word);
+    struct ledger_option *options =
+        arena_array(call->arena, entry->phrases.len + 2, sizeof *options);
+    size_t n = 0;
+    options[n++] = (struct ledger_option){.id = "write", .label = LT(call, MSG_WALL_DESK_WRITE)};
+    for (size_t i = 0; i < entry->phrases.len; i++) {
+        options[n++] = (struct ledger_option){.id = LN(call, (int64_t)i + 1),
+                                              .label = words_in(call, entry->phrases.list[i])};
+    }
+    if (entry->may_be_empty) {
+        options[n++] =
+            (struct ledger_option){.id = "none", .label = LT(call, MSG_WALL_DESK_NO_WORDS)};
+    }
+    return n == 1
+               ? "write"
+               : ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                          .name = "phrase",
+                                                          .label = LT(call, MSG_WALL_DESK_PHRASE),
+                                                          .stored = find_usual(call, entry),
+                                                          .is_default = true,
+                                                          .refreshes = true,
+                                                          .width = 4,
+                                                          .options = options,
+                                                          .options_len = n});
+}
+
+/* Words that would give somebody away must not even get into an op that is refused. */
+static struct text ask_words(struct ledger_call *call, const struct entry *entry)
+{
+    const char *which = ask_phrase(call, entry), *word = "";
+    bool is_own = str_equal(which, "write");
+    struct text words = {"", ""};
+    int64_t n = 0;
+    if (is_own) {
+        words.zh = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_TEXT,
+                                                            .name = "words",
+                                                            .label = LT(call, MSG_WALL_DESK_READS),
+                                                            .hint = entry->kind != OP_POSTING_REMOVE
+                                                                        ? caution(call, entry)
+                                                                        : NULL,
+                                                            .stored = entry->was.zh,
+                                                            .most = POSTING_WORDS_MAX,
+                                                            .is_optional = entry->may_be_empty,
+                                                            .is_prompted = true,
+                                                            .width = 4});
+        words = str_equal(words.zh, entry->was.zh) ? entry->was : words;
+    } else if (str_to_int(which, 1, (int64_t)entry->phrases.len, &n)) {
+        words = entry->phrases.list[n - 1];
+    }
+    enum wall_leak leak = wall_find_leak(call->catalogue, entry->wall, words.zh, &word);
     if (leak != WALL_LEAK_NONE) {
-        ledger_note(call, OUTLINE_WRONG,
-                    leak == WALL_LEAK_PHONE ? LT(call, MSG_WALL_DESK_HAS_PHONE)
-                                            : LF(call, MSG_WALL_DESK_HAS_WORD, word),
-                    NULL);
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
-                                               .id = "posting.rewrite",
-                                               .label = LT(call, MSG_WALL_DESK_REWRITE),
-                                               .icon = "pencil",
-                                               .go = LP(call, "%s/write", entry->path)});
+        ledger_field_error(call, is_own ? "words" : "phrase",
+                           leak == WALL_LEAK_PHONE ? LT(call, MSG_WALL_DESK_HAS_PHONE)
+                                                   : LF(call, MSG_WALL_DESK_HAS_WORD, word));
     }
-    return leak != WALL_LEAK_NONE;
+    return words;
 }
 
-static bool show_last_look(struct ledger_call *call, const struct entry *entry, struct text words)
+/* An earlier day's step is dated at noon. */
+static void ask_day(struct ledger_call *call, const struct entry *entry, json_t *body)
 {
-    if (text_is_empty(words) && !entry->may_be_empty) {
-        return false;
+    struct ledger_option days[DAYS_OFFERED];
+    day_number today = day_of_instant(call->now);
+    int64_t ago = 0;
+    int n = 0;
+    for (; n < DAYS_OFFERED && (n == 0 || today - n >= day_of_instant(entry->posting->posted_at));
+         n++) {
+        days[n] =
+            (struct ledger_option){.id = LN(call, n),
+                                   .label = text_day_near(call->arena, call->lang,
+                                                          instant_of_day(today - n, 0), call->now)};
     }
-    ledger_fact(call, LT(call, MSG_WALL_DESK_READS),
-                text_is_empty(words) ? LT(call, MSG_WALL_DESK_NO_WORDS)
-                                     : text_in(words, call->lang));
-    if (tell_leak(call, entry, words.zh)) {
-        return true;
+    (void)str_to_int(call->args[ARG_DAYS], 0, n - 1, &ago);
+    const char *chosen = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                                  .name = "day",
+                                                                  .label = LT(call, MSG_RECAP_WHEN),
+                                                                  .stored = days[ago].id,
+                                                                  .is_default = true,
+                                                                  .options = days,
+                                                                  .options_len = (size_t)n});
+    if (str_to_int(chosen, 1, n - 1, &ago)) {
+        json_object_set_new(body, "at",
+                            json_integer(instant_of_day(today - (day_number)ago, DAY_S / 2)));
     }
+}
+
+static void show_form(struct ledger_call *call, const struct entry *entry)
+{
+    struct text words = ask_words(call, entry);
     json_t *body = json_pack("{s:s, s:s}", "zh", words.zh, "en", words.en);
-    if (entry->kind == OP_POST) {
+    bool is_post = entry->kind == OP_POST, is_removal = entry->kind == OP_POSTING_REMOVE;
+    if (is_post) {
         json_object_update_new(
             body, json_pack("{s:s, s:s}", "wall", entry->wall->id, "source", entry->source));
     } else {
@@ -186,28 +220,26 @@ static bool show_last_look(struct ledger_call *call, const struct entry *entry, 
     }
     if (entry->kind == OP_POSTING_STEP) {
         json_object_set_new(body, "step", json_string(entry->wall->steps[entry->step].id));
-        if (!add_days(call, entry, body)) {
-            json_decref(body);
-            return false;
-        }
+        ask_day(call, entry, body);
     }
-    bool closes = entry->step == (int)entry->wall->steps_len - 1 && entry->posting->ended_at == 0 &&
-                  (entry->posting->source[0] != '\0' || entry->posting->claim[0] != '\0');
-    ledger_note(call, OUTLINE_CAUTION, caution(call, entry),
-                closes ? LT(call, MSG_WALL_DESK_CLOSES) : NULL);
-    bool is_post = entry->kind == OP_POST;
+    if (entry->step == (int)entry->wall->steps_len - 1 && entry->posting->ended_at == 0 &&
+        (entry->posting->source[0] != '\0' || entry->posting->claim[0] != '\0')) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_WALL_DESK_CLOSES), NULL);
+    } else if (is_removal) {
+        ledger_note(call, OUTLINE_CAUTION, caution(call, entry), NULL);
+    }
     const char *then = is_post ? LP(call, "walls/%s/" LEDGER_OP, entry->wall->id) : entry->home;
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_MAIN,
-                         .id = "posting.save",
-                         .icon = "check",
-                         .label = LT(call, is_post                            ? MSG_WALL_DESK_POST
-                                           : entry->kind == OP_POSTING_REMOVE ? MSG_WALL_DESK_REMOVE
-                                                                              : MSG_WALL_DESK_SAVE),
-                         .deed = ledger_deed(
-                             call, entry->kind, body, NULL, then,
-                             LT(call, is_post ? MSG_WALL_DESK_IS_POSTED : MSG_WALL_DESK_SAVED))});
-    return true;
+    const struct ledger_deed *deed =
+        ledger_deed(call, entry->kind, body, NULL, then,
+                    LT(call, is_post ? MSG_WALL_DESK_IS_POSTED : MSG_WALL_DESK_SAVED));
+    ledger_submit(call, "posting.save",
+                  LT(call, is_post      ? MSG_WALL_DESK_POST
+                           : is_removal ? MSG_WALL_DESK_REMOVE
+                                        : MSG_WALL_DESK_SAVE),
+                  ledger_form_is_good(call) ? deed : NULL);
+    if (entry->step > 0 && posting_step(entry->posting, entry->wall, (size_t)entry->step).at != 0) {
+        add_undo(call, entry, OUTLINE_TOOL, MSG_WALL_DESK_UNDO);
+    }
 }
 
 static void add_photo(struct ledger_call *call, const struct entry *entry, const char *id,
@@ -248,7 +280,7 @@ static bool show_claim(struct ledger_call *call, const struct entry *entry)
                              .icon = "user",
                              .label = LT(call, MSG_WALL_DESK_CLAIMER),
                              .go = LP(call, LEDGER_TO_MATTER "%s", entry->posting->claim)});
-        add_undo(call, entry, MSG_WALL_DESK_RELEASE);
+        add_undo(call, entry, OUTLINE_MAIN, MSG_WALL_DESK_RELEASE);
     }
     return holds;
 }
@@ -256,7 +288,6 @@ static bool show_claim(struct ledger_call *call, const struct entry *entry)
 bool wall_show_entry(struct ledger_call *call, const struct wall *wall,
                      const struct posting *posting, const char *source)
 {
-    const char *which = call->args[ARG_WHICH];
     const char *about = LP(call, "walls/%s/%s", wall->id, call->args[ARG_ABOUT]);
     struct entry entry = {
         .wall = wall,
@@ -267,7 +298,7 @@ bool wall_show_entry(struct ledger_call *call, const struct wall *wall,
         .path = LP(call, "%s/%s", about, call->args[ARG_WHAT]),
         .home = posting != NULL || source[0] != '\0' ? about : LP(call, "walls/%s", wall->id)};
     ledger_form(call, MSG_WALL_FORM, posting != NULL || source[0] != '\0' ? entry.path : NULL);
-    call->page.up = which[0] != '\0' ? entry.path : entry.home;
+    call->page.up = entry.home;
     if (posting != NULL && str_equal(call->args[ARG_WHAT], "photo")) {
         show_photos(call, &entry);
         return true;
@@ -276,28 +307,9 @@ bool wall_show_entry(struct ledger_call *call, const struct wall *wall,
         return false;
     }
     ledger_title(call, entry.title, posting != NULL ? words_in(call, posting->words) : NULL);
-    int64_t n = 0;
     if (wall->manner == WALL_CLAIM && entry.step == WALL_STEP_CLAIM) {
         return show_claim(call, &entry);
     }
-    if (which[0] == '\0') {
-        show_phrases(call, &entry);
-        return true;
-    }
-    if (str_equal(which, "write")) {
-        ledger_title(call, entry.title, caution(call, &entry));
-        ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
-                                               .name = "words",
-                                               .text = entry.was.zh,
-                                               .most = POSTING_WORDS_MAX,
-                                               .then = LP(call, "%s/own", entry.path)});
-        return true;
-    }
-    if (str_equal(which, "own")) {
-        return show_last_look(call, &entry, (struct text){ledger_typed(call, "words"), ""});
-    }
-    if (str_to_int(which, 1, (int64_t)entry.phrases.len, &n)) {
-        return show_last_look(call, &entry, entry.phrases.list[n - 1]);
-    }
-    return str_equal(which, "none") && show_last_look(call, &entry, (struct text){"", ""});
+    show_form(call, &entry);
+    return true;
 }

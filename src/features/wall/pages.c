@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/requests/matter.h"
 #include "features/wall/content.h"
@@ -36,13 +37,27 @@ static const struct page *page_of(const struct ledger_call *call, const struct w
 }
 
 /* A row that leads on; without the right to post it only tells. */
-static void add_edit(struct ledger_call *call, bool is_open, struct outline_part part,
-                     const char *what)
+static struct outline_part make_edit(struct ledger_call *call, bool is_open,
+                                     struct outline_part part, const char *what)
 {
     part.kind = OUTLINE_ROW;
     part.go = is_open && ledger_may(call, RIGHT_EDIT, "") ? LP(call, "%s/%s", call->page.path, what)
                                                           : NULL;
-    ledger_add(call, part);
+    part.opens_here = part.go != NULL;
+    return part;
+}
+
+static void add_edit(struct ledger_call *call, bool is_open, struct outline_part part,
+                     const char *what)
+{
+    ledger_add(call, make_edit(call, is_open, part, what));
+}
+
+static bool can_note(const struct wall *wall, const struct posting *posting, size_t step)
+{
+    bool is_claim = wall->manner == WALL_CLAIM && step == WALL_STEP_CLAIM;
+    return step > 0 && !posting->is_removed &&
+           (!is_claim || (posting_step(posting, wall, step).at != 0 && posting->ended_at == 0));
 }
 
 static void add_matter(struct ledger_call *call, const char *id, enum msg label, const char *line,
@@ -102,17 +117,25 @@ static void add_waiting(struct ledger_call *call, const char *ticket, int64_t n)
         parts[parts_n] = said_in(call, json_array_get(answers, i), 1);
         parts_n += parts[parts_n][0] != '\0';
     }
-    ledger_add(
-        call,
-        (struct outline_part){
-            .kind = OUTLINE_ROW,
-            .id = LP(call, "proposal.%d", (int)n),
-            .is_personal = true,
-            .label = parts_n > 0 ? text_join(call->arena, call->lang, parts, parts_n) : ticket,
-            .line = day_words(call, row_int(matter, "filed_at")),
-            .tag = LT(call, is_checked(matter) ? MSG_WALL_DESK_CHECKED : MSG_WALL_DESK_UNCHECKED),
-            .tone = is_checked(matter) ? OUTLINE_GOOD : OUTLINE_CAUTION,
-            .go = LP(call, "%s/" WALL_OF_TICKET "%s", call->page.path, ticket)});
+    struct outline_part row = {
+        .kind = OUTLINE_ROW,
+        .id = LP(call, "proposal.%d", (int)n),
+        .is_personal = true,
+        .label = parts_n > 0 ? text_join(call->arena, call->lang, parts, parts_n) : ticket,
+        .line = day_words(call, row_int(matter, "filed_at")),
+        .tag = LT(call, is_checked(matter) ? MSG_WALL_DESK_CHECKED : MSG_WALL_DESK_UNCHECKED),
+        .tone = is_checked(matter) ? OUTLINE_GOOD : OUTLINE_CAUTION,
+        .go = LP(call, "%s/" WALL_OF_TICKET "%s", call->page.path, ticket)};
+    ROW_ADD(call, row, row.line);
+    if (is_checked(matter) && ledger_may(call, RIGHT_EDIT, "")) {
+        row_add_opener(call, &row, "post", LT(call, MSG_WALL_DESK_POST),
+                       LP(call, "%s/words", row.go));
+    } else if (!is_checked(matter) && call->is_browser) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
+                                               .id = LP(call, "%s.matter", row.id),
+                                               .label = LT(call, MSG_WALL_DESK_CHECK),
+                                               .go = LP(call, LEDGER_TO_MATTER "%s", ticket)});
+    }
     json_decref(matter);
 }
 
@@ -134,7 +157,8 @@ static void show_proposal(struct ledger_call *call, const char *ticket)
                                                .id = "proposal.post",
                                                .icon = "board",
                                                .label = LT(call, MSG_WALL_DESK_POST),
-                                               .go = LP(call, "%s/words", call->page.path)});
+                                               .go = LP(call, "%s/words", call->page.path),
+                                               .opens_here = true});
     }
     json_decref(matter);
 }
@@ -145,22 +169,28 @@ static void add_steps(struct ledger_call *call, const struct wall *wall,
                       const struct posting *posting)
 {
     ledger_heading(call, LT(call, MSG_WALL_STEPS));
+    ROW_HEADS(call, MSG_WALL_DESK_STEP, MSG_WALL_DESK_READS, MSG_RECAP_WHEN);
     for (size_t i = 0; i < wall->steps_len; i++) {
         struct posting_step step = posting_step(posting, wall, i);
         bool is_claim = wall->manner == WALL_CLAIM && i == WALL_STEP_CLAIM;
-        bool is_open = i > 0 && !posting->is_removed &&
-                       (!is_claim || (step.at != 0 && posting->ended_at == 0));
-        add_edit(call, is_open,
-                 (struct outline_part){.id = LP(call, "step.%zu", i + 1),
-                                       .label = words_in(call, wall->steps[i].name),
-                                       .line = is_claim && posting->claim_until != 0
-                                                   ? LF(call, MSG_WALL_DESK_CLAIM_UNTIL,
-                                                        day_words(call, posting->claim_until))
-                                                   : words_in(call, step.words),
-                                       .tag = step.at != 0 ? day_words(call, step.at)
-                                                           : LT(call, MSG_WALL_NOT_YET),
-                                       .tone = step.at != 0 ? OUTLINE_GOOD : OUTLINE_INFO},
-                 LP(call, WALL_OF_STEP "%s", step.id));
+        struct outline_part row =
+            make_edit(call, can_note(wall, posting, i),
+                      (struct outline_part){.id = LP(call, "step.%zu", i + 1),
+                                            .label = words_in(call, wall->steps[i].name),
+                                            .line = is_claim && posting->claim_until != 0
+                                                        ? LF(call, MSG_WALL_DESK_CLAIM_UNTIL,
+                                                             day_words(call, posting->claim_until))
+                                                        : words_in(call, step.words),
+                                            .tag = step.at != 0 ? day_words(call, step.at)
+                                                                : LT(call, MSG_WALL_NOT_YET),
+                                            .tone = step.at != 0 ? OUTLINE_GOOD : OUTLINE_INFO},
+                      LP(call, WALL_OF_STEP "%s", step.id));
+        ROW_ADD(call, row, row.line);
+        if (row.go != NULL) {
+            row_add_opener(call, &row, "note",
+                           LT(call, step.at != 0 ? MSG_WALL_DESK_REWRITE : MSG_RECAP_NOTE_IT),
+                           row.go);
+        }
     }
 }
 
@@ -260,21 +290,44 @@ static void show_posting(struct ledger_call *call, const struct wall *wall,
 
 /* ---- a wall ---- */
 
+/* The next step that staff can note, and the changes that are made most often. */
+static void add_actions(struct ledger_call *call, const struct wall *wall,
+                        const struct posting *posting, const struct outline_part *row)
+{
+    size_t next = posting_reached(posting, wall) + 1;
+    next += next < wall->steps_len && !can_note(wall, posting, next);
+    if (next < wall->steps_len) {
+        row_add_opener(call, row, "step",
+                       LF(call, MSG_WALL_DESK_NOTE_STEP, words_in(call, wall->steps[next].name)),
+                       LP(call, "%s/" WALL_OF_STEP "%s", row->go, wall->steps[next].id));
+    }
+    row_add_opener(call, row, "remove", LT(call, MSG_WALL_DESK_REMOVE),
+                   LP(call, "%s/remove", row->go));
+}
+
 static void add_posting(struct ledger_call *call, const struct wall *wall,
                         const struct posting *posting, size_t n)
 {
     size_t reached = posting_reached(posting, wall);
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = LP(call, "posting.%zu", n),
-                         .label = words_in(call, posting->words),
-                         .line = day_words(call, posting_step(posting, wall, reached).at),
-                         .tag = posting->is_removed ? LT(call, MSG_WALL_DESK_REMOVED)
-                                                    : words_in(call, wall->steps[reached].name),
-                         .tone = posting->is_removed || reached == 0 ? OUTLINE_INFO
-                                 : posting->ended_at != 0            ? OUTLINE_GOOD
-                                                                     : OUTLINE_CAUTION,
-                         .go = LP(call, "%s/%s", call->page.path, posting->id)});
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .id = LP(call, "posting.%zu", n),
+                               .label = words_in(call, posting->words),
+                               .line = day_words(call, posting_step(posting, wall, reached).at),
+                               .tag = posting->is_removed
+                                          ? LT(call, MSG_WALL_DESK_REMOVED)
+                                          : words_in(call, wall->steps[reached].name),
+                               .tone = posting->is_removed || reached == 0 ? OUTLINE_INFO
+                                       : posting->ended_at != 0            ? OUTLINE_GOOD
+                                                                           : OUTLINE_CAUTION,
+                               .go = LP(call, "%s/%s", call->page.path, posting->id)};
+    if (wall->manner == WALL_SUPPORT) {
+        ROW_ADD(call, row, LF(call, MSG_WALL_PEOPLE, LN(call, posting->supporters)), row.line);
+    } else {
+        ROW_ADD(call, row, row.line);
+    }
+    if (posting->ended_at == 0 && ledger_may(call, RIGHT_EDIT, "")) {
+        add_actions(call, wall, posting, &row);
+    }
 }
 
 static void show_wall(struct ledger_call *call, const struct wall *wall)
@@ -286,6 +339,7 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
     for (int64_t n = 1; query_next(query); n++) {
         if (n == 1) {
             ledger_heading(call, LT(call, MSG_WALL_DESK_WAITING));
+            ROW_HEADS(call, MSG_TABLE_WHAT, MSG_RECAP_WHEN, MSG_TABLE_STATE);
         }
         add_waiting(call, arena_strdup(call->arena, query_text(query, 0)), n);
     }
@@ -297,6 +351,11 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
         if (i == 0 || (list[i].ended_at != 0) != (list[i - 1].ended_at != 0)) {
             ledger_heading(
                 call, LT(call, list[i].ended_at != 0 ? MSG_WALL_DESK_ENDED : MSG_WALL_DESK_POSTED));
+            ROW_HEADS(call, MSG_TABLE_WHAT);
+            if (wall->manner == WALL_SUPPORT) {
+                ROW_HEADS(call, MSG_WALL_SUPPORT_COUNT);
+            }
+            ROW_HEADS(call, MSG_RECAP_WHEN, MSG_WALL_STEPS);
         }
         add_posting(call, wall, &list[i], i + 1);
     }
@@ -306,6 +365,7 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
     if (ledger_may(call, RIGHT_EDIT, "")) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "wall.new",
+                                               .opens_here = true,
                                                .icon = "plus",
                                                .label = LT(call, MSG_WALL_DESK_NEW),
                                                .go = LP(call, "%s/new/words", call->page.path)});

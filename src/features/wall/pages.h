@@ -1,11 +1,10 @@
 /* Staff's pages of walls (core/pages/ledger.h):
  *   walls/WALL                      what waits, what stands there, what is over
  *   walls/WALL/ABOUT                a posting by its id, or t.TICKET: a request that proposes one
- *   walls/WALL/ABOUT/WHAT           ready phrases for words, fund, remove or step.ID; photos.
+ *   walls/WALL/ABOUT/WHAT           the form for words, fund, remove or step.ID; photos.
  *                                   ABOUT may be "new"
- *   walls/WALL/ABOUT/WHAT/write     … or one's own
- *   walls/WALL/ABOUT/WHAT/WHICH[/DAYS]   a last look at phrase N, "own" or "none"; of a step, how
- *                                   many days ago it was */
+ *   walls/WALL/ABOUT/WHAT/WHICH[/DAYS]   the same, beginning with phrase N or "none", and with a
+ *                                   step so many days ago */
 #ifndef FEATURES_WALL_PAGES_H
 #define FEATURES_WALL_PAGES_H
 

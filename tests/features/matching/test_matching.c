@@ -250,11 +250,25 @@ static void test_handed_in(struct stage *s)
     CHECK_INT(act(s, &s->li, OP_OFFER_ENTER, TEXT(SKILL ",'ticket':'%s'", ticket)), REASON_TAKEN);
 }
 
+/* In a browser, one click takes a need that nobody has, and gives it to the helper. */
+static void check_pairing(struct stage *s, const char *ticket)
+{
+    struct ledger_asker asker = {s->world.hub.store, &s->world.hub.keys, &s->li.member,
+                                 s->world.clock.wall, LANG_EN};
+    struct ledger_place *place = arena_alloc(&s->arena, sizeof *place);
+    str_copy(place->path, sizeof place->path, TEXT("matching/pair/%s/firm.van", ticket));
+    struct ledger_page page =
+        ledger_make_with(&asker, place, &(struct ledger_memory){0}, &s->arena);
+    const struct ledger_deed *deed = ledger_page_part(&page, "pair.take")->deed;
+    CHECK(deed->kind == OP_TAKE && deed->next != NULL && deed->next->kind == OP_NEED_ORDER);
+}
+
 static void test_orders(struct stage *s)
 {
     struct store *here = s->world.kiosks[0].store, *hub = s->world.hub.store;
     char ticket[TICKET_SIZE], secret[TICKET_SIZE];
     file(&s->world, ticket);
+    check_pairing(s, ticket);
     const char *recall = TEXT("'ticket':'%s'", ticket),
                *order = TEXT("%s,'offer':'firm.van'", recall);
     CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NO_RIGHT);

@@ -11,6 +11,7 @@
 #include "lib/db/db.h"
 #include "support/check.h"
 #include "support/hire.h"
+#include "support/steps.h"
 
 #define SECRET "王小虎的工资"
 #define EVENT "large.2026-11-23"
@@ -86,6 +87,13 @@ static struct ledger_page look(struct stage *stage, const struct clerk *clerk, c
         str_copy(place->typed[i].text, sizeof place->typed[i].text, typed[2 * i + 1]);
     }
     return ledger_make(&asker, place, &stage->arena);
+}
+
+static struct ledger_page walk(struct stage *stage, const char *path, const char *const *steps)
+{
+    struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
+                                 &stage->officer.member, stage->world.clock.wall, LANG_ZH};
+    return steps_walk(&asker, path, steps, &stage->arena);
 }
 
 #define TYPED(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -261,16 +269,17 @@ static void test_an_upgrade_remakes_the_board(struct stage *stage)
 
 static void test_a_recap(struct stage *stage)
 {
-    static const char form[] = "events/note/" EVENT "/60/typed/t";
+    static const char form[] = "events/note/" EVENT;
     struct ledger_page page =
-        look(stage, &stage->officer, form, TYPED("came", "5", "words", "问6552-9988"));
-    CHECK(offers(page, "event.rewrite") && !offers(page, "event.save"));
+        walk(stage, form, STEPS("5", "field.saying", "saying.own", "问6552-9988"));
+    CHECK(find_part(page, text_get(LANG_ZH, MSG_PUBLIC_WORDS_HAS_PHONE)) != NULL &&
+          !offers(page, "event.save"));
     CHECK_INT(send(stage, &stage->officer, OP_RECAP,
                    "'event':'" EVENT "','station':'demo','date':'2026-11-23','version':1,"
                    "'came':5,'minutes':60,'teams':[],'words':'65529988'"),
               REASON_OFFER_PHONE);
     press(stage, &stage->officer,
-          look(stage, &stage->officer, form, TYPED("came", "5", "words", SECRET)), "event.save");
+          walk(stage, form, STEPS("5", "field.saying", "saying.own", SECRET)), "event.save");
     CHECK(is_shown(stage));
     strike(stage, "strike/recap", SECRET);
     CHECK(!is_anywhere(stage));
@@ -279,15 +288,18 @@ static void test_a_recap(struct stage *stage)
 
 static struct ledger_page enter_job(struct stage *stage, const char *employer, const char *pay)
 {
-    return look(stage, &stage->officer, "matching/enter/job/-/-/-/-/-",
-                TYPED("job", "保洁", "employer", employer, "place", "东门", "pay", pay, "name",
-                      "赵", "phone", "13800001111"));
+    return walk(stage, "matching/enter/job/-/-/-/-/-",
+                STEPS("保洁", employer, "东门", pay, "赵", "13800001111"));
 }
 
 static void test_an_offer(struct stage *stage)
 {
-    CHECK(!offers(enter_job(stage, "找138-0000-1111", "面议"), "entry.save"));
-    CHECK(!offers(enter_job(stage, "物业", "138-0000-1111"), "entry.save"));
+    const char *refusal = text_get(LANG_ZH, MSG_REASON_OFFER_PHONE);
+    CHECK(find_part(walk(stage, "matching/enter/job/-/-/-/-/-", STEPS("保洁", "找138-0000-1111")),
+                    refusal) != NULL);
+    CHECK(find_part(walk(stage, "matching/enter/job/-/-/-/-/-",
+                         STEPS("保洁", "物业", "东门", "138-0000-1111")),
+                    refusal) != NULL);
     press(stage, &stage->officer, enter_job(stage, SECRET, "10000-15000"), "entry.save");
     CHECK(is_shown(stage));
     strike(stage, "strike/offer", SECRET);

@@ -20,11 +20,15 @@ class CertificateTest(PageTest):
         browser.list_pages()
         for name in ("volunteers", "volunteers.add"):
             browser.follow(part(name))
-        browser.click("form.write input[name=text]")
+        browser.click(part("field.name"))
         browser.type("陈晓")
-        browser.follow("form.write button")
-        for name in ("volunteer.student", "volunteer.hours", "occasion.team-service", "day.2",
-                     "minutes.150", "volunteer.paper"):
+        browser.click("label:has(%s)" % part("kind.student"))
+        for name in ("volunteer.save", "volunteer.1.hours"):
+            browser.follow(part(name))
+        for name in ("what.team-service", "day.2027-01-11"):
+            browser.follow("label:has(%s)" % part(name))
+        browser.run("document.querySelector('%s').value = 150" % part("field.minutes"))
+        for name in ("hours.save", "volunteer.1.paper"):
             browser.follow(part(name))
         paper = browser.run("document.querySelector('.paper').textContent")
         for words in ("社会实践证明", "陈晓", "1 次，共 2.5 小时", "盖章处"):

@@ -8,6 +8,7 @@
 #include "features/teams/volunteer.h"
 #include "support/check.h"
 #include "support/hire.h"
+#include "support/steps.h"
 
 #define EVENT "large.2026-11-23"
 #define OF(event, date) "'event':'" event "','station':'demo','date':'" date "'"
@@ -188,9 +189,8 @@ static void test_offline_pages(void)
     CHECK_INT(note(&stage, YESTERDAY ",'version':1" CAME), REASON_NONE);
     struct ledger_asker asker = {stage.world.kiosks[1].store, NULL, &stage.li.member,
                                  stage.world.clock.wall, LANG_EN};
-    struct ledger_place *place = arena_alloc(&stage.arena, sizeof *place);
-    *place = (struct ledger_place){.path = "events/note/" EVENT, .typed = {{"came", "25"}}};
-    struct ledger_page form = ledger_make(&asker, place, &stage.arena);
+    struct ledger_page form =
+        steps_walk(&asker, "events/note/" EVENT, STEPS("field.came", "25"), &stage.arena);
     const struct ledger_deed *deed = ledger_page_part(&form, "event.save")->deed;
     size_t members_len = (size_t)(strstr(deed->body, ",\"by\"") - deed->body) - 1;
     (void)make(&stage, 1, &stage.li, deed->kind,
@@ -333,16 +333,16 @@ static void test_names_of_a_dropped_event(void)
 /* A path that is none shows the page above it. */
 static void test_paths(void)
 {
-    static const char *const paths[] = {
-        "events/note/large.2026-11-30", "events/note/none",  "events/one/" EVENT "/drop",
-        "events/month/0001-01-01",      "events/dates/help", "events/what/large"};
+    static const char *const paths[] = {"events/note/large.2026-11-30", "events/note/none",
+                                        "events/one/" EVENT "/drop", "events/month/0001-01-01"};
     struct stage stage;
     begin(&stage);
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         CHECK(strstr(page(&stage, &stage.li, paths[i]), paths[i]) == NULL);
     }
-    CHECK(strstr(page(&stage, &stage.li, "events/note/" EVENT "/0/99/t77-/x"), "event.count") !=
+    CHECK(strstr(page(&stage, &stage.li, "events/note/" EVENT "/0/99/t77-/x"), "Attendance") !=
           NULL);
+    CHECK(strstr(page(&stage, &stage.li, "events/dates/help"), "what.series.large") != NULL);
     end(&stage);
 }
 

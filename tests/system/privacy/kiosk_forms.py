@@ -169,7 +169,7 @@ def type_as_staff(typist):
     typist.go("key.done", "supplement.save")
     typist.sign_in()
     typist.write(typist.go("staff.ledgers", "volunteers", "volunteers.add"), "field.text")
-    typist.go("key.done", "volunteer.resident")
+    typist.go("key.done", "volunteer.save")
     typist.kiosk.wait_handed_over()
 
 

@@ -70,7 +70,7 @@ def choose(form):
         elif kind == "option" and value and ("selected" in one or name not in values):
             values[name] = value
         elif kind == "checkbox":
-            group = re.sub(r"\.[oh]\..*", "", name)
+            group = re.sub(r"\.[^.]*$" if has_several(form) else r"\.[oh]\..*", "", name)
             if "checked" in one or group not in groups:
                 values[name] = value or "on"
             groups.add(group)
@@ -142,10 +142,11 @@ class Writer:
 
     def refresh(self, page, form):
         """Makes the choices of a form of several fields, since they may bring further fields."""
-        for _ in range(3):
+        for _ in range(4):
             if not any("data-refreshes" in one for one in form.controls):
                 break
-            kept = {one["name"]: one.get("value", "") for one in filter(takes_text, form.controls)}
+            kept = {one["name"]: self.type(page, form, one, 0) if one.get("placeholder") in MOMENTS
+                    else one.get("value", "") for one in filter(takes_text, form.controls)}
             page = self.reader.press(page, form, **{**kept, **choose(form), "part": "-refresh"})
             form = next(filter(has_several, list_forms(page)))
         return page, form

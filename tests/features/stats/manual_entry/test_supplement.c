@@ -216,7 +216,7 @@ static void test_an_import_is_seen_and_taken_back(void)
     struct store *hub = stage.world.hub.store;
     CHECK_STR(import(&stage, li, events), "");
     CHECK_INT(recap_lately(hub, store_catalogue(hub), RECAP_OF_PAGE, "p", &stage.arena, lately), 0);
-    CHECK_INT(TOUCH(&stage, li, "events/month", "event.1", "event.correct", "event.minutes",
+    CHECK_INT(TOUCH(&stage, li, "events/month", "event.1", "event.correct", "field.minutes",
                     "minutes.30", "event.save"),
               REASON_NONE);
     CHECK_INT(world_int(hub, "SELECT minutes FROM recap WHERE title = 'Fair' AND batch <> ''"), 30);

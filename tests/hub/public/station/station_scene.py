@@ -42,9 +42,7 @@ class StationTest(StageTest):
     def post_wish(self, staff):
         """Puts the wall's first phrase on it, and returns the path of its page."""
         page = staff.get("/counter/ledger/walls/wish-wall/new/words/1")
-        form = page.forms[-1]
-        staff.submit(form, {**{name: values[0] for name, values in form.fields.items()},
-                            **dict(form.buttons[-1:])})
+        staff.fill(page, "f.phrase", part="posting.save", **{"f.phrase": "1"})
         return "/S/demo/walls/wish-wall/" + self.hub.rows("SELECT id FROM posting")[0]["id"]
 
     def add_texts(self, *options):
