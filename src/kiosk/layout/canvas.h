@@ -17,6 +17,7 @@ struct canvas {
     bool is_asking;     /* the column's head is a question, which stays above its answers */
     bool is_submitting; /* chrome_column_submit's own: a main button submits */
     bool is_one_column; /* its column has a table, which needs all of a wide window */
+    bool is_beside;     /* a wide window keeps the column's head at the left of its content */
     struct ui ui;
     struct press press;
     struct arena *arena;

@@ -72,7 +72,8 @@ struct box chrome_pad(const struct canvas *canvas, struct box *box, int above_px
 /* A column of blocks. What does not fit goes to a second column where the window is wide, then to
  * the next page, whole blocks at a time; a body that fits has no pager, and where it would leave a
  * page half empty its lines and gaps are wider. In large type a wide window is too low for a head
- * of title and filters to flow with the rest: it stays on every page. */
+ * of title and filters to flow with the rest: it stays on every page. A group (column_group) may go
+ * on on the next page, but never in the column beside. */
 enum column_plan {
     COLUMN_FLOW,   /* block after block, through the columns of a page */
     COLUMN_ABOVE,  /* the head, and what follows in columns below it */
@@ -85,6 +86,21 @@ enum column_air { AIR_CLOSE, AIR_WIDE };
 struct column_tail {
     int page; /* 0: no page is moved */
     struct box box;
+};
+/* Corrections that one run of a body finds and the next one applies. */
+struct column_mends {
+    uint64_t headings; /* bit i: the i-th heading moves on with what follows it */
+    int evened_list;   /* this list, counted from 1, takes a second row to its last page */
+    bool keeps_lists;  /* a list that one column holds is treated as a group */
+};
+struct column_groups {
+    int n;          /* groups so far */
+    bool is_open;   /* one is being put */
+    bool has_piece; /* a piece of it was put, on this page and in the column at this x */
+    int page, x;
+    bool is_strained; /* one did not fit where it was to begin */
+    bool is_long;     /* one goes on on the next page */
+    bool is_torn;     /* one goes on in another column of its page */
 };
 struct column {
     const struct canvas *canvas;
@@ -104,6 +120,11 @@ struct column {
     bool is_pager_elsewhere; /* it is below a head that is beside the content */
     int pager_px, head_px;
     struct column_tail tail;
+    bool is_spread; /* one column has the width of two, and its grids twice as many columns */
+    struct column_groups groups;
+    struct column_mends mends, wanted_mends;
+    int headings, lists;      /* how many were put so far */
+    bool is_below_heading;    /* the last block was a heading */
     int filled_y;             /* the end of the last block in this chunk */
     int ends_y[2];            /* the same for the columns of the page that was finished last */
     int leaving_y;            /* the same for this page's first column, once it is finished */
@@ -159,6 +180,11 @@ int column_room(const struct column *column);
 bool column_holds_soon(const struct column *column, int height_px);
 /* What comes now begins the next column or page. */
 void column_break(struct column *column);
+/* Calls put for something that is read as one, such as a grid or a timeline. If the left column
+ * does not hold it, it begins in the right one. A layout that would still split it is not chosen.
+ */
+typedef void column_putter(struct column *column, const void *what);
+void column_group(struct column *column, column_putter *put, const void *what);
 /* Columns of this page that are still empty. */
 int column_left(const struct column *column);
 /* A copy to find out where things would go; it draws nothing. */
@@ -178,7 +204,7 @@ void column_title_chips(struct column *column, const char *title, const struct c
 /* A title with a tag at its right, or below it. */
 void column_title_tag(struct column *column, const char *title, const char *line,
                       const struct tag *tag);
-/* A heading that stays with the first of its rows. */
+/* A heading that stays with the first of its rows. They are a group if one column holds them. */
 void column_titled_rows(struct column *column, const char *title, const struct row *rows, size_t n);
 void column_section(struct column *column, const char *title, const char *hint);
 /* Rows on cards, as many on each page as fit. */
@@ -204,8 +230,8 @@ void column_question(struct column *column, const char *title, const struct choi
                      size_t n, int columns);
 void column_words_asked(struct column *column, const char *title, const struct word_key *words,
                         size_t n, int columns);
-/* A timeline below its heading; a long one, and long words in it, go on in the next column or on
- * the next page. */
+/* A timeline below its heading; a long one, and long words in it, go on on the next page. An open
+ * step that repeats an earlier one is not shown again. */
 void column_history(struct column *column, const char *title, const struct moment *moments,
                     size_t n);
 /* The photo with this id, for a screen's load; and it is put, if its picture is here (photo.c). */

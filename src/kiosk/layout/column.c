@@ -1,8 +1,8 @@
 #include "kiosk/layout/column.h"
 
 /* Of a panel 1080 wide: a column in which things are stacked; with much room, the gap between
- * blocks and the least heights of choices and words. So many choices then make a list. */
-enum { NARROW_PX = 760, WIDE_GAP_PX = 28, WIDE_CHOICE_PX = 132, LIST_CHOICES = 5 };
+ * blocks. */
+enum { NARROW_PX = 760, WIDE_GAP_PX = 28 };
 
 bool column_box_is_broad(const struct style *style, struct box box)
 {
@@ -42,6 +42,12 @@ static void enter_chunk(struct column *column)
     column->filled_y = column->y = column->box.y + indent_px(column);
 }
 
+/* The bit of the heading that was counted last; later ones than the bits reach have none. */
+static uint64_t heading_bit(const struct column *column)
+{
+    return column->headings < 64 ? UINT64_C(1) << column->headings : 0;
+}
+
 /* Where the next block goes when this chunk is full: the column beside, else the next page. */
 static void next_chunk(struct column *column)
 {
@@ -49,6 +55,9 @@ static void next_chunk(struct column *column)
         column->y = column->box.y;
         column->is_over = true;
         return;
+    }
+    if (column->is_below_heading) {
+        column->wanted_mends.headings |= heading_bit(column);
     }
     if (column->chunk % column->columns == 0) {
         column->leaving_y = column->filled_y;
@@ -70,6 +79,16 @@ static bool must_move_on(const struct column *column, int height_px)
            (column->y > column->box.y || fits_first || is_in_tail(column));
 }
 
+static void note_piece(struct column_groups *groups, int page, int x)
+{
+    groups->is_long = groups->is_long || (groups->has_piece && page != groups->page);
+    groups->is_torn =
+        groups->is_torn || (groups->has_piece && page == groups->page && x != groups->x);
+    groups->has_piece = true;
+    groups->page = page;
+    groups->x = x;
+}
+
 struct box column_take(struct column *column, int height_px)
 {
     for (int i = 0; i < 2 && must_move_on(column, height_px); i++) {
@@ -82,6 +101,11 @@ struct box column_take(struct column *column, int height_px)
     column->filled_y = column->y += height_px;
     int page = column_page(column);
     page -= column->tail.page > 0 && page >= column->tail.page ? 1 : 0;
+    if (column->groups.is_open) {
+        note_piece(&column->groups, page, box.x);
+    }
+    column->is_below_heading = false;
+    column->wanted_mends.evened_list = 0;
     bool is_kept = column->is_head && column->plan != COLUMN_FLOW;
     bool is_wanted = is_kept || page == column->wanted;
     column->ui.list = is_wanted && !column->is_measuring ? column->canvas->ui.list : NULL;
@@ -134,7 +158,9 @@ void column_content(struct column *column)
     }
     column->is_pager_elsewhere =
         column->plan == COLUMN_BESIDE && column->head_px + column->pager_px <= rest.h;
-    fill(column, rest, column_box_is_broad(style, rest) && column->plan != COLUMN_BESIDE ? 2 : 1);
+    bool is_one = column->plan == COLUMN_BESIDE || column->is_spread;
+    column->is_below_heading = false;
+    fill(column, rest, column_box_is_broad(style, rest) && !is_one ? 2 : 1);
     begin_list(column);
     if (column->plan == COLUMN_AROUND) {
         column->head_px += style->gap_px;
@@ -218,12 +244,16 @@ void column_section(struct column *column, const char *title, const char *hint)
     /* A heading alone at the foot of a page says nothing. */
     int row = column->canvas->app->style.row_px * 2;
     bool must_stay = column->y == column->box.y || is_in_tail(column);
-    if (!must_stay && column->y + height + row > column->box.y + column->box.h) {
+    column->is_below_heading = false;
+    column->headings++;
+    bool moves_on = (column->mends.headings & heading_bit(column)) != 0;
+    if (!must_stay && (moves_on || height + row > column_room(column))) {
         next_chunk(column);
     }
     column_space(column);
     struct box box = column_take(column, height);
     page_section(&column->ui, box, title, hint);
+    column->is_below_heading = true;
 }
 
 void column_figure(struct column *column, const struct readout *figure)
@@ -297,113 +327,46 @@ bool column_holds_soon(const struct column *column, int height_px)
     return trial.chunk <= column->chunk + 1 && column_room(&trial) >= 0;
 }
 
-/* A block of several lines stays whole, unless that would leave most of a column empty. */
-static bool stays_whole(const struct column *column, int height_px)
-{
-    int left = column_room(column);
-    return height_px <= left || (left < column->box.h / 2 && column_holds_soon(column, height_px));
-}
-
-void column_chips(struct column *column, const struct chip *chips, size_t n)
-{
-    column_space(column);
-    int height = column_height(column, widget_chips, chips, n);
-    if (stays_whole(column, height)) {
-        widget_chips(&column->ui, column_take(column, height), chips, n);
-        return;
-    }
-    /* Otherwise line by line. */
-    int line = column_height(column, widget_chips, chips, 1);
-    for (size_t i = 0; i < n;) {
-        size_t k = 1;
-        while (i + k < n && column_height(column, widget_chips, chips + i, k + 1) == line) {
-            k++;
-        }
-        widget_chips(&column->ui, column_take(column, line), chips + i, k);
-        column_gap(column, column->canvas->app->style.gap_px);
-        i += k;
-    }
-}
-
-static void put_choices(struct column *column, struct box box, const struct choice *choices,
-                        size_t n, int columns)
-{
-    box.h = 0;
-    if (column->ui.list != NULL) {
-        input_choices(&column->ui, box, choices, n, columns);
-    }
-    for (size_t i = 0; i < n; i++) {
-        if (choices[i].tap.state == TAP_CHOSEN) {
-            column->matter_page = column_page(column);
-        }
-    }
-}
-
-/* Boxes as high as one of WIDE_CHOICE_PX; false: they do not fit on a page. */
-static bool put_wide_choices(struct column *column, const struct choice *choices, size_t n,
-                             int columns)
-{
-    struct ui ui = column_measuring(column);
-    struct box box = column_natural(column);
-    int height = input_choices(&ui, box, choices, n, columns);
-    int one = input_choices(&ui, box, choices, 1, 1);
-    box.h = height * style_px(&column->canvas->app->style, WIDE_CHOICE_PX) / one;
-    box.h = input_choices(&ui, box, choices, n, columns);
-    if (box.h > column->box.h) {
-        return false;
-    }
-    input_choices(&column->ui, column_take(column, box.h), choices, n, columns);
-    return true;
-}
-
-void column_choices(struct column *column, const struct choice *choices, size_t n, int columns)
-{
-    int height = column_height(column, input_choices, choices, n, columns);
-    /* A few stand one below the other, as they are read. */
-    bool is_list = n <= LIST_CHOICES && column->canvas->app->style.orientation == PORTRAIT;
-    if (column->air == AIR_WIDE && put_wide_choices(column, choices, n, is_list ? 1 : columns)) {
-        return;
-    }
-    if (stays_whole(column, height)) {
-        put_choices(column, column_take(column, height), choices, n, columns);
-        return;
-    }
-    /* Else row by row, of as many as stand beside each other. */
-    int one = column_height(column, input_choices, choices, 1, 1);
-    while (columns > 1 && n >= (size_t)columns &&
-           column_height(column, input_choices, choices, (size_t)columns, columns) > one * 3 / 2) {
-        columns--;
-    }
-    for (size_t i = 0; i < n; i += (size_t)columns) {
-        size_t k = n - i < (size_t)columns ? n - i : (size_t)columns;
-        struct box box =
-            column_take(column, column_height(column, input_choices, choices + i, k, columns));
-        put_choices(column, box, choices + i, k, columns);
-        column_gap(column, style_px(&column->canvas->app->style, 12));
-    }
-}
-
 bool column_is_narrow(const struct column *column)
 {
     return column->box.w < style_px(&column->canvas->app->style, NARROW_PX);
 }
 
-void column_words(struct column *column, const struct word_key *words, size_t n, int columns)
+bool column_holds_whole(const struct column *column, column_putter *put, const void *what)
 {
-    /* Row by row, so that a long list breaks between pages; the last row's keys are as wide as the
-     * others. */
-    int gap = column->canvas->app->style.key_gap_px;
-    for (size_t i = 0; i < n; i += (size_t)columns) {
-        size_t k = n - i < (size_t)columns ? n - i : (size_t)columns;
-        int height = column_height(column, input_words, words + i, k, columns);
-        int wide = style_px(&column->canvas->app->style, WIDE_CHOICE_PX);
-        if (column->air == AIR_WIDE && height < wide) {
-            height = wide;
-        }
-        struct box box = column_take(column, height);
-        input_words(&column->ui, box, words + i, k, columns);
-        column_gap(column, gap);
+    struct column trial = column_trial(column);
+    trial.groups.is_open = true;
+    column_break(&trial);
+    int chunk = trial.chunk;
+    put(&trial, what);
+    return trial.chunk == chunk;
+}
+
+void column_group(struct column *column, column_putter *put, const void *what)
+{
+    struct column_groups *groups = &column->groups;
+    if (groups->is_open) {
+        put(column, what);
+        return;
     }
+    groups->is_open = true;
+    groups->has_piece = false;
+    int number = ++groups->n, chunk = column->chunk;
+    if (column_left(column) > 0) {
+        struct column trial = column_trial(column);
+        put(&trial, what);
+        if (trial.chunk != chunk) {
+            column_break(column);
+        }
+    }
+    struct draw_list *list = column->is_measuring ? NULL : column->canvas->ui.list;
+    size_t first = list ? list->n : 0;
+    put(column, what);
+    for (size_t i = first; list && i < list->n; i++) {
+        list->cmds[i].group = number;
+    }
+    groups->is_open = false;
+    groups->is_strained = groups->is_strained || column->chunk != chunk;
 }
 
 struct column column_run(const struct canvas *canvas, const struct layout *layout,
@@ -415,6 +378,8 @@ struct column column_run(const struct canvas *canvas, const struct layout *layou
     column.ui.list = NULL;
     column.plan = layout->plan;
     column.air = layout->air;
+    column.is_spread = layout->is_spread;
+    column.mends = layout->mends;
     column.whole = layout->box;
     column.pager_px = layout->pager_px;
     column.is_head = true;

@@ -10,10 +10,14 @@ struct layout {
     enum column_plan plan;
     int columns, pager_px;
     enum column_air air;
+    bool is_spread; /* as in struct column */
+    struct column_mends mends;
 };
 
 /* Whether the box has room for two columns side by side. */
 bool column_box_is_broad(const struct style *style, struct box box);
+/* Whether the whole of it fits into one column of a page. */
+bool column_holds_whole(const struct column *column, column_putter *put, const void *what);
 /* Runs the body in that layout. `how` says whether to measure or which page to draw, and where the
  * moved page goes. */
 struct column column_run(const struct canvas *canvas, const struct layout *layout,

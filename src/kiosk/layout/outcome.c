@@ -8,8 +8,10 @@ enum { POSTER_PERCENT = 40 };
 static struct column measure_body(const struct canvas *canvas, struct box part, column_body *body)
 {
     const struct style *style = &canvas->app->style;
-    struct layout layout = {box_inset(part, style->margin_px, style->gap_px), COLUMN_FLOW, 1, 0,
-                            AIR_WIDE};
+    struct layout layout = {.box = box_inset(part, style->margin_px, style->gap_px),
+                            .plan = COLUMN_FLOW,
+                            .columns = 1,
+                            .air = AIR_WIDE};
     return column_run(canvas, &layout, &(struct column){.is_measuring = true}, body);
 }
 

@@ -1,15 +1,45 @@
 /* Chooses the plan that shows a column's body on the fewest pages, and draws the pager. */
 #include "kiosk/layout/column.h"
 
-/* How many pages the body takes like that; 0: it cannot be laid out so. */
-static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
-                       struct column *out)
+/* A layout, and the column as measuring the body in it left it. */
+struct measured {
+    struct layout layout;
+    struct column run;
+};
+
+static struct layout layout_of(struct box box, enum column_plan plan, int columns, int pager_px)
 {
-    *out = column_run(canvas, layout, &(struct column){.is_measuring = true}, body);
-    if (layout->plan != COLUMN_FLOW && (out->is_head || out->is_over)) {
+    return (struct layout){.box = box, .plan = plan, .columns = columns, .pager_px = pager_px};
+}
+
+/* One column across a wide window, which cannot split a group. */
+static struct layout layout_across(struct box box, enum column_plan plan, int pager_px)
+{
+    struct layout layout = layout_of(box, plan, 1, pager_px);
+    layout.is_spread = true;
+    return layout;
+}
+
+/* How many pages the body takes like that; 0: it cannot be laid out so. In a wide window, headings
+ * that were left behind are moved on first. */
+static int count_pages(const struct canvas *canvas, const struct layout *layout, column_body *body,
+                       struct measured *out)
+{
+    enum { RUNS_MAX = 4 };
+    struct column *run = &out->run;
+    out->layout = *layout;
+    for (int i = 1;; i++) {
+        *run = column_run(canvas, &out->layout, &(struct column){.is_measuring = true}, body);
+        uint64_t left = run->wanted_mends.headings & ~out->layout.mends.headings;
+        if (left == 0 || i == RUNS_MAX || !column_box_is_broad(&canvas->app->style, layout->box)) {
+            break;
+        }
+        out->layout.mends.headings |= left & (~left + 1); /* the first: it moves all others */
+    }
+    if (run->groups.is_torn || (layout->plan != COLUMN_FLOW && (run->is_head || run->is_over))) {
         return 0;
     }
-    return column_page(out) + 1;
+    return column_page(run) + 1;
 }
 
 /* Whether one page holds the body with wide gaps, too. */
@@ -22,55 +52,64 @@ static enum column_air air_of(const struct canvas *canvas, struct layout layout,
     return fits && !column.is_changing ? AIR_WIDE : AIR_CLOSE;
 }
 
-/* The ways there are, the one to try first first. */
-enum { LAYOUTS_MAX = 4 };
+/* The ways there are, the one to try first first. Those from the `usual` one on are tried only if a
+ * group did not fit in an earlier one. */
+enum { LAYOUTS_MAX = 6 };
+struct layouts {
+    struct layout all[LAYOUTS_MAX];
+    size_t n, usual;
+};
 
-static size_t layouts_of(const struct canvas *canvas, struct box box, int pager_px,
-                         struct layout out[LAYOUTS_MAX])
+static struct layouts layouts_of(const struct canvas *canvas, struct box box, int pager_px)
 {
     const struct style *style = &canvas->app->style;
-    bool is_large = style->type_scale == SCALE_LARGE;
-    size_t n = 0;
+    struct layout beside = layout_of(box, COLUMN_BESIDE, 1, pager_px);
+    struct layout flow = layout_of(box, COLUMN_FLOW, 2, pager_px);
+    struct layout below = layout_across(box, COLUMN_ABOVE, pager_px);
+    struct layout across = layout_across(box, COLUMN_FLOW, pager_px);
     if (!column_box_is_broad(style, box) || canvas->is_one_column) {
-        out[n++] = (struct layout){box, COLUMN_FLOW, 1, pager_px, AIR_CLOSE};
-        return n;
+        return (struct layouts){{layout_of(box, COLUMN_FLOW, 1, pager_px)}, 1, 1};
     }
-    if (is_large) {
-        out[n++] = (struct layout){box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE};
-        out[n++] = (struct layout){box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE};
-        out[n++] = (struct layout){box, COLUMN_AROUND, 2, pager_px, AIR_CLOSE};
+    if (style->type_scale != SCALE_LARGE) {
+        return (struct layouts){{flow, beside, below, across}, 4, 1};
     }
-    out[n++] = (struct layout){box, COLUMN_FLOW, 2, pager_px, AIR_CLOSE};
-    return n;
+    return (struct layouts){{beside, layout_of(box, COLUMN_ABOVE, 2, pager_px),
+                             layout_of(box, COLUMN_AROUND, 2, pager_px), flow, below, across},
+                            6,
+                            4};
 }
-
-/* A layout, and the column as measuring the body in it left it. */
-struct measured {
-    struct layout layout;
-    struct column run;
-};
 
 /* Chooses the first layout that needs the fewest pages, and returns their number. Before that
  * counts how soon all that is submitted was shown. A high head, such as a list's filters, stays on
  * every page even if that costs a page. */
-static int choose_layout(const struct canvas *canvas, const struct layout *layouts, size_t n,
-                         column_body *body, struct measured *out)
+static int choose_layout(const struct canvas *canvas, const struct layouts *ways, column_body *body,
+                         struct measured *out)
 {
+    const struct layout *layouts = ways->all;
+    size_t n = ways->usual;
     int fewest = 0, soonest = 0;
     bool keeps_head = false;
     for (size_t i = 0; i < n && fewest != 1; i++) {
-        if (keeps_head && layouts[i].plan != COLUMN_AROUND) {
+        if (keeps_head && layouts[i].plan != COLUMN_AROUND &&
+            !(layouts[i].plan == COLUMN_ABOVE && layouts[i].is_spread)) {
             continue;
         }
-        struct column run;
-        int pages = count_pages(canvas, &layouts[i], body, &run);
-        int matter = canvas->is_submitting ? run.matter_page : 0;
-        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run.head_px > layouts[i].box.h;
+        struct measured tried;
+        int pages = count_pages(canvas, &layouts[i], body, &tried);
+        const struct column *run = &tried.run;
+        n = run->groups.is_strained ? ways->n : n;
+        int matter = canvas->is_submitting ? run->matter_page : 0;
+        bool is_high = layouts[i].plan == COLUMN_BESIDE && 2 * run->head_px > layouts[i].box.h;
         /* Both columns are filled rather than the one below a short title left blank. */
         bool leaves_blank = fewest > 1 && out->layout.plan == COLUMN_BESIDE &&
                             3 * out->run.head_px <= layouts[i].box.h;
         bool wins_tie = (canvas->is_submitting || leaves_blank) && fewest > 1 &&
                         layouts[i].plan == COLUMN_AROUND;
+        wins_tie =
+            wins_tie || (leaves_blank && layouts[i].plan == COLUMN_ABOVE && layouts[i].is_spread);
+        /* The pages of a long grid are all at one place, beside their head. */
+        wins_tie = wins_tie || (fewest > 1 && out->layout.plan == COLUMN_FLOW &&
+                                out->run.groups.is_long && layouts[i].plan == COLUMN_BESIDE);
         bool is_fewer = pages < fewest || (pages == fewest && wins_tie);
         bool is_better = fewest == 0 || matter < soonest || (matter == soonest && is_fewer);
         if (pages == 0 || !is_better) {
@@ -78,7 +117,7 @@ static int choose_layout(const struct canvas *canvas, const struct layout *layou
         }
         fewest = pages;
         soonest = matter;
-        *out = (struct measured){layouts[i], run};
+        *out = tried;
         keeps_head = keeps_head || (is_high && matter == 0 && layouts[i].pager_px > 0);
     }
     return fewest;
@@ -90,17 +129,57 @@ static int choose_paged(const struct canvas *canvas, struct box box, column_body
 {
     const struct style *style = &canvas->app->style;
     int pager_px = style->inline_button_px + style->gap_px, pages = 0;
-    struct layout layouts[LAYOUTS_MAX] = {{box, COLUMN_BESIDE, 1, pager_px, AIR_CLOSE},
-                                          {box, COLUMN_ABOVE, 2, pager_px, AIR_CLOSE},
-                                          {box, COLUMN_AROUND, 2, pager_px, AIR_CLOSE}};
-    bool is_broad = column_box_is_broad(style, box);
-    if (canvas->is_asking && !chrome_is_low(canvas)) {
-        pages =
-            choose_layout(canvas, is_broad ? layouts : layouts + 1, is_broad ? 3 : 1, body, out);
+    struct layout above = layout_of(box, COLUMN_ABOVE, 2, pager_px);
+    struct layouts ways = {{above}, 1, 1};
+    if (column_box_is_broad(style, box)) {
+        ways = (struct layouts){{layout_of(box, COLUMN_BESIDE, 1, pager_px), above,
+                                 layout_of(box, COLUMN_AROUND, 2, pager_px),
+                                 layout_across(box, COLUMN_ABOVE, pager_px)},
+                                4,
+                                3};
     }
-    return pages > 0 ? pages
-                     : choose_layout(canvas, layouts, layouts_of(canvas, box, pager_px, layouts),
-                                     body, out);
+    if (canvas->is_asking && !chrome_is_low(canvas)) {
+        pages = choose_layout(canvas, &ways, body, out);
+    }
+    ways = layouts_of(canvas, box, pager_px);
+    return pages > 0 ? pages : choose_layout(canvas, &ways, body, out);
+}
+
+/* Chooses the layout, and returns the number of its pages. */
+static int choose(const struct canvas *canvas, struct box box, column_body *body,
+                  struct measured *out)
+{
+    const struct style *style = &canvas->app->style;
+    if (canvas->is_beside && column_box_is_broad(style, box)) {
+        struct layout beside = layout_of(box, COLUMN_BESIDE, 1, 0);
+        int pages = count_pages(canvas, &beside, body, out);
+        beside.pager_px = style->inline_button_px + style->gap_px;
+        pages = pages > 1 ? count_pages(canvas, &beside, body, out) : pages;
+        if (pages > 0) {
+            return pages;
+        }
+    }
+    struct layouts one = {{layout_of(box, COLUMN_FLOW, 1, 0)}, 1, 1};
+    struct layouts all = layouts_of(canvas, box, 0);
+    if (choose_layout(canvas, &one, body, out) == 1 ||
+        choose_layout(canvas, &all, body, out) == 1) {
+        return 1;
+    }
+    return choose_paged(canvas, box, body, out);
+}
+
+/* Takes the corrections if they cost no page, and show nothing later that is submitted. */
+static void try_mends(struct measured *chosen, struct column_mends mends, int pages,
+                      column_body *body)
+{
+    const struct canvas *canvas = chosen->run.canvas;
+    struct layout layout = chosen->layout;
+    struct measured tried;
+    layout.mends = mends;
+    if (count_pages(canvas, &layout, body, &tried) == pages &&
+        (!canvas->is_submitting || tried.run.matter_page <= chosen->run.matter_page)) {
+        *chosen = tried;
+    }
 }
 
 /* The free area below the right or left column of the last page but one. If that page becomes
@@ -129,7 +208,7 @@ static bool saves_page(const struct measured *chosen, struct column_tail tail, i
     }
     struct column how = {.is_measuring = true, .tail = tail};
     struct column tried = column_run(chosen->run.canvas, &chosen->layout, &how, body);
-    return tried.chunk <= (pages - 1) * tried.columns && !tried.is_over;
+    return tried.chunk <= (pages - 1) * tried.columns && !tried.is_over && !tried.groups.is_torn;
 }
 
 /* Finds room for the whole last page on the page before it, at the end of the content if it can.
@@ -199,18 +278,25 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
     const struct style *style = &canvas->app->style;
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     draw_name(canvas->ui.list, name);
-    struct layout layouts[LAYOUTS_MAX], layout = {box, COLUMN_FLOW, 1, 0, AIR_CLOSE};
-    size_t n = layouts_of(canvas, box, 0, layouts);
-    struct measured chosen = {.layout = layout};
-    if (choose_layout(canvas, &layout, 1, body, &chosen) == 1 ||
-        choose_layout(canvas, layouts, n, body, &chosen) == 1) {
-        layout = chosen.layout;
+    struct measured chosen = {0};
+    int pages = choose(canvas, box, body, &chosen);
+    if (chosen.run.wanted_mends.keeps_lists) {
+        struct column_mends mends = chosen.layout.mends;
+        mends.keeps_lists = true;
+        try_mends(&chosen, mends, pages, body);
+    }
+    struct layout layout = chosen.layout;
+    if (pages == 1) {
         layout.air = air_of(canvas, layout, body);
         view_title(column_run(canvas, &layout, &(struct column){0}, body));
         return 0;
     }
-    int pages = choose_paged(canvas, box, body, &chosen);
     struct column_tail tail = place_tail(&chosen, spare, pages, body);
+    if (tail.page == 0 && chosen.run.wanted_mends.evened_list > 0 &&
+        column_box_is_broad(style, box)) {
+        layout.mends.evened_list = chosen.run.wanted_mends.evened_list;
+        try_mends(&chosen, layout.mends, pages, body);
+    }
     layout = chosen.layout;
     pages -= tail.page > 0 ? 1 : 0;
     if (pages == 1) {

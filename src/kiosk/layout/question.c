@@ -1,5 +1,5 @@
 /* A question that is not parted from its answers. */
-#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/column.h"
 
 /* Of a panel 1080 wide. */
 enum { ANSWERS_GAP_PX = 16 };
@@ -36,16 +36,33 @@ void column_question(struct column *column, const char *title, const struct choi
     put_question(column, title, choices, n, columns);
 }
 
+struct titled_rows {
+    const char *title;
+    const struct row *rows;
+    size_t n;
+};
+
+static void put_titled_rows(struct column *column, const void *what)
+{
+    const struct titled_rows *titled = what;
+    column_section(column, titled->title, NULL);
+    column_rows(column, titled->rows, titled->n);
+}
+
 void column_titled_rows(struct column *column, const char *title, const struct row *rows, size_t n)
 {
+    struct titled_rows titled = {title, rows, n};
+    if (column_left(column) > 0 && column_holds_whole(column, put_titled_rows, &titled)) {
+        column_group(column, put_titled_rows, &titled);
+        return;
+    }
     struct column here = column_trial(column);
     column_section(&here, title, NULL);
     column_rows(&here, rows, n > 0 ? 1 : 0);
     if (here.chunk != column->chunk) {
         column_break(column);
     }
-    column_section(column, title, NULL);
-    column_rows(column, rows, n);
+    put_titled_rows(column, &titled);
 }
 
 void column_words_asked(struct column *column, const char *title, const struct word_key *words,

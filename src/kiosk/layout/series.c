@@ -1,5 +1,5 @@
 /* Rows and facts in a column. */
-#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/column.h"
 
 /* Of a panel 1080 wide: the least height of a fact where there is much room. */
 enum { WIDE_FACT_PX = 116, WIDE_LARGE_FACT_PX = 132 };
@@ -40,8 +40,10 @@ static size_t count_fitting(const struct column *column, const struct ui *ui,
     return n;
 }
 
-static void column_series(struct column *column, const struct series_of *all)
+static void put_series(struct column *column, const void *what)
 {
+    const struct series_of *all = what;
+    size_t n_before = 0;
     column_space(column);
     struct ui ui = column_measuring(column);
     for (size_t done = 0; done < all->n;) {
@@ -52,7 +54,18 @@ static void column_series(struct column *column, const struct series_of *all)
             column_break(column);
             continue;
         }
+        if (column->mends.evened_list == column->lists && done + n + 1 == all->n && n > 1) {
+            n--;
+            height = put_some(&ui, column_natural(column), all, done, n);
+        }
+        bool begins_page = column->chunk % column->columns == 0;
         struct box box = column_take(column, height);
+        if (done > 0 && !begins_page) {
+            column->wanted_mends.keeps_lists = true;
+        } else if (n == 1 && n_before * (size_t)column->columns > 2 && n_before > 1) {
+            column->wanted_mends.evened_list = column->lists; /* unless something follows */
+        }
+        n_before = n;
         if (column->ui.list != NULL) {
             put_some(&column->ui, box, all, done, n);
         }
@@ -60,6 +73,16 @@ static void column_series(struct column *column, const struct series_of *all)
         if (done < all->n) {
             column_break(column);
         }
+    }
+}
+
+static void column_series(struct column *column, const struct series_of *all)
+{
+    column->lists++;
+    if (column->mends.keeps_lists && column_holds_whole(column, put_series, all)) {
+        column_group(column, put_series, all);
+    } else {
+        put_series(column, all);
     }
 }
 

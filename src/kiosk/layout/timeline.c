@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/str.h"
+
 /* Of a moment that no page holds: at most this many pieces. */
 enum { PIECES_MAX = 8 };
 /* Fewer than that at the foot of a page are no history. */
@@ -60,22 +62,26 @@ static size_t count_moments(const struct column *column, int above_px, const str
     return fit;
 }
 
-void column_history(struct column *column, const char *title, const struct moment *moments,
-                    size_t n)
+struct history {
+    const char *title;
+    const struct moment *moments;
+    size_t n;
+};
+
+static void put_history(struct column *column, const void *what)
 {
+    const struct history *history = what;
+    const char *title = history->title;
+    size_t n = history->n;
     int gap = style_px(&column->canvas->app->style, HISTORY_GAP_PX);
     column_space(column);
     int above = column_height(column, page_section, title, NULL) + gap;
     struct moment *all = arena_array(column->canvas->arena, n * PIECES_MAX, sizeof *all);
-    n = cut_all(column, column->box.h - above, moments, n, all);
+    n = cut_all(column, column->box.h - above, history->moments, n, all);
     for (size_t done = 0; done < n;) {
         size_t part = count_moments(column, above, all + done, n - done);
         bool is_first = column->y == column->box.y;
-        /* Rather whole in the column beside than its last step alone there. */
-        bool fits_beside =
-            done == 0 && column_left(column) > 0 &&
-            above + column_height(column, widget_timeline, all, n) <= column->box.h / 2 + above;
-        if (!is_first && (part < MOMENTS_LEAST || fits_beside) && part < n - done) {
+        if (!is_first && part < MOMENTS_LEAST && part < n - done) {
             column_break(column);
             continue;
         }
@@ -90,4 +96,38 @@ void column_history(struct column *column, const char *title, const struct momen
         done += part;
         above = 0; /* the rest of it goes on under the same heading */
     }
+}
+
+/* Where the open step is the last that happened, that one becomes the open step. Where more has
+ * happened since, the open step is left out. Returns how many moments are in out. */
+static size_t drop_repeated(struct arena *arena, const struct moment *moments, size_t n,
+                            struct moment *out)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < n; i++) {
+        size_t same = moments[i].state == MOMENT_OPEN ? kept : 0;
+        while (same > 0 && !str_starts(out[same - 1].title, moments[i].title)) {
+            same--;
+        }
+        if (same == 0) {
+            out[kept++] = moments[i];
+        } else if (same == kept) {
+            struct moment *last = &out[kept - 1];
+            const char *line = moments[i].line;
+            last->state = MOMENT_OPEN;
+            last->line = last->line && line ? arena_printf(arena, "%s  %s", last->line, line)
+                         : line             ? line
+                                            : last->line;
+        }
+    }
+    return kept;
+}
+
+void column_history(struct column *column, const char *title, const struct moment *moments,
+                    size_t n)
+{
+    struct arena *arena = column->canvas->arena;
+    struct moment *shown = arena_array(arena, n + 1, sizeof *shown);
+    n = drop_repeated(arena, moments, n, shown);
+    column_group(column, put_history, &(struct history){title, shown, n});
 }

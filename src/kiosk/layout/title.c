@@ -81,9 +81,15 @@ static bool put_title_and_search(struct column *column, const char *title)
     return true;
 }
 
+/* Normal type has the height for the search field even beside the content. */
+static bool is_cramped(const struct column *column)
+{
+    return column_is_aside(column) && column->canvas->app->style.type_scale == SCALE_LARGE;
+}
+
 void column_title_search(struct column *column, const char *title)
 {
-    if (column_is_aside(column) && put_title_and_search(column, title)) {
+    if (is_cramped(column) && put_title_and_search(column, title)) {
         return;
     }
     column_title(column, title, NULL);
@@ -96,7 +102,7 @@ void column_title_chips(struct column *column, const char *title, const struct c
     struct ui ui = column_measuring(column);
     struct box size = {0, 0, widget_chips_width(&ui, chips, n), column->canvas->app->style.chip_px};
     struct box box;
-    if (!column_is_aside(column) && put_title_beside(column, title, NULL, size, &box)) {
+    if (!is_cramped(column) && put_title_beside(column, title, NULL, size, &box)) {
         widget_chips(&column->ui, box, chips, n);
         put_search(column);
         return;

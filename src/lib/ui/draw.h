@@ -104,6 +104,7 @@ enum rect_edge { EDGE_SOLID, EDGE_DASHED };
 
 struct draw_cmd {
     enum draw_kind kind;
+    int group;       /* the same number for all that a layout keeps in one column; 0: none */
     struct box box;  /* as asked for */
     struct box seen; /* what of its paint lies inside the clip in force and the window */
     uint64_t hash;   /* of the paint: kind, boxes and everything in the union but nodes */

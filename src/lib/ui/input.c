@@ -199,9 +199,8 @@ static void choice_paint(const struct ui *ui, struct box box, const struct choic
     part_tap_node(ui, box, ROLE_CHECK, &tap, name, is_on ? "on" : "off");
 }
 
-/* As many columns as let every label stand on one line, at most n_columns. */
-static int choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
-                          size_t n, int n_columns)
+int input_choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
+                         size_t n, int n_columns)
 {
     int gap = part_px(ui, 16);
     for (size_t i = 0; i < n && n_columns > 1; i++) {
@@ -220,7 +219,7 @@ int input_choices(const struct ui *ui, struct box box, const struct choice *choi
                   int n_columns)
 {
     int gap = part_px(ui, 16), y = box.y;
-    n_columns = choice_columns(ui, box, choices, n, n_columns);
+    n_columns = input_choice_columns(ui, box, choices, n, n_columns);
     int rows = ((int)n + n_columns - 1) / n_columns;
     int share = box.h > 0 && rows > 0 ? (box.h - (rows - 1) * gap) / rows : 0;
     for (size_t from = 0; from < n; from += (size_t)n_columns) {

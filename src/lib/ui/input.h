@@ -33,6 +33,9 @@ struct choice {
  * their highest box, or, where box.h is more, sharing that out. */
 int input_choices(const struct ui *ui, struct box box, const struct choice *choices, size_t n,
                   int n_columns);
+/* As many columns as let every label stand on one line, at most n_columns. */
+int input_choice_columns(const struct ui *ui, struct box box, const struct choice *choices,
+                         size_t n, int n_columns);
 
 /* A consent or other tick with its sentence, no box around it. */
 int input_tick(const struct ui *ui, struct box box, const struct choice *choice);

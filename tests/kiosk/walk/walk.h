@@ -42,6 +42,8 @@ void walk_reach(struct walk *walk);
 int walk_reach_top(const struct walk *walk);
 /* Reports a page that has room for the next one. */
 void walk_room(struct walk *walk);
+/* Reports a group that goes on in another column of its page. */
+void walk_groups(struct walk *walk);
 /* All of these. */
 void walk_see(struct walk *walk);
 /* Sees, and calls somebody from here and comes back. */

@@ -4,7 +4,8 @@
  * lowered screen it ends at the height that a seated visitor reaches. If there are only two pages,
  * the pager's own place is free too, because one page would need no pager. The next page fits if
  * one free rectangle holds its columns, one below the other, with the usual gap to its neighbours.
- * The check reads only the display lists, and knows nothing of the plans of the layout. */
+ * A page that continues a group of the page before it is left alone, because it would split that
+ * group. The check reads only the display lists, and knows nothing of the plans of the layout. */
 #include "kiosk/walk/walk.h"
 
 #include <stdlib.h>
@@ -98,6 +99,16 @@ static struct box find_free(const struct draw_list *list, struct box strip, stru
     return best;
 }
 
+/* The first or the last group of the turned list; 0: it has none. */
+static int find_group(const struct draw_list *list, bool is_last)
+{
+    int group = 0;
+    for (const struct draw_cmd *cmd = find_turned(list); cmd < list->cmds + list->n; cmd++) {
+        group = cmd->group != 0 && (is_last || group == 0) ? cmd->group : group;
+    }
+    return group;
+}
+
 static void turn_page(struct app *app, int page)
 {
     app_location_mutable(app)->page = page;
@@ -117,7 +128,11 @@ void walk_room(struct walk *walk)
     turn_page(app, following);
     struct size needed = measure_page(app, app_frame(app));
     bool is_last = draw_find_id(app_frame(app), "nav.next")->node.enabled != NODE_ENABLED;
+    int first_group = find_group(app_frame(app), false);
     turn_page(app, page);
+    if (first_group != 0 && first_group == find_group(app_frame(app), true)) {
+        return;
+    }
 
     const struct draw_list *list = app_frame(app);
     struct box pager = draw_find_id(list, "nav.next")->seen, turned = find_turned(list)->box;

@@ -1,0 +1,206 @@
+/* Chips, choices and keys in a column. Each set of them is a group. */
+#include "kiosk/layout/chrome.h"
+
+/* Of a panel 1080 wide, with much room: the least height of choices and words. So many choices then
+ * make a list. A grid of more columns than SPREAD_MOST has counted them from its width. */
+enum { WIDE_CHOICE_PX = 132, LIST_CHOICES = 5, SPREAD_MOST = 6 };
+/* Of the same panel: the least width of a choice whose label wraps, and the gap between two. */
+enum { CELL_PX = 400, CHOICE_GAP_PX = 16 };
+
+struct key_grid {
+    const void *items;
+    size_t n;
+    int columns;
+};
+
+static int spread_columns(const struct column *column, size_t n, int columns)
+{
+    bool is_across = column->is_spread && (column->plan == COLUMN_FLOW || !column->is_head);
+    return is_across && columns <= SPREAD_MOST && n > (size_t)columns ? 2 * columns : columns;
+}
+
+/* A block of several lines stays whole, unless that would leave most of a column empty. */
+static bool stays_whole(const struct column *column, int height_px)
+{
+    int left = column_room(column);
+    return height_px <= left || (left < column->box.h / 2 && column_holds_soon(column, height_px));
+}
+
+static void put_chip_grid(struct column *column, const void *what)
+{
+    const struct key_grid *grid = what;
+    const struct chip *chips = grid->items;
+    size_t n = grid->n;
+    column_space(column);
+    int height = column_height(column, widget_chips, chips, n);
+    if (stays_whole(column, height)) {
+        widget_chips(&column->ui, column_take(column, height), chips, n);
+        return;
+    }
+    /* Otherwise line by line. */
+    int line = column_height(column, widget_chips, chips, 1);
+    for (size_t i = 0; i < n;) {
+        size_t k = 1;
+        while (i + k < n && column_height(column, widget_chips, chips + i, k + 1) == line) {
+            k++;
+        }
+        widget_chips(&column->ui, column_take(column, line), chips + i, k);
+        column_gap(column, column->canvas->app->style.gap_px);
+        i += k;
+    }
+}
+
+void column_chips(struct column *column, const struct chip *chips, size_t n)
+{
+    column_group(column, put_chip_grid, &(struct key_grid){chips, n, 0});
+}
+
+static void put_choices(struct column *column, struct box box, const struct choice *choices,
+                        size_t n, int columns)
+{
+    box.h = 0;
+    if (column->ui.list != NULL) {
+        input_choices(&column->ui, box, choices, n, columns);
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (choices[i].tap.state == TAP_CHOSEN) {
+            column->matter_page = column_page(column);
+        }
+    }
+}
+
+/* Boxes as high as one of WIDE_CHOICE_PX; false: they do not fit on a page. */
+static bool put_wide_choices(struct column *column, const struct choice *choices, size_t n,
+                             int columns)
+{
+    struct ui ui = column_measuring(column);
+    struct box box = column_natural(column);
+    int height = input_choices(&ui, box, choices, n, columns);
+    int one = input_choices(&ui, box, choices, 1, 1);
+    box.h = height * style_px(&column->canvas->app->style, WIDE_CHOICE_PX) / one;
+    box.h = input_choices(&ui, box, choices, n, columns);
+    if (box.h > column->box.h) {
+        return false;
+    }
+    input_choices(&column->ui, column_take(column, box.h), choices, n, columns);
+    return true;
+}
+
+static bool is_many(const struct column *column, const struct key_grid *grid)
+{
+    return grid->n > 2 * SPREAD_MOST &&
+           spread_columns(column, grid->n, grid->columns) > grid->columns;
+}
+
+/* In a wide window all rows have the same columns. A spread grid keeps neighbours, such as the
+ * halves of a day, on one row. */
+static int choice_columns(const struct column *column, const struct key_grid *grid)
+{
+    if (column->canvas->app->style.orientation == PORTRAIT) {
+        return grid->columns;
+    }
+    struct ui ui = column_measuring(column);
+    int most = spread_columns(column, grid->n, grid->columns);
+    /* Many short words can stand closer still. */
+    if (is_many(column, grid) && most < SPREAD_MOST) {
+        most = SPREAD_MOST;
+    }
+    int columns = input_choice_columns(&ui, column_natural(column), grid->items, grid->n, most);
+    const struct choice *first = grid->items;
+    bool has_pairs = grid->n > 0 && first->kind == CHOICE_CHECK && grid->columns == 2;
+    return has_pairs && columns > 2 && grid->n % 2 == 0 ? columns / 2 * 2 : columns;
+}
+
+/* Many choices across a wide window: a few long labels wrap, and do not widen all cells. */
+static void put_wrapped_choices(struct column *column, const struct choice *choices, size_t n,
+                                int columns)
+{
+    int gap = style_px(&column->canvas->app->style, CHOICE_GAP_PX);
+    struct ui ui = column_measuring(column);
+    for (size_t i = 0; i < n; i += (size_t)columns) {
+        int k = n - i < (size_t)columns ? (int)(n - i) : columns, height = 0;
+        const struct choice *row = choices + i;
+        for (int j = 0; j < k; j++) {
+            struct box cell = box_column(column_natural(column), j, columns, gap);
+            int own = input_choices(&ui, cell, &row[j], 1, 1);
+            height = own > height ? own : height;
+        }
+        struct box box = column_take(column, height);
+        for (int j = 0; j < k; j++) {
+            input_choices(&column->ui, box_column(box, j, columns, gap), &row[j], 1, 1);
+            if (row[j].tap.state == TAP_CHOSEN) {
+                column->matter_page = column_page(column);
+            }
+        }
+        column_gap(column, style_px(&column->canvas->app->style, 12));
+    }
+}
+
+static void put_choice_grid(struct column *column, const void *what)
+{
+    const struct key_grid *grid = what;
+    const struct choice *choices = grid->items;
+    size_t n = grid->n;
+    int columns = choice_columns(column, grid);
+    int least = column->box.w / style_type_px(&column->canvas->app->style, TYPE_BODY, CELL_PX);
+    if (is_many(column, grid) && columns < least) {
+        put_wrapped_choices(column, choices, n, least);
+        return;
+    }
+    int height = column_height(column, input_choices, choices, n, columns);
+    /* A few stand one below the other, as they are read. */
+    bool is_list = n <= LIST_CHOICES && column->canvas->app->style.orientation == PORTRAIT;
+    if (column->air == AIR_WIDE && put_wide_choices(column, choices, n, is_list ? 1 : columns)) {
+        return;
+    }
+    if (stays_whole(column, height)) {
+        put_choices(column, column_take(column, height), choices, n, columns);
+        return;
+    }
+    /* Else row by row, of as many as stand beside each other. */
+    int one = column_height(column, input_choices, choices, 1, 1);
+    bool is_upright = column->canvas->app->style.orientation == PORTRAIT;
+    while (is_upright && columns > 1 && n >= (size_t)columns &&
+           column_height(column, input_choices, choices, (size_t)columns, columns) > one * 3 / 2) {
+        columns--;
+    }
+    for (size_t i = 0; i < n; i += (size_t)columns) {
+        size_t k = n - i < (size_t)columns ? n - i : (size_t)columns;
+        struct box box =
+            column_take(column, column_height(column, input_choices, choices + i, k, columns));
+        put_choices(column, box, choices + i, k, columns);
+        column_gap(column, style_px(&column->canvas->app->style, 12));
+    }
+}
+
+void column_choices(struct column *column, const struct choice *choices, size_t n, int columns)
+{
+    column_group(column, put_choice_grid, &(struct key_grid){choices, n, columns});
+}
+
+static void put_word_grid(struct column *column, const void *what)
+{
+    const struct key_grid *grid = what;
+    const struct word_key *words = grid->items;
+    size_t n = grid->n;
+    int columns = spread_columns(column, n, grid->columns);
+    /* Row by row, so that a long list breaks between pages; the last row's keys are as wide as the
+     * others. */
+    int gap = column->canvas->app->style.key_gap_px;
+    for (size_t i = 0; i < n; i += (size_t)columns) {
+        size_t k = n - i < (size_t)columns ? n - i : (size_t)columns;
+        int height = column_height(column, input_words, words + i, k, columns);
+        int wide = style_px(&column->canvas->app->style, WIDE_CHOICE_PX);
+        if (column->air == AIR_WIDE && height < wide) {
+            height = wide;
+        }
+        struct box box = column_take(column, height);
+        input_words(&column->ui, box, words + i, k, columns);
+        column_gap(column, gap);
+    }
+}
+
+void column_words(struct column *column, const struct word_key *words, size_t n, int columns)
+{
+    column_group(column, put_word_grid, &(struct key_grid){words, n, columns});
+}

@@ -1,0 +1,27 @@
+/* Checks that no grid, timeline or other group is split over the columns of a page. A group is
+ * drawn in reading order, so a card or key of it in another column begins above the one before it,
+ * or is wholly at the left of all earlier ones. */
+#include "kiosk/walk/walk.h"
+
+void walk_groups(struct walk *walk)
+{
+    const struct draw_list *list = app_frame(&walk->world->app);
+    const struct draw_cmd *last = NULL;
+    int left_x = 0;
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind != DRAW_RECT || cmd->group == 0 || box_is_empty(cmd->seen)) {
+            continue;
+        }
+        bool is_same = last != NULL && last->group == cmd->group;
+        struct box box = cmd->seen;
+        if (is_same && box_contains(last->seen, box.x, box.y)) {
+            continue; /* it is drawn on that card or key */
+        }
+        if (is_same && (box.y < last->seen.y || box.x + box.w <= left_x)) {
+            walk_tell(walk, "a group is split over columns", "", box);
+            return;
+        }
+        left_x = is_same && left_x < box.x ? left_x : box.x;
+        last = cmd;
+    }
+}
