@@ -66,10 +66,18 @@ static const struct menu *menu_of(const struct app *app)
 
 /* ---- menu ---- */
 
+/* The canvas's subject is the riders' check-in, where that is shown above the tiles. */
+static bool has_check_in(const struct canvas *canvas)
+{
+    return canvas->subject != NULL;
+}
+
+/* Beside the check-in no tile is filled. */
 static struct tile menu_tile(const struct canvas *canvas, const struct menu_item *item)
 {
     struct tile tile = menu_tile_of(canvas, item);
     tile.tap = (struct tap){.id = item->id, .action = menu_action(canvas->app, item)};
+    tile.kind = has_check_in(canvas) ? TILE_PLAIN : tile.kind;
     return tile;
 }
 
@@ -121,6 +129,54 @@ static void view_grid(const struct canvas *canvas, struct box box, const struct 
         boxes[n] = box_column(line, (int)n % columns, columns, gap);
     }
     widget_tiles(&canvas->ui, boxes, grid, n);
+}
+
+/* ---- the riders' check-in ---- */
+
+enum { CHECK_IN_PX = 260 }; /* of a panel 1080 wide: its height where there is room */
+
+static void view_check_in(const struct canvas *canvas, struct box box)
+{
+    const struct style *style = &canvas->app->style;
+    struct button button = *(const struct button *)canvas->subject;
+    if (box.h < style_type_px(style, TYPE_BUTTON, 160)) {
+        button.line = NULL;
+    }
+    if (box.h < style_type_px(style, TYPE_BUTTON, 104)) {
+        button.size = BUTTON_BIG;
+    }
+    widget_button(&canvas->ui, box, &button);
+}
+
+/* Takes a row off the top of *box, higher than each of the rows of tiles that stay. */
+static void view_check_in_above(const struct canvas *canvas, struct box *box, int rows)
+{
+    const struct style *style = &canvas->app->style;
+    if (!has_check_in(canvas)) {
+        return;
+    }
+    int height = (box->h - rows * style->gap_px) * 3 / (3 + 2 * rows);
+    int most = box->h - rows * (style->gap_px + style->touch_px);
+    view_check_in(canvas,
+                  box_cut_top(box, height > most && most >= style->touch_px ? most : height));
+    box_cut_top(box, style->gap_px);
+}
+
+/* A wide window has no height for another row: the large tiles are stacked at its right. It takes
+ * their row off the top of *box. */
+static void view_check_in_beside(const struct canvas *canvas, struct box *box, struct box *boxes,
+                                 int large)
+{
+    const struct style *style = &canvas->app->style;
+    int gap = style->gap_px, least = large * (style->touch_px + gap) - gap;
+    struct box top = box_cut_top(box, box->h / 3 > least ? box->h / 3 : least);
+    box_cut_top(box, gap);
+    struct box right = box_cut_right(&top, (top.w - gap) * 9 / 20);
+    box_cut_right(&top, gap);
+    view_check_in(canvas, top);
+    for (int i = 0; i < large; i++) {
+        boxes[i] = box_row(right, i, large, gap);
+    }
 }
 
 /* ---- the menu in large type ---- */
@@ -181,6 +237,7 @@ static int page_least_px(const struct canvas *canvas, struct box rest,
     }
     int rows = page->behind > 0 && !is_second ? LARGE_ROWS : ((int)page->tiles.n + 1) / 2;
     int least = rows * (highest + gap) + gap;
+    least += has_check_in(canvas) && !is_second ? style_px(style, CHECK_IN_PX) + gap : 0;
     least += page->behind > 0 ? style->button_px + gap : 0;
     return least + (page->has_who ? style->inline_button_px + gap : 0);
 }
@@ -227,7 +284,7 @@ static void view_page_buttons(const struct canvas *canvas, struct box *box,
                               const struct large_page *page, bool is_second)
 {
     const struct style *style = &canvas->app->style;
-    struct button buttons[4];
+    struct button buttons[3];
     int n = elder_button(canvas, page, buttons);
     n += rider_card_button(canvas, &buttons[n]);
     n += today_button(canvas, &buttons[n]);
@@ -272,7 +329,11 @@ static void view_page_upright(const struct canvas *canvas, struct box box,
         box_cut_bottom(&box, style->gap_px);
     }
     bool is_first_of_two = page->behind > 0 && !is_second;
-    view_grid(canvas, box, tiles, 2, is_first_of_two ? LARGE_ROWS : ((int)tiles->n + 1) / 2);
+    int rows = is_first_of_two ? LARGE_ROWS : ((int)tiles->n + 1) / 2;
+    if (!is_second) {
+        view_check_in_above(canvas, &box, rows);
+    }
+    view_grid(canvas, box, tiles, 2, rows);
 }
 
 /* A low window has no height to spare for a button: the last of two columns of tiles leads to the
@@ -289,6 +350,9 @@ static void view_page_low(const struct canvas *canvas, struct box box,
     if (page->has_who && !is_few) {
         audience_view(canvas, box_cut_bottom(&box, style->inline_button_px));
         box_cut_bottom(&box, gap);
+    }
+    if (!is_second) {
+        view_check_in_above(canvas, &box, rows);
     }
     struct box foot = box_column(box_row(box, rows - 1, rows, gap), 1, COLUMNS, gap);
     if (is_few) {
@@ -346,9 +410,18 @@ static void view_menu(const struct canvas *canvas, struct box box, const struct 
     size_t large = tiles_of(canvas->app, menu, MENU_SIZE_LARGE).n;
     struct tile *tiles = arena_array(canvas->arena, all.n + 1, sizeof *tiles);
     struct box *boxes = arena_array(canvas->arena, all.n + 1, sizeof *boxes);
+    size_t placed = has_check_in(canvas) && style->orientation == LANDSCAPE ? large : 0;
+    if (placed > 0) {
+        view_check_in_beside(canvas, &box, boxes, (int)large);
+    } else {
+        int plain = (int)(all.n - large), columns = menu_columns(style, plain);
+        view_check_in_above(canvas, &box, (plain + columns - 1) / columns + (large > 0));
+    }
     for (size_t i = 0; i < all.n; i++) {
         tiles[i] = menu_tile(canvas, all.items[i]);
-        boxes[i] = menu_box(style, box, large, all.n, i);
+        if (i >= placed) {
+            boxes[i] = menu_box(style, box, large - placed, all.n - placed, i - placed);
+        }
     }
     widget_tiles(&canvas->ui, boxes, tiles, large);
     widget_tiles(&canvas->ui, boxes + large, tiles + large, all.n - large);
@@ -392,11 +465,24 @@ static size_t bar_buttons(const struct canvas *canvas, const struct menu *menu,
             .label = canvas_text(canvas, item->name),
             .line = canvas_text(canvas, item->line),
             .icon = item->icon,
-            .kind = BUTTON_FILLED,
+            /* In large type it would compete with the two main tiles. */
+            .kind = canvas->app->style.type_scale == SCALE_LARGE ? BUTTON_OUTLINE : BUTTON_FILLED,
             .accent = menu_tile_of(canvas, item).accent,
         };
     }
     return n;
+}
+
+/* Bars and offers can leave a small wide window too low for the check-in and three rows of tiles.
+ */
+static bool has_room_for_check_in(const struct canvas *canvas, struct box rest)
+{
+    const struct style *style = &canvas->app->style;
+    bool has_who = style->type_scale != SCALE_LARGE && audience_can_be_chosen(canvas->app);
+    int taken = style->bottom_px + style->gap_px + offers_height_px(canvas) +
+                (has_who ? style->inline_button_px + style->gap_px : 0);
+    return style->orientation == PORTRAIT ||
+           rest.h - taken >= (LARGE_ROWS + 1) * (style->touch_px + style->gap_px);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -406,6 +492,13 @@ static void view(const struct app *app, struct canvas *canvas)
     const struct menu *menu = menu_of(app);
     struct button bar[BAR_MAX];
     size_t n = rider_buttons(canvas, bar, bar_buttons(canvas, menu, bar, 1));
+    struct button *check_in = arena_alloc(canvas->arena, sizeof *check_in);
+    bool is_offered = rider_present_button(canvas, check_in);
+    canvas->subject = is_offered && has_room_for_check_in(canvas, rest) ? check_in : NULL;
+    if (is_offered && !has_check_in(canvas)) {
+        check_in->size = BUTTON_BIG;
+        bar[n++] = *check_in;
+    }
     /* Low tiles have no row to spare; a rider's bar has no room. */
     if (app->visit.visitor != VISITOR_RIDER && style->type_scale == SCALE_NORMAL &&
         !today_is_down(canvas) && today_button(canvas, &bar[n])) {
@@ -430,6 +523,8 @@ static void view(const struct app *app, struct canvas *canvas)
     }
     if (menu) {
         view_menu(canvas, rest, menu);
+    } else {
+        view_check_in_above(canvas, &rest, 2);
     }
 }
 

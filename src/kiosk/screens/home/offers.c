@@ -2,7 +2,6 @@
 
 #include "kiosk/app/visit.h"
 #include "kiosk/screens/home/today.h"
-#include "kiosk/screens/riders/riders.h"
 
 enum { OFFERS_MAX = 3 };
 
@@ -21,10 +20,6 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
         out[n++] = (struct button){.tap = {.id = "home.large", .action = {.kind = ACT_LARGE}},
                                    .label = T(canvas, MSG_HOME_LARGE),
                                    .icon = "size"};
-    }
-    if (app->style.orientation == PORTRAIT && app->visit.type_scale == SCALE_NORMAL &&
-        rider_card_button(canvas, &out[n])) {
-        out[n++].line = NULL;
     }
     /* Others have it in the bottom bar, and in large type beside the way to the other tiles. */
     if (app->visit.visitor == VISITOR_RIDER && app->visit.type_scale == SCALE_NORMAL &&

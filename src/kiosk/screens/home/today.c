@@ -10,7 +10,7 @@
 #include "lib/ui/card.h"
 
 /* Things in a row upright and in a wide window, rows of them upright; sessions told. */
-enum { THINGS_UPRIGHT = 5, THINGS_WIDE = 3, THING_ROWS_UPRIGHT = 2, THINGS_MAX = 15, SESSIONS = 3 };
+enum { THINGS_UPRIGHT = 5, THINGS_WIDE = 3, THING_ROWS_UPRIGHT = 1, THINGS_MAX = 15, SESSIONS = 3 };
 enum { THINGS_LARGE_UPRIGHT = 4, THINGS_LARGE_WIDE = 2 };
 
 /* What is not over and for whoever stands there, each series once. */
@@ -257,10 +257,8 @@ struct wish {
 static const struct wish usual_wishes[] = {
     {0, 3, 1, 1}, {0, 2, 1, 1}, {0, 1, 1, 1}, {0, 1, 1, 0}, {0, 0, 1, 0}};
 static const struct wish large_wishes[] = {{0, 1, 1, 0}, {0, 0, 1, 0}};
-static const struct wish large_rider_wishes[] = {{2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
-static const struct wish rider_wishes[] = {{4, 3, 0, 1}, {4, 2, 0, 1}, {4, 1, 0, 1},
-                                           {4, 0, 0, 1}, {3, 0, 0, 1}, {2, 0, 0, 1},
-                                           {2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
+static const struct wish large_rider_wishes[] = {{2, 0, 0, 0}, {1, 0, 0, 0}};
+static const struct wish rider_wishes[] = {{2, 0, 0, 1}, {2, 0, 0, 0}, {1, 0, 0, 0}, {0, 1, 0, 0}};
 
 static struct strip tomorrow_strip(const struct canvas *canvas)
 {
@@ -314,7 +312,8 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
         put_things(canvas, &today, wish->thing_rows);
     }
     bool lacks_notice = wish->notices > 0 && notice_shown(canvas->app, 0) == NULL;
-    int sessions = wish->sessions == 0 && lacks_notice ? 1 : wish->sessions;
+    bool lacks_things = wish->thing_rows > 0 && today.n_cells == 0;
+    int sessions = wish->sessions == 0 && (lacks_notice || lacks_things) ? 1 : wish->sessions;
     today.n = session_rows(canvas, today.rows, (size_t)sessions);
     if (wish->notices > 0) {
         today.n += notice_rows(canvas, &today.rows[today.n]);
@@ -455,8 +454,7 @@ void today_view(const struct canvas *canvas, struct box *rest, const struct menu
     if (!is_low && !is_wide && style->type_scale == SCALE_LARGE) {
         share = over < at.h * 2 / 5 ? over : at.h * 2 / 5;
     } else if (!is_low && !is_wide) {
-        int least = canvas->app->visit.visitor == VISITOR_RIDER ? at.h / 2 : at.h * 2 / 5;
-        share = over > least ? over : least;
+        share = over > at.h * 2 / 5 ? over : at.h * 2 / 5;
     }
     int room = share - words_h - style->gap_px, height = 0;
     struct today today = pick(canvas, box, room, &height);

@@ -27,23 +27,29 @@ bool rider_card_button(const struct canvas *canvas, struct button *out)
     return app->visit.visitor == VISITOR_RIDER && rider_is_offered(app);
 }
 
+bool rider_present_button(const struct canvas *canvas, struct button *out)
+{
+    *out = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
+                           .label = T(canvas, MSG_PRESENT_GO),
+                           .line = T(canvas, MSG_PRESENT_LINE),
+                           .icon = "check",
+                           .kind = BUTTON_FILLED,
+                           .size = BUTTON_HUGE};
+    return canvas->app->visit.visitor == VISITOR_RIDER && rider_is_offered(canvas->app);
+}
+
 size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n)
 {
-    const struct app *app = canvas->app;
-    if (app->visit.visitor != VISITOR_RIDER || !rider_is_offered(app)) {
+    const struct style *style = &canvas->app->style;
+    bool is_full = style->orientation == PORTRAIT && style->type_scale == SCALE_LARGE;
+    if (is_full || !rider_card_button(canvas, &buttons[n])) {
         return n;
     }
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; i <= n; i++) {
         buttons[i].kind = BUTTON_OUTLINE;
+        buttons[i].line = NULL;
     }
-    if (app->style.orientation == LANDSCAPE && rider_card_button(canvas, &buttons[n])) {
-        n++;
-    }
-    buttons[n++] = (struct button){.tap = {.id = "rider.present", .action = {.kind = ACT_PRESENT}},
-                                   .label = T(canvas, MSG_PRESENT_GO),
-                                   .line = T(canvas, MSG_PRESENT_LINE),
-                                   .kind = BUTTON_FILLED};
-    return n;
+    return n + 1;
 }
 
 const char *rider_greeting(const struct canvas *canvas)

@@ -11,8 +11,10 @@ struct row reports_row(const struct canvas *canvas, const struct rider_report *r
 /* The button that leads to a new card, or with a card in force to its holder's requests. False: the
  * visitor is no rider. */
 bool rider_card_button(const struct canvas *canvas, struct button *out);
-/* Appends at most two buttons to the n of a rider's bottom bar: the card, where the window is wide,
- * and the check-in. Returns how many there are then. */
+/* The check-in, for the top of the menu. False: the visitor is no rider. */
+bool rider_present_button(const struct canvas *canvas, struct button *out);
+/* Appends the card to the n buttons of a rider's bottom bar, except in upright large type, where
+ * the bar is full. Returns how many there are then. */
 size_t rider_buttons(const struct canvas *canvas, struct button *buttons, size_t n);
 /* What home says to whoever scanned a card; NULL: nothing. */
 const char *rider_greeting(const struct canvas *canvas);
