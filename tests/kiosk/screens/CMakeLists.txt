@@ -42,6 +42,9 @@ add_test(NAME screens_errands_by_keys COMMAND run_screens --print ${PROJECT_SOUR
 add_test(NAME screens_both_columns COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/both-columns.script)
 
+add_test(NAME screens_evening COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
+  ${CMAKE_CURRENT_SOURCE_DIR}/demo/evening.script)
+
 add_test(NAME screens_trapped COMMAND run_screens --print ${PROJECT_SOURCE_DIR}/kiosk-config
   ${CMAKE_CURRENT_SOURCE_DIR}/demo/trapped.script)
 

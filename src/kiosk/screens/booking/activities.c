@@ -22,6 +22,22 @@ static const char *category_shown(const struct location *location)
     return str_equal(location->filter, "*") ? "" : location->filter;
 }
 
+/* The first day with something that can still be booked or joined; -1: there is none. */
+static int first_useful_day(const struct app *app)
+{
+    day_number today = day_of_instant(app->setup.now);
+    int first = -1;
+    for (size_t i = 0; i < app->model.agenda.n; i++) {
+        const struct session_info *info = &app->model.agenda.items[i];
+        int day = (int)(info->day - today);
+        bool is_useful = session_is_bookable(info) || info->mark == SESSION_FREE_ENTRY;
+        if (is_useful && day >= 0 && day < DAYS_SHOWN && (first < 0 || day < first)) {
+            first = day;
+        }
+    }
+    return first;
+}
+
 static void load(struct app *app)
 {
     struct location *location = app_location_mutable(app);
@@ -38,6 +54,9 @@ static void load(struct app *app)
         .category = is_by_kind(location) ? category_shown(location) : "",
     };
     app->model.agenda = agenda_load(&source, &range, &app->model.arena);
+    if (!is_by_kind(location) && location->arg == 0) {
+        location->arg = first_useful_day(app) + 1;
+    }
 }
 
 /* What leads a row: the clock under a day's heading, else the day. */
@@ -143,6 +162,12 @@ static void listing_add(const struct canvas *canvas, struct listing *listing,
     listing->n++;
 }
 
+static void put_listing(struct column *column, const void *what)
+{
+    const struct listing *listing = what;
+    column_rows(column, listing->rows, listing->n);
+}
+
 /* ---- by day ---- */
 
 /* What is over is of no use to anybody. */
@@ -174,7 +199,8 @@ struct part_of_day {
     enum msg dated, alone; /* how its heading says it */
 };
 
-/* The first heading of a day says its date, too. Returns how many rows there are. */
+/* The first heading of a day says its date, too. Beside the days the list has no heading.
+ * Returns how many rows there are. */
 static size_t put_part_of_day(const struct canvas *canvas, struct column *column, day_number day,
                               const struct part_of_day *part, bool is_first)
 {
@@ -190,6 +216,10 @@ static size_t put_part_of_day(const struct canvas *canvas, struct column *column
     }
     if (listing.n == 0) {
         return 0;
+    }
+    if (column->plan == COLUMN_BESIDE) {
+        column_group(column, put_listing, &listing);
+        return listing.n;
     }
     const char *date = text_date(canvas->arena, canvas->lang, instant_of_day(day, 0));
     const char *heading =
@@ -252,9 +282,11 @@ static void put_by_day(const struct canvas *canvas, struct column *column)
         {12, 18, MSG_DAY_AFTERNOON, MSG_ACTIVITIES_AFTERNOON},
         {18, 24, MSG_DAY_EVENING, MSG_ACTIVITIES_EVENING},
     };
+    static const struct part_of_day whole = {.until_hour = 24};
+    bool is_whole = column->plan == COLUMN_BESIDE;
     size_t n = 0;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        n += put_part_of_day(canvas, column, day, &parts[i], n == 0);
+    for (size_t i = 0; i < (is_whole ? 1 : sizeof parts / sizeof parts[0]); i++) {
+        n += put_part_of_day(canvas, column, day, is_whole ? &whole : &parts[i], n == 0);
     }
     if (n == 0) {
         column_banner(column,
@@ -365,7 +397,7 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "ticket",
     };
     chrome_bottom(canvas, &rest, &mine, 1);
-    (void)app;
+    canvas->is_beside = !is_by_kind(app_location(app));
     chrome_column(canvas, rest, "list.activities", T(canvas, MSG_ACTIVITIES_TITLE), body);
 }
 

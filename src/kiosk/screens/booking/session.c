@@ -1,4 +1,5 @@
 #include "kiosk/layout/booked.h"
+#include "kiosk/layout/column.h"
 #include "kiosk/screens/forms/flow.h"
 
 #include "base/str.h"
@@ -147,7 +148,8 @@ static int put_legend(const struct canvas *canvas, const struct ui *ui, struct b
 
 /* Nothing of how many there are in all: who subtracts would take those for booked that are lent to
  * terminals. */
-static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas)
+static int put_places(const struct ui *ui, struct box box, const struct canvas *canvas,
+                      bool has_picture)
 {
     const struct session_info *info = &canvas->app->model.session;
     const struct style *style = ui->style;
@@ -161,9 +163,7 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
                                .role = ROLE_TEXT,
                                .back = style->surface};
     in.y += widget_text(ui, in, &title);
-    /* In large type the numbers say it; a low window has no room for figures. */
-    bool is_low = style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE;
-    if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && !is_low) {
+    if (info->left > 0 && info->left <= SEATS_DRAWN_MAX && has_picture) {
         in.y += style_px(style, 20);
         in.y += put_seats(ui, in, info->left, canvas->app->visit.draft.seats);
         in.y += style_px(style, 20);
@@ -174,14 +174,49 @@ static int put_places(const struct ui *ui, struct box box, const struct canvas *
     return in.y - box.y;
 }
 
+/* Whether the trial has ended on the same page, or could do so in a wide window's second column. */
+static bool is_at_hand(const struct column *column, const struct column *trial)
+{
+    return column_page(trial) == column_page(column) ||
+           (column->columns == 1 && column_box_is_broad(&column->canvas->app->style, column->box));
+}
+
+/* The places are never worth another page. */
+static bool has_room_for_places(const struct column *column, bool has_picture)
+{
+    const struct canvas *canvas = column->canvas;
+    struct column trial = column_trial(column);
+    column_put(&trial, put_places, canvas, has_picture);
+    return is_at_hand(column, &trial);
+}
+
+/* A pager that came with the loss of the network would move things under a finger. The main button
+ * and the review say it too. */
+static void column_offline(struct column *column, const char *title, const char *line)
+{
+    struct banner banner = {TONE_YELLOW, "wifioff", title, line};
+    struct column trial = column_trial(column);
+    column_banner(&trial, &banner);
+    if (is_at_hand(column, &trial)) {
+        column_banner(column, &banner);
+    }
+}
+
 static void column_places(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *info = &canvas->app->model.session;
     column_space(column);
-    column_put(column, put_places, canvas);
+    /* In large type a low window has no room for the picture. */
+    const struct style *style = &canvas->app->style;
+    bool has_picture = (style->orientation == PORTRAIT || style->type_scale == SCALE_NORMAL) &&
+                       has_room_for_places(column, true);
+    /* The list has shown the number, and the question says how many can come. */
+    if (!has_picture && !has_room_for_places(column, false)) {
+        return;
+    }
+    column_put(column, put_places, canvas, has_picture);
     if (!info->facts.is_drawn_on_hub) {
-        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff",
-                                               T(canvas, MSG_SESSION_SEATS_HERE_HINT), NULL});
+        column_offline(column, T(canvas, MSG_SESSION_SEATS_HERE_HINT), NULL);
     }
 }
 
@@ -235,8 +270,7 @@ static void column_seats(const struct canvas *canvas, struct column *column)
         course_put_row(canvas, column, info);
     }
     if (is_noted) {
-        column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED),
-                                               T(canvas, MSG_SESSION_NOTED_HINT)});
+        column_offline(column, T(canvas, MSG_SESSION_NOTED), T(canvas, MSG_SESSION_NOTED_HINT));
     } else if (info->mark == SESSION_WAITING) {
         column_banner(column, &(struct banner){TONE_YELLOW, "users", session_words(canvas, info),
                                                TF(canvas, MSG_SESSION_RANK,
@@ -247,7 +281,12 @@ static void column_seats(const struct canvas *canvas, struct column *column)
     if (info->series->is_room) {
         hours_put(canvas, column);
     }
-    concerns_put_row(canvas, column, info->series->answers);
+    /* The page of the series has this row too, so it is not worth a page here. */
+    struct column trial = column_trial(column);
+    concerns_put_row(canvas, &trial, info->series->answers);
+    if (is_at_hand(column, &trial)) {
+        concerns_put_row(canvas, column, info->series->answers);
+    }
 }
 
 static void column_hints(const struct canvas *canvas, struct column *column)
@@ -342,8 +381,11 @@ static void body(const struct canvas *canvas, struct column *column)
     struct fact facts[FACTS_MAX];
     struct facts known = info->series->facts;
     known.where = info->where;
-    if (info->was_at != 0) {
-        known.when = (struct text){"", ""}; /* its series' usual time, which is not this one's */
+    const struct style *style = &canvas->app->style;
+    /* Its series' usual time is not that of a moved one. A low window has it in the hero alone. */
+    if (info->was_at != 0 ||
+        (style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE)) {
+        known.when = (struct text){"", ""};
     }
     size_t n = facts_of(canvas, &known, facts);
     const struct notice *notice =
@@ -414,8 +456,8 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button book = {
         .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}},
         .label = book_label(canvas, info),
-        /* Who is afraid to do wrong knows that this sends nothing. */
-        .line = T(canvas, MSG_SESSION_LATER),
+        /* Who is afraid to do wrong knows that this sends nothing, or that it promises nothing. */
+        .line = T(canvas, info->mark == SESSION_NOTED ? MSG_SESSION_NOTED : MSG_SESSION_LATER),
         .icon = "check",
         .kind = BUTTON_FILLED,
     };

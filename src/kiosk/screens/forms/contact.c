@@ -266,6 +266,14 @@ static int body_height(const struct canvas *canvas, struct box box)
     return column.y - box.y;
 }
 
+/* Large type in a wide window: whether the fields and the consent need more than half of it. */
+static bool is_cramped(const struct canvas *canvas, struct box box)
+{
+    const struct style *style = &canvas->app->style;
+    return style->orientation == LANDSCAPE && style->type_scale == SCALE_LARGE &&
+           body_height(canvas, box_column(box, 0, 2, style->margin_px)) - style->gap_px > box.h;
+}
+
 /* The digits, and in a wide window, where they stand beside the questions, the other ways
  * below them; takes their part of *rest. */
 static void put_digits(const struct canvas *canvas, struct box *rest)
@@ -276,7 +284,9 @@ static void put_digits(const struct canvas *canvas, struct box *rest)
     bool has_none = style->orientation == LANDSCAPE && has_ways(canvas->app);
     int none_px = has_none ? style->inline_button_px + style->gap_px : 0;
     int between = style->orientation == PORTRAIT ? style->gap_px : 0;
+    int given_px = is_cramped(canvas, box) ? box.w / 10 : 0;
     struct box pad = chrome_pad(canvas, &box, body_height(canvas, box) + between, none_px);
+    box.w += box_cut_left(&pad, given_px).w;
     struct keys keys = phone_keys(canvas, canvas->app->visit.draft.contact.phone);
     struct box foot = box_cut_bottom(&pad, none_px);
     if (has_none) {
@@ -287,14 +297,15 @@ static void put_digits(const struct canvas *canvas, struct box *rest)
     rest->w = box.w + 2 * style->margin_px;
 }
 
-/* On small wide glass the keys need all of the height. */
+/* On small wide glass the keys, or the consent beside them, need all of the height. */
 static bool has_room_for_steps(const struct canvas *canvas, struct box rest)
 {
     const struct style *style = &canvas->app->style;
     int below_px = has_ways(canvas->app) ? style->inline_button_px + style->gap_px : 0;
+    struct box box = box_inset(rest, style->margin_px, style->gap_px);
+    box.h -= style->steps_px;
     return style->orientation == PORTRAIT || !canvas->has_keys ||
-           rest.h - style->steps_px - 2 * style->gap_px - below_px >=
-               input_digit_pad_least(&canvas->ui);
+           (box.h - below_px >= input_digit_pad_least(&canvas->ui) && !is_cramped(canvas, box));
 }
 
 /* All but the column, for which it returns the room. */

@@ -66,7 +66,8 @@ static void put_surnames(const struct canvas *canvas, struct column *column)
     column_content(column);
     column_gap(column, style_px(&app->style, 16));
     bool is_large = app->visit.type_scale == SCALE_LARGE;
-    int columns = column->box.w / style_px(&app->style, is_large ? 150 : 120);
+    int key_px = is_large ? 150 : app->style.orientation == LANDSCAPE ? 108 : 120;
+    int columns = column->box.w / style_px(&app->style, key_px);
     column_words(column, words, n, columns > 12 ? 12 : columns);
 }
 

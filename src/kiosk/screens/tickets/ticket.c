@@ -318,6 +318,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (!has_moved(app)) {
         asked_put_joined(canvas, column);
     }
+    bool has_answers = asked_put_at_left(canvas, column);
     if (!ticket->is_state_only) {
         ticket_put_steps(canvas, column);
     }
@@ -325,7 +326,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     if (sure_of(app) == SURE_NO) {
         ticket_slip_put_again(canvas, column);
     }
-    asked_put(canvas, column);
+    asked_put_unless(canvas, column, has_answers);
     /* The content says who at the station does such work, and at what cost. */
     if (app->visit.lookup.ticket.passed == PASSED_NO) {
         ticket_put_facts(canvas, column);

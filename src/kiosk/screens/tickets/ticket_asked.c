@@ -58,6 +58,29 @@ void asked_put(const struct canvas *canvas, struct column *column)
     }
 }
 
+bool asked_put_at_left(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
+    int state = request_state_parse(ticket->state);
+    if (column_left(column) == 0 || state < 0 || request_is_completed((enum request_state)state)) {
+        return false;
+    }
+    struct column trial = column_trial(column);
+    asked_put(canvas, &trial);
+    if (trial.chunk != column->chunk) {
+        return false;
+    }
+    asked_put(canvas, column);
+    return true;
+}
+
+void asked_put_unless(const struct canvas *canvas, struct column *column, bool is_put)
+{
+    if (!is_put) {
+        asked_put(canvas, column);
+    }
+}
+
 void asked_put_joined(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;

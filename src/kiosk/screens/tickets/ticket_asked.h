@@ -10,6 +10,11 @@ size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind,
                    struct fact out[DRAFT_ANSWERS_MAX]);
 /* Those of the ticket that is looked at. */
 void asked_put(const struct canvas *canvas, struct column *column);
+/* The same before the timeline, if the left column of a wide window has room that the rating does
+ * not need. False: nothing was put. */
+bool asked_put_at_left(const struct canvas *canvas, struct column *column);
+/* The same after the timeline, unless they were put before it. */
+void asked_put_unless(const struct canvas *canvas, struct column *column, bool is_put);
 /* Why it is not withdrawn, where others have joined it. */
 void asked_put_joined(const struct canvas *canvas, struct column *column);
 
