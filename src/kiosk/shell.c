@@ -245,7 +245,6 @@ int shell_run(const struct kiosk_options *options)
 {
     char why[WHY_SIZE] = "unknown error";
     struct shell *shell = xalloc(sizeof *shell);
-    memset(shell, 0, sizeof *shell);
     shell->options = options;
     shell->data = (struct kiosk_data){.lock = -1, .hub_data = {.lock = -1}};
     shell->shown_frame = -1;

@@ -263,50 +263,67 @@ void shell_tell_vitals(struct shell *shell)
     }
 }
 
-/* The data directory is opened while the window and the fonts are: each takes as long. */
-struct home_opening {
+/* The data directory and the fonts are opened beside the window, each on a thread of its own. */
+struct opening {
     struct shell *shell;
     pthread_t thread;
+    bool is_started;
     enum status status;
     char why[WHY_SIZE];
 };
 
 static void *open_home(void *arg)
 {
-    struct home_opening *opening = arg;
+    struct opening *opening = arg;
     struct shell *shell = opening->shell;
     opening->status = kiosk_data_open(shell->options, &shell->env, &shell->data, opening->why,
                                       sizeof opening->why);
     return NULL;
 }
 
-static enum status start_screen(struct shell *shell, char *why, size_t why_size)
+static void *open_fonts(void *arg)
 {
-    const struct kiosk_options *options = shell->options;
-    enum status status = window_open(options->width_px, options->height_px, &shell->env,
-                                     &shell->window, why, why_size);
-    if (status != OK) {
+    struct opening *opening = arg;
+    opening->status = start_render(opening->shell, opening->why, sizeof opening->why);
+    return NULL;
+}
+
+static void opening_start(struct opening *opening, struct shell *shell, void *(*run)(void *arg))
+{
+    *opening = (struct opening){
+        .shell = shell, .status = ERR_IO, .why = "the kiosk's threads cannot be started"};
+    opening->is_started = pthread_create(&opening->thread, NULL, run, opening) == 0;
+}
+
+/* Waits for the opening. Its failure replaces the status so far. */
+static enum status opening_join(struct opening *opening, enum status status, char *why,
+                                size_t why_size)
+{
+    if (opening->is_started) {
+        pthread_join(opening->thread, NULL);
+    }
+    if (opening->status == OK) {
         return status;
     }
-    shell->post.type = SDL_RegisterEvents(1);
-    ending_post(&shell->ending);
-    return start_render(shell, why, why_size);
+    snprintf(why, why_size, "%s", opening->why);
+    return opening->status;
 }
 
 static enum status start_screen_and_home(struct shell *shell, char *why, size_t why_size)
 {
-    struct home_opening opening = {.shell = shell, .why = ""};
+    const struct kiosk_options *options = shell->options;
+    struct opening home, fonts;
     window_prepare();
-    if (pthread_create(&opening.thread, NULL, open_home, &opening) != 0) {
-        snprintf(why, why_size, "the kiosk's threads cannot be started");
-        return ERR_IO;
+    opening_start(&home, shell, open_home);
+    opening_start(&fonts, shell, open_fonts);
+    enum status status = window_open(options->width_px, options->height_px, &shell->env,
+                                     &shell->window, why, why_size);
+    if (status == OK) {
+        shell->post.type = SDL_RegisterEvents(1);
+        ending_post(&shell->ending);
     }
-    enum status status = start_screen(shell, why, why_size);
-    pthread_join(opening.thread, NULL);
-    if (opening.status != OK) {
-        snprintf(why, why_size, "%s", opening.why);
-    }
-    return opening.status != OK ? opening.status : status;
+    status = opening_join(&fonts, status, why, why_size);
+    return opening_join(&home, status, why, why_size);
 }
 
 /* What is not needed to show the first screen comes after it. */

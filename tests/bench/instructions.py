@@ -33,7 +33,9 @@ TUNABLES = ":".join((
     "glibc.cpu.x86_rep_stosb_threshold=0x1000000"))
 # At each of these, callgrind writes what the thread has done since its previous mark.
 SHOWN, PREPARED, TOUCHED = "after=render_show", "after=render_prepare", "before=touch_take"
-OPENED, STARTED = "after=kiosk_data_open", "after=shell_start"
+STARTED = "after=shell_start"
+# Other threads do these parts of the start.
+BESIDE = ("after=kiosk_data_open", "after=render_create", "after=prepare_icons_and_pages")
 
 
 class Counter:
@@ -43,7 +45,8 @@ class Counter:
         self.prefix = os.path.join(folder, "callgrind")
         self.command = ["valgrind", "--tool=callgrind", "--separate-threads=yes", "--vgdb=no",
                         "--dump-line=no", "--callgrind-out-file=" + self.prefix,
-                        *("--dump-" + mark for mark in (SHOWN, PREPARED, TOUCHED, OPENED, STARTED))]
+                        *("--dump-" + mark for mark in (SHOWN, PREPARED, TOUCHED, STARTED,
+                                                        *BESIDE))]
 
     def parts(self):
         """The mark and the instructions of each finished file, in order."""
@@ -70,9 +73,9 @@ class Counter:
 
 def count_start(counter):
     parts = counter.parts()
-    main = [part for part in parts if part[0] != OPENED]
+    main = [part for part in parts if part[0] not in BESIDE]
     end = [mark for mark, _ in main].index(STARTED)
-    return {"start, up to the first screen": main[0][1] + dict(parts)[OPENED],
+    return {"start, up to the first screen": main[0][1] + sum(dict(parts)[mark] for mark in BESIDE),
             "start, after the first screen": sum(count for _, count in main[1:end + 1])}
 
 

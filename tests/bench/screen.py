@@ -306,7 +306,7 @@ def against(checkout):
             name, of["start_ms"], of["start_of_floor"], of["p50_ms"], of["tap_of_floor"],
             of["missed"], of["pss_start_mb"], of["pss_mb"], of["idle"]["cpu_s"],
             of["idle"]["wakeups"])
-    return text + "| aim | | ≤ 1.8 | | ≤ 1.3 | 0 | ≤ 42 | ≤ 42 | 0 | 0 |\n", found
+    return text + "| aim | | ≤ 1.5 | | ≤ 1.2 | 0 | ≤ 42 | ≤ 42 | 0 | 0 |\n", found
 
 
 # ---- idle ----

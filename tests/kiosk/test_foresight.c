@@ -76,6 +76,10 @@ static void change_printer(struct world *world)
 {
     world->app.printer = PRINTER_OUT;
 }
+static void change_clerk(struct world *world)
+{
+    world->app.visit.staff.clerk.reason++; /* the last member before the lists that are skipped */
+}
 static void change_minute(struct world *world)
 {
     world->now += 60;
@@ -87,8 +91,8 @@ static void change_data(struct world *world)
 
 static void test_other_futures(struct world *world, struct foresight *foresight)
 {
-    static void (*const changes[])(struct world *) = {change_nothing, change_lang, change_printer,
-                                                      change_minute, change_data};
+    static void (*const changes[])(struct world *) = {change_nothing, change_lang,   change_printer,
+                                                      change_clerk,   change_minute, change_data};
     for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++) {
         CHECK(press(world, foresight, "menu.services") != NULL);
         changes[i](world);
@@ -97,6 +101,7 @@ static void test_other_futures(struct world *world, struct foresight *foresight)
         CHECK(is_as_drawn(world));
         world->app.visit.lang = LANG_ZH;
         world->app.printer = PRINTER_OK;
+        world->app.visit.staff.clerk.reason = 0;
         press(world, foresight, "nav.home");
         release(world, "nav.home");
         (void)app_frame(&world->app);

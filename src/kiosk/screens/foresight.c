@@ -1,5 +1,6 @@
 #include "kiosk/screens/foresight.h"
 
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,27 @@ struct foresight {
     bool is_fresh;        /* the list is for that state, and not yet taken */
     int64_t data_version; /* of the data it was made from */
 };
+
+/* The lists of a member of staff are two thirds of the state, and empty while nobody is signed in.
+ * They are neither copied nor compared, so in the copy they stay empty. */
+enum {
+    LISTS_BEGIN = offsetof(struct app, visit.staff.clerk.has_list),
+    LISTS_END = offsetof(struct app, visit.staff.clerk) + sizeof(struct clerk),
+    AFTER_LISTS_SIZE = sizeof(struct app) - LISTS_END,
+};
+
+static void state_copy(struct app *to, const struct app *from)
+{
+    memcpy(to, from, LISTS_BEGIN);
+    memcpy((char *)to + LISTS_END, (const char *)from + LISTS_END, AFTER_LISTS_SIZE);
+}
+
+static bool state_equal(const struct app *a, const struct app *b)
+{
+    const char *one = (const char *)a, *other = (const char *)b;
+    return memcmp(one, other, LISTS_BEGIN) == 0 &&
+           memcmp(one + LISTS_END, other + LISTS_END, AFTER_LISTS_SIZE) == 0;
+}
 
 void foresight_create(struct foresight **out)
 {
@@ -79,7 +101,7 @@ const struct draw_list *foresight_list(struct foresight *foresight, const struct
     }
     struct app *next = &foresight->app;
     foresight->is_fresh = false;
-    memcpy(next, app, sizeof *next);
+    state_copy(next, app);
     next->visit.touch = (struct touch){0};
     next->model = (struct model){.arena = foresight->model};
     /* What was found is read again on the way back to it, and is nothing to be kept here. */
@@ -133,7 +155,7 @@ static bool has_come(struct foresight *foresight, const struct app *app)
     struct app *next = &foresight->app;
     bool is_same_minute = next->setup.now / 60 == app->setup.now / 60;
     copy_ignored(next, app);
-    bool is_same = is_same_minute && memcmp(next, app, sizeof *app) == 0;
+    bool is_same = is_same_minute && state_equal(next, app);
     wipe_memory(&next->model, sizeof next->model);
     wipe_memory(&next->visit.touch, sizeof next->visit.touch);
     return is_same && data_version_of(app) == foresight->data_version;

@@ -116,6 +116,11 @@ static int compare_name(const void *name, const void *entry)
     return strcmp(name, ((const struct icon_entry *)entry)->name);
 }
 
+static const struct icon_entry *entry_find(const struct icons *icons, const char *name)
+{
+    return bsearch(name, icons->entries, icons->header->n, sizeof *icons->entries, compare_name);
+}
+
 /* How much of each source pixel a target pixel covers, along one side: from `first` on, n shares
  * that make 1. */
 enum { SHARES_MAX = ICON_PX + 2 };
@@ -250,6 +255,14 @@ static void plain_paint(const struct canvas *canvas, const struct draw_cmd *cmd)
     free(cover);
 }
 
+void icons_prepare(struct icons *icons, const struct draw_cmd *cmd)
+{
+    const struct icon_entry *entry = icons != NULL ? entry_find(icons, cmd->icon.name) : NULL;
+    if (entry != NULL && entry->kind != ICON_SCENE && cmd->box.w > 0) {
+        (void)scaled_get(icons, entry, cmd->box.w);
+    }
+}
+
 void icons_paint(struct icons *icons, const struct canvas *canvas, const struct draw_cmd *cmd)
 {
     int px = cmd->box.w;
@@ -260,8 +273,7 @@ void icons_paint(struct icons *icons, const struct canvas *canvas, const struct 
         plain_paint(canvas, cmd);
         return;
     }
-    const struct icon_entry *entry = bsearch(cmd->icon.name, icons->entries, icons->header->n,
-                                             sizeof *icons->entries, compare_name);
+    const struct icon_entry *entry = entry_find(icons, cmd->icon.name);
     if (entry == NULL) {
         return;
     }

@@ -74,6 +74,8 @@ enum status fonts_create(const char *faces_path, size_t cache_bytes, struct font
 void fonts_destroy(struct fonts *fonts);
 int fonts_width(struct fonts *fonts, struct font font, const char *utf8, size_t len);
 bool fonts_has(struct fonts *fonts, uint32_t point);
+/* Sets the line now, so that painting finds it in the cache. */
+void fonts_prepare(struct fonts *fonts, const struct draw_cmd *cmd);
 void fonts_paint(struct fonts *fonts, const struct canvas *canvas, const struct draw_cmd *cmd);
 /* The line of this text says something of a visitor. */
 void fonts_mark_entered(struct fonts *fonts, const struct draw_cmd *cmd);
@@ -87,6 +89,8 @@ struct icons;
 enum status icons_create(const char *path, struct icons **out) MUST_CHECK;
 void icons_destroy(struct icons *icons);
 void icons_trim(struct icons *icons);
+/* Scales the icon now, so that painting finds it ready. icons may be NULL. */
+void icons_prepare(struct icons *icons, const struct draw_cmd *cmd);
 /* icons NULL: plain marks instead of them. */
 void icons_paint(struct icons *icons, const struct canvas *canvas, const struct draw_cmd *cmd);
 struct icon_entry;

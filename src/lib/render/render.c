@@ -4,6 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <pthread.h>
+#include <unistd.h>
+
 #include <SDL2/SDL.h>
 
 #include "base/arena.h"
@@ -194,9 +197,53 @@ static void paint_area(struct render *render, const struct draw_list *list, uint
     }
 }
 
+struct first_frame {
+    struct icons *icons;
+    const struct draw_list *list;
+    SDL_Surface *surface;
+};
+
+/* The kernel provides each page of a new surface when it is first written to. For a whole screen
+ * that takes longer than the painting itself. */
+static void *prepare_icons_and_pages(void *arg)
+{
+    const struct first_frame *frame = arg;
+    for (size_t i = 0; i < frame->list->n; i++) {
+        const struct draw_cmd *cmd = &frame->list->cmds[i];
+        if (cmd->kind == DRAW_ICON && !box_is_empty(cmd->seen)) {
+            icons_prepare(frame->icons, cmd);
+        }
+    }
+    uint8_t *bytes = frame->surface->pixels;
+    size_t size = (size_t)frame->surface->pitch * (size_t)frame->surface->h;
+    for (size_t at = 0, page = (size_t)sysconf(_SC_PAGESIZE); at < size; at += page) {
+        bytes[at] = 0;
+    }
+    return NULL;
+}
+
+/* Shares the slow parts of a new surface's first frame between two threads. If the second cannot
+ * be started, painting does the same work as it goes. */
+static void prepare_first_frame(struct render *render, SDL_Surface *surface,
+                                const struct draw_list *list)
+{
+    struct first_frame frame = {render->icons, list, surface};
+    pthread_t thread;
+    if (pthread_create(&thread, NULL, prepare_icons_and_pages, &frame) != 0) {
+        return;
+    }
+    for (size_t i = 0; i < list->n; i++) {
+        if (list->cmds[i].kind == DRAW_TEXT && !box_is_empty(list->cmds[i].seen)) {
+            fonts_prepare(render->fonts, &list->cmds[i]);
+        }
+    }
+    pthread_join(thread, NULL);
+}
+
 /* The window's surface as pixels; when it is another one than last time, all is forgotten. A new
  * one is empty and may lie where the last one did, with its size, so each bears a mark. */
-static SDL_Surface *window_surface(struct render *render, SDL_Window *window)
+static SDL_Surface *window_surface(struct render *render, SDL_Window *window,
+                                   const struct draw_list *list)
 {
     SDL_Surface *surface = SDL_GetWindowSurface(window);
     if (surface == NULL) {
@@ -208,6 +255,9 @@ static SDL_Surface *window_surface(struct render *render, SDL_Window *window)
         LOG_ERR("the window has %s pixels, 32-bit RGB is needed",
                 SDL_GetPixelFormatName(format->format));
         return NULL;
+    }
+    if (surface->userdata != render) {
+        prepare_first_frame(render, surface, list);
     }
     if (surface->userdata != render || surface->w != render->painted.width_px ||
         surface->h != render->painted.height_px) {
@@ -259,7 +309,7 @@ static void surface_paint(struct render *render, SDL_Surface *surface, const str
 enum status render_prepare(struct render *render, struct SDL_Window *window,
                            const struct draw_list *list)
 {
-    SDL_Surface *surface = window_surface(render, window);
+    SDL_Surface *surface = window_surface(render, window, list);
     if (surface == NULL) {
         return ERR_IO;
     }
@@ -272,12 +322,12 @@ enum status render_show(struct render *render, struct SDL_Window *window,
 {
     struct box rects[DAMAGE_MAX_RECTS];
     SDL_Rect areas[DAMAGE_MAX_RECTS];
-    SDL_Surface *surface = window_surface(render, window);
+    SDL_Surface *surface = window_surface(render, window, list);
     if (surface == NULL) {
         return ERR_IO;
     }
     surface_paint(render, surface, list);
-    size_t n = damage_diff(&render->shown, &render->next, rects);
+    size_t n = damage_merge(rects, damage_diff(&render->shown, &render->next, rects));
     int n_areas = 0;
     render->pixels = 0;
     for (size_t i = 0; i < n; i++) {

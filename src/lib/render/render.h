@@ -1,5 +1,5 @@
 /* Paints display lists: onto the window's surface, only where they differ, and off screen for
- * pictures and slips. Main thread only. */
+ * pictures and slips. Main thread only, except render_create. */
 #ifndef LIB_RENDER_RENDER_H
 #define LIB_RENDER_RENDER_H
 

@@ -45,7 +45,6 @@ enum status fonts_create(const char *faces_path, size_t cache_bytes, struct font
         return status;
     }
     struct fonts *fonts = xalloc(sizeof *fonts);
-    memset(fonts, 0, sizeof *fonts);
     fonts->type = type;
     fonts->budget = cache_bytes > 0 ? cache_bytes : DEFAULT_BUDGET;
     *out = fonts;
@@ -102,21 +101,35 @@ int fonts_width(struct fonts *fonts, struct font font, const char *utf8, size_t 
     return known->width_px;
 }
 
-/* The smallest box that holds all ink. */
+static bool row_has_ink(const uint8_t *row, int w)
+{
+    uint8_t any = 0;
+    for (int x = 0; x < w; x++) {
+        any |= row[x];
+    }
+    return any != 0;
+}
+
+/* The smallest box that holds all ink. Each row is searched only outside the box so far. */
 static struct box cover_ink(const struct cover *cover)
 {
     int left = cover->w, right = -1, top = cover->h, bottom = -1;
     for (int y = 0; y < cover->h; y++) {
         const uint8_t *row = cover->bytes + (size_t)y * (size_t)cover->w;
-        for (int x = 0; x < cover->w; x++) {
-            if (row[x] == 0) {
-                continue;
-            }
-            left = x < left ? x : left;
-            right = x > right ? x : right;
-            top = y < top ? y : top;
-            bottom = y;
+        if (!row_has_ink(row, cover->w)) {
+            continue;
         }
+        int first = 0, last = cover->w - 1;
+        while (first < left && row[first] == 0) {
+            first++;
+        }
+        while (last > right && row[last] == 0) {
+            last--;
+        }
+        left = first;
+        right = last;
+        top = y < top ? y : top;
+        bottom = y;
     }
     if (right < 0) {
         return (struct box){0, 0, 0, 0};
@@ -128,8 +141,12 @@ static void line_set_pixels(struct line *line, const struct cover *cover, struct
 {
     size_t n = (size_t)ink.w * (size_t)ink.h;
     bool is_opaque = line->back != 0;
+    uint32_t shades[UINT8_MAX + 1];
     if (is_opaque) {
         line->pixels = xalloc(n * sizeof *line->pixels + 1);
+        for (unsigned a = 0; a <= UINT8_MAX; a++) {
+            shades[a] = pixel_blend(line->back, line->ink, a);
+        }
     } else {
         line->cover = xalloc(n + 1);
     }
@@ -141,7 +158,7 @@ static void line_set_pixels(struct line *line, const struct cover *cover, struct
             continue;
         }
         for (int x = 0; x < ink.w; x++) {
-            line->pixels[at + (size_t)x] = pixel_blend(line->back, line->ink, from[x]);
+            line->pixels[at + (size_t)x] = shades[from[x]];
         }
     }
     line->bytes = sizeof *line + strlen(line->utf8) + 1 + (is_opaque ? 4 * n : n);
@@ -252,6 +269,11 @@ static struct line *cache_get(struct fonts *fonts, const struct draw_cmd *cmd)
     list_push(fonts, line);
     fonts->bytes += line->bytes;
     return line;
+}
+
+void fonts_prepare(struct fonts *fonts, const struct draw_cmd *cmd)
+{
+    (void)cache_get(fonts, cmd);
 }
 
 void fonts_paint(struct fonts *fonts, const struct canvas *canvas, const struct draw_cmd *cmd)

@@ -237,16 +237,13 @@ static struct picture *picture_make(struct type *type, const struct run *run, in
 
 static void cover_take(struct cover *cover, const struct picture *picture, int x, int y)
 {
-    for (int row = 0; row < picture->h; row++) {
-        if (row + y < 0 || row + y >= cover->h) {
-            continue;
-        }
-        const uint8_t *from = picture->cover + (ptrdiff_t)row * picture->w;
-        uint8_t *to = cover->bytes + (ptrdiff_t)(row + y) * cover->w;
-        for (int i = x < 0 ? -x : 0; i < picture->w && x + i < cover->w; i++) {
-            if (from[i] > to[x + i]) {
-                to[x + i] = from[i];
-            }
+    struct box at = box_intersect((struct box){x, y, picture->w, picture->h},
+                                  (struct box){0, 0, cover->w, cover->h});
+    for (int row = at.y; at.w > 0 && row < at.y + at.h; row++) {
+        const uint8_t *from = picture->cover + (ptrdiff_t)(row - y) * picture->w + (at.x - x);
+        uint8_t *to = cover->bytes + (ptrdiff_t)row * cover->w + at.x;
+        for (int i = 0; i < at.w; i++) {
+            to[i] = from[i] > to[i] ? from[i] : to[i];
         }
     }
 }
@@ -292,7 +289,6 @@ struct cover type_cover(struct type *type, struct font font, const char *utf8, s
     struct cover cover = {
         .left = margin, .w = width + 2 * margin + font.px / 4, .h = ascent + descent + 2};
     cover.bytes = xalloc((size_t)cover.w * (size_t)cover.h + 1);
-    memset(cover.bytes, 0, (size_t)cover.w * (size_t)cover.h);
     long pen = 0;
     for (size_t at = 0; at < len;) {
         struct run run = run_next(type, weight, utf8 + at, len - at);

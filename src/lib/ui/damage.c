@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
+
 static int cells_for(int px)
 {
     return (px + DAMAGE_CELL_PX - 1) / DAMAGE_CELL_PX;
@@ -42,6 +44,7 @@ void damage_grid_copy(struct damage_grid *to, const struct damage_grid *from)
 {
     grid_resize(to, from->width_px, from->height_px);
     memcpy(to->cells, from->cells, grid_size(from) * sizeof *to->cells);
+    to->list_hash = from->list_hash;
 }
 
 static uint64_t mix(uint64_t cell, uint64_t paint)
@@ -111,8 +114,23 @@ static void grid_add(struct damage_grid *grid, const struct draw_cmd *cmd)
     }
 }
 
+static uint64_t list_hash_of(const struct draw_list *list)
+{
+    uint64_t hash =
+        hash_word(HASH_BEGIN, (uint64_t)list->window.w << 32 | (uint32_t)list->window.h);
+    for (size_t i = 0; i < list->n; i++) {
+        hash = hash_word(hash, list->cmds[i].hash);
+    }
+    return hash;
+}
+
 void damage_grid_set(struct damage_grid *grid, const struct draw_list *list)
 {
+    uint64_t list_hash = list_hash_of(list);
+    if (grid->cells != NULL && grid->list_hash == list_hash) {
+        return;
+    }
+    grid->list_hash = list_hash;
     grid_resize(grid, list->window.w, list->window.h);
     memset(grid->cells, 0, grid_size(grid) * sizeof *grid->cells);
     for (size_t i = 0; i < list->n; i++) {
@@ -210,12 +228,13 @@ static void take_bands(struct walk *walk)
 
 static bool mark_dirty(struct walk *walk)
 {
-    bool any = false;
-    for (size_t i = 0; i < grid_size(walk->a); i++) {
-        walk->dirty[i] = walk->a->cells[i] != walk->b->cells[i];
-        any = any || walk->dirty[i];
+    const uint64_t *a = walk->a->cells, *b = walk->b->cells;
+    unsigned char *dirty = walk->dirty;
+    size_t n = grid_size(walk->a);
+    for (size_t i = 0; i < n; i++) {
+        dirty[i] = a[i] != b[i];
     }
-    return any;
+    return memchr(dirty, 1, n) != NULL;
 }
 
 size_t damage_diff(const struct damage_grid *a, const struct damage_grid *b,
@@ -230,6 +249,9 @@ size_t damage_diff(const struct damage_grid *a, const struct damage_grid *b,
         rects[0] = (struct box){0, 0, known->width_px, known->height_px};
         return 1;
     }
+    if (a->list_hash == b->list_hash) {
+        return 0;
+    }
     struct walk walk = {.a = a, .b = b, .rects = rects};
     walk.dirty = xalloc(grid_size(a) + 1);
     if (mark_dirty(&walk) && !take_runs(&walk)) {
@@ -238,4 +260,22 @@ size_t damage_diff(const struct damage_grid *a, const struct damage_grid *b,
     }
     free(walk.dirty);
     return walk.n;
+}
+
+size_t damage_merge(struct box *rects, size_t n)
+{
+    if (n < 2) {
+        return n;
+    }
+    struct box around = rects[0];
+    int64_t pixels = 0;
+    for (size_t i = 0; i < n; i++) {
+        around = box_union(around, rects[i]);
+        pixels += (int64_t)rects[i].w * rects[i].h;
+    }
+    if (6 * pixels < 5 * (int64_t)around.w * around.h) {
+        return n;
+    }
+    rects[0] = around;
+    return 1;
 }

@@ -16,10 +16,11 @@ struct damage_grid {
     int width_px, height_px;
     int columns, rows;
     uint64_t *cells;
+    uint64_t list_hash; /* of the commands that the cells were made from */
 };
 
 void damage_grid_fini(struct damage_grid *grid);
-/* Takes up what the list paints. */
+/* Takes up what the list paints. That costs little if the grid already holds the same paint. */
 void damage_grid_set(struct damage_grid *grid, const struct draw_list *list);
 /* Forgets: the whole window counts as different. */
 void damage_grid_forget(struct damage_grid *grid);
@@ -29,5 +30,8 @@ void damage_grid_copy(struct damage_grid *to, const struct damage_grid *from);
  * many. Neighbours are merged; past the limit they are merged more coarsely. */
 size_t damage_diff(const struct damage_grid *a, const struct damage_grid *b,
                    struct box rects[DAMAGE_MAX_RECTS]);
+/* Replaces disjoint rectangles by the one around them if they nearly fill it, and returns how many
+ * are left. A display copies whole rows about a fifth faster than the same pixels in pieces. */
+size_t damage_merge(struct box *rects, size_t n);
 
 #endif

@@ -225,6 +225,41 @@ static void test_ink(struct arena *arena)
     CHECK(pair_diff(&pair, rects) > 0);
 }
 
+static void test_merge(void)
+{
+    struct box dense[] = {{32, 0, 100, 50}, {32, 50, 80, 50}};
+    CHECK_INT(damage_merge(dense, 2), 1);
+    CHECK(memcmp(dense, &(struct box){32, 0, 100, 100}, sizeof dense[0]) == 0);
+    struct box sparse[] = {{32, 0, 100, 50}, {32, 50, 60, 50}};
+    CHECK_INT(damage_merge(sparse, 2), 2);
+    CHECK_INT(area(sparse, 2), 8000);
+    CHECK_INT(damage_merge(sparse, 0), 0);
+}
+
+/* A grid skips a list that it already holds, but not after it was given other cells or none. */
+static void test_list_again(struct arena *arena)
+{
+    struct pair pair;
+    struct box rects[DAMAGE_MAX_RECTS];
+    struct damage_grid a = {0}, b = {0};
+    pair_begin(&pair, arena);
+    text(&pair.b, 100, 100, "一");
+    damage_grid_set(&a, &pair.a);
+    damage_grid_set(&b, &pair.b);
+    damage_grid_set(&b, &pair.b);
+    CHECK_INT(damage_diff(&a, &b, rects), 1);
+    damage_grid_copy(&b, &a);
+    CHECK_INT(damage_diff(&a, &b, rects), 0);
+    damage_grid_set(&b, &pair.b);
+    CHECK_INT(damage_diff(&a, &b, rects), 1);
+    damage_grid_forget(&b);
+    damage_grid_set(&b, &pair.b);
+    CHECK_INT(damage_diff(&a, &b, rects), 1);
+    CHECK(covered(rects, 1, 100, 100) && !covered(rects, 1, 1000, 1000));
+    damage_grid_fini(&a);
+    damage_grid_fini(&b);
+}
+
 int main(void)
 {
     struct arena arena = {0};
@@ -237,6 +272,8 @@ int main(void)
     test_many(&arena);
     test_grids(&arena);
     test_ink(&arena);
+    test_merge();
+    test_list_again(&arena);
     arena_fini(&arena);
     return check_done();
 }
