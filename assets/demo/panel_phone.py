@@ -48,6 +48,7 @@ TEMPLATES = {
     "request_finished": "您在驿站登记的“${what}”，承办单位说做完了。是不是办好了，请告诉驿站。",
     "request_referred": "您在驿站登记的“${what}”要由别的单位办理，该找谁请向驿站查询。",
     "session_relocated": "您报名的“${what}”（${date}的${time}）改在${place}，请以这条通知为准。",
+    "request_news": "您在驿站登记的“${what}”有了新消息，谢谢您，详情可向驿站查询。",
     "party_job": "${station}有一件事派给您：${what}。接不接，请尽快联系驿站。",
     "party_reminder": "${station}派给您的事（${what}）还没办好，请尽快处理，并联系驿站。",
     "party_off": "${station}派给您的事（${what}）不用再办了。有疑问请联系驿站。",

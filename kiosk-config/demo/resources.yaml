@@ -239,7 +239,6 @@ requests:
     found_by: {zh: 合伙人 共建 赞助, en: partner sponsor}
     whom: {zh: 单位和居民, en: Firms and residents}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}
     fields:
@@ -258,6 +257,12 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
+    wording:
+      unrated: true
+      filed: {name: {zh: 等社区联系, en: Awaiting contact}}
+      taken: {name: {zh: 社区在了解, en: Looking into it}}
+      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。有人用得上，社区再联系您。, en: Thank you. We will get in touch when someone needs it.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: skill-offer
     category: give
@@ -267,7 +272,6 @@ requests:
     found_by: {zh: 志愿者 报名 技能, en: volunteer}
     whom: {zh: 居民、骑手, en: "Residents, riders"}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}
     fields:
@@ -290,6 +294,12 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
+    wording:
+      unrated: true
+      filed: {name: {zh: 等社区联系, en: Awaiting contact}}
+      taken: {name: {zh: 社区在了解, en: Looking into it}}
+      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。有人用得上，社区再联系您。, en: Thank you. We will get in touch when someone needs it.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: donate
     category: give
@@ -299,7 +309,6 @@ requests:
     found_by: {zh: 捐衣服 捐书 旧衣服 捐物, en: clothes}
     whom: {zh: 单位和居民, en: Firms and residents}
     when: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 现金、药和过期的食品，我们不能收；姓名电话留到东西送出为止, en: "No cash, medicine or expired food. We keep your name and phone until the items are passed on"}
     fields:
@@ -317,6 +326,12 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
+    wording:
+      unrated: true
+      filed: {name: {zh: 等社区联系, en: Awaiting contact}}
+      taken: {name: {zh: 社区在安排, en: Being arranged}}
+      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。东西给了谁，请看“捐的东西去哪了”。, en: Thank you. See Where donations go for who gets it.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: resource-need
     category: voice

@@ -62,7 +62,6 @@ requests:
     found_by: {zh: 自荐 楼长 单元长 志愿银发管家 流动网格员 微网格长, en: join}
     whom: {zh: 住在这里、在这里上班的人, en: Anyone who lives or works here}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 不用打卡、拍照；没空了说一声就行, en: "No clocking in, no photos; stop whenever you like"}
     fields:
@@ -75,3 +74,9 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内联系, en: Contact within 5 working days}, within: {unit: working-days, n: 5}}
     contact: {phone: required, name: full}
+    wording:
+      unrated: true
+      filed: {name: {zh: 等社区联系, en: Awaiting contact}}
+      taken: {name: {zh: 社区在了解, en: Looking into it}}
+      done: {name: {zh: 商量好了, en: Agreed}, line: {zh: 谢谢您愿意出这份力。, en: Thank you for helping.}}
+      refused: {name: {zh: 这次没排上, en: No post for now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}

@@ -3,13 +3,15 @@
 # A resident proposes something through a request. Staff accept it, check it and write a public version for the
 # wall (台账), or post something themselves. The proposer's slip shows each step; the last step closes the request.
 #   page: kiosks show the wall instead of this page, with the page's name, line and icon
-#   request: the request for proposals. Once posted it gets 60 days, so its promise should give no number
+#   request: the request for proposals. Once posted, staff get 60 days, and the proposer sees no due time
 #   neighbours: how neighbours respond
 #     claim    one neighbour claims it through the request in `answers`. When that request's time limit passes,
 #              the post returns to the wall, unless staff have postponed or closed the request
 #     support  one tap; everyone sees the count
 #     opinion  a tap on one of `opinions`, or a written or spoken comment through the request in `answers`.
 #              Only staff see the counts
+#   follows: a request without questions, for following a post. It is done at once, and its slip shows each step
+#     A visitor who picks the request in `answers` or `follows` from a list is taken to the wall first
 #   steps: 2 to 6 of {id, name (≤8), phrases}. Posting dates the first step. Staff date the others and add one of
 #     its phrases or their own words. A wall of claims has three steps: posted, claimed, delivered
 #   phrases (≤40): ready-made public texts      funds: ready-made texts for who pays
@@ -75,6 +77,7 @@ walls:
     request: topic
     neighbours: opinion
     answers: topic-opinion
+    follows: topic-follow
     series: tree-talk
     opinions:
       - {id: agree, name: {zh: 我赞成, en: I agree}}
@@ -125,6 +128,12 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: surname}
+    wording:
+      filed: {name: {zh: 等社区回话, en: Awaiting a reply}}
+      taken: {name: {zh: 社区在了解, en: Looking into it}}
+      posted: {name: {zh: 上墙了, en: On the wall}, line: {zh: 邻居可以点“我支持”。每一步都会写在这里。, en: Neighbours can support it. Each step will appear here.}}
+      done: {name: {zh: 有结果了, en: Concluded}}
+      refused: {name: {zh: 这次办不了, en: Not this time}}
 
   - id: topic
     category: voice
@@ -133,23 +142,29 @@ requests:
     line: {zh: 下次议事会前回话, en: Answered before the next meeting}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每月 15 日议事，最晚前一天提, en: We meet on the 15th; suggest it by the day before}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者和楼栋长, en: Community workers and building reps}
     fields:
       - id: words
         kind: text
         required: true
         max: 80
-        label: {zh: 您想说什么, en: What is it about?}
+        label: {zh: 您想说什么, en: What should we discuss?}
       - id: about
         kind: choice
         required: true
-        label: {zh: 哪方面的事, en: "What is it about?"}
+        label: {zh: 哪方面的事, en: "Which subject?"}
         options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: place, kind: place, place: building, class: open, label: {zh: 是哪栋楼的事, en: "Which building?"}}
     urgencies:
-      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: hours, n: 744}, before: tree-talk}
+      - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 告诉您会不会拿来商量, en: We'll say if it will be discussed}, within: {unit: hours, n: 744}, before: tree-talk}
     contact: {phone: optional, name: surname}
+    wording:
+      unrated: true
+      filed: {name: {zh: 等社区回话, en: Awaiting a reply}}
+      taken: {name: {zh: 社区看到了, en: We have read it}}
+      posted: {name: {zh: 上墙征求意见, en: Open for views}, line: {zh: 商量到哪一步，都会写在这里。, en: Each step of the discussion will appear here.}}
+      done: {name: {zh: 有结果了, en: Concluded}, line: {zh: 谢谢您提出来。, en: Thank you for raising it.}}
+      refused: {name: {zh: 这次不商量, en: Not taken up}, line: {zh: 谢谢您提出来。有疑问，请问咨询台。, en: Thank you for raising it. Please ask at the desk if you have questions.}}
 
   - id: topic-opinion
     category: voice
@@ -157,13 +172,32 @@ requests:
     name: {zh: 对议题说两句, en: Comment on a topic}
     line: {zh: 议事时替您带到, en: We'll take it to the meeting}
     whom: {zh: 居民, en: Residents}
-    cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
     fields:
-      - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What is it about?}}
+      - {id: words, kind: text, required: true, max: 80, label: {zh: 您想说什么, en: What do you think?}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 7 个工作日内有人看或听, en: Reviewed within 7 working days}, within: {unit: working-days, n: 7}, before: tree-talk}
     contact: {phone: optional, name: none}
+    wording:
+      unrated: true
+      filed: {name: {zh: 收到了, en: Received}, line: {zh: 您的话只给社区看，议事时替您带到。, en: "Only staff see it, and they bring it to the meeting."}}
+      taken: {name: {zh: 社区在看, en: Being read}}
+      done: {name: {zh: 意见记下了, en: View noted}, line: {zh: 谢谢您。商量的结果，请看“意见征集”。, en: Thank you. The outcome will be under Have your say.}}
+      refused: {name: {zh: 这次没用上, en: Not taken up}}
+
+  - id: topic-follow
+    category: voice
+    icon: bell
+    name: {zh: 关注议题, en: Follow a topic}
+    line: {zh: 商量到哪一步，扫小票就知道, en: Your slip shows each step}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 有进展就写在小票的进度里, en: Your slip will show each step}, within: {unit: working-days, n: 7}}
+    contact: {phone: optional, name: none, erase_days: 180}
+    wording:
+      unrated: true
+      untimed: true
+      filed: {name: {zh: 记下了, en: Noted}, line: {zh: 这件事每有进展，都会记下来给您看。, en: Each step of the discussion will be recorded for you.}}
+      done: {name: {zh: 已关注, en: Following}, line: {zh: 这件事的进展都写在这里。, en: The news of this topic appears here.}}
 
   - id: small-wish
     category: home
@@ -195,8 +229,14 @@ requests:
         label: {zh: 怎么交给您, en: How would you like to get it?}
         options: [{id: fetch, name: {zh: 我来驿站拿, en: I'll collect it}}, {id: bring, name: {zh: 请网格员送来, en: Please bring it}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 给您回话, en: We'll reply}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 联系您核实, en: We'll check with you}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
+    wording:
+      filed: {name: {zh: 等社区核实, en: To be checked}, line: {zh: 核实以后才上墙，墙上不写您的名字。, en: "Once checked, it goes on the wall without your name."}}
+      taken: {name: {zh: 社区在核实, en: Being checked}, line: {zh: 核实以后才上墙，墙上不写您的名字。, en: "Once checked, it goes on the wall without your name."}}
+      posted: {name: {zh: 上墙了, en: On the wall}, line: {zh: 心愿靠邻居认领，说不准哪天。有消息会写在这里。, en: "It depends on a neighbour, so we cannot name a day. Any news will appear here."}}
+      done: {name: {zh: 心愿圆了, en: Wish granted}}
+      refused: {name: {zh: 这次没能圆, en: Not granted}, line: {zh: 对不起。有疑问，请问咨询台。, en: We are sorry. Please ask at the desk if you have questions.}}
 
   - id: wish-claim
     category: give
@@ -206,7 +246,7 @@ requests:
     whom: {zh: 居民、党员、志愿者和单位, en: "Residents, volunteers and partners"}
     when: {zh: 认领后 7 天内, en: Within 7 days}
     cost: {zh: 东西由您出，不收现金, en: You provide the item. We take no cash}
-    who: {zh: 社区联系您，替您转交, en: We contact you and hand it over}
+    who: {zh: 您来出力，社区牵线, en: "You give, and we pass it on"}
     fields:
       - id: how
         kind: choice
@@ -214,8 +254,14 @@ requests:
         label: {zh: 您打算怎么帮, en: "How will you help?"}
         options: [{id: bring, name: {zh: 把东西送到驿站, en: I'll bring it here}}, {id: time, name: {zh: 我出时间, en: I'll give my time}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 请在 7 天内送到, en: Please bring it within 7 days}, within: {unit: hours, n: 168}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 请您 7 天内圆这个心愿, en: Please grant it within 7 days}, within: {unit: hours, n: 168}}
     contact: {phone: required, name: surname}
+    wording:
+      unrated: true
+      filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。东西请送到驿站，由我们转交。, en: "We will contact you. Bring any item to the station, and we pass it on."}}
+      taken: {name: {zh: 社区知道了, en: Claim noted}, line: {zh: 东西请送到驿站；出时间的，社区和您约。, en: "Bring any item to the station. If you give time, we arrange it with you."}}
+      done: {name: {zh: 心愿圆了, en: Wish granted}, line: {zh: 谢谢您，好邻居。, en: Thank you for being a good neighbour.}}
+      refused: {name: {zh: 认领已结束, en: Claim ended}, line: {zh: 谢谢您的心意。还想帮忙，请到心愿墙看看。, en: "Thank you for offering. To help again, please see the wish wall."}}
 
 # Kiosks on earlier releases show these texts instead of the walls.
 pages:

@@ -1,5 +1,7 @@
 #include "core/domain/request.h"
 
+#include <string.h>
+
 #include <assert.h>
 #include <stddef.h>
 
@@ -87,7 +89,11 @@ void request_limit_follow(struct request_limit *limit, const char *event_kind, i
         *limit = (struct request_limit){.began_at = at};
     } else if (kind == OP_DELAY || kind == OP_AGREE) {
         limit->is_replaced = true;
+        limit->is_open_ended = false;
         limit->came_at = 0;
+    } else if (strcmp(event_kind, EVENT_POSTED) == 0 ||
+               (kind == OP_POSTING_STEP && !limit->is_posted)) { /* Early events may be left out. */
+        limit->is_posted = limit->is_open_ended = true;
     } else if (kind == OP_WORK && !limit->is_replaced && limit->came_at == 0) {
         limit->came_at = at;
     } else if (kind == OP_DONE) {

@@ -51,7 +51,11 @@ struct request_limit {
     instant began_at, done_at; /* done_at 0: not yet */
     instant came_at;  /* When staff began the work, which keeps a promise that somebody comes. */
     bool is_replaced; /* A delay or an agreed visit has replaced that promise, and came_at is 0. */
+    bool is_posted;   /* It has gone onto a wall. */
+    /* Posting has put the due time off for staff, and the visitor was promised no new one. */
+    bool is_open_ended;
 };
+#define EVENT_POSTED "posted"
 void request_limit_follow(struct request_limit *limit, const char *event_kind, instant at);
 
 /* Who wants to move it: the visitor who holds its slip, or staff. */

@@ -167,8 +167,13 @@ enum status ticket_view_parse(const char *json, struct arena *arena, struct tick
 
 static void put_open(const struct request_kind *kind, const json_t *shown, struct buf *out)
 {
-    const char *separator = "";
+    char *posting = json_dumps(json_object_get(shown, QUERY_SHOWN_POSTING), JSON_COMPACT);
+    const char *separator = posting != NULL ? "," : "";
     buf_putc(out, '{');
+    if (posting != NULL) {
+        buf_printf(out, "\"" QUERY_SHOWN_POSTING "\":%s", posting);
+    }
+    free(posting);
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         char *pair = json_dumps(json_object_get(shown, field->id), JSON_COMPACT);

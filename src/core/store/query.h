@@ -41,6 +41,9 @@ bool query_ticket_opened_json(struct store *store, const struct hub_keys *keys, 
  * or it is confidential. */
 bool query_asked_json(struct store *store, const struct catalogue *catalogue, const char *ticket,
                       struct buf *out);
+/* Among those answers, the public words of the posting that the request is about. No field of a
+ * form has such an id. */
+#define QUERY_SHOWN_POSTING "_posting"
 
 /* The bookings that stand on one slip with this ticket, itself among them, by their start. */
 struct slip_date {

@@ -28,7 +28,8 @@
     X(PLACE_LAPSED##SUFFIX, "place_lapsed" ending, "what date")                                    \
     X(REQUEST_FINISHED##SUFFIX, "request_finished" ending, "what")                                 \
     X(REQUEST_REFERRED##SUFFIX, "request_referred" ending, "what")                                 \
-    X(SESSION_RELOCATED##SUFFIX, "session_relocated" ending, "what date time place")
+    X(SESSION_RELOCATED##SUFFIX, "session_relocated" ending, "what date time place")               \
+    X(REQUEST_NEWS##SUFFIX, "request_news" ending, "what")
 
 /* Calls for the texts that have more than two variables (templates.h). */
 #define RESIDENT_SHORT_CALL_LIST(X)                                                                \

@@ -17,8 +17,6 @@
 #include "lib/messaging/variable.h"
 
 enum {
-    MORNING_S = 8 * HOUR_S,
-    EVENING_S = 20 * HOUR_S,
     REMINDER_S = 16 * HOUR_S,      /* on the day before */
     LAST_REMINDER_S = 19 * HOUR_S, /* of a short loan that is due at night */
     LATE_S = HOUR_S,               /* Staff get this long to record what they have done. */
@@ -52,27 +50,6 @@ struct subject {
 const char *news_template_name(enum news_kind kind, enum messaging_way way)
 {
     return way == MESSAGING_CALL ? templates[kind].call_name : templates[kind].name;
-}
-
-bool news_replaces_call(enum news_kind kind)
-{
-    return kind == NEWS_PLACE_GIVEN || kind == NEWS_SESSION_MOVED || kind == NEWS_SESSION_OFF ||
-           kind == NEWS_SESSION_HELD || kind == NEWS_SESSION_RELOCATED;
-}
-
-bool news_may_be_neutral(enum news_kind kind)
-{
-    return kind == NEWS_VISIT_OFF || kind == NEWS_REQUEST_DELAYED || kind == NEWS_REQUEST_REFUSED ||
-           kind == NEWS_PLACE_LAPSED || kind == NEWS_REQUEST_FINISHED ||
-           kind == NEWS_REQUEST_REFERRED || kind == NEWS_SESSION_RELOCATED;
-}
-
-instant news_daytime_from(instant at)
-{
-    int32_t second = second_of_instant(at);
-    return second >= MORNING_S && second < EVENING_S
-               ? at
-               : instant_of_day(day_of_instant(at) + (second >= EVENING_S), MORNING_S);
 }
 
 /* ---- wording ---- */
@@ -160,9 +137,10 @@ struct asked {
     struct subject subject;
     enum request_state state;
     struct request_limit limit;
+    const struct request_wording *wording;
     bool promises_arrival, is_referred, is_finished; /* the last: by a party, and not confirmed */
     instant due_at, from, until;
-    struct step taken, agreed, delayed, passed, closed;
+    struct step taken, agreed, delayed, passed, closed, on_wall;
     struct step visit_off; /* the first delay after the last agreement */
 };
 
@@ -200,6 +178,8 @@ static void read_steps(const struct gathering *g, struct asked *r)
             r->passed = step; /* Passing on what nobody has changes nothing for the resident. */
         } else if (str_equal(kind, "done") || str_equal(kind, "refuse")) {
             r->closed = step;
+        } else if (str_equal(kind, EVENT_POSTED) || op_kind_parse(kind) == OP_POSTING_STEP) {
+            r->on_wall = step;
         }
     }
 }
@@ -309,8 +289,23 @@ static bool read_request(const struct gathering *g, struct asked *r)
         r->subject.what = shorten(g->arena, kind->name.zh);
     }
     read_steps(g, r);
+    r->wording = wording_of(g->catalogue, kind);
     r->promises_arrival = urgency != NULL && urgency->is_arrival;
     return true;
+}
+
+/* A step on a wall is the latest news. A donor is neither asked whether the job was done, nor sent
+ * an apology for a claim that she has let lapse. */
+static struct news reword(const struct gathering *g, const struct asked *r, struct news news)
+{
+    bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED;
+    bool is_wall_news = r->on_wall.turn > r->closed.turn && r->state != REQUEST_WITHDRAWN &&
+                        (news.kind == NEWS_REQUEST_TAKEN || r->on_wall.at >= news.happened_at);
+    if (is_wall_news) {
+        return news_of(g, r, NEWS_REQUEST_NEWS, "wall", r->on_wall.at);
+    }
+    news.kind = is_closing && r->wording->is_unrated ? NEWS_REQUEST_NEWS : news.kind;
+    return r->wording->is_untimed ? (struct news){.happened_at = 0} : news;
 }
 
 static void gather_request(struct gathering *g, struct subject subject)
@@ -330,12 +325,14 @@ static void gather_request(struct gathering *g, struct subject subject)
         : request_is_untaken(r.state) ? news_of_waiting(g, &r)
         : request_is_in_hand(r.state) ? news_of_taken(g, &r)
                                       : (struct news){.happened_at = 0};
+    news = reword(g, &r, news);
     if (news.happened_at != 0) {
         add_news(g, &r.subject, news,
                  date_words(g, news.kind == NEWS_REQUEST_DELAYED ? r.due_at - 1 : r.from),
                  text_clock(g->arena, r.from), text_clock(g->arena, r.until));
     }
-    if (request_is_open(r.state) && !r.is_finished) {
+    if (request_is_open(r.state) && !r.is_finished && !r.limit.is_open_ended &&
+        !r.wording->is_untimed) {
         gather_lateness(g, &r);
     }
     /* Providers send only registered wordings, so the text says that there is something to read. */

@@ -2,6 +2,7 @@
  * queues the slip's news, ticks off what was delivered, and sets itself for the next reminder. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/duplicates/merged.h"
@@ -142,15 +143,36 @@ static void wake_slip_of(struct application *a, const char *ticket)
 static void wake_moved_requests(struct application *a)
 {
     struct query *query =
-        a->kind == OP_POSTING_LAPSE
-            ? db_query(
-                  a->store->db,
-                  "SELECT ticket FROM ticket_event WHERE turn = ?1 AND kind = 'refuse' ORDER BY ticket",
-                  "i", a->turn)
-            : db_query(a->store->db,
-                       "SELECT r.ticket FROM request r WHERE " REQUEST_IS_AWAITED " AND EXISTS"
-                       " (SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND e.turn = ?1)",
-                       "i", a->turn);
+        db_query(a->store->db,
+                 "SELECT r.ticket FROM request r WHERE " REQUEST_IS_AWAITED " AND EXISTS"
+                 " (SELECT 1 FROM ticket_event e WHERE e.ticket = r.ticket AND e.turn = ?1)",
+                 "i", a->turn);
+    while (query_next(query)) {
+        wake_slip_of(a, query_text(query, 0));
+    }
+}
+
+/* An op about a posting, or about one of its requests, gives events to the others. Closing one
+ * takes the following turn (features/wall/course.c). */
+static void wake_requests_of_wall(struct application *a)
+{
+    bool is_about_posting = a->kind == OP_POST || a->kind == OP_POSTING_STEP ||
+                            a->kind == OP_POSTING_REMOVE || a->kind == OP_POSTING_LAPSE;
+    bool moves_request = a->kind == OP_FILE || request_is_move_of(a->kind, MOVER_STAFF) ||
+                         request_is_move_of(a->kind, MOVER_VISITOR);
+    if ((!is_about_posting && !moves_request) || !has_provider(a->store) ||
+        (moves_request && db_int(a->store->db, 0,
+                                 "SELECT 1 FROM posting_answer WHERE ticket = ?1 UNION ALL"
+                                 " SELECT 1 FROM posting WHERE source = ?1 LIMIT 1",
+                                 "s", a->body.ticket) == 0)) {
+        return;
+    }
+    struct query *query = db_query(
+        a->store->db,
+        "SELECT e.ticket FROM (SELECT ticket FROM posting_answer UNION SELECT source FROM posting)"
+        " AS w CROSS JOIN ticket_event e ON e.ticket = w.ticket WHERE e.turn BETWEEN ?1 AND ?2"
+        " ORDER BY e.ticket",
+        "ii", a->turn, a->turn + 1);
     while (query_next(query)) {
         wake_slip_of(a, query_text(query, 0));
     }
@@ -159,8 +181,8 @@ static void wake_moved_requests(struct application *a)
 static void heard(struct application *a)
 {
     bool moves_requests = a->kind == OP_MEMBER || a->kind == OP_MEMBER_END ||
-                          a->kind == OP_HAND_OVER || a->kind == OP_RELEASE ||
-                          a->kind == OP_POSTING_LAPSE;
+                          a->kind == OP_HAND_OVER || a->kind == OP_RELEASE;
+    wake_requests_of_wall(a);
     if (moves_requests && has_provider(a->store)) {
         wake_moved_requests(a);
     }

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/part.h"
 #include "core/domain/public_words.h"
+#include "core/i18n/text.h"
 
 static struct wall_phrases read_phrases(struct reader *reader, const json_t *row, const char *key)
 {
@@ -43,6 +44,7 @@ static void read_wall(struct reader *reader, const json_t *row, void *out)
     wall->page = read_string(reader, row, "page");
     wall->request = read_string(reader, row, "request");
     wall->answers = read_string(reader, row, "answers");
+    wall->follows = read_string(reader, row, "follows");
     wall->series = read_string(reader, row, "series");
     wall->manner = (enum wall_manner)read_word(reader, row, "neighbours",
                                                (struct words){manners, 3}, WALL_SUPPORT);
@@ -80,6 +82,64 @@ const struct wall *catalogue_wall_of_page(const struct catalogue *catalogue, con
         }
     }
     return NULL;
+}
+
+const struct wall *catalogue_wall_answered_by(const struct catalogue *catalogue,
+                                              const char *station, const char *request)
+{
+    const struct request_kind *kind =
+        catalogue != NULL ? catalogue_find_request(catalogue, request) : NULL;
+    if (kind == NULL || kind->is_for_messages) {
+        return NULL;
+    }
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = &catalogue_walls(catalogue)[i];
+        if (catalogue_is_for(wall->station, station) && !str_equal(wall->request, request) &&
+            (str_equal(wall->answers, request) || str_equal(wall->follows, request))) {
+            return wall;
+        }
+    }
+    return NULL;
+}
+
+static const char *translate_phrase(struct wall_phrases phrases, enum lang lang, const char *words)
+{
+    for (size_t i = 0; i < phrases.len; i++) {
+        if (str_equal(text_in(phrases.list[i], LANG_ZH), words)) {
+            return text_in(phrases.list[i], lang);
+        }
+    }
+    return words;
+}
+
+static const char *translate_step(const struct wall_step *step, struct arena *arena, enum lang lang,
+                                  const char *words)
+{
+    const char *name = text_in(step->name, LANG_ZH);
+    if (str_equal(words, name)) {
+        return text_in(step->name, lang);
+    }
+    if (!str_starts(words, name) || !str_starts(words + strlen(name), WALL_NOTE_JOINT)) {
+        return words;
+    }
+    const char *rest = words + strlen(name) + strlen(WALL_NOTE_JOINT);
+    return arena_printf(arena, "%s" WALL_NOTE_JOINT "%s", text_in(step->name, lang),
+                        translate_phrase(step->phrases, lang, rest));
+}
+
+const char *wall_translate(const struct catalogue *catalogue, struct arena *arena, enum lang lang,
+                           const char *words)
+{
+    size_t n = catalogue != NULL && lang != LANG_ZH ? catalogue_len(catalogue, CONTENT_WALL) : 0;
+    const char *said = words;
+    for (size_t i = 0; i < n && said == words; i++) {
+        const struct wall *wall = &catalogue_walls(catalogue)[i];
+        said = translate_phrase(wall->phrases, lang, words);
+        for (size_t k = 0; k < wall->steps_len && said == words; k++) {
+            said = translate_step(&wall->steps[k], arena, lang, words);
+        }
+    }
+    return said != words ? said : text_said(lang, words);
 }
 
 int wall_find_step(const struct wall *wall, const char *id)

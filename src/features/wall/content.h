@@ -31,6 +31,7 @@ struct wall {
     const char *page;    /* for which it is shown; gives it name, line and icon */
     const char *request; /* by which something is proposed */
     const char *answers; /* a request, or "" */
+    const char *follows; /* the request by which a posting is followed, or "" */
     const char *series;  /* the meeting at which it is talked over, or "" */
     enum wall_manner manner;
     bool is_by_phone;              /* Neighbours may claim a posting on their own phones. */
@@ -48,6 +49,15 @@ struct wall {
 const struct wall *catalogue_find_wall(const struct catalogue *catalogue, const char *id);
 const struct wall *catalogue_wall_of_page(const struct catalogue *catalogue, const char *station,
                                           const char *page);
+/* The wall without whose posting this request means nothing, such as a claim; or NULL. */
+const struct wall *catalogue_wall_answered_by(const struct catalogue *catalogue,
+                                              const char *station, const char *request);
+/* Tickets keep a wall's words in Chinese. This translates its steps and ready phrases, and notes
+ * that the program wrote. Anything else is returned as it is. */
+const char *wall_translate(const struct catalogue *catalogue, struct arena *arena, enum lang lang,
+                           const char *words);
+/* Separates a step's name from its words in a note. */
+#define WALL_NOTE_JOINT " · "
 /* -1: it has none such. */
 int wall_find_step(const struct wall *wall, const char *id);
 

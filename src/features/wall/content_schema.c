@@ -48,6 +48,7 @@ static const struct rule wall_rules[] = {
     REF("request", REQUIRED, KIND(REQUEST)),
     VALUE_OF("neighbours", REQUIRED, manner),
     REF("answers", OPTIONAL, KIND(REQUEST)),
+    REF("follows", OPTIONAL, KIND(REQUEST)),
     FLAG("by_phone"),
     REF("series", OPTIONAL, KIND(SERIES)),
     LIST_OF("steps", REQUIRED, &step_item, 2, STEPS_MAX),

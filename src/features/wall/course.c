@@ -53,8 +53,32 @@ static void settle(struct application *a, const char *ticket, const char *note)
     move(a, ticket, OP_DONE, note);
 }
 
+static const struct wall *wall_of(struct application *a, const struct posting *posting)
+{
+    return catalogue_find_wall(store_catalogue_locked(a->store), posting->wall);
+}
+
+/* Their requests are done from the start, so that staff have nothing to do about them. */
+static void tell_followers(struct application *a, const struct posting *posting, const char *note)
+{
+    const struct wall *wall = wall_of(a, posting);
+    if (wall == NULL || wall->follows[0] == '\0') {
+        return;
+    }
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT r.ticket FROM posting_answer p JOIN request r ON r.ticket = p.ticket"
+                 " WHERE p.posting = ?1 AND r.kind = ?2 ORDER BY r.op",
+                 "ss", posting->id, wall->follows);
+    while (query_next(query)) {
+        ticket_event_add(a, query_text(query, 0), op_kind_word(OP_POSTING_STEP), note);
+    }
+}
+
+/* Tells the proposer and the followers. */
 static void tell_source(struct application *a, const struct posting *posting, const char *note)
 {
+    tell_followers(a, posting, note);
     if (db_int(a->store->db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
                "s", posting->source) != 0) {
         ticket_event_add(a, posting->source, op_kind_word(OP_POSTING_STEP), note);
@@ -86,7 +110,7 @@ void course_begin(struct application *a, const struct posting *posting)
     if (posting->source[0] != '\0') {
         db_run(a->store->db, "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at < ?2",
                "si", posting->source, a->judged_at + DUE_S);
-        ticket_event_add(a, posting->source, "posted", posting->words.zh);
+        ticket_event_add(a, posting->source, EVENT_POSTED, posting->words.zh);
     }
 }
 
@@ -100,8 +124,9 @@ void course_step(struct application *a, const struct wall *wall, struct posting 
 {
     struct arena arena = {0};
     const char *name = wall->steps[wall_find_step(wall, step.id)].name.zh;
-    const char *note =
-        text_is_empty(step.words) ? name : arena_printf(&arena, "%s · %s", name, step.words.zh);
+    const char *note = text_is_empty(step.words)
+                           ? name
+                           : arena_printf(&arena, "%s" WALL_NOTE_JOINT "%s", name, step.words.zh);
     posting_set_step(posting, step);
     if (!is_last(wall, step.id)) {
         tell_source(a, posting, note);
@@ -109,6 +134,7 @@ void course_step(struct application *a, const struct wall *wall, struct posting 
         if (posting->ended_at == 0) {
             settle(a, posting->source, note);
             settle(a, posting->claim, note);
+            tell_followers(a, posting, note);
         }
         posting->ended_at = step.at;
     }
@@ -127,6 +153,7 @@ void course_undo(struct application *a, const struct wall *wall, struct posting 
         posting->ended_at = 0;
         move(a, posting->source, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
         move(a, posting->claim, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
+        tell_followers(a, posting, NOTE(MSG_WALL_NOTE_UNDONE));
     } else {
         tell_source(a, posting, NOTE(MSG_WALL_NOTE_UNDONE));
     }
@@ -147,16 +174,12 @@ void course_remove(struct application *a, struct posting *posting, const char *n
 {
     move(a, posting->source, OP_REFUSE, note);
     move(a, posting->claim, OP_REFUSE, NOTE(MSG_WALL_NOTE_REMOVED));
+    tell_followers(a, posting, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
     posting->is_removed = true;
     posting->ended_at = a->judged_at;
 }
 
 /* ---- what is done with requests ---- */
-
-static const struct wall *wall_of(struct application *a, const struct posting *posting)
-{
-    return catalogue_find_wall(store_catalogue_locked(a->store), posting->wall);
-}
 
 static bool is_claimed_by(const struct catalogue *catalogue, const char *request)
 {
@@ -219,6 +242,14 @@ void course_vet(struct application *a)
     arena_fini(&arena);
 }
 
+/* A kiosk without a network may have offered to follow a posting that has ended since. */
+static const char *describe_reached(const struct posting *posting, const struct wall *wall)
+{
+    return posting->is_removed      ? NOTE(MSG_WALL_NOTE_TAKEN_DOWN)
+           : posting->ended_at != 0 ? wall->steps[wall->steps_len - 1].name.zh
+                                    : NOTE(MSG_WALL_THANKS);
+}
+
 static void attend_filed(struct application *a, struct arena *arena)
 {
     struct posting posting;
@@ -230,12 +261,20 @@ static void attend_filed(struct application *a, struct arena *arena)
         /* Promised before the hub went back to a copy that lacks the posting. */
         staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
     }
-    if (wall == NULL || !str_equal(wall->answers, a->body.request)) {
+    bool is_follower = wall != NULL && str_equal(wall->follows, a->body.request);
+    if (wall == NULL || (!is_follower && !str_equal(wall->answers, a->body.request))) {
         return;
     }
     db_run(a->store->db, "INSERT INTO posting_answer(ticket, posting) VALUES(?1, ?2)", "ss",
            a->body.ticket, id);
-    if (wall->manner != WALL_CLAIM) {
+    if (is_follower) {
+        /* Nobody has accepted it, so its history has no such step. */
+        db_run(a->store->db,
+               "UPDATE request SET state = 'taken' WHERE ticket = ?1 AND state = 'filed'", "s",
+               a->body.ticket);
+        move(a, a->body.ticket, OP_DONE, describe_reached(&posting, wall));
+    }
+    if (is_follower || wall->manner != WALL_CLAIM) {
         return;
     }
     if (posting.claim[0] != '\0' || posting.ended_at != 0) {

@@ -216,11 +216,19 @@ static void add_opinions(struct ledger_call *call, const struct wall *wall,
         ledger_fact(call, name, times);
         (void)ledger_print(call, name, times);
     }
+    if (wall->follows[0] != '\0') {
+        int64_t followers = db_int(call->store->db, 0,
+                                   "SELECT count(*) FROM posting_answer a JOIN request r"
+                                   " ON r.ticket = a.ticket WHERE a.posting = ?1 AND r.kind = ?2",
+                                   "ss", posting->id, wall->follows);
+        ledger_fact(call, text_get(call->lang, MSG_WALL_FOLLOWERS),
+                    text_number(call->arena, followers));
+    }
     struct query *query = db_query(
         call->store->db,
         "SELECT r.ticket, r.filed_at FROM posting_answer a JOIN request r ON r.ticket = a.ticket"
-        " WHERE a.posting = ?1 AND r.state <> 'withdrawn' ORDER BY r.op DESC",
-        "s", posting->id);
+        " WHERE a.posting = ?1 AND r.state <> 'withdrawn' AND r.kind <> ?2 ORDER BY r.op DESC",
+        "ss", posting->id, wall->follows);
     int64_t n = 0;
     while (query_next(query)) {
         add_matter(call, LP(call, "opinion.%d", (int)++n), MSG_WALL_DESK_OPINION_OWN,

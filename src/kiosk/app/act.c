@@ -1,5 +1,6 @@
 /* What a touched area means. The dialog over a screen is asked first, then the keyboard, then the
  * screen; what nobody took is the same everywhere. */
+#include "kiosk/app/detour.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/app/visit.h"
@@ -9,7 +10,7 @@ static void go(struct app *app, enum screen_id screen, const char *ref)
     if (screen == SCREEN_FORM && visit_has_kept(app, ref)) {
         visit_resume_form(app);
     } else {
-        app_go(app, screen, ref);
+        detour_go(app, screen, ref);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/wipe.h"
+#include "kiosk/app/detour.h"
 #include "kiosk/app/screen.h"
 
 struct foresight {
@@ -79,7 +80,7 @@ static bool is_impersonal(const struct app *app)
 static void follow(struct app *app, const struct action *action, const char *ref)
 {
     if (action->kind == ACT_GO) {
-        app_go(app, (enum screen_id)action->arg, ref);
+        detour_go(app, (enum screen_id)action->arg, ref);
     } else if (action->kind == ACT_BACK) {
         app_back(app);
     } else {

@@ -117,6 +117,7 @@ static void add_what_code_shows(struct store *store, struct arena *arena, struct
     }
     const struct request_kind *kind = retired_find_request(store, out->view.programme, arena);
     out->kind = kind != NULL && !request_is_discreet(catalogue, kind) ? kind : NULL;
+    out->wording = *wording_of(catalogue, out->kind);
     out->is_joined = sighting_is_joined(store, out->number);
     add_posting(store, arena, out);
 }
@@ -191,6 +192,27 @@ bool public_ticket_is_open(const struct public_ticket *ticket, instant now)
                                    state == BOOKING_PROVISIONAL || state == BOOKING_CHECKED_IN);
 }
 
+struct request_limit public_ticket_limit(const struct public_ticket *ticket)
+{
+    const struct ticket_view *view = &ticket->view;
+    struct request_limit limit = {.began_at = view->created_at};
+    for (size_t i = 0; i < view->events_len; i++) {
+        request_limit_follow(&limit, view->events[i].kind, view->events[i].at);
+    }
+    return limit;
+}
+
+bool public_ticket_is_timed(const struct public_ticket *ticket)
+{
+    return !ticket->wording.is_untimed && !public_ticket_limit(ticket).is_open_ended;
+}
+
+const struct wording_step *public_ticket_step(const struct public_ticket *ticket, instant now)
+{
+    return wording_find(&ticket->wording, wording_stage_of(public_ticket_state(ticket, now),
+                                                           public_ticket_limit(ticket).is_posted));
+}
+
 const struct ticket_event *public_ticket_event(const struct public_ticket *ticket,
                                                enum op_kind kind)
 {
@@ -261,6 +283,7 @@ bool public_ticket_offers(const struct public_ticket *ticket, enum op_kind kind,
     if (view->is_request) {
         return !(kind == OP_WITHDRAW && (ticket->is_joined || view->passed == PASSED_FINISHED)) &&
                !(kind == OP_REOPEN && ticket->is_claim_over) &&
+               (kind == OP_WITHDRAW || !ticket->wording.is_unrated) &&
                request_allows(passed_state_for((enum request_state)state, view->passed, kind),
                               view->rating > 0, kind, MOVER_VISITOR);
     }

@@ -4,6 +4,7 @@
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/ticket.h"
+#include "core/domain/request.h"
 #include "core/store/query.h"
 
 enum public_access {
@@ -28,6 +29,7 @@ struct public_ticket {
     size_t dates_n;
     const struct series *series;     /* of a booking, or NULL */
     const struct request_kind *kind; /* NULL also if it is discreet, so the page stays neutral */
+    struct request_wording wording;  /* of that kind, or empty */
     bool is_joined;
     struct text wall_name, posting_words; /* of the wish or topic that it answers; may be empty */
     bool is_claim_over;
@@ -47,6 +49,11 @@ void public_ticket_open(struct store *store, const struct hub_keys *keys, struct
 const char *public_ticket_state(const struct public_ticket *ticket, instant now);
 /* Whether the request is still to be settled, or the booking still has or awaits its places. */
 bool public_ticket_is_open(const struct public_ticket *ticket, instant now);
+struct request_limit public_ticket_limit(const struct public_ticket *ticket);
+/* Whether the visitor was promised a time that still counts. */
+bool public_ticket_is_timed(const struct public_ticket *ticket);
+/* The request's own words for its present step, or NULL. */
+const struct wording_step *public_ticket_step(const struct public_ticket *ticket, instant now);
 /* Its latest event of this kind since it was last reopened, or NULL. */
 const struct ticket_event *public_ticket_event(const struct public_ticket *ticket,
                                                enum op_kind kind);

@@ -34,7 +34,7 @@ FIXED_KINDS = {"station", "calendar", "text", "subject"}
 NAMING_KEYS = {"id", "ref", "category", "grid", "room", "during", "answers", "service", "series",
                "crossing", "gate", "instead", "before", "session", "sessions", "urgency", "asked_if",
                "asked_unless", "settles", "request", "requests", "page", "pages", "team", "teams",
-               "partner", "partners",
+               "partner", "partners", "join", "follows",
                "estate", "estates", "grids", "categories", "services", "kind_of", "kinds_of", "courses", "photo",
                "figure", "figures", "share_of", "ranked_by", "of", "plan"}
 TITLE_KEYS = {"name", "title", "shown"}
@@ -52,6 +52,7 @@ def walk(value, change, key=None):
         return [walk(entry, change, key) for entry in value]
     if isinstance(value, dict) and "zh" not in value:
         words = {"contact", "ref"} if value.get("target") == "plan" else {"contact"}  # no ids, no names
+        words |= {"wording"}  # Scripts look for these sentences.
         words |= {"of"} if isinstance(value.get("of"), str) else set()  # a category's is a word
         return {k: v if k in words else walk(v, change, k) for k, v in value.items()}
     return change(key, value)

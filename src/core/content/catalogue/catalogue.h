@@ -19,6 +19,7 @@
 #include "core/content/catalogue/pages.h"
 #include "core/content/catalogue/places.h"
 #include "core/content/catalogue/text.h"
+#include "core/content/catalogue/wording.h"
 #include "core/domain/booking.h"
 #include "core/domain/calendar.h"
 #include "core/domain/content.h"
@@ -240,6 +241,7 @@ struct request_kind {
     size_t urgencies_len;
     bool is_confidential;
     struct text shown; /* as in struct series */
+    struct request_wording wording;
     struct contact_policy contact;
     /* So many days after it was done somebody rings up and asks how it went; 0: nobody does. */
     int32_t follow_up_days;

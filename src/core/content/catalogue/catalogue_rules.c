@@ -305,6 +305,19 @@ static void read_fields(struct reader *reader, const json_t *row, struct request
     kind->fields = fields;
 }
 
+static void read_wording(struct reader *reader, const json_t *object,
+                         struct request_wording *wording)
+{
+    static const char *const keys[WORDING_STAGES] = {"filed", "taken", "posted", "done", "refused"};
+    wording->is_unrated = read_bool(reader, object, "unrated");
+    wording->is_untimed = read_bool(reader, object, "untimed");
+    for (size_t i = 0; i < WORDING_STAGES; i++) {
+        const json_t *step = json_object_get(object, keys[i]);
+        wording->steps[i].name = read_text(reader, step, "name");
+        wording->steps[i].line = read_text(reader, step, "line");
+    }
+}
+
 void read_request(struct reader *reader, const json_t *row, void *out)
 {
     struct request_kind *kind = out;
@@ -327,6 +340,7 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     }
     kind->is_confidential = read_bool(reader, row, "confidential");
     kind->shown = kind->is_confidential ? read_text(reader, row, "shown") : kind->name;
+    read_wording(reader, json_object_get(row, "wording"), &kind->wording);
     kind->contact = read_contact(reader, row);
     kind->follow_up_days = read_int(reader, row, "follow_up_days", 0, 0, FOLLOW_UP_DAYS_MAX);
     kind->is_on_the_way = read_bool(reader, row, "on_the_way");

@@ -194,6 +194,21 @@ static const struct rule urgency_rules[] = {
 SHAPE(urgency, "an urgency", NULL);
 static const struct rule urgency_item = {.type = VALUE_OBJECT, .shape = &urgency_shape};
 
+static const struct rule wording_step_rules[] = {TEXT("name", REQUIRED, TILE),
+                                                 TEXT("line", OPTIONAL, PROMISE)};
+SHAPE(wording_step, "a step", NULL);
+
+static const struct rule wording_rules[] = {
+    FLAG("unrated"),
+    FLAG("untimed"),
+    OBJECT("filed", OPTIONAL, &wording_step_shape),
+    OBJECT("taken", OPTIONAL, &wording_step_shape),
+    OBJECT("posted", OPTIONAL, &wording_step_shape),
+    OBJECT("done", OPTIONAL, &wording_step_shape),
+    OBJECT("refused", OPTIONAL, &wording_step_shape),
+};
+SHAPE(wording, "a request's own words", NULL);
+
 static const struct rule in_public_rules[] = {INT("answer_hours", REQUIRED, 1, 720)};
 SHAPE(in_public, "a public count", NULL);
 
@@ -221,6 +236,7 @@ static const struct rule request_rules[] = {
     TEXT("shown", OPTIONAL, NAME),
     OBJECT("contact", OPTIONAL, &contact_shape),
     INT("follow_up_days", OPTIONAL, 1, FOLLOW_UP_DAYS),
+    OBJECT("wording", OPTIONAL, &wording_shape),
 };
 SHAPE(request, "a request", check_request);
 

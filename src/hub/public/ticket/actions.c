@@ -123,7 +123,8 @@ static void put_photo_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     size_t room = request_photos_count_room(html->store, work->ticket.number);
-    if (room == 0 || !public_ticket_knows(&work->ticket, OP_VISITOR_PHOTO)) {
+    if (room == 0 || work->ticket.wording.is_untimed ||
+        !public_ticket_knows(&work->ticket, OP_VISITOR_PHOTO)) {
         return;
     }
     begin_fold(html, op_kind_word(OP_VISITOR_PHOTO), "camera", MSG_PHONES_ADD_PHOTOS,

@@ -58,7 +58,10 @@ void ticket_put_next(struct ticket_work *work)
     bool may_act = work->visit.is_on && work->ticket.access == ACCESS_CODE;
     const char *next = may_act ? text_word(html->lang, "phones_next", state) : NULL;
     bool is_taken = str_equal(state, request_state_word(REQUEST_TAKEN));
-    if (is_ended_claim(&work->ticket)) {
+    const struct wording_step *own = public_ticket_step(&work->ticket, html->now);
+    if (own != NULL) {
+        next = text_is_empty(own->line) ? NULL : text_in(own->line, html->lang);
+    } else if (is_ended_claim(&work->ticket)) {
         next = text_get(html->lang, MSG_PHONES_CLAIM_ENDED_HINT);
     } else if (is_taken && has_come_back(&work->ticket)) {
         next = text_get(html->lang, MSG_PASSED_TOLD_BACK);
@@ -160,6 +163,10 @@ static const char *find_title(const struct ticket_work *work)
     const char *state = public_ticket_state(&work->ticket, html->now);
     const char *title =
         text_word(html->lang, view->is_request ? "request_state" : "booking_state", state);
+    const struct wording_step *own = public_ticket_step(&work->ticket, html->now);
+    if (own != NULL) {
+        return text_in(own->name, html->lang);
+    }
     if (is_ended_claim(&work->ticket)) {
         return text_get(html->lang, MSG_PHONES_CLAIM_ENDED);
     }

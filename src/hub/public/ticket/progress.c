@@ -6,6 +6,7 @@
 #include "core/i18n/door.h"
 #include "core/i18n/passed_words.h"
 #include "features/requests/photos.h"
+#include "features/wall/content.h"
 #include "hub/public/ticket/parts.h"
 
 /* ---- progress ---- */
@@ -45,39 +46,102 @@ static bool had_job(const struct ticket_view *view)
     return false;
 }
 
+enum { STEPS_MAX = 5 };
+
+struct steps {
+    struct step {
+        const char *done, *ahead; /* its name once it is reached, and before */
+        instant at;
+    } all[STEPS_MAX];
+    size_t n, done;
+};
+
+static void add_step(struct steps *steps, struct step step, bool is_done)
+{
+    steps->all[steps->n++] = step;
+    steps->done = is_done ? steps->n : steps->done;
+}
+
+/* The request's own name for the step, if it has one. */
+static struct step name_step(const struct html *html, const struct wording_step *own, enum msg done,
+                             enum msg ahead, instant at)
+{
+    const char *name = own != NULL ? text_in(own->name, html->lang) : NULL;
+    return (struct step){name != NULL ? name : text_get(html->lang, done),
+                         name != NULL ? name : text_get(html->lang, ahead), at};
+}
+
+static instant find_posted_time(const struct ticket_view *view)
+{
+    instant at = 0;
+    for (size_t i = 0; i < view->events_len; i++) {
+        at = str_equal(view->events[i].kind, EVENT_POSTED) ? view->events[i].at : at;
+    }
+    return at;
+}
+
+static struct steps list_steps(const struct html *html, const struct public_ticket *ticket)
+{
+    const struct request_wording *wording = &ticket->wording;
+    const struct wording_step *posted = wording_find(wording, WORDING_POSTED);
+    const struct wording_step *taken = wording_find(wording, WORDING_TAKEN);
+    const struct wording_step *done = wording_find(wording, WORDING_DONE);
+    bool names_station = had_job(&ticket->view), is_posted = public_ticket_limit(ticket).is_posted;
+    instant reopened_at = find_time(ticket, OP_REOPEN);
+    size_t reached = count_steps(&ticket->view);
+    struct steps steps = {.n = 0};
+    add_step(&steps,
+             name_step(html, NULL, MSG_PHONES_STEP_RECEIVED, MSG_PHONES_STEP_RECEIVED,
+                       reopened_at != 0 ? reopened_at : ticket->view.created_at),
+             true);
+    if (taken != NULL || done == NULL) {
+        add_step(&steps,
+                 name_step(html, taken,
+                           names_station ? MSG_PASSED_STEP_TAKEN : MSG_PHONES_STEP_TAKEN,
+                           names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE,
+                           find_time(ticket, OP_TAKE)),
+                 reached >= 2);
+    }
+    if (posted != NULL && (is_posted || reached < 3)) { /* Staff may settle it without the wall. */
+        add_step(&steps,
+                 name_step(html, posted, MSG_EVENT_POSTED, MSG_EVENT_POSTED,
+                           find_posted_time(&ticket->view)),
+                 is_posted);
+    }
+    add_step(
+        &steps,
+        name_step(html, done, MSG_PHONES_STEP_DONE, MSG_PHONES_STEP_DO, find_time(ticket, OP_DONE)),
+        reached >= 3);
+    if (!wording->is_unrated && done == NULL) {
+        add_step(&steps,
+                 name_step(html, NULL, MSG_PHONES_STEP_CONFIRMED, MSG_PHONES_STEP_CONFIRM,
+                           find_time(ticket, OP_CONFIRM)),
+                 reached >= 4);
+    }
+    return steps;
+}
+
 static void put_steps(struct html *html, const struct public_ticket *ticket)
 {
-    bool names_station = had_job(&ticket->view);
-    instant reopened_at = find_time(ticket, OP_REOPEN);
-    const struct {
-        enum msg done, ahead;
-        instant at;
-    } steps[] = {
-        {MSG_PHONES_STEP_RECEIVED, MSG_PHONES_STEP_RECEIVED,
-         reopened_at != 0 ? reopened_at : ticket->view.created_at},
-        {names_station ? MSG_PASSED_STEP_TAKEN : MSG_PHONES_STEP_TAKEN,
-         names_station ? MSG_PASSED_STEP_TAKE : MSG_PHONES_STEP_TAKE, find_time(ticket, OP_TAKE)},
-        {MSG_PHONES_STEP_DONE, MSG_PHONES_STEP_DO, find_time(ticket, OP_DONE)},
-        {MSG_PHONES_STEP_CONFIRMED, MSG_PHONES_STEP_CONFIRM, find_time(ticket, OP_CONFIRM)}};
-    size_t done = count_steps(&ticket->view);
-    if (done == 0) {
+    if (count_steps(&ticket->view) == 0) {
         return;
     }
+    struct steps steps = list_steps(html, ticket);
     html_write(html, "<div class=\"body\"><ol class=\"steps\">");
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        instant at = steps[i].at;
-        if (i >= done) {
+    for (size_t i = 0; i < steps.n; i++) {
+        instant at = steps.all[i].at;
+        if (i >= steps.done) {
             html_write(html, "<li%a><span class=\"ring\"></span>%s</li>",
-                       i == done ? ATTRIBUTES(" aria-current=\"step\"")
-                                 : ATTRIBUTES(" class=\"ahead\""),
-                       html_say(html, steps[i].ahead));
+                       i == steps.done ? ATTRIBUTES(" aria-current=\"step\"")
+                                       : ATTRIBUTES(" class=\"ahead\""),
+                       steps.all[i].ahead);
             continue;
         }
-        bool is_same_day = i > 0 && day_of_instant(at) == day_of_instant(steps[i - 1].at);
+        bool is_same_day = i > 0 && day_of_instant(at) == day_of_instant(steps.all[i - 1].at);
         const char *date = at != 0 && !is_same_day ? text_date(html->arena, html->lang, at) : NULL;
         const char *clock = at != 0 ? text_clock(html->arena, at) : NULL;
-        html_write(html, "<li>%s%s%s%s</li>", markup_icon(html, "check"),
-                   html_say(html, steps[i].done), html_some(html, "<small>%s</small>", date),
+        html_write(html, "<li>%s%s%s%s</li>", markup_icon(html, "check"), steps.all[i].done,
+                   html_some(html, "<small>%s</small>", date),
                    html_some(html, "<small>%s</small>", clock));
     }
     html_write(html, "</ol></div>\n");
@@ -99,12 +163,10 @@ static bool is_overdue(const struct public_ticket *ticket, instant now)
     const struct ticket_view *view = &ticket->view;
     const struct urgency *urgency =
         ticket->kind != NULL ? request_find_urgency(ticket->kind, view->urgency) : NULL;
-    struct request_limit limit = {.began_at = view->created_at};
-    for (size_t i = 0; i < view->events_len; i++) {
-        request_limit_follow(&limit, view->events[i].kind, view->events[i].at);
-    }
+    struct request_limit limit = public_ticket_limit(ticket);
     bool has_come = urgency != NULL && urgency->is_arrival && limit.came_at != 0;
-    return !has_come && view->passed != PASSED_FINISHED && ticket->phone_to_call == NULL &&
+    return public_ticket_is_timed(ticket) && !has_come && view->passed != PASSED_FINISHED &&
+           ticket->phone_to_call == NULL &&
            request_is_overdue(request_state_of(view->state), view->due_at, now);
 }
 
@@ -125,10 +187,14 @@ static void put_due(struct html *html, const struct public_ticket *ticket)
 {
     const struct ticket_view *view = &ticket->view;
     const struct urgency *promise = find_promise(ticket);
+    if (ticket->wording.is_untimed) {
+        return;
+    }
     if (!request_is_open(request_state_of(view->state))) {
         html_fact(html, html_say(html, label_closing(ticket)),
                   ticket_moment(html, view->closed_at));
-    } else if (view->due_at != 0 && ticket->phone_to_call == NULL) {
+    } else if (view->due_at != 0 && ticket->phone_to_call == NULL &&
+               public_ticket_is_timed(ticket)) {
         const char *words = promise != NULL ? text_in(promise->promise, html->lang) : NULL;
         html_fact_markup(
             html, html_say(html, MSG_PAGE_DUE),
@@ -198,6 +264,34 @@ static bool has_words_of_staff(const struct ticket_event *event)
                                       kind == OP_DELAY || str_equal(event->kind, EVENT_REFERRAL));
 }
 
+static const char *translate(const struct html *html, const char *note)
+{
+    return wall_translate(store_catalogue(html->store), html->arena, html->lang, note);
+}
+
+static bool is_of_wall(const struct ticket_event *event)
+{
+    return str_equal(event->kind, EVENT_POSTED) || op_kind_parse(event->kind) == OP_POSTING_STEP;
+}
+
+/* The latest step of the posting that the visitor has proposed or follows. */
+static void put_wall_news(struct html *html, const struct ticket_view *view)
+{
+    const struct ticket_event *last = NULL;
+    for (size_t i = 0; i < view->events_len; i++) {
+        const struct ticket_event *event = &view->events[i];
+        int kind = op_kind_parse(event->kind);
+        last = is_of_wall(event) ? event : kind == OP_DONE || kind == OP_REFUSE ? NULL : last;
+    }
+    if (last != NULL) {
+        html_write(html,
+                   "<div class=\"body\"><h2 class=\"small\">%s · %s</h2>"
+                   "<p class=\"lines\">%s</p></div>\n",
+                   html_say_word(html, "event", last->kind), ticket_moment(html, last->at),
+                   translate(html, last->note));
+    }
+}
+
 /* A later reply must not hide why the request was closed, so both are shown. */
 static void put_words(struct html *html, const struct public_ticket *ticket)
 {
@@ -219,7 +313,7 @@ static void put_words(struct html *html, const struct public_ticket *ticket)
                        "<div class=\"body\"><h2 class=\"small\">%s · %s</h2>"
                        "<p class=\"lines\">%s</p></div>\n",
                        html_say(html, MSG_EVENT_REPLY), ticket_moment(html, shown[i]->at),
-                       text_said(html->lang, shown[i]->note));
+                       translate(html, shown[i]->note));
         }
     }
 }
@@ -287,6 +381,7 @@ void ticket_put_request(struct ticket_work *work)
         struct request_photo *photos = NULL;
         size_t n = request_photos_list(html->store, ticket->number, html->arena, &photos);
         put_changes(html, ticket);
+        put_wall_news(html, &ticket->view);
         put_words(html, ticket);
         put_photos(work, photos, n, false);
         put_photos(work, photos, n, true);
@@ -330,14 +425,16 @@ void ticket_put_history(struct ticket_work *work)
     }
     for (size_t i = first; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
-        bool has_note = has_words_of_staff(event) ||
+        bool has_note = has_words_of_staff(event) || is_of_wall(event) ||
                         str_equal(event->kind, op_kind_word(OP_REOPEN)) ||
                         str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
                         str_starts(event->kind, JOB_EVENT_START);
-        const char *note = has_note ? text_said(html->lang, event->note) : NULL;
+        const char *note = has_note ? translate(html, event->note) : NULL;
+        const struct wording_step *own = wording_find_event(&work->ticket.wording, event->kind);
         bool is_by_station = str_equal(event->kind, op_kind_word(OP_TAKE)) && had_job(view);
         html_write(html, "<li><span class=\"grow\">%s<small>%s</small>%s</span></li>",
                    is_by_station ? html_say(html, MSG_PASSED_STEP_TAKEN)
+                   : own != NULL ? text_in(own->name, html->lang)
                                  : html_say_word(html, "event", event->kind),
                    ticket_moment(html, event->at),
                    html_some(html, "<small class=\"lines\">%s</small>", note));

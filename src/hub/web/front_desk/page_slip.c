@@ -95,6 +95,18 @@ static void put_standing(struct html *html, const char *ticket, const char *qr)
     html_write(html, "%s", html_some(html, "<p class=\"standing\">%s%s</p>\n", words, until));
 }
 
+static bool is_unrated(const struct html *html, const char *ticket)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct ticket_view view;
+    struct buf json = {0};
+    bool is_known = catalogue != NULL && query_ticket_json(html->store, ticket, &json, NULL) &&
+                    ticket_view_parse(json.data, html->arena, &view) == OK;
+    buf_fini(&json);
+    return is_known &&
+           wording_of(catalogue, catalogue_find_request(catalogue, view.programme))->is_unrated;
+}
+
 /* What comes out of the printer, and nothing else of the page does. */
 static void put_slip(struct html *html, const struct member *member, const json_t *guest,
                      const json_t *matter, const json_t *slip)
@@ -115,6 +127,7 @@ static void put_slip(struct html *html, const struct member *member, const json_
     if (public_switch_reaches_tickets(html->store)) {
         use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
     }
+    use = is_request && is_unrated(html, ticket) ? MSG_WORDING_FOOTER : use;
     html_write(html, "</dl>\n%s<p class=\"use\">%s</p></div>\n",
                markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)), html_say(html, use));
 }

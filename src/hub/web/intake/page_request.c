@@ -1,5 +1,6 @@
 /* The pages on which staff file a request for a caller. */
 #include "base/str.h"
+#include "features/wall/content.h"
 #include "hub/form/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
@@ -10,7 +11,8 @@
 static bool is_listed(const struct intake *intake, const struct request_kind *kind)
 {
     return phone_in_may_file(intake->call.member, intake->call.station, kind) &&
-           kind != catalogue_find_jot(intake->catalogue, intake->call.station);
+           kind != catalogue_find_jot(intake->catalogue, intake->call.station) &&
+           catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == NULL;
 }
 
 static void put_kinds(struct intake *intake)

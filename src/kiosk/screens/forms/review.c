@@ -138,7 +138,7 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     }
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
-    if (due) {
+    if (due && !kind->wording.is_untimed) {
         add_line(canvas, lines, "clock", canvas_text(canvas, urgency->promise), due, EDIT_NONE);
     }
 }
@@ -248,14 +248,20 @@ static void put_after(const struct canvas *canvas, struct column *column,
         } else if (!promise_holds(app, draft_urgency(&app->visit.draft, kind))) {
             lines[n++] = promise_text_warning(canvas);
         }
-        if (is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
+        const struct request_wording *wording = wording_of(app->setup.catalogue, kind);
+        bool is_answered = !wording->is_untimed;
+        if (is_answered && is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
-        } else if (app->visit.draft.contact.way == NOTIFY_TEXT) {
+        } else if (is_answered && app->visit.draft.contact.way == NOTIFY_TEXT) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
         }
         bool needs_slip = request_is_discreet(app->setup.catalogue, kind);
-        lines[n++] = T(canvas, needs_slip ? MSG_SLIP_CODE_REVIEW : MSG_REVIEW_STEP_SCAN);
-        lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
+        if (wording->is_unrated) {
+            lines[n++] = T(canvas, MSG_WORDING_REVIEW);
+        } else {
+            lines[n++] = T(canvas, needs_slip ? MSG_SLIP_CODE_REVIEW : MSG_REVIEW_STEP_SCAN);
+            lines[n++] = T(canvas, MSG_REVIEW_STEP_CONFIRM);
+        }
     } else {
         const struct series *series = app->model.has_session ? app->model.session.series : NULL;
         const char *arrival =

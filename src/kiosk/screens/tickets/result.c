@@ -13,6 +13,7 @@
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/refusal.h"
 #include "kiosk/screens/tickets/result_keys.h"
+#include "kiosk/screens/tickets/result_words.h"
 #include "kiosk/screens/tickets/slip_news.h"
 #include "service/public/switch.h"
 
@@ -70,40 +71,6 @@ static struct outcome outcome_of(const struct submission *submission)
     }
 }
 
-const char *submission_title(const struct app *app, enum lang lang)
-{
-    const struct intent *intent = &app->visit.submission.intent;
-    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    if (app->visit.submission.is_recalled) { /* it may be another station's */
-        struct text told =
-            lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
-        return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);
-    }
-    bool is_request = intent->kind == OP_FILE;
-    if (!is_request && intent->kind != OP_BOOK) {
-        return "";
-    }
-    const char *id = is_request ? intent->file.request : intent->book.session;
-    struct session_ref ref;
-    if (!is_request && !session_id_parse(id, &ref)) {
-        return id;
-    }
-    struct text title =
-        catalogue_programme(app->setup.catalogue, is_request, is_request ? id : ref.bookable);
-    return text_is_empty(title) ? id : text_in(title, lang);
-}
-
-static const char *title_and_party(const struct canvas *canvas)
-{
-    const struct intent *intent = &canvas->app->visit.submission.intent;
-    const char *parts[2] = {submission_title(canvas->app, canvas->lang)};
-    bool is_party = intent->kind == OP_BOOK && intent->book.seats > 1;
-    if (is_party) {
-        parts[1] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, intent->book.seats));
-    }
-    return text_join(canvas->arena, canvas->lang, parts, is_party ? 2 : 1);
-}
-
 /* Another time than they read before they sent it. */
 static void put_moved(const struct canvas *canvas, struct column *column)
 {
@@ -119,6 +86,9 @@ static void put_moved(const struct canvas *canvas, struct column *column)
 static void put_when(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
+    if (result_find_wording(app)->is_untimed) {
+        return;
+    }
     if (submission_is_untold(&app->visit.submission)) {
         struct readout untold = promise_text_figure(canvas, app->visit.submission.is_unreached);
         untold.type = TYPE_DISPLAY;
@@ -146,7 +116,7 @@ static void put_when(const struct canvas *canvas, struct column *column)
     bool is_named = outcome_of(&app->visit.submission).line == MSG_COUNT;
     const char *label = is_named ? T(canvas, app->visit.submission.turn_at != 0 ? MSG_BOOKED_TURN
                                                                                 : MSG_RESULT_STARTS)
-                                 : title_and_party(canvas);
+                                 : result_name_subject(canvas);
     if (is_booking && intent->book.extras.slots > 1) {
         moment = arena_printf(canvas->arena, "%s %s",
                               text_day_near(canvas->arena, canvas->lang, at, app->setup.now),
@@ -232,6 +202,7 @@ static struct qr_panel number_panel(const struct canvas *canvas, bool is_tight)
     enum msg use = !ticket_qr_has_page(answer->qr)                           ? at_kiosk
                    : public_switch_reaches_tickets(canvas->app->setup.store) ? MSG_BY_PHONE_RESULT
                                                                              : MSG_RESULT_SCAN;
+    use = result_find_wording(canvas->app)->is_unrated ? MSG_WORDING_SCAN : use;
     /* Code and number come first; what they are good for also stands on the slip. */
     return (struct qr_panel){
         .payload = answer->qr,
@@ -467,6 +438,12 @@ static bool keeps_number(const struct canvas *canvas, const struct column *colum
     return column_page(&trial) == 0;
 }
 
+static void put_nothing(const struct canvas *canvas, struct column *column)
+{
+    (void)canvas;
+    (void)column;
+}
+
 /* The number is on the first page: what would push it off comes after it. */
 static void put_parts(const struct canvas *canvas, struct column *column)
 {
@@ -478,9 +455,11 @@ static void put_parts(const struct canvas *canvas, struct column *column)
     const struct part parts[] = {
         {put_waiting, FIT_SMALLER, false},
         {put_when, FIT_SMALLER, false},
+        {has_good_slip(app) ? result_put_next : put_nothing, FIT_WHOLE, is_large},
         {is_narrow || is_large ? put_slip : put_offline, is_urgent ? FIT_SMALLER : FIT_WHOLE,
          is_large && !is_urgent},
         {is_narrow || is_large ? put_offline : put_slip, FIT_WHOLE, is_large || !is_narrow},
+        {has_good_slip(app) ? put_nothing : result_put_next, FIT_WHOLE, true},
     };
     enum { PARTS = sizeof parts / sizeof parts[0] };
     bool is_put[PARTS] = {false};
@@ -572,7 +551,7 @@ static void view(const struct app *app, struct canvas *canvas)
         struct button others;
         chrome_bottom(canvas, &rest, &others, refusal_button(canvas, &others) ? 1 : 0);
     }
-    const char *what = title_and_party(canvas);
+    const char *what = result_name_subject(canvas);
     const char *line = outcome.line == MSG_COUNT ? what : T(canvas, outcome.line);
     chrome_hero(canvas, &rest,
                 &(struct page_hero){.title = T(canvas, outcome.title),

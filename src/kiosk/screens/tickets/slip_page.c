@@ -12,7 +12,9 @@
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/screens.h"
+#include "kiosk/screens/tickets/result_words.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
+#include "kiosk/screens/tickets/ticket_wording.h"
 #include "service/public/switch.h"
 
 static const char *words(enum lang lang, struct text text)
@@ -118,12 +120,16 @@ static void fill_request(const struct app *app, const struct intent *intent,
     if (!kind) {
         return;
     }
+    /* A slip that is printed again must not bring back a promise that has been kept. */
+    bool is_timed = app->visit.submission.is_recalled ? ticket_is_timed(app)
+                                                      : !result_find_wording(app)->is_untimed;
+    out->uses[1] = result_say_next(app, lang);
     if (submission_is_untold(&app->visit.submission)) {
         struct readout figure =
             promise_text_figure(&(struct canvas){.app = app, .arena = arena, .lang = lang},
                                 app->visit.submission.is_unreached);
         out->when = (struct slip_field){figure.label, figure.value};
-    } else if (answer->verdict.due_at != 0) {
+    } else if (answer->verdict.due_at != 0 && is_timed) {
         const char *due =
             arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
                          text_clock(arena, answer->verdict.due_at));
@@ -181,6 +187,9 @@ static const char *remark(const struct app *app, struct arena *arena, enum lang 
 static enum msg footer_of(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
+    if (submission->answer.qr[0] != '\0' && result_find_wording(app)->is_unrated) {
+        return MSG_WORDING_FOOTER;
+    }
     if (submission->answer.qr[0] != '\0' && public_switch_reaches_tickets(app->setup.store)) {
         return submission->intent.kind != OP_BOOK ? MSG_BY_PHONE_FOOTER
                : submission->answer.dates_n > 0   ? MSG_BY_PHONE_FOOTER_DATES

@@ -12,6 +12,7 @@
 #include "kiosk/screens/tickets/ticket_party.h"
 #include "kiosk/screens/tickets/ticket_slip.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
+#include "kiosk/screens/tickets/ticket_wording.h"
 
 /* One ticket: its state, what happened to it, and what its holder may do now. */
 
@@ -104,7 +105,8 @@ static bool may_move(const struct app *app, enum op_kind kind)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
     int state = request_state_parse(ticket->state);
-    if (ticket->needs_code || (kind == OP_WITHDRAW && ticket->is_joined)) {
+    bool is_barred = kind == OP_WITHDRAW ? ticket->is_joined : ticket_find_wording(app)->is_unrated;
+    if (ticket->needs_code || is_barred) {
         return false;
     }
     if (is_unseen(app)) {

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
 #include "features/wall/answered.h"
+#include "features/wall/content.h"
 
 /* It was answered, so if it is not among the open answers it was in no list, and is sealed. */
 static bool is_needed_place(const struct field *field)
@@ -13,17 +14,28 @@ static bool is_needed_place(const struct field *field)
            field->condition.kind == CONDITION_NONE;
 }
 
+const char *asked_find_posting(const struct canvas *canvas, const char *shown)
+{
+    json_t *all = json_loads(shown, 0, NULL);
+    const char *words = answered_get_words(all);
+    if (words != NULL) {
+        words = wall_translate(canvas->app->setup.catalogue, canvas->arena, canvas->lang,
+                               arena_strdup(canvas->arena, words));
+    }
+    json_decref(all);
+    return words;
+}
+
 size_t asked_facts(const struct canvas *canvas, const struct request_kind *kind, const char *shown,
                    struct fact out[DRAFT_ANSWERS_MAX])
 {
     bool is_discreet = request_is_discreet(canvas->app->setup.catalogue, kind);
     json_t *all = is_discreet ? NULL : json_loads(shown, 0, NULL);
     size_t n = 0;
-    const char *posting = answered_get_words(all);
+    const char *posting = all ? asked_find_posting(canvas, shown) : NULL;
     if (posting) {
-        out[n++] = (struct fact){.icon = "board",
-                                 .label = T(canvas, MSG_WALL_ABOUT),
-                                 .value = arena_strdup(canvas->arena, posting)};
+        out[n++] =
+            (struct fact){.icon = "board", .label = T(canvas, MSG_WALL_ABOUT), .value = posting};
     }
     for (size_t i = 0; all && i < kind->fields_len && n < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
@@ -53,8 +65,9 @@ void asked_put(const struct canvas *canvas, struct column *column)
         catalogue_find_request(canvas->app->setup.catalogue, ticket->programme);
     struct fact facts[DRAFT_ANSWERS_MAX];
     size_t n = kind ? asked_facts(canvas, kind, ticket->shown, facts) : 0;
-    if (n > 0) {
-        column_facts(column, FACTS_BESIDE, facts, n);
+    size_t first = asked_find_posting(canvas, ticket->shown) != NULL; /* It heads the page. */
+    if (n > first) {
+        column_facts(column, FACTS_BESIDE, facts + first, n - first);
     }
 }
 

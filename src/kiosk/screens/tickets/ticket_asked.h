@@ -17,5 +17,7 @@ bool asked_put_at_left(const struct canvas *canvas, struct column *column);
 void asked_put_unless(const struct canvas *canvas, struct column *column, bool is_put);
 /* Why it is not withdrawn, where others have joined it. */
 void asked_put_joined(const struct canvas *canvas, struct column *column);
+/* The words of the posting that such answers are about, or NULL. */
+const char *asked_find_posting(const struct canvas *canvas, const char *shown);
 
 #endif

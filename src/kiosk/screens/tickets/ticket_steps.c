@@ -7,12 +7,14 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/helped.h"
+#include "features/wall/content.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/tickets/ticket_party.h"
+#include "kiosk/screens/tickets/ticket_wording.h"
 
 enum { STEPS_AHEAD_MAX = 3 };
 
@@ -67,7 +69,8 @@ static const char *state_words(const struct canvas *canvas)
     const char *words = lookup_has_event(ticket, OP_COLLECT)
                             ? T(canvas, MSG_NAMED_OUT)
                             : text_word(canvas->lang, group, state);
-    return words ? words : ticket->state;
+    const char *own = ticket_name_step(canvas, state);
+    return own ? own : words ? words : ticket->state;
 }
 
 static const char *moment_words(const struct canvas *canvas, instant at)
@@ -76,15 +79,6 @@ static const char *moment_words(const struct canvas *canvas, instant at)
 }
 
 /* ---- its state ---- */
-
-static struct request_limit limit_of(const struct lookup_ticket *ticket)
-{
-    struct request_limit limit = {.began_at = ticket->created_at};
-    for (int i = 0; i < ticket->events_n; i++) {
-        request_limit_follow(&limit, ticket->events[i].kind, ticket->events[i].at);
-    }
-    return limit;
-}
 
 /* NULL: content has it no more. */
 static const struct urgency *urgency_of(const struct canvas *canvas)
@@ -99,7 +93,7 @@ static const struct urgency *urgency_of(const struct canvas *canvas)
 static instant arrived_at(const struct canvas *canvas)
 {
     const struct urgency *urgency = urgency_of(canvas);
-    return urgency && urgency->is_arrival ? limit_of(ticket_of(canvas)).came_at : 0;
+    return urgency && urgency->is_arrival ? ticket_find_limit(ticket_of(canvas)).came_at : 0;
 }
 
 static enum request_mark mark_of(const struct canvas *canvas)
@@ -110,8 +104,9 @@ static enum request_mark mark_of(const struct canvas *canvas)
         ticket->passed == PASSED_FINISHED) {
         return MARK_NONE;
     }
-    return request_mark((enum request_state)state, limit_of(ticket).began_at,
-                        arrived_at(canvas) != 0 ? 0 : ticket->due_at, canvas->app->setup.now);
+    bool is_due = arrived_at(canvas) == 0 && ticket_is_timed(canvas->app);
+    return request_mark((enum request_state)state, ticket_find_limit(ticket).began_at,
+                        is_due ? ticket->due_at : 0, canvas->app->setup.now);
 }
 
 static struct tag tag_without_mark(const struct canvas *canvas)
@@ -166,6 +161,10 @@ void ticket_put_state_only(const struct canvas *canvas, struct column *column)
 /* What the mark says, for the step that is open. */
 static const char *mark_words(const struct canvas *canvas)
 {
+    const struct app *app = canvas->app;
+    if (!ticket_is_timed(app) || ticket_find_wording(app)->is_unrated) {
+        return NULL;
+    }
     switch (mark_of(canvas)) {
     case MARK_RED:
         return T(canvas, MSG_TICKET_OVERDUE);
@@ -205,6 +204,10 @@ static const char *due_label(const struct canvas *canvas, const struct lookup_ti
 static void put_request_due(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (!ticket_is_timed(canvas->app) ||
+        (is_settled(ticket) && ticket_find_wording(canvas->app)->is_unrated)) {
+        return;
+    }
     if (ticket->is_untold || ticket->is_unreached) {
         struct readout untold = promise_text_figure(canvas, ticket->is_unreached);
         column_figure(column, &untold);
@@ -238,7 +241,7 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
         return;
     }
     /* When it was done, as its history says; a state without that says nothing on time. */
-    instant done_at = limit_of(ticket).done_at;
+    instant done_at = ticket_find_limit(ticket).done_at;
     bool is_late = request_is_late(ticket->due_at, done_at);
     if (done_at != 0) {
         column_banner(
@@ -368,6 +371,7 @@ static void put_agreed(const struct canvas *canvas, struct column *column)
 void ticket_put_promise(const struct canvas *canvas, struct column *column)
 {
     if (ticket_of(canvas)->kind == TICKET_REQUEST) {
+        ticket_put_wording(canvas, column);
         ticket_put_party(canvas, column);
         if (ticket_of(canvas)->passed != PASSED_FINISHED) {
             put_agreed(canvas, column);
@@ -382,7 +386,8 @@ void ticket_put_promise(const struct canvas *canvas, struct column *column)
 
 static const char *event_words(const struct canvas *canvas, const char *kind)
 {
-    const char *words = text_word(canvas->lang, "event", kind);
+    const char *own = ticket_name_event(canvas, kind);
+    const char *words = own ? own : text_word(canvas->lang, "event", kind);
     return words ? words : kind;
 }
 
@@ -398,7 +403,8 @@ static const char *event_note(const struct canvas *canvas, const struct lookup_e
     return (is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)
                ? TF(canvas, MSG_TICKET_WAS_AT, moment_words(canvas, was_at))
            : is_rebook ? TF(canvas, MSG_REBOOK_PARTY_WAS, event->note)
-                       : text_said(canvas->lang, event->note);
+                       : wall_translate(canvas->app->setup.catalogue, canvas->arena, canvas->lang,
+                                        event->note);
 }
 
 /* Today's moments by the clock, others by the day. */
@@ -472,9 +478,14 @@ static size_t request_ahead(const struct canvas *canvas, struct moment *out)
     if (str_equal(ticket->state, "done") || ticket->passed == PASSED_FINISHED) {
         return 0;
     }
-    size_t n = 0;
+    size_t n = ticket_list_steps_ahead(canvas, out);
+    if (n > 0) {
+        return n;
+    }
     out[n++] = moment_next(T(canvas, MSG_TICKET_STEP_DONE));
-    out[n++] = moment_next(T(canvas, MSG_TICKET_STEP_CONFIRM));
+    if (!ticket_find_wording(canvas->app)->is_unrated) {
+        out[n++] = moment_next(T(canvas, MSG_TICKET_STEP_CONFIRM));
+    }
     return n;
 }
 
@@ -501,7 +512,8 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column)
     struct moment *moments =
         arena_array(canvas->arena, LOOKUP_EVENTS_MAX + 2 + STEPS_AHEAD_MAX, sizeof *moments);
     size_t n = put_past(canvas, moments);
-    if (ticket_is_open(ticket)) {
+    bool has_ended = is_settled(ticket) && ticket_find_wording(canvas->app)->is_unrated;
+    if (ticket_is_open(ticket) && !has_ended) {
         moments[n] = (struct moment){.when = "",
                                      .title = state_words(canvas),
                                      .line = mark_words(canvas),

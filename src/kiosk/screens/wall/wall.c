@@ -1,6 +1,8 @@
 /* A wall, instead of its page. */
 #include "kiosk/screens/wall/wall.h"
 
+#include "kiosk/app/detour.h"
+
 static const struct wall *wall_of(const struct app *app)
 {
     return catalogue_wall_of_page(app->setup.catalogue, app->setup.station, app_location(app)->ref);
@@ -72,12 +74,13 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct page *page = catalogue_find_page(app->setup.catalogue, app_location(app)->ref);
-    size_t n = app->model.postings_n, going = 0;
+    size_t n = app->model.postings_n, going = 0, unclaimed = 0;
     struct row *rows = arena_array(canvas->arena, n, sizeof *rows);
     for (size_t i = 0; i < n; i++) {
         rows[i] = row_of(canvas, wall_of(app), i);
         rows[i].icon = app->model.postings[i].ended_at == 0 ? page->icon : "check";
         going += app->model.postings[i].ended_at == 0;
+        unclaimed += rows[i].tag.label != NULL;
     }
     column_title(column, canvas_text(canvas, page->name), canvas_text(canvas, page->line));
     column_content(column);
@@ -85,11 +88,16 @@ static void body(const struct canvas *canvas, struct column *column)
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_WALL_OFFLINE), NULL});
     }
-    if (going > 0) {
-        column_rows(column, rows, going);
+    bool is_for_donor = app_location(app)->arg == DETOUR_TO_ANSWER;
+    if (wall_of(app)->manner == WALL_CLAIM && unclaimed == 0 && (n > 0 || is_for_donor)) {
+        column_banner(column, &(struct banner){TONE_BLUE, page->icon, T(canvas, MSG_WALL_NONE_FREE),
+                                               T(canvas, MSG_WALL_NONE_FREE_LINE)});
     } else if (n == 0) {
         column_banner(column, &(struct banner){TONE_BLUE, page->icon, T(canvas, MSG_WALL_NONE),
                                                T(canvas, MSG_WALL_NONE_LINE)});
+    }
+    if (going > 0) {
+        column_rows(column, rows, going);
     }
     wall_put_meeting(canvas, column);
     if (going < n) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/app/detour.h"
 #include "kiosk/screens/wall/wall.h"
 
 /* NULL: it is gone. */
@@ -156,6 +157,22 @@ static void put_opinions(const struct canvas *canvas, struct column *column,
                   &(struct banner){TONE_BLUE, "info", T(canvas, MSG_WALL_OPINION_HINT), NULL});
 }
 
+enum { FORM_ANSWER, FORM_FOLLOW }; /* the arg of ACT_NEXT */
+
+static void put_follow(const struct canvas *canvas, struct column *column, const struct wall *wall)
+{
+    if (catalogue_find_request(canvas->app->setup.catalogue, wall->follows) != NULL) {
+        column_rows(
+            column,
+            &(struct row){.tap = {.id = "posting.follow", .action = {ACT_NEXT, FORM_FOLLOW, NULL}},
+                          .icon = "bell",
+                          .title = T(canvas, MSG_WALL_FOLLOW),
+                          .line = T(canvas, MSG_WALL_FOLLOW_LINE),
+                          .end = ROW_CHEVRON},
+            1);
+    }
+}
+
 static void put_steps(const struct canvas *canvas, struct column *column, const struct wall *wall,
                       const struct posting *posting)
 {
@@ -191,6 +208,9 @@ static void body(const struct canvas *canvas, struct column *column)
         put_claim(canvas, column, posting);
     } else if (posting->ended_at == 0 && wall->manner == WALL_OPINION) {
         put_opinions(canvas, column, wall);
+    }
+    if (posting->ended_at == 0) {
+        put_follow(canvas, column, wall);
     }
     column_photo(column, "posting.picture");
     if (wall->manner == WALL_SUPPORT) {
@@ -240,7 +260,7 @@ static void view(const struct app *app, struct canvas *canvas)
                   body);
 }
 
-static void open_form(struct app *app, const struct wall *wall)
+static void open_form(struct app *app, const struct wall *wall, const char *request)
 {
     const struct page *page = catalogue_find_page(app->setup.catalogue, wall->page);
     const struct posting *posting = app->model.postings;
@@ -254,8 +274,8 @@ static void open_form(struct app *app, const struct wall *wall)
         !str_equal(app->visit.draft.posting.id, about.id)) {
         draft_wipe(&app->visit.draft);
     }
-    app_go(app, SCREEN_FORM, wall->answers);
-    if (app_location(app)->screen == SCREEN_FORM) {
+    detour_go(app, SCREEN_FORM, request);
+    if (app_is_step_of_form(app_location(app)->screen)) {
         app->visit.draft.posting = about;
     }
 }
@@ -280,7 +300,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return false;
     }
     if (action->kind == ACT_NEXT) {
-        open_form(app, wall);
+        open_form(app, wall, action->arg == FORM_FOLLOW ? wall->follows : wall->answers);
     } else if (may_back(app) && app->visit.submission.state != SUBMISSION_SENT) {
         send_touch(app, action->ref, effects);
     }

@@ -1,0 +1,14 @@
+/* A claim or a comment means nothing without its posting, so every way to one leads to the wall. */
+#ifndef KIOSK_APP_DETOUR_H
+#define KIOSK_APP_DETOUR_H
+
+#include "kiosk/app/app.h"
+
+/* The arg of the wall's location, if the visitor came this way. */
+enum { DETOUR_TO_ANSWER = 1 };
+
+/* Goes where a visitor has chosen to go, or to the wall that comes first. A form without
+ * questions is skipped. */
+void detour_go(struct app *app, enum screen_id screen, const char *ref);
+
+#endif

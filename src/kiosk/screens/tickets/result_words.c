@@ -1,0 +1,68 @@
+#include "kiosk/screens/tickets/result_words.h"
+
+#include "kiosk/app/promise.h"
+#include "kiosk/screens/screens.h"
+#include "kiosk/screens/tickets/ticket_asked.h"
+
+const char *submission_title(const struct app *app, enum lang lang)
+{
+    const struct intent *intent = &app->visit.submission.intent;
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    if (app->visit.submission.is_recalled) { /* it may be another station's */
+        struct text told =
+            lookup_programme(app->setup.catalogue, ticket->kind, ticket->programme, &ticket->title);
+        return text_is_empty(told) ? text_get(lang, MSG_TICKET_UNLISTED) : text_in(told, lang);
+    }
+    bool is_request = intent->kind == OP_FILE;
+    if (!is_request && intent->kind != OP_BOOK) {
+        return "";
+    }
+    const char *id = is_request ? intent->file.request : intent->book.session;
+    struct session_ref ref;
+    if (!is_request && !session_id_parse(id, &ref)) {
+        return id;
+    }
+    struct text title =
+        catalogue_programme(app->setup.catalogue, is_request, is_request ? id : ref.bookable);
+    return text_is_empty(title) ? id : text_in(title, lang);
+}
+
+const char *result_name_subject(const struct canvas *canvas)
+{
+    const struct intent *intent = &canvas->app->visit.submission.intent;
+    const char *parts[2] = {submission_title(canvas->app, canvas->lang)};
+    bool is_party = intent->kind == OP_BOOK && intent->book.seats > 1;
+    if (is_party) {
+        parts[1] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, intent->book.seats));
+    }
+    if (intent->kind == OP_FILE) {
+        parts[1] = asked_find_posting(canvas, intent->file.shown);
+    }
+    return text_join(canvas->arena, canvas->lang, parts, parts[1] != NULL ? 2 : 1);
+}
+
+const struct request_wording *result_find_wording(const struct app *app)
+{
+    const struct intent *intent = &app->visit.submission.intent;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    return wording_of(catalogue, intent->kind == OP_FILE
+                                     ? catalogue_find_request(catalogue, intent->file.request)
+                                     : NULL);
+}
+
+const char *result_say_next(const struct app *app, enum lang lang)
+{
+    const struct submission *submission = &app->visit.submission;
+    const struct wording_step *step = wording_find(result_find_wording(app), WORDING_FILED);
+    bool is_true = !submission->is_recalled && !submission_is_untold(submission) &&
+                   submission->answer.verdict.code == VERDICT_ACCEPTED;
+    return is_true && step != NULL && !text_is_empty(step->line) ? text_in(step->line, lang) : NULL;
+}
+
+void result_put_next(const struct canvas *canvas, struct column *column)
+{
+    const char *next = result_say_next(canvas->app, canvas->lang);
+    if (next != NULL) {
+        column_banner(column, &(struct banner){TONE_BLUE, "info", next, NULL});
+    }
+}
