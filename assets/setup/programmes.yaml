@@ -257,7 +257,7 @@ content:
     - {id: child-mind, like: key-keep, name: {zh: 请人看一会儿孩子, en: Ask for child minding}, line: {zh: 每次不超过 2 小时, en: Up to 2 hours}, subjects: "", who: {zh: 值班员, en: Staff on duty}}
     - {id: curtain-watch, like: look-after, name: {zh: 请每天看看窗帘, en: Ask for a curtain check}, line: {zh: 两天没拉开，我们来敲门, en: We knock if it stays shut for two days}, subjects: "", found_by: "", fields.how: ""}
     - {id: look-after, line: {zh: 每周上门、平安电话, en: Weekly visits and daily calls}, fields.how.options.curtain: ""}
-    - id: invite-show
+    - id: [invite-show, join-arts]
       fields.team.options.opera.with: teams/opera-group
       fields.team.options.choir.with: teams/choir-group
       fields.team.options.dance.with: teams/dance-group
@@ -267,7 +267,7 @@ content:
       fields.team.options.recital.with: teams/recital-group
       fields.team.options.clappers.with: teams/clappers-group
       fields.team.options.yangge.with: teams/yangge-group
-    - id: invite-team
+    - id: [invite-team, join-helpers]
       fields.team.options.nursing.with: teams/nursing-group
       fields.team.options.pharmacy.with: teams/pharmacy-group
       fields.team.options.mind.with: teams/mind-group

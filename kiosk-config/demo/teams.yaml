@@ -4,7 +4,7 @@
 #   page: the page that the list of teams replaces; kiosks on earlier releases show its text
 #   performs: true for an arts team
 #   meet, learn: {series: [event ids]}: where to watch or meet the team (来看), and where to learn (来学)
-#   request: the request for inviting it; settles: FIELD.OPTION answers that question in advance
+#   request, join: the requests for inviting and for joining it. settles: FIELD.OPTION answers that question in both
 # occasions: types of event. After each event, staff record its attendance, its length and a summary.
 #   A station without occasions has no event records and no volunteer list.
 #   series: the events of this type. Without it, the occasion is not on any calendar, and staff can
@@ -27,6 +27,7 @@ teams:
     meet: {series: [feast-show, court-show]}
     learn: {series: [opera-corner]}
     request: invite-show
+    join: join-arts
     settles: team.opera
 
   - id: choir-group
@@ -40,6 +41,7 @@ teams:
     meet: {series: [feast-show, neighbours-day]}
     learn: {series: [choir]}
     request: invite-show
+    join: join-arts
     settles: team.choir
 
   - id: dance-group
@@ -53,6 +55,7 @@ teams:
     meet: {series: [feast-show, neighbours-day]}
     learn: {series: [dance-team]}
     request: invite-show
+    join: join-arts
     settles: team.dance
 
   - id: fashion-group
@@ -66,6 +69,7 @@ teams:
     meet: {series: [neighbours-day]}
     learn: {series: [open-rehearsal]}
     request: invite-show
+    join: join-arts
     settles: team.fashion
 
   - id: taichi-group
@@ -79,6 +83,7 @@ teams:
     meet: {series: [court-show]}
     learn: {series: [open-rehearsal]}
     request: invite-show
+    join: join-arts
     settles: team.taichi
 
   - id: band-group
@@ -92,6 +97,7 @@ teams:
     meet: {series: [feast-show]}
     learn: {series: [opera-corner]}
     request: invite-show
+    join: join-arts
     settles: team.band
 
   - id: recital-group
@@ -105,6 +111,7 @@ teams:
     meet: {series: [neighbours-day]}
     learn: {series: [open-rehearsal]}
     request: invite-show
+    join: join-arts
     settles: team.recital
 
   - id: clappers-group
@@ -118,6 +125,7 @@ teams:
     meet: {series: [feast-show, court-show]}
     learn: {series: [open-rehearsal]}
     request: invite-show
+    join: join-arts
     settles: team.clappers
 
   - id: yangge-group
@@ -131,6 +139,7 @@ teams:
     meet: {series: [feast-show]}
     learn: {series: [open-rehearsal]}
     request: invite-show
+    join: join-arts
     settles: team.yangge
 
   - id: nursing-group
@@ -142,6 +151,7 @@ teams:
     works: {zh: 量血压、测血糖、教家属照顾卧床老人, en: "Blood pressure, blood sugar, care at home"}
     meet: {series: [fair-25, doctor-day]}
     request: invite-team
+    join: join-helpers
     settles: team.nursing
 
   - id: pharmacy-group
@@ -153,6 +163,7 @@ teams:
     works: {zh: 看药有没有过期、能不能一起吃, en: Checks for expired or clashing medicines}
     meet: {series: [fair-25]}
     request: invite-team
+    join: join-helpers
     settles: team.pharmacy
 
   - id: mind-group
@@ -164,6 +175,7 @@ teams:
     works: {zh: 讲减压小课、陪着聊聊, en: "Talks on stress, a listening ear"}
     meet: {series: [fair-25]}
     request: invite-team
+    join: join-helpers
     settles: team.mind
 
   - id: law-group
@@ -176,6 +188,7 @@ teams:
     meet: {series: [fair-25]}
     learn: {series: [micro-class]}
     request: invite-team
+    join: join-helpers
     settles: team.law
 
   - id: repair-group
@@ -187,6 +200,7 @@ teams:
     works: {zh: 修小家电、磨刀、修伞, en: "Small appliances, knives, umbrellas"}
     meet: {series: [fair-25]}
     request: invite-team
+    join: join-helpers
     settles: team.repair
 
   - id: barber-group
@@ -198,6 +212,7 @@ teams:
     works: {zh: 给老人理发、修甲, en: Hair and nails for older people}
     meet: {series: [haircut-day, haircut-nails]}
     request: invite-team
+    join: join-helpers
     settles: team.barber
 
   - id: children-group
@@ -210,6 +225,7 @@ teams:
     meet: {series: [clay-time]}
     learn: {series: [nature-class]}
     request: invite-team
+    join: join-helpers
     settles: team.children
 
   - id: culture-group
@@ -221,6 +237,7 @@ teams:
     works: {zh: 帮着排节目、写春联, en: They coach acts and write couplets}
     learn: {series: [calligraphy]}
     request: invite-team
+    join: join-helpers
     settles: team.culture
 
   - id: patrol-group
@@ -232,6 +249,7 @@ teams:
     works: {zh: 查楼道杂物、飞线充电，给活动维持秩序, en: "Blocked stairs, unsafe charging, order at events"}
     meet: {series: [fire-drill]}
     request: invite-team
+    join: join-helpers
     settles: team.patrol
 
   - id: fraud-group
@@ -245,6 +263,7 @@ teams:
     meet: {series: [fair-25]}
     learn: {series: [micro-class]}
     request: invite-team
+    join: join-helpers
     settles: team.fraud
 
 occasions:
@@ -353,6 +372,8 @@ requests:
           - {id: school, name: {zh: 学校、幼儿园, en: A school}}
           - {id: elders, name: {zh: 养老院, en: A care home}}
           - {id: firm, name: {zh: 单位、商户, en: A firm or shop}}
+      - {id: yard, kind: place, place: building, class: staff, required: true, asked_if: host.yard, label: {zh: 哪个楼院, en: "Which courtyard?"}}
+      - {id: words, kind: text, required: true, max: 40, asked_unless: host.yard, label: {zh: 那里叫什么名字, en: "What is the place called?"}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
@@ -394,17 +415,88 @@ requests:
           - {id: school, name: {zh: 学校、幼儿园, en: A school}}
           - {id: elders, name: {zh: 养老院, en: A care home}}
           - {id: firm, name: {zh: 单位、商户, en: A firm or shop}}
+      - {id: yard, kind: place, place: building, class: staff, required: true, asked_if: host.yard, label: {zh: 哪个楼院, en: "Which courtyard?"}}
+      - {id: words, kind: text, required: true, max: 40, asked_unless: host.yard, label: {zh: 那里叫什么名字, en: "What is the place called?"}}
       - {id: day, kind: date, min: 7, max: 30, required: true, label: {zh: 想定在哪一天, en: "Which day?"}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内和您商量, en: We get in touch within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: required, name: surname}
 
+  - id: join-arts
+    category: give
+    icon: music
+    name: {zh: 加入文艺队, en: Join an arts team}
+    line: {zh: 留个电话，3 个工作日内联系您, en: We get in touch within 3 working days}
+    found_by: {zh: 入队 报名, en: member}
+    whom: {zh: 居民和学生, en: Residents and students}
+    who: {zh: 社区工作者和队长, en: Community workers and the team leader}
+    fields:
+      - id: team
+        kind: choice
+        required: true
+        label: {zh: 想加入哪支队伍, en: "Which team?"}
+        options:
+          - {id: opera, name: {zh: 戏曲队, en: Opera troupe}}
+          - {id: choir, name: {zh: 合唱队, en: Choir}}
+          - {id: dance, name: {zh: 舞蹈队, en: Dancers}}
+          - {id: fashion, name: {zh: 模特队, en: Models}}
+          - {id: taichi, name: {zh: 太极队, en: Tai chi}}
+          - {id: band, name: {zh: 器乐队, en: Band}}
+          - {id: recital, name: {zh: 朗诵队, en: Reciters}}
+          - {id: clappers, name: {zh: 快板队, en: Clappers}}
+          - {id: yangge, name: {zh: 秧歌队, en: Yangge}}
+          - {id: unsure, name: {zh: 还没想好, en: Not sure yet}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内联系您, en: Contact within 3 working days}, within: {unit: working-days, n: 3}}
+    contact: {phone: required, name: full}
+    wording:
+      unrated: true
+      filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
+      taken: {name: {zh: 在和队里商量, en: Asking the team}}
+      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“谁在帮忙”里这支队伍。, en: See the team under Our teams for when it meets.}}
+      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
+
+  - id: join-helpers
+    category: give
+    icon: glove
+    name: {zh: 加入志愿队, en: Join the volunteers}
+    line: {zh: 留个电话，3 个工作日内联系您, en: We get in touch within 3 working days}
+    found_by: {zh: 入队 当志愿者, en: volunteering member}
+    whom: {zh: 居民和学生, en: Residents and students}
+    who: {zh: 社区工作者和队长, en: Community workers and the team leader}
+    fields:
+      - id: team
+        kind: choice
+        required: true
+        label: {zh: 想加入哪支队伍, en: "Which team?"}
+        options:
+          - {id: nursing, name: {zh: 护理队, en: Nurses}}
+          - {id: pharmacy, name: {zh: 用药队, en: Pharmacists}}
+          - {id: mind, name: {zh: 心理队, en: Counsellors}}
+          - {id: law, name: {zh: 法律队, en: Lawyers}}
+          - {id: repair, name: {zh: 维修队, en: Repairers}}
+          - {id: barber, name: {zh: 理发队, en: Barbers}}
+          - {id: children, name: {zh: 护苗队, en: For children}}
+          - {id: culture, name: {zh: 文艺辅导队, en: Art tutors}}
+          - {id: patrol, name: {zh: 巡逻队, en: Patrol}}
+          - {id: fraud, name: {zh: 防诈骗队, en: Anti-fraud team}}
+          - {id: unsure, name: {zh: 还没想好, en: Not sure yet}}
+    urgencies:
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内联系您, en: Contact within 3 working days}, within: {unit: working-days, n: 3}}
+    contact: {phone: required, name: full}
+    wording:
+      unrated: true
+      filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
+      taken: {name: {zh: 在和队里商量, en: Asking the team}}
+      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“谁在帮忙”里这支队伍。, en: See the team under Our teams for when it meets.}}
+      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
+
   - id: volunteer-ask
     category: give
     icon: cap
-    name: {zh: 入队、实践、开证明, en: Join or get a certificate}
-    line: {zh: 加入队伍、学生实践、志愿时长证明, en: "Teams, student placements, hours served"}
-    found_by: {zh: 志愿时长 社会实践 实习 入队, en: volunteering}
+    name: {zh: 社会实践、开证明, en: Placement or certificate}
+    line: {zh: 学生实践、志愿时长证明, en: "Student placements, hours served"}
+    found_by: {zh: 志愿时长 社会实践 实习, en: volunteering}
     whom: {zh: 居民和学生, en: Residents and students}
     when: {zh: 3 个工作日内联系, en: Contact within 3 working days}
     cost: {zh: 免费, en: Free}
@@ -416,8 +508,6 @@ requests:
         required: true
         label: {zh: 您想做什么, en: "What would you like?"}
         options:
-          - {id: arts, name: {zh: 加入文艺队, en: Join an arts team}}
-          - {id: helping, name: {zh: 加入志愿队, en: Join the volunteers}}
           - {id: placement, name: {zh: 来做社会实践, en: A student placement}}
           - {id: paper, name: {zh: 开时长证明, en: A certificate of hours}}
     urgencies:

@@ -27,6 +27,7 @@ static void read_team(struct reader *reader, const json_t *row, void *out)
         .meet = read_series_list(reader, json_object_get(row, "meet")),
         .learn = read_series_list(reader, json_object_get(row, "learn")),
         .request = read_string(reader, row, "request"),
+        .join = read_string(reader, row, "join"),
         .settles = read_string(reader, row, "settles"),
     };
 }

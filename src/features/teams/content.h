@@ -20,7 +20,8 @@ struct team {
     struct text works; /* what it performs, or does */
     struct series_list meet, learn;
     const char *request; /* by which it is invited, or "" */
-    const char *settles; /* FIELD.OPTION of that request that names it, or "" */
+    const char *join;    /* the request by which one joins it, or "" */
+    const char *settles; /* FIELD.OPTION of those requests that names it, or "" */
 };
 
 /* A kind of event of which staff note what came (features/teams/recap.h). */

@@ -28,6 +28,7 @@ static const struct rule team_rules[] = {
     OBJECT("meet", OPTIONAL, &team_dates_shape),
     OBJECT("learn", OPTIONAL, &team_dates_shape),
     REF("request", OPTIONAL, KIND(REQUEST)),
+    REF("join", OPTIONAL, KIND(REQUEST)),
     {.key = "settles", .type = VALUE_NAME},
 };
 SHAPE(team, "a team", NULL);

@@ -195,8 +195,8 @@ void check_settled(struct checker *checker, const struct object *const *objects,
             continue;
         }
         const struct node *node = object_node(objects[i]), *settles = yaml_get(node, "settles");
-        const struct object *form = check_find(objects, len, CONTENT_REQUEST,
-                                               node_word(node, is_service ? "ref" : "request"));
+        const char *key = is_service ? "ref" : yaml_get(node, "request") ? "request" : "join";
+        const struct object *form = check_find(objects, len, CONTENT_REQUEST, node_word(node, key));
         bool is_there =
             settles->kind != NODE_SCALAR ||
             (form != NULL && (!is_service || strcmp(node_word(node, "target"), "request") == 0) &&

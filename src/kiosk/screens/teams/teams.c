@@ -170,6 +170,22 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
     }
 }
 
+static void put_join(const struct canvas *canvas, struct column *column, const struct team *team)
+{
+    const struct request_kind *kind =
+        catalogue_find_request(canvas->app->setup.catalogue, team->join);
+    if (kind) {
+        column_rows(
+            column,
+            &(struct row){.tap = {.id = "team.join", .action = {ACT_GO, SCREEN_FORM, kind->id}},
+                          .icon = "raise",
+                          .title = T(canvas, MSG_TEAM_JOIN),
+                          .line = canvas_text(canvas, kind->line),
+                          .end = ROW_CHEVRON},
+            1);
+    }
+}
+
 static void body_team(const struct canvas *canvas, struct column *column)
 {
     const struct team *team = team_of(canvas->app);
@@ -190,6 +206,7 @@ static void body_team(const struct canvas *canvas, struct column *column)
     if (n > 0) {
         column_facts(column, FACTS_BESIDE, facts, n);
     }
+    put_join(canvas, column, team);
     put_dates(canvas, column, "meet", team->does_perform ? MSG_TEAM_WATCH : MSG_TEAM_MEET,
               team->meet);
     put_dates(canvas, column, "learn", MSG_TEAM_LEARN, team->learn);
