@@ -39,6 +39,7 @@ endfunction()
 add_custom_target(optimised-for-tests)
 add_dependencies(optimised-for-tests counter-visitor marked-hub run_screens soak-clocks test_names
   test_rates test_sim_plants test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub
+  yizhan-transcripts
   yizhan-kiosk yizhan-life yizhan-sim yizhanctl)
 
 # Each folder with tests has a CMakeLists.txt of its own.
@@ -66,7 +67,7 @@ list(JOIN on_both_engines "|" on_both_engines)
 file(WRITE ${PROJECT_BINARY_DIR}/on-both-engines.regex "^(${on_both_engines})$")
 
 # An option they do not know is no folder's name.
-foreach(tool yizhan-gallery run_screens walk yizhan-monkey)
+foreach(tool yizhan-gallery yizhan-transcripts run_screens walk yizhan-monkey)
   add_test(NAME options_${tool} COMMAND sh -c
     "$1 --help && { $1 --no-such-option there x; test $? -eq 2; } && { $1 --also; test $? -eq 2; }"
     - $<TARGET_FILE:${tool}>)

@@ -152,19 +152,25 @@ static void publish(struct world *world, const char *dir, const struct edit *edi
     arena_fini(&arena);
 }
 
-static void enroll(struct world *world)
+static void enroll(struct world *world, const char *station)
 {
     char kiosk[KIOSK_ID_SIZE], why[256] = "";
     must(hub_open(world->store, &world->hub_keys, &world->env, "HTTPS://YIZHAN.EXAMPLE",
                   &world->hub, why, sizeof why),
          "opening the hub");
-    must(fleet_enroll_key(world->store, "demo", world->kiosk_keys.sign_public, world->now, kiosk),
+    must(fleet_enroll_key(world->store, station, world->kiosk_keys.sign_public, world->now, kiosk),
          "enrolling");
     must(store_meta_set(world->store, "kiosk", kiosk), "enrolling");
 }
 
 void world_open(struct world *world, const char *content_dir, const struct text_measure *measure,
                 int width_px, int height_px)
+{
+    world_open_at(world, "demo", content_dir, measure, width_px, height_px);
+}
+
+void world_open_at(struct world *world, const char *station, const char *content_dir,
+                   const struct text_measure *measure, int width_px, int height_px)
 {
     memset(world, 0, sizeof *world);
     world->now = WORLD_NOW;
@@ -181,7 +187,7 @@ void world_open(struct world *world, const char *content_dir, const struct text_
     kiosk_keys_make(&world->env, &world->kiosk_keys);
     open_store(world, STORE_READ_WRITE, &world->store);
     publish(world, content_dir, NULL);
-    enroll(world);
+    enroll(world, station);
     open_store(world, STORE_READ_ONLY, &world->reader);
     world->maker = (struct op_maker){.store = world->store,
                                      .env = &world->env,
@@ -192,7 +198,7 @@ void world_open(struct world *world, const char *content_dir, const struct text_
     search_create(&world->search);
     struct app_setup setup = {
         .screens = &all_screens,
-        .station = "demo",
+        .station = station,
         .lang = LANG_ZH,
         .catalogue = store_catalogue(world->reader),
         .store = world->reader,

@@ -52,6 +52,9 @@ enum { WORLD_NOW = 1795501920 };
 
 void world_open(struct world *world, const char *content_dir, const struct text_measure *measure,
                 int width_px, int height_px);
+/* The same for a kiosk of another station than "demo". */
+void world_open_at(struct world *world, const char *station, const char *content_dir,
+                   const struct text_measure *measure, int width_px, int height_px);
 /* An entry_gather whose ctx is the world. */
 void world_gather_words(void *ctx, enum entry_purpose purpose, struct buf *out);
 void world_close(struct world *world);

@@ -26,8 +26,10 @@ struct walk {
     uint64_t seen[SEEN_MAX];
     size_t n_seen;
     int looks, problems;
+    unsigned phones;        /* how many numbers were made up */
     const char *written[2]; /* what the walk has put into content, in Chinese alone; or NULL */
     bool lacks_english;     /* staff may have written content without it, which is allowed */
+    bool is_direct;         /* forms are filled in without side trips and mistakes */
     char way[256];          /* what was done last */
 };
 
@@ -71,6 +73,8 @@ void walk_look_through(struct walk *walk);
 /* Every form from the first question to its ticket, bookings, printers, links, idle. */
 /* From a form's or a session's first step to what became of it. */
 void walk_go_through(struct walk *walk, bool leaves_phone);
+/* Types a phone number that nobody has given yet. */
+void walk_type_new_phone(struct walk *walk);
 void walk_flows(struct walk *walk);
 /* What is lent: taken, brought back, none left. */
 void walk_lend(struct walk *walk);

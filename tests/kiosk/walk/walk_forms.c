@@ -66,7 +66,7 @@ static bool find_open(const struct walk *walk, char *out, size_t size)
 /* The screen while it is read out, with the volume on it. */
 static void look_while_it_speaks(struct walk *walk)
 {
-    if (!walk_tap(walk, "#nav.speak")) {
+    if (walk->is_direct || !walk_tap(walk, "#nav.speak")) {
         return;
     }
     walk_see(walk);
@@ -152,7 +152,7 @@ static bool fill_page(struct walk *walk)
     if (can_tap(walk, "key.a")) {
         look_at_note(walk);
         look_at_pads(walk, "pads of a form");
-        type(walk, "20 lamps near the north gate");
+        type(walk, walk->is_direct ? "ABC" : "20 lamps near the north gate");
         walk_visit(walk);
     }
     return true;
@@ -163,14 +163,14 @@ static void choose_name(struct walk *walk)
 {
     char id[64] = "";
     walk_see(walk);
-    if (walk_tap(walk, "#name.list") && walk_is_new(walk, "a surname that is written")) {
+    if (!walk->is_direct && walk_tap(walk, "#name.list") && walk_is_new(walk, "a surname that is written")) {
         walk_tap(walk, "#name.write");
     }
     if (typing_is_on(&walk->world->app)) {
         walk_see(walk);
         walk_tap(walk, "#pad.pinyin");
         look_at_pads(walk, "pads of a name");
-        type(walk, "Wang");
+        type(walk, walk->is_direct ? "ABC" : "Wang");
         walk_see(walk);
         return;
     }
@@ -236,6 +236,40 @@ static void look_at_kept(struct walk *walk)
     walk_tap(walk, "#home.resume");
 }
 
+static void delete_phone(struct walk *walk)
+{
+    for (int i = 0; i < 11; i++) {
+        world_event(walk->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_DELETE});
+    }
+}
+
+void walk_type_new_phone(struct walk *walk)
+{
+    char phone[sizeof "13800376021"];
+    /* The digits that differ are those that a screen hides. */
+    (void)snprintf(phone, sizeof phone, "138%04u6022", walk->phones++ % 10000);
+    type(walk, phone);
+}
+
+static void give_phone(struct walk *walk)
+{
+    if (walk->is_direct) {
+        walk_type_new_phone(walk);
+        return;
+    }
+    type(walk, "12345678901");
+    walk_visit(walk);
+    look_while_it_speaks(walk);
+    delete_phone(walk);
+    type(walk, "13800376021");
+    if (is_shown(walk, SCREEN_LIMIT)) { /* seen; from here on it is somebody else each time */
+        walk_visit(walk);
+        walk_tap(walk, "#nav.back");
+        delete_phone(walk);
+        walk_type_new_phone(walk);
+    }
+}
+
 static void give_contact(struct walk *walk, bool leaves_phone)
 {
     walk_visit(walk);
@@ -252,23 +286,7 @@ static void give_contact(struct walk *walk, bool leaves_phone)
         choose_name(walk);
         walk_tap(walk, "#name.done");
     }
-    type(walk, "12345678901");
-    walk_visit(walk);
-    look_while_it_speaks(walk);
-    for (int i = 0; i < 11; i++) {
-        world_event(walk->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_DELETE});
-    }
-    type(walk, "13800376021");
-    if (is_shown(walk, SCREEN_LIMIT)) { /* seen; from here on it is somebody else each time */
-        char phone[sizeof "13800376021"];
-        walk_visit(walk);
-        walk_tap(walk, "#nav.back");
-        for (int i = 0; i < 11; i++) {
-            world_event(walk->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_DELETE});
-        }
-        (void)snprintf(phone, sizeof phone, "138004%05u", (unsigned)(walk->looks % 100000));
-        type(walk, phone);
-    }
+    give_phone(walk);
     if (!can_tap(walk, "field.agree") && can_tap(walk, "nav.next")) {
         walk_tap(walk, "#nav.next");
     }
@@ -303,10 +321,17 @@ static void look_with_memo(struct walk *walk)
     app->is_stale = true;
 }
 
+static bool is_at_end(const struct walk *walk)
+{
+    return is_shown(walk, SCREEN_RESULT) || is_shown(walk, SCREEN_LENT);
+}
+
 void walk_go_through(struct walk *walk, bool leaves_phone)
 {
-    for (int i = 0; i < STEPS_MAX && !is_shown(walk, SCREEN_RESULT); i++) {
-        look_with_memo(walk);
+    for (int i = 0; i < STEPS_MAX && !is_at_end(walk); i++) {
+        if (!walk->is_direct) {
+            look_with_memo(walk);
+        }
         if (is_shown(walk, SCREEN_FORM)) {
             if (fill_page(walk) && !walk_tap(walk, "#field.agree") &&
                 !walk_tap(walk, "#form.next")) {
@@ -327,7 +352,7 @@ void walk_go_through(struct walk *walk, bool leaves_phone)
             walk_tap(walk, "#submit");
         }
     }
-    if (!is_shown(walk, SCREEN_RESULT)) {
+    if (!is_at_end(walk)) {
         walk->problems++;
         printf("no result: %s, at %s %s\n", walk->way, app_screen_name(&walk->world->app),
                app_location(&walk->world->app)->ref);

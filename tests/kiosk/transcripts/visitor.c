@@ -1,0 +1,396 @@
+#include "kiosk/transcripts/visitor.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/screens/screens.h"
+#include "lib/printer/slip.h"
+
+enum { PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2 };
+
+static struct visitor_at_kiosk *visitor_of(struct walk *walk)
+{
+    return (struct visitor_at_kiosk *)walk;
+}
+
+static struct app *app_of(struct visitor_at_kiosk *her)
+{
+    return &her->walk.world->app;
+}
+
+/* ---- reading ---- */
+
+static bool is_furniture(const struct draw_node *node)
+{
+    return str_starts(node->id, "nav.") || str_starts(node->id, "key.") ||
+           str_starts(node->id, "pad.") || str_starts(node->id, "candidate.") ||
+           node->role == ROLE_KEY || node->role == ROLE_LIST || node->role == ROLE_QR ||
+           node->trait == TRAIT_ASIDE || (node->name[0] == '\0' && node->value[0] == '\0');
+}
+
+/* Writes 9 for each character of a ticket's number, its short number and a phone number, which
+ * differ in every errand. */
+static void level_numbers(char *text)
+{
+    static const char *const patterns[] = {"XXX-XXXX-XXXX-XXXX-XXXX-X", "XXX-XXXX-XXX",
+                                           "999 9999 9999", "9999 9999"};
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
+        const char *pattern = patterns[i];
+        for (char *at = text; *at != '\0'; at++) {
+            size_t n = 0;
+            while (pattern[n] != '\0' &&
+                   (pattern[n] == 'X'   ? strspn(at + n, "0123456789ABCDEFGHJKMNPQRSTVWXYZ") > 0
+                    : pattern[n] == '9' ? strspn(at + n, "0123456789") > 0
+                                        : at[n] == pattern[n])) {
+                n++;
+            }
+            if (pattern[n] == '\0') {
+                memcpy(at, pattern, n);
+            }
+        }
+    }
+}
+
+static void word_node(const struct draw_node *node, struct buf *out)
+{
+    bool is_choice = node->role == ROLE_CHECK || node->role == ROLE_TAB;
+    bool is_button = node->role == ROLE_BUTTON;
+    bool has_value =
+        node->value[0] != '\0' && !str_equal(node->value, "on") && !str_equal(node->value, "off");
+    buf_clear(out);
+    buf_printf(out, "%s%s%s%s%s%s",
+               is_choice   ? "○"
+               : is_button ? "["
+                           : "",
+               node->enabled == NODE_DISABLED && (is_choice || is_button) ? "-" : "", node->name,
+               has_value && node->name[0] ? ": " : "", has_value ? node->value : "",
+               is_button ? "]" : "");
+    for (char *at = out->data; (at = strchr(at, '\n')) != NULL;) {
+        *at = ' ';
+    }
+    level_numbers(out->data);
+}
+
+/* Returns how the pager's line begins on this page: all before the number of pages. */
+static const char *pager_words(struct visitor_at_kiosk *her)
+{
+    struct arena *arena = &her->paper->arena;
+    const char *line = text_fmt(arena, her->walk.how.lang, MSG_NAV_PAGE,
+                                text_number(arena, app_location(app_of(her))->page + 1), "#");
+    return arena_strndup(arena, line, strcspn(line, "#"));
+}
+
+/* Adds what the passage does not have yet. A text that one page shows twice is kept twice. */
+static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list, int header_texts,
+                      struct passage *to)
+{
+    struct buf text = {0};
+    size_t known = passage_len(to);
+    const char *pager = pager_words(her);
+    for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+         cmd = draw_next_node(list, cmd)) {
+        header_texts = cmd->node.role == ROLE_TEXT ? header_texts - 1 : -1;
+        if (header_texts >= 0 || is_furniture(&cmd->node) || str_starts(cmd->node.name, pager)) {
+            continue;
+        }
+        word_node(&cmd->node, &text);
+        if (!passage_has(to, text.data, cmd->node.action.kind != 0 ? SIZE_MAX : known)) {
+            paper_add_phrase(her->paper, to, text.data);
+        }
+    }
+    buf_fini(&text);
+}
+
+/* A screen that she comes back to within a visit keeps its passage. */
+static struct passage *passage_of_screen(struct visitor_at_kiosk *her)
+{
+    const struct app *app = app_of(her);
+    const struct location *at = app_location(app);
+    char label[128], key[256];
+    (void)snprintf(label, sizeof label, "%s%s%s", app_screen_name(app), her->state[0] ? ", " : "",
+                   her->state);
+    (void)snprintf(key, sizeof key, "%s %s %d", label, at->ref,
+                   at->screen == SCREEN_FORM ? at->arg : 0);
+    struct passage *passage =
+        her->visited != NULL ? her->visited->next : her->errand.transcript->passages;
+    while (passage != NULL && !str_equal(passage->key, key)) {
+        passage = passage->next;
+    }
+    if (passage == NULL) {
+        passage = paper_add_passage(her->paper, her->errand.transcript, label);
+        passage->key = arena_strdup(&her->paper->arena, key);
+    }
+    return passage;
+}
+
+static void show_page(struct app *app, int page)
+{
+    if (app_location(app)->page != page) {
+        app_location_mutable(app)->page = page;
+        app->is_stale = true;
+    }
+}
+
+bool visitor_turn_to(struct visitor_at_kiosk *her, int page)
+{
+    show_page(app_of(her), page);
+    const struct draw_cmd *next = draw_find_id(app_frame(app_of(her)), "nav.next");
+    return page < PAGES_MAX && next != NULL && next->node.enabled != NODE_DISABLED;
+}
+
+void walk_see(struct walk *walk)
+{
+    struct visitor_at_kiosk *her = visitor_of(walk);
+    if (her->is_silent) {
+        return;
+    }
+    int shown = app_location(app_of(her))->page;
+    struct passage *passage = passage_of_screen(her);
+    bool has_more = true;
+    for (int page = 0; has_more; page++) {
+        has_more = visitor_turn_to(her, page);
+        copy_page(her, app_frame(app_of(her)), HEADER_TEXTS, passage);
+    }
+    show_page(app_of(her), shown);
+}
+
+void walk_visit(struct walk *walk)
+{
+    walk_see(walk);
+}
+
+void walk_look_through(struct walk *walk)
+{
+    walk_see(walk);
+}
+
+/* The walk asks this before each side trip. */
+bool walk_is_new(struct walk *walk, const char *what)
+{
+    (void)walk;
+    (void)what;
+    return false;
+}
+
+void walk_tell(struct walk *walk, const char *what, const char *name, struct box box)
+{
+    (void)box;
+    struct visitor_at_kiosk *her = visitor_of(walk);
+    visitor_fail(her, arena_printf(&her->paper->arena, "%s %s", what, name));
+}
+
+static void read_slip(struct visitor_at_kiosk *her)
+{
+    struct arena arena = {0};
+    struct slip_data data;
+    struct draw_list list = {0};
+    if (!her->is_silent && submission_slip(app_of(her), &arena, &data)) {
+        slip_layout(&data, SLIP_PAPER_80, &world_measure, &arena, &list);
+        copy_page(her, &list, 0, paper_add_passage(her->paper, her->errand.transcript, "slip"));
+    }
+    arena_fini(&arena);
+}
+
+void visitor_remark(struct visitor_at_kiosk *her, const char *text)
+{
+    (void)paper_add_passage(her->paper, her->errand.transcript, text);
+}
+
+void visitor_fail(struct visitor_at_kiosk *her, const char *why)
+{
+    struct buf page = {0};
+    draw_dump(app_frame(app_of(her)), &page);
+    printf("%s: %s, at %s\n%s", her->errand.transcript->title, why, app_screen_name(app_of(her)),
+           page.data);
+    buf_fini(&page);
+    visitor_remark(her, arena_printf(&her->paper->arena, "FAILED: %s", why));
+    her->walk.problems++;
+}
+
+/* ---- touching ---- */
+
+/* Turns to the page that has this control and returns it, or stays and returns NULL. */
+static const struct draw_node *turn_to_control(struct visitor_at_kiosk *her, const char *id,
+                                               bool is_beginning)
+{
+    struct app *app = app_of(her);
+    int shown = app_location(app)->page;
+    bool has_more = true;
+    for (int page = -1; has_more; page++) {
+        has_more = page < 0 || visitor_turn_to(her, page);
+        const struct draw_list *list = app_frame(app);
+        for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
+             cmd = draw_next_node(list, cmd)) {
+            if (cmd->node.enabled != NODE_DISABLED && cmd->node.action.kind != 0 &&
+                (is_beginning ? str_starts(cmd->node.id, id) : str_equal(cmd->node.id, id))) {
+                return &cmd->node;
+            }
+        }
+    }
+    show_page(app, shown);
+    return NULL;
+}
+
+const char *visitor_find(struct visitor_at_kiosk *her, const char *beginning)
+{
+    const struct draw_node *node = turn_to_control(her, beginning, true);
+    return node != NULL ? arena_printf(&her->paper->arena, "#%s", node->id) : NULL;
+}
+
+static bool is_same_question(const char *answer, const char *other)
+{
+    return strncmp(answer, other, (size_t)(strrchr(answer, '.') - answer + 1)) == 0;
+}
+
+bool walk_tap(struct walk *walk, const char *what)
+{
+    struct visitor_at_kiosk *her = visitor_of(walk);
+    const char *answer = her->errand.answer;
+    if (what[0] != '#' || str_starts(what, "#nav.")) {
+        return world_tap(walk->world, what);
+    }
+    walk_see(walk);
+    const struct draw_node *node = answer != NULL && is_same_question(answer, what)
+                                       ? turn_to_control(her, answer + 1, false)
+                                       : NULL;
+    if (node != NULL && !str_equal(node->value, "on")) {
+        what = answer;
+    } else if ((node = turn_to_control(her, what + 1, false)) == NULL) {
+        return false;
+    }
+    if (!her->is_silent) {
+        char touch[512];
+        (void)snprintf(touch, sizeof touch, "→ %s", node->name);
+        paper_add_phrase(her->paper, passage_of_screen(her), touch);
+    }
+    return world_tap(walk->world, what);
+}
+
+/* ---- visits ---- */
+
+void visitor_arrive(struct visitor_at_kiosk *her)
+{
+    struct app *app = app_of(her);
+    her->walk.world->now = her->now; /* Errands take no time, so that they name the same times. */
+    world_event(her->walk.world, (struct event){.kind = EVENT_TIME});
+    app_wipe(app, SCREEN_HOME, &(struct effects){0});
+    app->visit.visitor = her->errand.as;
+    app_restyle(app);
+    app_load(app);
+    her->state = "";
+    her->visited = her->errand.transcript->passages;
+    while (her->visited != NULL && her->visited->next != NULL) {
+        her->visited = her->visited->next;
+    }
+}
+
+void visitor_begin(struct visitor_at_kiosk *her)
+{
+    visitor_arrive(her);
+    if (her->errand.screen != SCREEN_HOME) {
+        app_go(app_of(her), her->errand.screen, her->errand.ref);
+    }
+    walk_see(&her->walk);
+    if (her->errand.first != NULL && !walk_tap(&her->walk, her->errand.first)) {
+        walk_tell(&her->walk, "there is no", her->errand.first, (struct box){0});
+    }
+}
+
+static bool is_outcome(enum screen_id screen)
+{
+    return screen == SCREEN_RESULT || screen == SCREEN_NUMBER || screen == SCREEN_LENT ||
+           screen == SCREEN_GIVEN || screen == SCREEN_JOINED || screen == SCREEN_CARD_MADE ||
+           screen == SCREEN_PRESENT;
+}
+
+static bool tap_first(struct visitor_at_kiosk *her, const char *beginning)
+{
+    const char *id = visitor_find(her, beginning);
+    return id != NULL && walk_tap(&her->walk, id);
+}
+
+/* Takes the way on from a screen that is no step of a form. */
+static bool go_on(struct visitor_at_kiosk *her)
+{
+    static const char *const ways[] = {"item.go", "session.book", "submit", "place."};
+    enum screen_id screen = app_location(app_of(her))->screen;
+    walk_see(&her->walk);
+    if (screen == SCREEN_SUPPLY_PHONE || screen == SCREEN_CARD) {
+        walk_type_new_phone(&her->walk);
+    } else if (screen == SCREEN_SESSION) {
+        (void)tap_first(her, "guests.");
+        (void)tap_first(her, "purpose.");
+    }
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+        if (tap_first(her, ways[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool visitor_finish(struct visitor_at_kiosk *her, struct slip_held *out)
+{
+    struct app *app = app_of(her);
+    const struct intent_answer *answer = &app->visit.submission.answer;
+    for (int i = 0; i < STEPS_MAX && !is_outcome(app_location(app)->screen); i++) {
+        enum screen_id screen = app_location(app)->screen;
+        if (screen == SCREEN_FORM || screen == SCREEN_CHILDREN || screen == SCREEN_CONTACT) {
+            walk_go_through(&her->walk, true);
+            break;
+        }
+        if (!go_on(her)) {
+            break;
+        }
+    }
+    walk_see(&her->walk);
+    if (!is_outcome(app_location(app)->screen) || answer->status != OK ||
+        answer->verdict.code == VERDICT_REFUSED) {
+        visitor_fail(her, "it does not come to a good end");
+        return false;
+    }
+    read_slip(her);
+    memcpy(out->number, answer->ticket, sizeof out->number);
+    memcpy(out->qr, answer->qr, sizeof out->qr);
+    her->ended++;
+    return true;
+}
+
+bool visitor_repeat(struct visitor_at_kiosk *her, struct slip_held *out)
+{
+    her->is_silent = true;
+    visitor_begin(her);
+    bool is_done = visitor_finish(her, out);
+    her->is_silent = false;
+    return is_done;
+}
+
+void visitor_scan(struct visitor_at_kiosk *her, const char *code)
+{
+    world_type(her->walk.world, code, 3);
+    world_event(her->walk.world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+}
+
+void visitor_look_up(struct visitor_at_kiosk *her, const struct slip_held *slip, const char *state)
+{
+    visitor_arrive(her);
+    visitor_scan(her, slip->qr);
+    her->state = state;
+    walk_see(&her->walk);
+    if (app_location(app_of(her))->screen == SCREEN_HOME) {
+        visitor_fail(her, "its slip leads nowhere");
+    }
+}
+
+void visitor_plan(struct visitor_at_kiosk *her, struct appointment appointment)
+{
+    struct appointment **at = &her->appointments;
+    while (*at != NULL && (*at)->at <= appointment.at) {
+        at = &(*at)->next;
+    }
+    appointment.errand = her->errand;
+    appointment.next = *at;
+    *at = arena_array(&her->paper->arena, 1, sizeof **at);
+    **at = appointment;
+}
