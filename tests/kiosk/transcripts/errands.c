@@ -44,7 +44,7 @@ static bool take_up(struct visitor_at_kiosk *her, enum volume volume, enum scree
 /* ---- pages, and all that only their links lead to ---- */
 
 struct link {
-    const char *id, *ref;
+    const char *id, *ref, *name;
     enum screen_id screen;
 };
 
@@ -69,7 +69,7 @@ static size_t collect_links(struct visitor_at_kiosk *her, struct link out[LINKS_
             }
             out[i] = (struct link){
                 id, arena_strdup(&her->paper->arena, node->action.ref ? node->action.ref : ""),
-                (enum screen_id)node->action.arg};
+                arena_strdup(&her->paper->arena, node->name), (enum screen_id)node->action.arg};
             n += i == n;
         }
     }
@@ -101,16 +101,43 @@ static bool is_first_time(struct walk *walk, const struct link *link)
     return true;
 }
 
+/* Gives the first answer to each question of a policy's card, up to the outlook. */
+static void answer_policy(struct visitor_at_kiosk *her)
+{
+    enum { QUESTIONS_MAX = 12 };
+    struct app *app = &her->walk.world->app;
+    for (int i = 0; i < QUESTIONS_MAX && app_location(app)->screen == SCREEN_POLICY; i++) {
+        const struct draw_list *list = app_frame(app);
+        const struct draw_cmd *cmd = draw_next_node(list, NULL);
+        while (cmd != NULL && cmd->node.role != ROLE_CHECK) {
+            cmd = draw_next_node(list, cmd);
+        }
+        if (cmd != NULL) {
+            (void)walk_tap(&her->walk, arena_printf(&her->paper->arena, "#%s", cmd->node.id));
+        }
+    }
+    walk_see(&her->walk);
+    if (app_location(app)->screen != SCREEN_OUTLOOK) {
+        visitor_fail(her, "its questions lead to no outlook");
+    }
+}
+
 /* Reads the errand's screen, fills in each form that it leads to, and follows its other links. */
 static void browse(struct visitor_at_kiosk *her, int depth)
 {
     struct link links[LINKS_MAX];
     const struct errand errand = her->errand;
     visitor_begin(her);
+    if (errand.screen == SCREEN_POLICY) {
+        answer_policy(her);
+        return;
+    }
     size_t n = collect_links(her, links);
     for (size_t i = 0; i < n; i++) {
         if (links[i].screen == SCREEN_FORM) {
+            visitor_remark(her, arena_printf(&her->paper->arena, "→ %s", links[i].name));
             her->errand.first = links[i].id;
+            her->errand.is_read = true;
             errands_once(her);
         } else if (depth < DEEPEST && !has_own_errand(links[i].screen) &&
                    is_first_time(&her->walk, &links[i])) {
@@ -365,12 +392,7 @@ static void keep_appointments(struct visitor_at_kiosk *her)
             visitor_fail(her, "the hub cannot do what is due");
         }
         world_event(world, (struct event){.kind = EVENT_DATA});
-        if (next->at > WORLD_NOW && next->keep != fetch_supply) {
-            struct date date = date_of_day(day_of_instant(next->at));
-            int minute = (int)(next->at - instant_of_day(day_of_instant(next->at), 0)) / MINUTE_S;
-            visitor_remark(her, arena_printf(&her->paper->arena, "%d-%02d-%02d %d:%02d", date.year,
-                                             date.month, date.day, minute / 60, minute % 60));
-        }
+        her->is_time_untold = next->at > WORLD_NOW;
         next->keep(her, next);
     }
 }

@@ -106,6 +106,19 @@ static bool is_asked_about(const struct request_kind *kind, size_t field, size_t
     return false;
 }
 
+/* Returns the earlier answer after which this question is asked, or NULL if it always is. */
+static const char *answer_leading_to(struct arena *arena, const struct request_kind *kind,
+                                     const struct field *field)
+{
+    if (field->condition.kind == CONDITION_NONE) {
+        return NULL;
+    }
+    const struct field *earlier = &kind->fields[field->condition.field];
+    size_t option = field->condition.option + (field->condition.kind == CONDITION_UNLESS);
+    return arena_printf(arena, "#field.%s.%s", earlier->id,
+                        earlier->options[option % earlier->options_len].id);
+}
+
 /* Walks the form again for each answer that changes its questions, its warning or its promise. */
 static void answer_otherwise(struct visitor_at_kiosk *her, const struct request_kind *kind)
 {
@@ -122,13 +135,14 @@ static void answer_otherwise(struct visitor_at_kiosk *her, const struct request_
                 continue;
             }
             struct arena *arena = &her->paper->arena;
-            her->errand.answer = arena_printf(arena, "#field.%s.%s", field->id, option->id);
+            her->errand.answers[0] = arena_printf(arena, "#field.%s.%s", field->id, option->id);
+            her->errand.answers[1] = answer_leading_to(arena, kind, field);
             visitor_remark(her, arena_printf(arena, "again, with the answer %s",
                                              text_in(option->name, her->walk.how.lang)));
             errands_once(her);
         }
     }
-    her->errand.answer = NULL;
+    her->errand.answers[0] = her->errand.answers[1] = NULL;
 }
 
 /* The last ticket stays open, so it is filed after all other errands of the day. */
@@ -197,12 +211,16 @@ void errands_booking(struct visitor_at_kiosk *her, const struct appointment *app
     struct app *app = &her->walk.world->app;
     const struct series *series = catalogue_find_bookable(app->setup.catalogue, her->errand.ref);
     struct arena *arena = &her->paper->arena;
+    her->is_silent = her->now > WORLD_NOW;
     visitor_begin(her);
+    her->is_silent = false;
     struct agenda_source source = app_agenda_source(app);
     struct agenda next = agenda_next(&source, series->id, LOOKED_AT, arena);
     bool is_drop_in = series->bookable.capacity == 0;
     for (size_t i = 0; i < next.n; i++) {
-        if (is_drop_in || next.items[i].mark == SESSION_OPEN) {
+        /* Scanning the slip of a date that is about to begin would check her in. */
+        if (is_drop_in || (next.items[i].mark == SESSION_OPEN &&
+                           next.items[i].starts_at > her->now + HOUR_S + MINUTE_S)) {
             her->errand.screen = SCREEN_SESSION;
             her->errand.ref = arena_strdup(arena, next.items[i].id);
             if (is_drop_in) {

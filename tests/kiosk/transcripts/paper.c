@@ -10,14 +10,15 @@
 
 static const char legend[] =
     "Each errand begins with ##. Each line is one screen with all its pages, or a slip.\n"
-    "Header, bottom bar and keyboards are left out. Unless a line gives another time, it is\n"
-    "Tuesday, 24 November 2026, 14:32. The visitor types ABC or LELE, and staff write NOTE.\n"
+    "Header, bottom bar and keyboards are left out, and so are an activity's later dates.\n"
+    "Unless a line gives another time, it is Tuesday, 24 November 2026, 14:32.\n"
+    "The visitor types ABC or LELE, and staff write NOTE.\n"
     "A state that begins with \"or\" belongs to another ticket with the same answers.\n"
     "  |        parts two things on the screen     [words]  a button; [-words] is greyed out\n"
     "  ○        a choice                           → words  the visitor touches this\n"
     "  §5       names a screen                     = §5 §6  these screens again\n"
     "  ~§5      a screen like §5. \"…\" stands for things that §5 says too, or that this\n"
-    "           errand's ticket says in every state\n"
+    "           errand's ticket has said before\n"
     "  words~   the beginning of a sentence that this errand has already given";
 
 struct transcript *paper_begin(struct paper *paper, enum volume volume, const char *title)
@@ -116,18 +117,19 @@ static bool is_ticket(const struct passage *passage)
     return str_starts(passage->label, "ticket,");
 }
 
-/* Whether this is a later page of a ticket, and every page of the errand's tickets has the text. */
-static bool is_always_on_ticket(const struct transcript *transcript, const struct passage *now,
-                                const char *text)
+/* Whether a later page of a ticket may leave this text out. That is so if every page of the
+ * errand's tickets has it, or if the first one has it and this page repeats most of that one. */
+static bool is_repeated_on_ticket(const struct transcript *transcript, const struct passage *now,
+                                  const char *text)
 {
     const struct passage *first = NULL;
+    bool is_everywhere = true;
     for (const struct passage *at = transcript->passages; at != NULL; at = at->next) {
-        if (is_ticket(at) && !passage_has(at, text, SIZE_MAX)) {
-            return false;
-        }
+        is_everywhere = is_everywhere && (!is_ticket(at) || passage_has(at, text, SIZE_MAX));
         first = first == NULL && is_ticket(at) ? at : first;
     }
-    return is_ticket(now) && now != first;
+    return is_ticket(now) && now != first && passage_has(first, text, SIZE_MAX) &&
+           (is_everywhere || count_shared(first, now) * 3 > count_shared(first, first) * 2);
 }
 
 static bool was_given(const struct transcript *transcript, const struct passage *now,
@@ -163,7 +165,7 @@ static void put_phrases(const struct transcript *transcript, const struct passag
     bool is_skipping = false;
     for (const struct phrase *at = passage->phrases; at != NULL; at = at->next) {
         bool is_known = model != NULL && (passage_has(model, at->text, SIZE_MAX) ||
-                                          is_always_on_ticket(transcript, passage, at->text));
+                                          is_repeated_on_ticket(transcript, passage, at->text));
         if (!is_known || !is_skipping) {
             buf_puts(out, at == passage->phrases ? ": " : is_known || is_skipping ? " " : " | ");
         }

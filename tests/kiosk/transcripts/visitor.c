@@ -7,7 +7,7 @@
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"
 
-enum { PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2 };
+enum { PAGES_MAX = 40, STEPS_MAX = 12, HEADER_TEXTS = 2, DATES_READ = 4 };
 
 static struct visitor_at_kiosk *visitor_of(struct walk *walk)
 {
@@ -94,12 +94,30 @@ static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list
         if (header_texts >= 0 || is_furniture(&cmd->node) || str_starts(cmd->node.name, pager)) {
             continue;
         }
+        const struct draw_cmd *next = draw_next_node(list, cmd);
+        if (app_location(app_of(her))->screen == SCREEN_SERIES && cmd->node.role == ROLE_ITEM &&
+            next != NULL && str_starts(next->node.id, "session.") &&
+            ++her->dates_read > DATES_READ) {
+            continue;
+        }
         word_node(&cmd->node, &text);
         if (!passage_has(to, text.data, cmd->node.action.kind != 0 ? SIZE_MAX : known)) {
             paper_add_phrase(her->paper, to, text.data);
         }
     }
     buf_fini(&text);
+}
+
+static void tell_time(struct visitor_at_kiosk *her)
+{
+    if (her->is_time_untold) {
+        day_number day = day_of_instant(her->now);
+        struct date date = date_of_day(day);
+        int minute = (int)((her->now - instant_of_day(day, 0)) / MINUTE_S);
+        visitor_remark(her, arena_printf(&her->paper->arena, "%d-%02d-%02d %d:%02d", date.year,
+                                         date.month, date.day, minute / 60, minute % 60));
+        her->is_time_untold = false;
+    }
 }
 
 /* A screen that she comes back to within a visit keeps its passage. */
@@ -111,13 +129,14 @@ static struct passage *passage_of_screen(struct visitor_at_kiosk *her)
     (void)snprintf(label, sizeof label, "%s%s%s", app_screen_name(app), her->state[0] ? ", " : "",
                    her->state);
     (void)snprintf(key, sizeof key, "%s %s %d", label, at->ref,
-                   at->screen == SCREEN_FORM ? at->arg : 0);
+                   at->screen == SCREEN_FORM || at->screen == SCREEN_POLICY ? at->arg : 0);
     struct passage *passage =
         her->visited != NULL ? her->visited->next : her->errand.transcript->passages;
     while (passage != NULL && !str_equal(passage->key, key)) {
         passage = passage->next;
     }
     if (passage == NULL) {
+        tell_time(her);
         passage = paper_add_passage(her->paper, her->errand.transcript, label);
         passage->key = arena_strdup(&her->paper->arena, key);
     }
@@ -147,6 +166,7 @@ void walk_see(struct walk *walk)
     }
     int shown = app_location(app_of(her))->page;
     struct passage *passage = passage_of_screen(her);
+    her->dates_read = 0;
     bool has_more = true;
     for (int page = 0; has_more; page++) {
         has_more = visitor_turn_to(her, page);
@@ -238,22 +258,28 @@ const char *visitor_find(struct visitor_at_kiosk *her, const char *beginning)
     return node != NULL ? arena_printf(&her->paper->arena, "#%s", node->id) : NULL;
 }
 
-static bool is_same_question(const char *answer, const char *other)
+/* Returns her preferred answer to the question that this choice belongs to, or NULL. */
+static const char *preferred_answer(const struct visitor_at_kiosk *her, const char *choice)
 {
-    return strncmp(answer, other, (size_t)(strrchr(answer, '.') - answer + 1)) == 0;
+    for (size_t i = 0; i < sizeof her->errand.answers / sizeof her->errand.answers[0]; i++) {
+        const char *answer = her->errand.answers[i];
+        if (answer != NULL &&
+            strncmp(answer, choice, (size_t)(strrchr(answer, '.') - answer + 1)) == 0) {
+            return answer;
+        }
+    }
+    return NULL;
 }
 
 bool walk_tap(struct walk *walk, const char *what)
 {
     struct visitor_at_kiosk *her = visitor_of(walk);
-    const char *answer = her->errand.answer;
+    const char *answer = preferred_answer(her, what);
     if (what[0] != '#' || str_starts(what, "#nav.")) {
         return world_tap(walk->world, what);
     }
     walk_see(walk);
-    const struct draw_node *node = answer != NULL && is_same_question(answer, what)
-                                       ? turn_to_control(her, answer + 1, false)
-                                       : NULL;
+    const struct draw_node *node = answer != NULL ? turn_to_control(her, answer + 1, false) : NULL;
     if (node != NULL && !str_equal(node->value, "on")) {
         what = answer;
     } else if ((node = turn_to_control(her, what + 1, false)) == NULL) {
@@ -291,10 +317,13 @@ void visitor_begin(struct visitor_at_kiosk *her)
     if (her->errand.screen != SCREEN_HOME) {
         app_go(app_of(her), her->errand.screen, her->errand.ref);
     }
+    bool was_silent = her->is_silent;
+    her->is_silent |= her->errand.is_read;
     walk_see(&her->walk);
     if (her->errand.first != NULL && !walk_tap(&her->walk, her->errand.first)) {
         walk_tell(&her->walk, "there is no", her->errand.first, (struct box){0});
     }
+    her->is_silent = was_silent;
 }
 
 static bool is_outcome(enum screen_id screen)

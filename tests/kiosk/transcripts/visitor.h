@@ -10,8 +10,10 @@ struct errand {
     enum screen_id screen; /* where it begins */
     const char *ref;
     enum visitor as;
-    const char *first;  /* The id that she touches there first, or NULL. */
-    const char *answer; /* "#field.FIELD.OPTION" that she prefers to the first choice, or NULL. */
+    const char *first; /* The id that she touches there first, or NULL. */
+    bool is_read;      /* That screen is in the transcript already. */
+    /* Each "#field.FIELD.OPTION" that she prefers to the first choice, or NULL. */
+    const char *answers[2];
     struct transcript *transcript;
 };
 
@@ -40,6 +42,8 @@ struct visitor_at_kiosk {
     const char *state;       /* of the ticket that she looks at, or "" */
     struct passage *visited; /* the last passage before this visit, or NULL */
     bool is_silent;          /* She repeats something, and writes nothing down. */
+    bool is_time_untold;     /* The clock has moved since she last wrote. */
+    int dates_read;          /* of the activity whose page she reads */
     int ended;               /* errands */
 };
 
