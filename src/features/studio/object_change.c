@@ -345,12 +345,29 @@ static void place_tiles(struct attempt *attempt)
     json_decref(without);
 }
 
+/* Advice knows the earlier version too, so it replaces the checker's warning about the same box. */
+static void drop_warnings(struct attempt *attempt, const char *path)
+{
+    size_t kept = attempt->errors;
+    for (size_t i = kept; i < attempt->n; i++) {
+        if (!str_equal(attempt->problems[i].path, path)) {
+            attempt->problems[kept++] = attempt->problems[i];
+        }
+    }
+    attempt->n = kept;
+}
+
 static void advise(struct attempt *attempt)
 {
     struct object_problem advice[OBJECT_ADVICE_MAX];
     const json_t *earlier = copy_holder(attempt->studio->copy, &attempt->thing);
     size_t n = objects_advise(&attempt->wording, attempt->after, &attempt->thing,
                               earlier != NULL ? earlier : attempt->change->seen, advice);
+    for (size_t i = 0; i < n; i++) {
+        if (!str_equal(advice[i].path, OBJECT_PATH_HOMES)) {
+            drop_warnings(attempt, advice[i].path);
+        }
+    }
     for (size_t i = 0; i < n; i++) {
         /* A tile that was refused has its error. */
         if (attempt->change->homes == 0 || !str_equal(advice[i].path, OBJECT_PATH_HOMES)) {

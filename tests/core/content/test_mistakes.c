@@ -256,6 +256,11 @@ static const struct {
     {REQUEST URGENCY SECRET("Other", "3"), ""},
     {REQUEST URGENCY SECRET("N", "3"),
      "s/x.yaml:10:6: warning: this is shown under the same title as r, but their time limits differ, so a due time gives a confidential request away; expected the same \"within\" in both"},
+    {REQUEST "    urgencies: [{id: u, name: U, promise: In 3 hours, within: {unit: hours, n: 2}}]\n",
+     "s/x.yaml:8:43: warning: \"In 3 hours\" names a time that is not the time limit; expected the words and \"within\" to agree"},
+    {SERIES TIMES "    repeat: {every: week, weekdays: [tue]}\n    capacity: 1\n    when: Fridays at 11:00\n",
+     "s/x.yaml:12:11: warning: \"Fridays at 11:00\" names other days than visitors can choose; expected the words and \"repeat\", or the date question's \"weekdays\", to agree\n"
+     "s/x.yaml:12:11: warning: \"Fridays at 11:00\" names other hours than 09:00 to 10:00; expected the words to agree with \"starts\" and \"ends\""},
     {REQUEST "    urgencies: []\n",
      "s/x.yaml:8:16: the list has 0 entries; expected a list of 1 to 5 entries"},
     {REQUEST "    urgencies: [{id: u, name: U, promise: P, within: {unit: hours}}]\n",

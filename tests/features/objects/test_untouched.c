@@ -118,6 +118,81 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
     json_decref(copy);
 }
 
+#define LIMIT(promise, within)                                                                     \
+    "{'when':'随时','urgencies':[{'id':'u','name':'一般','promise':" promise ",'within':" within   \
+    "}]}"
+#define ASKING(when, field) "{'when':'" when "','fields':[{'id':'q','label':'问'," field "}]}"
+#define HOURS(n) "{'unit':'hours','n':" n "}"
+
+static const struct {
+    const char *name, *members;
+    const char *key, *warning; /* a part of it; NULL: the edit makes sense */
+} sayings[] = {
+    {"request/moving-lounge", LIMIT("'2 天内办好'", HOURS("48")), NULL, NULL},
+    {"request/moving-lounge", LIMIT("'2 小时内回话，2天内办好'", HOURS("48")), NULL, NULL},
+    {"request/moving-lounge", LIMIT("'12 小时内办好'", HOURS("2")), "promise",
+     "not the time limit"},
+    {"request/moving-lounge", LIMIT("'2 个工作日内办好'", HOURS("48")), "promise",
+     "not the time limit"},
+    {"request/moving-lounge", LIMIT("{'zh':'2 小时内','en':'Within 3 hours'}", HOURS("2")),
+     "promise", "\"Within 3 hours\""},
+    {"request/moving-lounge", "{'line':'5 个工作日内办好'}", "line", "not the time limit"},
+    {"request/moving-lounge", "{'line':'请提前 5 个工作日说'}", NULL, NULL},
+    {"request/moving-lounge",
+     ASKING("周二、周六上门", "'kind':'date','max':9,'weekdays':['tue','sat']"), NULL, NULL},
+    {"request/moving-lounge", ASKING("周二、周六上门", "'kind':'date','max':9,'weekdays':['tue']"),
+     "when", "other days"},
+    {"request/moving-lounge", ASKING("周二、周六上门", "'kind':'halfdays','max':5"), "when",
+     "other days"},
+    {"request/moving-lounge", ASKING("周一至周五", "'kind':'date','max':9,'working':true"), NULL,
+     NULL},
+    {"request/moving-lounge", ASKING("周一休息", "'kind':'date','max':9,'weekdays':['tue']"), NULL,
+     NULL},
+    {"request/moving-lounge", ASKING("随时", "'kind':'number','required':true,'min':1,'max':1"),
+     "label", "only one possible answer"},
+    {"request/moving-lounge",
+     ASKING("随时", "'kind':'choice','required':true,'options':[{'id':'a','name':'灯'}]"), "label",
+     "only one possible answer"},
+    {"request/moving-lounge",
+     ASKING("随时", "'kind':'choice','options':[{'id':'a','name':'灯'},{'id':'b','name':'灯'}]"),
+     "name", "Two entries"},
+    {"request/moving-lounge", "{'name':'消防隐患'}", "name", "Two entries"},
+    {"series/choir", "{'when':'每周三 19:00–20:30'}", "when", "other days"},
+    {"series/choir", "{'when':{'zh':'每周二','en':'Mondays'}}", "when", "\"Mondays\""},
+    {"series/choir", "{'when':{'zh':'每周一次','en':'Every month, sunny or not'}}", NULL, NULL},
+    {"series/choir", "{'when':'每周二晚上 7:00–8:30'}", NULL, NULL},
+    {"series/choir", "{'when':'每周二 19:00–21:00'}", "when", "than 19:00 to 20:30"},
+    {"series/fair-25", "{'when':'每月 5 日'}", "when", "other days"},
+    {"series/choir", "{'line':'每次 5 元'}", "line", "whether it is free"},
+    {"series/choir", "{'line':'免费学','cost':'每次 5 元'}", "line", "whether it is free"},
+    {"series/choir", "{'line':'免费学','cost':'免费；歌本 5 元'}", NULL, NULL},
+};
+
+static void test_senseless_edits_get_a_warning(const json_t *content)
+{
+    for (size_t i = 0; i < sizeof sayings / sizeof sayings[0]; i++) {
+        json_t *copy = json_copy((json_t *)content);
+        json_t *touched = json_pack("{s:b}", sayings[i].name, true);
+        put(copy, sayings[i].name, sayings[i].members);
+        struct content_problems problems =
+            content_check_copy(mechanisms, copy, touched, today, LANG_EN, &arena);
+        const char *said = "";
+        for (size_t k = 0; k < problems.n; k++) {
+            said =
+                arena_printf(&arena, "%s%s: %s\n", said, problems.all[k].key, problems.all[k].text);
+        }
+        bool is_expected = sayings[i].warning == NULL
+                               ? problems.n == 0
+                               : problems.n == 1 && strstr(said, sayings[i].key) != NULL &&
+                                     strstr(said, sayings[i].warning) != NULL;
+        CHECK_INT(problems.errors, 0);
+        CHECK_STR(is_expected ? "" : arena_printf(&arena, "%s got %s", sayings[i].members, said),
+                  "");
+        json_decref(touched);
+        json_decref(copy);
+    }
+}
+
 static void test_long_names_are_cut(void)
 {
     const struct wording wording = {.arena = &arena};
@@ -139,6 +214,7 @@ int main(void)
 
     test_errors_are_found(content);
     test_single_offers_are_those_of_the_lists(content);
+    test_senseless_edits_get_a_warning(content);
     test_long_names_are_cut();
 
     json_decref(content);

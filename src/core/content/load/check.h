@@ -36,6 +36,8 @@ struct object {
 const struct node *object_node(const struct object *object);
 /* Whether the object has this key; it makes no tree. */
 bool object_has(const struct object *object, const char *key);
+/* This makes no tree either. */
+const json_t *object_json(const struct object *object);
 
 /* An id somewhere that must name an object. */
 struct reference {

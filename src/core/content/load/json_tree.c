@@ -128,3 +128,8 @@ bool object_has(const struct object *object, const char *key)
     return object->deferred != NULL ? json_object_get(object->deferred->json, key) != NULL
                                     : yaml_get(object->node, key) != NULL;
 }
+
+const json_t *object_json(const struct object *object)
+{
+    return object->deferred != NULL ? object->deferred->json : object->json;
+}

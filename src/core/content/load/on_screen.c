@@ -60,6 +60,12 @@ static const struct screen_wording wordings[] = {
     WORDING(CARD_OLD, 1),
     WORDING(NO_HOLIDAYS, 0),
     WORDING(TWIN_TERMS, 1),
+    WORDING(OTHER_TERM, 1),
+    WORDING(OTHER_DAYS, 1),
+    WORDING(OTHER_HOURS, 3),
+    WORDING(FREE_AND_PRICED, 1),
+    WORDING(ONE_ANSWER, 0),
+    WORDING(SAME_NAME, 1),
 };
 
 const struct screen_wording *on_screen_find(enum msg in_file)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/load/rules_sense.h"
 #include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_rules.h"
 
@@ -410,6 +411,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_icons(checker, index.objects, index.len);
     check_surprises(checker);
     check_twin_terms(checker);
+    check_sense(checker);
     return index.objects;
 }
 
@@ -442,4 +444,5 @@ void check_edited(struct checker *checker)
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_twin_terms(checker);
+    check_sense(checker);
 }

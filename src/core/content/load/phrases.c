@@ -1,0 +1,108 @@
+#include "core/content/load/phrases.h"
+
+#include <stddef.h>
+#include <string.h>
+
+static bool is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static bool is_letter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* Returns where the phrase ends if the text begins with it, or NULL. Spaces and case do not count.
+ */
+static const char *match_one(const char *text, const char *phrase, size_t len, int64_t *number)
+{
+    enum { DIGITS_MAX = 9, CASE_BIT = 0x20 };
+    for (size_t i = 0; i < len; i++) {
+        if (phrase[i] == ' ') {
+            continue;
+        }
+        text += i > 0 ? strspn(text, " ") : 0;
+        if (phrase[i] == '#') {
+            size_t digits = strspn(text, "0123456789");
+            if (digits == 0 || digits > DIGITS_MAX) {
+                return NULL;
+            }
+            for (*number = 0; digits > 0; digits--) {
+                *number = *number * 10 + (*text++ - '0');
+            }
+        } else if (*text == phrase[i] || (is_letter(*text) && (*text | CASE_BIT) == phrase[i])) {
+            text++;
+        } else {
+            return NULL;
+        }
+    }
+    return text;
+}
+
+/* The same for the alternatives up to the next ";". A phrase without a number is a whole word. */
+static const char *match(const char *start, const char *at, const char *phrases, int64_t *number)
+{
+    const char *longest = NULL;
+    bool is_in_word = at > start && is_letter(at[-1]) && is_letter(*at);
+    if (at > start && is_digit(*at) && (is_digit(at[-1]) || at[-1] == '.')) {
+        return NULL;
+    }
+    for (size_t len = 0;; phrases += len + 1) {
+        len = strcspn(phrases, "|;");
+        int64_t found = 0;
+        const char *end = len > 0 ? match_one(at, phrases, len, &found) : NULL;
+        if (end != NULL && (longest == NULL || end > longest) &&
+            (memchr(phrases, '#', len) != NULL ||
+             !(is_in_word || (is_letter(*at) && is_letter(*end))))) {
+            longest = end;
+            *number = found;
+        }
+        if (phrases[len] != '|') {
+            return longest;
+        }
+    }
+}
+
+static const char *find(const char *text, const char *phrases, int64_t *number)
+{
+    const char *end = NULL;
+    for (const char *at = text; *at != '\0' && end == NULL; at++) {
+        end = match(text, at, phrases, number);
+    }
+    return end;
+}
+
+bool phrase_next(struct sentence *sentence, enum msg phrases, int64_t *number)
+{
+    const char *end = find(sentence->text, text_get(sentence->lang, phrases), number);
+    sentence->text = end != NULL ? end : sentence->text;
+    return end != NULL;
+}
+
+bool phrase_is_in(struct sentence sentence, enum msg phrases)
+{
+    return phrase_next(&sentence, phrases, &(int64_t){0});
+}
+
+bool phrase_is_all(struct sentence sentence, enum msg phrases)
+{
+    const char *end =
+        match(sentence.text, sentence.text, text_get(sentence.lang, phrases), &(int64_t){0});
+    return end != NULL && *end == '\0';
+}
+
+uint32_t phrase_weekdays(struct sentence sentence)
+{
+    uint32_t mask = 0, bit = 1;
+    if (phrase_is_in(sentence, MSG_PHRASES_DAY_DOUBTS)) {
+        return 0;
+    }
+    for (const char *names = text_get(sentence.lang, MSG_PHRASES_WEEKDAYS); names != NULL;
+         bit <<= 1) {
+        mask |= find(sentence.text, names, &(int64_t){0}) != NULL ? bit : 0;
+        names = strchr(names, ';');
+        names = names != NULL ? names + 1 : NULL;
+    }
+    return mask;
+}

@@ -1,0 +1,318 @@
+#include "core/content/load/rules_sense.h"
+
+#include "base/str.h"
+#include "core/content/load/check.h"
+#include "core/content/load/phrases.h"
+
+enum { ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F };
+
+static struct sentence sentence_of(const struct node *map, const char *key, enum lang lang)
+{
+    const struct node *text = yaml_get(map, key);
+    if (text != NULL && text->kind == NODE_SCALAR) {
+        return (struct sentence){text->text, lang};
+    }
+    return (struct sentence){node_word(text, lang == LANG_ZH ? "zh" : "en"), lang};
+}
+
+typedef bool contradicts_fn(struct sentence sentence, const struct node *rules);
+
+/* Warns once if either language of the text under this key contradicts the rules. */
+static void compare(struct checker *checker, const struct node *map, const char *key,
+                    contradicts_fn *contradicts, const struct node *rules, enum msg warning)
+{
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        struct sentence sentence = sentence_of(map, key, (enum lang)lang);
+        if (sentence.text[0] == '\0' || !contradicts(sentence, rules)) {
+            continue;
+        }
+        struct place at = yaml_get(map, key)->at;
+        const char *quoted = check_quote(checker, sentence.text);
+        if (warning == MSG_FILE_OTHER_HOURS) {
+            check_warn(checker, at, (int)warning, quoted, node_word(rules, "starts"),
+                       node_word(rules, "ends"));
+        } else {
+            check_warn(checker, at, (int)warning, quoted);
+        }
+        return;
+    }
+}
+
+/* ---- time limits ---- */
+
+/* A length of time is in minutes, or negative and in working days. */
+enum { HOUR_MINUTES = 60, DAY_MINUTES = 24 * 60, WORKING_DAY = -1, LENGTHS_MAX = 8 };
+
+struct lengths {
+    int64_t all[LENGTHS_MAX];
+    size_t n;
+};
+
+static struct lengths lengths_named(struct sentence sentence)
+{
+    static const struct {
+        enum msg phrases;
+        int64_t unit;
+    } units[] = {{MSG_PHRASES_MINUTES, 1},
+                 {MSG_PHRASES_HOURS, HOUR_MINUTES},
+                 {MSG_PHRASES_DAYS, DAY_MINUTES},
+                 {MSG_PHRASES_WORKING_DAYS, WORKING_DAY}};
+    struct lengths named = {0};
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
+        struct sentence rest = sentence;
+        int64_t number = 0;
+        while (named.n < LENGTHS_MAX && phrase_next(&rest, units[i].phrases, &number)) {
+            named.all[named.n++] = number * units[i].unit;
+        }
+    }
+    return named;
+}
+
+static bool lengths_have(const struct lengths *lengths, int64_t length)
+{
+    for (size_t i = 0; i < lengths->n; i++) {
+        if (lengths->all[i] == length) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns 0 for a limit that is an hour of the day. */
+static int64_t length_of(const struct node *urgency)
+{
+    const struct node *within = yaml_get(urgency, "within");
+    const char *unit = node_word(within, "unit");
+    int32_t n = 0;
+    (void)node_int(within, "n", &n);
+    return (int64_t)n * (str_equal(unit, "minutes")        ? 1
+                         : str_equal(unit, "working-days") ? WORKING_DAY
+                                                           : HOUR_MINUTES);
+}
+
+static bool promises_otherwise(struct sentence sentence, const struct node *urgency)
+{
+    struct lengths named = lengths_named(sentence);
+    return named.n > 0 && length_of(urgency) != 0 && !lengths_have(&named, length_of(urgency));
+}
+
+/* A request's own lines may speak of any of its urgencies. */
+static bool advertises_otherwise(struct sentence sentence, const struct node *request)
+{
+    struct lengths named = lengths_named(sentence);
+    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != NULL;
+         urgency = urgency->next) {
+        if (length_of(urgency) == 0 || lengths_have(&named, length_of(urgency))) {
+            return false;
+        }
+    }
+    return named.n > 0;
+}
+
+/* ---- days and hours ---- */
+
+static uint32_t weekday_bit(const char *word)
+{
+#define WORD(name, word) word,
+    static const char *const words[] = {WEEKDAY_LIST(WORD)};
+#undef WORD
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        if (str_equal(words[i], word)) {
+            return 1U << i;
+        }
+    }
+    return 0;
+}
+
+static uint32_t weekdays_of(const struct node *map)
+{
+    uint32_t mask = weekday_bit(node_word(map, "weekday"));
+    for (const struct node *day = yaml_first(map, "weekdays"); day != NULL; day = day->next) {
+        mask |= weekday_bit(day->text);
+    }
+    return mask;
+}
+
+static bool repeats_otherwise(struct sentence sentence, const struct node *repeat)
+{
+    int32_t day = 0;
+    int64_t named_day = 0;
+    uint32_t held = weekdays_of(repeat);
+    if (yaml_get(repeat, "also") != NULL) {
+        return false;
+    }
+    if (held != 0) {
+        return (phrase_weekdays(sentence) & ~held) != 0;
+    }
+    return node_int(repeat, "day", &day) &&
+           phrase_next(&sentence, MSG_PHRASES_DAY_OF_MONTH, &named_day) && named_day != day;
+}
+
+/* The days that the words name are not offered, or the form offers every day in spite of them. */
+static bool offers_otherwise(struct sentence sentence, const struct node *request)
+{
+    const uint32_t monday_to_friday = weekday_bit("mon") | weekday_bit("fri");
+    uint32_t named = phrase_weekdays(sentence);
+    for (const struct node *field = yaml_first(request, "fields"); field != NULL && named != 0;
+         field = field->next) {
+        const char *kind = node_word(field, "kind");
+        uint32_t listed = weekdays_of(field);
+        if ((!str_equal(kind, "date") && !str_equal(kind, "halfdays")) ||
+            yaml_get(field, "asked_if") != NULL) {
+            continue;
+        }
+        bool is_right =
+            listed != 0 ? (named & ~listed) == 0
+            : node_flag(field, "working")
+                ? named == monday_to_friday || named == WORKING_WEEK
+                : named == (weekday_bit("mon") | weekday_bit("sun")) || named == ALL_WEEK;
+        if (!is_right) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A time may be written on the twelve-hour clock. The end need not be named. */
+static bool names_other_hours(struct sentence sentence, const struct node *item)
+{
+    enum { HALF_DAY_S = DAY_S / 2, CLOCK_BYTES = sizeof "00:00" };
+    int32_t starts = 0, ends = 0, named = 0;
+    bool has_start = false, has_end = false;
+    int n = 0;
+    if (!node_clock(item, "starts", &starts) || !node_clock(item, "ends", &ends)) {
+        return false;
+    }
+    for (const char *at = sentence.text; (at = strpbrk(at, "0123456789")) != NULL;) {
+        size_t len = strspn(at, "0123456789:");
+        char clock[CLOCK_BYTES] = "00:00";
+        if (len == CLOCK_BYTES - 1 || len == CLOCK_BYTES - 2) {
+            memcpy(clock + CLOCK_BYTES - 1 - len, at, len);
+            if (clock_parse(clock, &named)) {
+                has_start = has_start || named % HALF_DAY_S == starts % HALF_DAY_S;
+                has_end = has_end || named % HALF_DAY_S == ends % HALF_DAY_S;
+                n++;
+            }
+        }
+        at += len;
+    }
+    return n == 1 ? !has_start && !has_end : n > 1 && !(has_start && has_end);
+}
+
+/* ---- money ---- */
+
+static bool costs_otherwise(struct sentence sentence, const struct node *item)
+{
+    struct sentence cost = sentence_of(item, "cost", sentence.lang);
+    if (phrase_is_in(sentence, MSG_PHRASES_PRICE)) {
+        return phrase_is_all(cost, MSG_PHRASES_FREE);
+    }
+    return phrase_is_in(sentence, MSG_PHRASES_FREE) && phrase_is_in(cost, MSG_PHRASES_PRICE) &&
+           !phrase_is_in(cost, MSG_PHRASES_FREE);
+}
+
+/* ---- questions and names ---- */
+
+static bool has_same_name(struct sentence name, const struct node *other)
+{
+    return str_equal(name.text, sentence_of(other, "name", name.lang).text);
+}
+
+static void check_answers(struct checker *checker, const struct node *options)
+{
+    for (const struct node *option = options; option != NULL; option = option->next) {
+        for (const struct node *before = options; before != option; before = before->next) {
+            compare(checker, option, "name", has_same_name, before, MSG_FILE_SAME_NAME);
+        }
+        check_answers(checker, yaml_first(option, "details"));
+    }
+}
+
+static void check_question(struct checker *checker, const struct node *field)
+{
+    const struct node *option = yaml_first(field, "options");
+    const char *kind = node_word(field, "kind");
+    int32_t min = 0, max = 0;
+    bool has_one = str_equal(kind, "number")
+                       ? node_int(field, "min", &min) && node_int(field, "max", &max) && min == max
+                       : str_equal(kind, "choice") && option != NULL && option->next == NULL &&
+                             yaml_get(option, "details") == NULL;
+    if (has_one && node_flag(field, "required")) {
+        check_warn(checker, yaml_get(field, "label")->at, MSG_FILE_ONE_ANSWER);
+    }
+    check_answers(checker, option);
+}
+
+static bool is_checked(const struct object *object)
+{
+    return object->node != NULL && !object->is_in_force;
+}
+
+/* Items of one kind are listed together. Two activities may share a name, since their dates tell
+ * them apart. Of two that are both checked, the later one gets the warning. */
+static void check_namesakes(struct checker *checker, const struct object *object)
+{
+    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+        if (other->kind != object->kind || other == object ||
+            (is_checked(other) && other->number > object->number) ||
+            !(other->station[0] == '\0' || object->station[0] == '\0' ||
+              str_equal(other->station, object->station))) {
+            continue;
+        }
+        for (int lang = 0; lang < LANG_COUNT; lang++) {
+            const json_t *name = json_object_get(object_json(other), "name");
+            const char *theirs = json_string_value(
+                json_is_object(name) ? json_object_get(name, lang == LANG_ZH ? "zh" : "en") : name);
+            const char *ours = sentence_of(object->node, "name", (enum lang)lang).text;
+            if (theirs != NULL && ours[0] != '\0' && str_equal(ours, theirs)) {
+                check_warn(checker, yaml_get(object->node, "name")->at, MSG_FILE_SAME_NAME,
+                           check_quote(checker, ours));
+                return;
+            }
+        }
+    }
+}
+
+static void check_form(struct checker *checker, const struct node *request)
+{
+    for (const struct node *urgency = yaml_first(request, "urgencies"); urgency != NULL;
+         urgency = urgency->next) {
+        compare(checker, urgency, "promise", promises_otherwise, urgency, MSG_FILE_OTHER_TERM);
+    }
+    compare(checker, request, "line", advertises_otherwise, request, MSG_FILE_OTHER_TERM);
+    compare(checker, request, "when", advertises_otherwise, request, MSG_FILE_OTHER_TERM);
+    compare(checker, request, "when", offers_otherwise, request, MSG_FILE_OTHER_DAYS);
+    for (const struct node *field = yaml_first(request, "fields"); field != NULL;
+         field = field->next) {
+        check_question(checker, field);
+    }
+}
+
+static void check_item(struct checker *checker, const struct object *object)
+{
+    const struct node *item = object->node;
+    checker->file = object->file;
+    compare(checker, item, "name", costs_otherwise, item, MSG_FILE_FREE_AND_PRICED);
+    compare(checker, item, "line", costs_otherwise, item, MSG_FILE_FREE_AND_PRICED);
+    if (object->kind == CONTENT_REQUEST) {
+        check_form(checker, item);
+    } else if (object->kind != CONTENT_SERVICE) {
+        compare(checker, item, "when", repeats_otherwise, yaml_get(item, "repeat"),
+                MSG_FILE_OTHER_DAYS);
+        compare(checker, item, "when", names_other_hours, item, MSG_FILE_OTHER_HOURS);
+    }
+    if (object->kind != CONTENT_SERIES) {
+        check_namesakes(checker, object);
+    }
+}
+
+void check_sense(struct checker *checker)
+{
+    for (const struct object *object = checker->objects; object != NULL; object = object->next) {
+        if (checker->errors == 0 && is_checked(object) &&
+            (object->kind == CONTENT_REQUEST || object->kind == CONTENT_SERVICE ||
+             object->kind == CONTENT_SERIES || object->kind == CONTENT_ROOM)) {
+            check_item(checker, object);
+        }
+    }
+}
