@@ -10,11 +10,13 @@
 #include "lib/render/render.h"
 
 enum { ROWS_PER_MM = 8, RECEIPTS = 7, TYPE_LEAST_PX = 24, LENGTH_MOST_MM = 120 };
+enum { LARGE_TYPE_LEAST_PX = 32 };
 
 struct meter {
     struct render *render;
     enum slip_paper paper;
     enum lang lang;
+    enum type_scale scale;
     int receipts;
 };
 
@@ -26,7 +28,9 @@ static void measure(void *ctx, const struct draw_list *list, const char *name)
     struct decoded decoded = {0};
     char path[600];
     int w = list->window.w, h = list->window.h;
-    const char *lang = meter->lang == LANG_ZH ? "zh" : "en";
+    bool is_large = meter->scale == SCALE_LARGE;
+    const char *lang = arena_printf(&arena, "%s%s", meter->lang == LANG_ZH ? "zh" : "en",
+                                    is_large ? "-large" : "");
 
     uint32_t *pixels = arena_array(&arena, (size_t)w * (size_t)h, sizeof *pixels);
     render_paint_once(meter->render, list, pixels, w, h, w);
@@ -34,9 +38,13 @@ static void measure(void *ctx, const struct draw_list *list, const char *name)
     CHECK(decode_job((const uint8_t *)job.data, job.len, &decoded));
     printf("%-10s %s %d dots wide: %d mm\n", name, lang, w, decoded.height_px / ROWS_PER_MM);
     CHECK_INT(decoded.width_px, slip_width_px(meter->paper));
-    CHECK(decoded.height_px <= LENGTH_MOST_MM * ROWS_PER_MM);
+    CHECK(is_large || decoded.height_px <= LENGTH_MOST_MM * ROWS_PER_MM);
     for (size_t i = 0; i < list->n; i++) {
-        CHECK(list->cmds[i].kind != DRAW_TEXT || list->cmds[i].text.font.px >= TYPE_LEAST_PX);
+        const struct draw_cmd *cmd = &list->cmds[i];
+        if (cmd->kind == DRAW_TEXT) {
+            CHECK(cmd->text.font.px >= (is_large ? LARGE_TYPE_LEAST_PX : TYPE_LEAST_PX));
+            CHECK(cmd->box.x + cmd->box.w <= w);
+        }
     }
     (void)snprintf(path, sizeof path, SLIP_PICTURES "/receipt-%s-%s-%d.pbm", name, lang, w);
     CHECK(decoded_save_pbm(&decoded, path));
@@ -46,12 +54,13 @@ static void measure(void *ctx, const struct draw_list *list, const char *name)
     arena_fini(&arena);
 }
 
-static void test_lengths(struct render *render, enum slip_paper paper, enum lang lang)
+static void test_lengths(struct render *render, enum slip_paper paper, enum lang lang,
+                         enum type_scale scale)
 {
-    struct meter meter = {render, paper, lang, 0};
+    struct meter meter = {render, paper, lang, scale, 0};
     struct player player = {.world = xalloc(sizeof *player.world),
                             .path = "tests/kiosk/receipts.script",
-                            .look = {.lang = lang},
+                            .look = {.lang = lang, .type_scale = scale},
                             .paper = paper,
                             .shot = measure,
                             .shot_ctx = &meter,
@@ -70,10 +79,12 @@ int main(void)
     text_init();
     CHECK_INT(render_create(&options, &render), OK);
     if (render != NULL) {
-        test_lengths(render, SLIP_PAPER_80, LANG_ZH);
-        test_lengths(render, SLIP_PAPER_80, LANG_EN);
-        test_lengths(render, SLIP_PAPER_58, LANG_ZH);
-        test_lengths(render, SLIP_PAPER_58, LANG_EN);
+        test_lengths(render, SLIP_PAPER_80, LANG_ZH, SCALE_NORMAL);
+        test_lengths(render, SLIP_PAPER_80, LANG_EN, SCALE_NORMAL);
+        test_lengths(render, SLIP_PAPER_58, LANG_ZH, SCALE_NORMAL);
+        test_lengths(render, SLIP_PAPER_58, LANG_EN, SCALE_NORMAL);
+        test_lengths(render, SLIP_PAPER_80, LANG_ZH, SCALE_LARGE);
+        test_lengths(render, SLIP_PAPER_58, LANG_EN, SCALE_LARGE);
         render_destroy(render);
     }
     return check_done();

@@ -4,6 +4,7 @@
 
 /* Small type is at least 3 mm high. The title, the time and the number have 4 mm of ink. */
 enum { SMALL_LEAST_PX = 24, LARGE_LEAST_PX = 36, STEP_PX = 2 };
+enum { LINES = 4, LARGE_TYPE_LINES = 8, LARGE_TYPE_PERCENT = 135 };
 
 static const struct slip_sizes sizes_of[] = {
     [SLIP_PAPER_58] = {.width = 384,
@@ -68,5 +69,25 @@ struct slip_sizes slip_sizes_make(enum slip_paper paper, int step)
     }
     shrink(&sizes.when_label, step < SLIP_CHINESE_STEPS ? 0 : step * STEP_PX, SMALL_LEAST_PX);
     sizes.gap -= step * STEP_PX;
+    sizes.plan_label = sizes.label;
+    sizes.lines = LINES;
+    return sizes;
+}
+
+/* The number keeps its least size, because it must stay on one line. So do the labels of a plan,
+ * which would cover each other. */
+struct slip_sizes slip_sizes_make_large(enum slip_paper paper)
+{
+    struct slip_sizes sizes = slip_sizes_make(paper, 0);
+    int *const all[] = {&sizes.station, &sizes.station_min, &sizes.title,      &sizes.title_min,
+                        &sizes.when,    &sizes.when_min,    &sizes.when_label, &sizes.field,
+                        &sizes.label,   &sizes.remark,      &sizes.number,     &sizes.use,
+                        &sizes.foot};
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        *all[i] = *all[i] * LARGE_TYPE_PERCENT / 100 / STEP_PX * STEP_PX;
+    }
+    /* On narrow paper a label beside its text would leave one word to a line. */
+    sizes.label_max_width = paper == SLIP_PAPER_58 ? 0 : sizes.label_max_width;
+    sizes.lines = LARGE_TYPE_LINES;
     return sizes;
 }

@@ -10,7 +10,8 @@ struct slip_sizes {
     int station, station_min, title, title_min, when, when_min, when_label;
     int field, label, label_max_width;
     int remark, number, number_min;
-    int use, foot;
+    int use, foot, plan_label;
+    int lines; /* the most that one text may take */
 };
 
 /* Chinese characters need more dots than letters, so a Chinese slip uses only the first steps. */
@@ -18,5 +19,6 @@ enum { SLIP_SIZE_STEPS = 4, SLIP_CHINESE_STEPS = 2 };
 
 /* Step 0 has the full sizes, and each further step has smaller type, down to 3 mm. */
 struct slip_sizes slip_sizes_make(enum slip_paper paper, int step);
+struct slip_sizes slip_sizes_make_large(enum slip_paper paper);
 
 #endif

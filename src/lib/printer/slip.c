@@ -10,7 +10,6 @@
 
 enum {
     BESIDE_MIN_PX = 264, /* what a number needs beside the code */
-    LINES_MAX = 4,       /* of one text */
     ANSWER_LINES_MAX = 16,
     LIST_LINES_MAX = 1000, /* beyond those, for all answers of a slip that are lists */
     BALANCE_STEP_PX = 8,
@@ -39,7 +38,7 @@ struct setting {
     struct font font;
     enum align align;
     colour ink, back;
-    int lines;     /* at most; 0: LINES_MAX */
+    int lines;     /* at most; 0: as the sizes say */
     bool may_join; /* its line breaks become spaces where that saves a line */
 };
 
@@ -103,7 +102,7 @@ static void add_node(struct pen *pen, enum role role, struct box box, const char
 static struct text_lines break_text(const struct pen *pen, const struct setting *setting,
                                     int width_px, const char *text)
 {
-    size_t most = setting->lines > 0 ? (size_t)setting->lines : LINES_MAX;
+    size_t most = (size_t)(setting->lines > 0 ? setting->lines : pen->sizes->lines);
     struct text_lines best =
         text_layout(pen->arena, pen->measure, setting->font, text, width_px, most);
 
@@ -438,7 +437,8 @@ static void put_stub(struct pen *pen, const struct slip_data *data)
     const struct slip_sizes *sizes = pen->sizes;
     struct slip_symbol symbol = slip_symbol_make(pen->arena, data->qr, sizes->width);
     int qr_px = slip_symbol_px(&symbol);
-    bool is_beside = qr_px > 0 && sizes->width - sizes->margin - qr_px >= BESIDE_MIN_PX;
+    bool is_beside =
+        !data->is_large && qr_px > 0 && sizes->width - sizes->margin - qr_px >= BESIDE_MIN_PX;
 
     if (has_text(data->number.text) || has_text(data->printed_at)) {
         put_rule(pen, EDGE_DASHED);
@@ -459,8 +459,8 @@ static void put_stub(struct pen *pen, const struct slip_data *data)
 
 void slip_data_keep(struct slip_data *data, struct arena *arena)
 {
-    static_assert(sizeof *data % sizeof(char *) == 0, "it consists of texts");
-    const char *texts[sizeof *data / sizeof(char *)];
+    static_assert(offsetof(struct slip_data, plan) % sizeof(char *) == 0, "it begins with texts");
+    const char *texts[offsetof(struct slip_data, plan) / sizeof(char *)];
     assert(data->plan == NULL);
 
     memcpy(texts, data, sizeof texts);
@@ -488,7 +488,7 @@ static int lay_out(struct pen *pen, const struct slip_data *data, int height_px)
     if (data->plan != NULL) {
         struct box box = {pen->sizes->margin, pen->y + pen->sizes->gap, content_px(pen), 0};
         pen->y = box.y +
-                 slip_put_plan(pen->list, pen->measure, box, pen->sizes->label, data->plan) +
+                 slip_put_plan(pen->list, pen->measure, box, pen->sizes->plan_label, data->plan) +
                  pen->sizes->gap;
     }
     put_fields(pen, data);
@@ -524,6 +524,11 @@ static struct slip_sizes choose_sizes(struct pen pen, struct slip_data data, int
     int steps = has_chinese(data.title) ? SLIP_CHINESE_STEPS : SLIP_SIZE_STEPS;
     struct slip_sizes sizes;
 
+    if (data.is_large) {
+        sizes = slip_sizes_make_large(paper);
+        sizes.width = width_px;
+        return sizes;
+    }
     data.reprint = NULL;
     for (int step = 0; step < steps && height_px < 2 * aim_px; step++) {
         sizes = slip_sizes_make(paper, step);

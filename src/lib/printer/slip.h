@@ -4,9 +4,10 @@
  * bring, cost, the station's phone, number, QR, what the slip is good for. What, when and the
  * number are at least 36 dots (4.5 mm) of type, and so is the station unless its name is long. The
  * other facts have 28 dots or more, and the small print 24 dots (3 mm); 203 dpi, 8 dots a
- * millimetre. An ordinary receipt is at most 12 cm long on 80 mm paper. A visitor's slip carries no
- * name, phone number of theirs, or address; an order slip, for the counter, carries them and what
- * was asked and answered. Needs text_init(). */
+ * millimetre. An ordinary receipt is at most 12 cm long on 80 mm paper. In large type nothing has
+ * fewer than 32 dots (4 mm). A visitor's slip carries no name, phone number of theirs, or address;
+ * an order slip, for the counter, carries them and what was asked and answered. Needs text_init().
+ */
 #ifndef LIB_PRINTER_SLIP_H
 #define LIB_PRINTER_SLIP_H
 
@@ -82,6 +83,7 @@ struct slip_data {
         link; /* for a phone: a second code, out of the sight of a scanner at the first */
     const char *destroy;          /* what becomes of the paper: framed, the very last */
     const struct slip_plan *plan; /* below the remark; not of a slip that is kept */
+    bool is_large;                /* for a visitor who reads large type, however long it gets */
 };
 /* Has every text lie in arena, so that the slip outlives what it was made from. It shows no plan.
  */

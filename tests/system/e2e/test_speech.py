@@ -104,7 +104,7 @@ class SpeechTest(StageTest):
         self.assertIn("删了", self.press(kiosk, "KP_Delete"))
         self.pick(kiosk, "不留电话")
         self.pick(kiosk, "提交")
-        short = self.pick(kiosk, "再听一遍").split("本站短号\n")[1][:9]
+        short = self.pick(kiosk, "再听一遍").split("查询码\n")[1][:9]
         self.press(kiosk, "KP_Add")
         kiosk.end_visit()
         self.press(kiosk, "KP_Add")

@@ -201,6 +201,15 @@ static enum msg footer_of(const struct app *app)
                                                 : MSG_SLIP_FOOTER_BOOKING;
 }
 
+/* Two groups of four digits would read as a telephone number. */
+static const char *short_in_pairs(struct arena *arena, const char *ticket)
+{
+    char digits[NUMBER_SHORT_SHOWN_SIZE];
+    number_show_short(ticket, digits);
+    const char *second = strchr(digits, ' ') + 1;
+    return arena_printf(arena, "%.2s %.2s %.2s %.2s", digits, digits + 2, second, second + 2);
+}
+
 static void fill_ticket(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct submission *submission = &app->visit.submission;
@@ -244,15 +253,14 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    char digits[NUMBER_SHORT_SHOWN_SIZE];
-    number_show_short(submission->answer.ticket, digits);
+    const char *digits = short_in_pairs(arena, submission->answer.ticket);
     /* One that is printed again may be another station's. */
     out->uses[0] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
     out->uses[2] = text_get(lang, footer_of(app));
     out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
 }
 
-bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
+static bool fill_slip(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct screen *screen = app_screen(app);
     if (app->visit.prints_page && screen->prints != NULL && screen->prints(app, arena, out)) {
@@ -279,4 +287,11 @@ bool submission_slip(const struct app *app, struct arena *arena, struct slip_dat
         break;
     }
     return true;
+}
+
+bool submission_slip(const struct app *app, struct arena *arena, struct slip_data *out)
+{
+    bool is_filled = fill_slip(app, arena, out);
+    out->is_large = app->visit.type_scale == SCALE_LARGE;
+    return is_filled;
 }
