@@ -173,6 +173,63 @@ static void test_a_number_on_the_wrong_page_presses_nothing(void)
     CHECK_STR(screen(), "services");
 }
 
+static void test_emergency_is_one_press(void)
+{
+    begin();
+    key(EVENT_KEY_PAD_0 + 1);
+    CHECK_STR(screen(), "sos");
+    CHECK(strstr(heard(), "119") != NULL || strstr(heard(), "1 1 9") != NULL);
+    /* The rest of a phone number presses nothing. */
+    world_type(world, "5555555555", 500);
+    world_wait(world, 500);
+    CHECK_STR(screen(), "sos");
+    CHECK_STR(world->app.visit.sos.id, "");
+    begin();
+    key(EVENT_KEY_PAD_PLUS);
+    key(EVENT_KEY_PAD_0 + 1);
+    CHECK_STR(screen(), "sos");
+    app_wipe(&world->app, SCREEN_ATTRACT, &(struct effects){0});
+    key(EVENT_KEY_PAD_0 + 1);
+    CHECK_STR(screen(), "sos");
+    /* In a field the digit is typed. The key of its own works there too, and keeps the form. */
+    to_contact();
+    key(EVENT_KEY_PAD_0 + 1);
+    key(EVENT_KEY_SOS);
+    CHECK_STR(screen(), "sos");
+    key(EVENT_KEY_ESCAPE);
+    CHECK_STR(world_written(world, "field.phone"), "1");
+}
+
+/* The thickest of the frames in the marker's colour that lie around this box, or that do not. */
+static int find_thickest_band_px(struct box box, bool is_around)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    int thickest = 0;
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        struct box at = cmd->box;
+        bool holds = at.x < box.x && at.y < box.y && at.x + at.w > box.x + box.w &&
+                     at.y + at.h > box.y + box.h;
+        if (cmd->kind == DRAW_RECT && cmd->rect.border == world->app.style.offline &&
+            holds == is_around && cmd->rect.border_px > thickest) {
+            thickest = cmd->rect.border_px;
+        }
+    }
+    return thickest;
+}
+
+static void test_the_ring_of_a_switch_is_the_strongest_mark(void)
+{
+    begin();
+    key(EVENT_KEY_SWITCH);
+    key(EVENT_KEY_SWITCH_UP);
+    speak_page(&world->app, &world->effects);
+    world->speech = world->app.lasting.speech_id;
+    come_to_line(0);
+    struct box focused = ring_find(&world->app, app_frame(&world->app))->seen;
+    int read_px = find_thickest_band_px(focused, false);
+    CHECK(read_px > 0 && find_thickest_band_px(focused, true) > 2 * read_px);
+}
+
 static void close_switch(int64_t closed_ms, int64_t open_ms)
 {
     world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_SWITCH});
@@ -315,6 +372,8 @@ int main(void)
     test_news_wait_for_the_voice_and_keep_no_visit_alive();
     test_a_key_that_bounces_submits_nothing();
     test_a_number_on_the_wrong_page_presses_nothing();
+    test_emergency_is_one_press();
+    test_the_ring_of_a_switch_is_the_strongest_mark();
     test_a_switch_that_bounces_is_pressed_once();
     test_a_scanner_on_the_keypad_presses_nothing();
     test_a_loudspeaker_that_fails();

@@ -57,6 +57,7 @@ enum event_key {
     EVENT_KEY_SWITCH, /* the one switch of somebody who has no more: down, and up again */
     EVENT_KEY_SWITCH_UP,
     EVENT_KEY_ACT,   /* the second switch */
+    EVENT_KEY_SOS,   /* opens 紧急求助 from any page */
     EVENT_KEY_PAD_0, /* a keypad's digits */
     EVENT_KEY_PAD_9 = EVENT_KEY_PAD_0 + 9,
     EVENT_KEY_PAD_PLUS, /* and its signs, with its number lock or without */

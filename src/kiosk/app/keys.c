@@ -61,7 +61,7 @@ static uint32_t pad_way(uint32_t key)
         [2] = EVENT_KEY_DOWN,  [3] = EVENT_KEY_PAGE_DOWN, [4] = EVENT_KEY_LEFT,
         [5] = EVENT_KEY_ENTER, [6] = EVENT_KEY_RIGHT,     [7] = EVENT_KEY_HOME,
         [8] = EVENT_KEY_UP,    [9] = EVENT_KEY_PAGE_UP,   [0] = EVENT_KEY_ESCAPE,
-        [1] = EVENT_KEY_LEFT};
+        [1] = EVENT_KEY_SOS};
     return ways[key - EVENT_KEY_PAD_0];
 }
 
@@ -94,6 +94,22 @@ static uint32_t from_keypad(struct app *app, uint32_t key, struct effects *effec
     return is_first && ring_show(app, STOPS_BY_KEYPAD, effects) ? 0 : key;
 }
 
+/* It only opens the page. Raising the alarm takes another press. */
+static void open_emergency(struct app *app, struct effects *effects)
+{
+    if (!app_offers_help(app)) {
+        return;
+    }
+    app->visit.scan.news = SCAN_NOTHING;
+    if (app->visit.idle.state != IDLE_NO || app_location(app)->screen != SCREEN_SOS) {
+        app_act(app, &(struct action){ACT_GO, SCREEN_SOS, ""}, effects);
+    }
+    if (!ring_show(app, app->visit.ring.is_shown ? app->visit.ring.by : STOPS_BY_KEYPAD, effects)) {
+        speak_ring(app);
+        speak_prompt(app);
+    }
+}
+
 /* Anything but a character. */
 static void command(struct app *app, const struct event *event, struct effects *effects)
 {
@@ -114,6 +130,8 @@ static void command(struct app *app, const struct event *event, struct effects *
     }
     if (key == EVENT_KEY_SWITCH || key == EVENT_KEY_SWITCH_UP || key == EVENT_KEY_ACT) {
         ring_switch(app, key, event->at_ms, effects);
+    } else if (key == EVENT_KEY_SOS) {
+        open_emergency(app, effects);
     } else if (key == EVENT_KEY_ENTER) {
         press(app, key, effects);
     } else if (key == EVENT_KEY_DELETE) {
@@ -132,10 +150,21 @@ static bool digits_move(struct app *app)
     return speak_takes_digit(app) || (!ring_has_input(app) && (ring->moves_by_digits || begins));
 }
 
+/* 110, 119 and 120 all begin with it. Digits do not move afterwards, so the rest of a number
+ * presses nothing. */
+static bool is_emergency_digit(struct app *app, uint32_t digit)
+{
+    return digit == '1' && !speak_takes_digit(app) && !ring_has_input(app) &&
+           (app->visit.trail.n == 1 || draw_find_id(app_frame(app), "nav.sos") != NULL);
+}
+
 /* One that came by itself, so no scanner's. */
 static void take_digit(struct app *app, uint32_t digit, struct effects *effects)
 {
-    if (digits_move(app)) {
+    if (is_emergency_digit(app, digit)) {
+        wake(app);
+        open_emergency(app, effects);
+    } else if (digits_move(app)) {
         struct event event = {.kind = EVENT_KEY,
                               .at_ms = app->visit.burst.last_ms,
                               .key = EVENT_KEY_PAD_0 + (digit - '0')};

@@ -5,13 +5,23 @@
 #include "lib/ui/focus.h"
 
 /* Of a panel 1080 wide. */
-enum { MARK_PX = 8, MARK_EDGE_PX = 2, MARK_AIR_PX = 4, HOLD_PAD_PX = 20, HOLD_AWAY_PX = 24 };
+enum {
+    MARK_PX = 8,
+    MARK_THIN_PX = 3,
+    MARK_EDGE_PX = 2,
+    MARK_AIR_PX = 4,
+    HOLD_PAD_PX = 20,
+    HOLD_AWAY_PX = 24
+};
 
-/* As with a marker pen; its dark edge shows on yellow, too. */
+/* As with a marker pen; its dark edge shows on yellow, too. Beside the focus ring it is thin,
+ * because the ring is what the next press acts on. */
 static void view_read(const struct canvas *canvas, struct box box)
 {
     const struct style *style = canvas->ui.style;
-    int pen = style_px(style, MARK_PX), edge = style_px(style, MARK_EDGE_PX);
+    bool is_thin = canvas->app->visit.ring.is_shown;
+    int pen = style_px(style, is_thin ? MARK_THIN_PX : MARK_PX);
+    int edge = is_thin ? 1 : style_px(style, MARK_EDGE_PX);
     int out = style_px(style, MARK_AIR_PX) + pen, radius = style->radius_tag_px + out;
     /* A line of words has its air in it, and the next one close below. */
     if (!draw_hit(canvas->ui.list, box.x + box.w / 2, box.y + box.h / 2)) {
@@ -73,6 +83,9 @@ void marks_view(const struct canvas *canvas)
         focus_draw_around(list, &app->style, ring, app->style.radius_card_px);
     } else {
         focus_draw(list, &app->style, focused);
+    }
+    if (app->visit.ring.by == STOPS_BY_SWITCH) {
+        focus_draw_halo(list, &app->style);
     }
     if (ring_held(app, &hold, &permille)) {
         view_hold(canvas, ring, hold, permille);

@@ -195,6 +195,7 @@ static uint32_t key_meaning(SDL_Keycode sym, bool is_repeat)
                                              {SDLK_PAGEDOWN, EVENT_KEY_PAGE_DOWN, HELD_ONCE},
                                              {SDLK_F1, EVENT_KEY_SWITCH, HELD_ONCE},
                                              {SDLK_F2, EVENT_KEY_ACT, HELD_ONCE},
+                                             {SDLK_F3, EVENT_KEY_SOS, HELD_ONCE},
                                              {SDLK_KP_PLUS, EVENT_KEY_PAD_PLUS, HELD_ONCE},
                                              {SDLK_KP_MINUS, EVENT_KEY_PAD_MINUS, HELD_ONCE},
                                              {SDLK_KP_PERIOD, EVENT_KEY_PAD_POINT, HELD_ONCE},

@@ -2,7 +2,14 @@
 
 #include <limits.h>
 
-enum { RING_PX = 6, RING_GAP_PX = 5, ASIDE_COSTS = 3, OFF_CENTRE_SHARE = 8 };
+enum {
+    RING_PX = 6,
+    RING_GAP_PX = 5,
+    HALO_PX = 8,
+    HALO_EDGE_PX = 3,
+    ASIDE_COSTS = 3,
+    OFF_CENTRE_SHARE = 8
+};
 
 bool focus_can(const struct draw_cmd *cmd)
 {
@@ -92,4 +99,14 @@ void focus_draw_around(struct draw_list *list, const struct style *style, struct
     draw_frame(list, box_inset(box, -gap, -gap), radius + gap, 0, style->surface, gap, EDGE_SOLID);
     draw_frame(list, box_inset(box, -gap - ring, -gap - ring), radius + gap + ring, 0, style->ring,
                ring, EDGE_SOLID);
+}
+
+void focus_draw_halo(struct draw_list *list, const struct style *style)
+{
+    const struct draw_cmd ring = list->cmds[list->n - 1];
+    int halo = style_px(style, HALO_PX), out = halo + style_px(style, HALO_EDGE_PX);
+    draw_frame(list, box_inset(ring.box, -out, -out), ring.rect.radius_px + out, 0,
+               style->on_offline, out, EDGE_SOLID);
+    draw_frame(list, box_inset(ring.box, -halo, -halo), ring.rect.radius_px + halo, 0,
+               style->offline, halo, EDGE_SOLID);
 }

@@ -23,5 +23,7 @@ const struct draw_cmd *focus_go(const struct draw_list *list, const struct draw_
 void focus_draw(struct draw_list *list, const struct style *style, const struct draw_cmd *cmd);
 void focus_draw_around(struct draw_list *list, const struct style *style, struct box box,
                        int radius);
+/* Puts a bright band around the ring that was drawn last. */
+void focus_draw_halo(struct draw_list *list, const struct style *style);
 
 #endif

@@ -154,6 +154,7 @@ static const struct {
             {"Quieter", EVENT_KEY_QUIETER, 0},
             {"Louder", EVENT_KEY_LOUDER, 0},
             {"Act", EVENT_KEY_ACT, 0},
+            {"Sos", EVENT_KEY_SOS, 0},
             {"SwitchDown", EVENT_KEY_SWITCH, 0},
             {"SwitchUp", EVENT_KEY_SWITCH_UP, 0},
             {"Switch", EVENT_KEY_SWITCH, 150},
