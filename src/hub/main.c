@@ -22,7 +22,9 @@
 #include "features/requests/jot_repair.h"
 #include "hub/http/http.h"
 #include "hub/http/http_listen.h"
+#include "hub/public/frame/limits.h"
 #include "hub/public/frame/refusal.h"
+#include "hub/public/frame/visit.h"
 #include "hub/route_table.h"
 #include "hub/serve/counter_port.h"
 #include "hub/serve/dispatch.h"
@@ -251,6 +253,9 @@ static enum status start_threads(struct hub_data *data, const struct settings *s
                                              .readers = out->readers,
                                              .recorder = out->recorder},
                     &out->dispatch);
+    hub_set_own(out->hub,
+                &(struct own_setup){&contact_cost_real, public_limits_weigh_own,
+                                    dispatch_find_context(out->dispatch, &public_service)});
     routes_set_dispatch(out->routes, out->dispatch, settings->proxy);
     status = examiner_start(&(struct examiner_setup){.db_path = settings->db, .env = env},
                             &out->examiner);

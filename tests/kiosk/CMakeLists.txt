@@ -28,6 +28,8 @@ yizhan_test(test_unreached SOURCES test_unreached.c LINKS screens_world public_p
 yizhan_test(test_evacuation SOURCES test_evacuation.c LINKS screens_world)
 yizhan_test(test_scan SOURCES test_scan.c LINKS screens_world)
 yizhan_test(test_lookup SOURCES test_lookup.c LINKS screens_world)
+yizhan_test(test_own_bookings SOURCES test_own_bookings.c
+  LINKS screens_world store_fixture public_phone)
 yizhan_test(test_worker SOURCES test_worker.c LINKS screens_world)
 yizhan_test(test_night SOURCES test_night.c LINKS screens_world)
 yizhan_test(test_finder SOURCES test_finder.c LINKS screens_world)

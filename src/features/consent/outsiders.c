@@ -9,6 +9,7 @@
 #include "core/i18n/consent.h"
 #include "core/store/internal.h"
 #include "features/api_keys/api_key.h"
+#include "features/notifications/code_text.h"
 #include "features/notifications/templates.h"
 
 #define SETTING "outsiders"
@@ -66,6 +67,10 @@ static json_t *list_providers(struct store *store)
         if (!is_listed && template != NULL && !template_is_for_staff(template)) {
             json_array_append_new(list, json_pack("{ss ss}", "kind", query_text(row, 0), "stations",
                                                   query_text(row, 1)));
+        }
+        if (str_equal(query_text(row, 2), CODE_TEXT_TOPIC)) {
+            json_object_set_new(json_array_get(list, json_array_size(list) - 1), "codes",
+                                json_true());
         }
     }
     return list;
@@ -130,6 +135,7 @@ struct outsiders outsiders_read(struct store *store, const char *station, struct
         bool is_aliyun = str_equal(row_text(one, "kind"), messaging_kind_name(MESSAGING_ALIYUN));
         if (serves(one, station, arena)) {
             out.providers |= is_aliyun ? CONSENT_BY_ALIYUN : CONSENT_BY_TENCENT;
+            out.sends_codes |= json_is_true(json_object_get(one, "codes"));
         }
     }
     json_decref(all);

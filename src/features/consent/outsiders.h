@@ -2,9 +2,10 @@
  * resident is asked, and the providers of texts, which are only named. The hub finds them in its
  * keys and channels. Kiosks get them in the setting `outsiders`, so they know them offline too:
  *
- *   {"readers": [{id name stations}…], "providers": [{kind stations}…]}
+ *   {"readers": [{id name stations}…], "providers": [{kind stations codes}…]}
  *
- * `stations` has a space between its ids, and "" means all. */
+ * `stations` has a space between its ids, and "" means all. `codes` is there, and true, if the
+ * provider sends confirmation codes. */
 #ifndef FEATURES_CONSENT_OUTSIDERS_H
 #define FEATURES_CONSENT_OUTSIDERS_H
 
@@ -31,6 +32,7 @@ struct outsiders {
     char station[KIOSK_ID_SIZE];
     struct outside_readers systems; /* with the right `personal` */
     unsigned providers;             /* CONSENT_BY_… of core/i18n/consent.h */
+    bool sends_codes;               /* one of the providers does */
 };
 
 /* Returns those of one station. The texts are in the arena. */

@@ -263,6 +263,11 @@ void dispatch_create(const struct dispatch_setup *setup, struct dispatch **out)
     *out = dispatch;
 }
 
+void *dispatch_find_context(struct dispatch *dispatch, const struct route_service *service)
+{
+    return find_service(dispatch, service)->ctx;
+}
+
 void dispatch_count_in(struct dispatch *dispatch, atomic_ullong *answers)
 {
     dispatch->answers = answers;

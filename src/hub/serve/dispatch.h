@@ -31,6 +31,8 @@ void dispatch_count_in(struct dispatch *dispatch, atomic_ullong *answers);
 /* Call it after the readers have ended. NULL is fine. */
 void dispatch_destroy(struct dispatch *dispatch);
 
+/* The context of a service that has a route in the table. */
+void *dispatch_find_context(struct dispatch *dispatch, const struct route_service *service);
 /* Whether changes are answered as not stored, because the journal cannot be written. */
 bool dispatch_lacks_journal(const struct dispatch *dispatch);
 /* NULL: no route has this path. */

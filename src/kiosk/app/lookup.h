@@ -15,6 +15,7 @@
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "service/intent/intent.h"
+#include "service/sync/own_question.h"
 
 enum {
     LOOKUPS_MAX = 5,
@@ -112,6 +113,30 @@ struct lookup_advice {
     char phone[24];
 };
 
+/* The bookings of a phone number that a code has confirmed (own_lookup.h). */
+struct own_lookup {
+    struct own_secret typed;
+    int64_t ask_id; /* of the question that awaits its answer; 0: none does */
+    enum own_ask asked;
+    int64_t sent_ms; /* when the hub last said that a code is on its way */
+    enum own_trouble {
+        OWN_FINE,
+        OWN_NO_ANSWER,
+        OWN_CANNOT_SEND,
+        OWN_TOO_OFTEN,
+        OWN_WRONG,
+        OWN_TOO_SOON
+    } trouble;
+    int wait_s; /* with OWN_TOO_OFTEN */
+    struct own_date {
+        char ticket[TICKET_SIZE], lead[TICKET_SIZE], state[LOOKUP_WORD_SIZE];
+        struct lookup_title title;
+        instant starts_at, ends_at;
+    } dates[OWN_BOOKINGS_MAX];
+    int dates_n, dates_more;
+    int opened; /* the date whose page was opened last, from 1 */
+};
+
 struct lookup {
     enum lookup_state state;
     bool is_asking; /* the hub was asked and has not answered */
@@ -133,6 +158,7 @@ struct lookup {
     struct lookup_advice advice;
     struct lookup_found found[LOOKUP_FOUND_MAX];
     int found_n, found_more;
+    struct own_lookup own;
     int rating; /* chosen, 1 … 5 */
     enum lookup_sure { SURE_NO, SURE_CANCEL, SURE_WITHDRAW, SURE_REOPEN } sure;
     int reason; /* SURE_REOPEN: chosen, from 1 */

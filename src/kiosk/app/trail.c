@@ -123,6 +123,7 @@ static void forget_entered(struct app *app)
     wipe_memory(app->visit.lookup.number, sizeof app->visit.lookup.number);
     app->visit.lookup.is_short_unknown = false;
     wipe_memory(app->visit.lookup.phone, sizeof app->visit.lookup.phone);
+    wipe_memory(&app->visit.lookup.own, sizeof app->visit.lookup.own);
     wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
     if (!app->has_entered) {
         return;

@@ -2,6 +2,7 @@
 
 #include "kiosk/app/glance.h"
 #include "kiosk/app/keys.h"
+#include "kiosk/app/own_lookup.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/speak.h"
@@ -132,7 +133,8 @@ static void follow_data(struct app *app, const struct event *event, struct effec
 
 static void take_answer(struct app *app, const struct event *event, struct effects *effects)
 {
-    if (!staff_answered(app, event, effects) && !rider_answered(app, event)) {
+    if (!staff_answered(app, event, effects) && !rider_answered(app, event) &&
+        !own_lookup_answered(app, event)) {
         lookup_answered(app, event, effects);
     }
     lookup_follow_staff(app, effects);
@@ -263,8 +265,9 @@ bool app_is_settled(const struct app *app)
            app->visit.submission.state != SUBMISSION_SENT && !app->visit.call.is_sending &&
            app->visit.sos.sending == 0 && app->lasting.call_off.id == 0 &&
            app->lasting.missed.intent == NULL && !prints && !app->visit.lookup.is_asking &&
-           app->visit.rider.ask_id == 0 && staff_is_settled(app) && app->draft_id == 0 &&
-           !app->link.is_busy && typing_is_settled(app) && !app->machine.is_printing &&
+           app->visit.lookup.own.ask_id == 0 && app->visit.rider.ask_id == 0 &&
+           staff_is_settled(app) && app->draft_id == 0 && !app->link.is_busy &&
+           typing_is_settled(app) && !app->machine.is_printing &&
            app->visit.note.state != NOTE_WAITS;
 }
 

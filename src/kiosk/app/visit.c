@@ -74,6 +74,7 @@ static bool shows_personal(const struct app *app)
     case SCREEN_NAMED:
     case SCREEN_LIMIT:
     case SCREEN_TICKET_LIST:
+    case SCREEN_OWN_LIST:
     case SCREEN_CARD_MADE:
         return true;
     case SCREEN_CARD:
@@ -81,6 +82,8 @@ static bool shows_personal(const struct app *app)
         return draft_phone_is_whole(visit->rider.phone);
     case SCREEN_TICKET_NUMBER:
         return strlen(visit->lookup.number) >= NUMBER_SHORT_DIGITS;
+    case SCREEN_OWN_PHONE:
+        return draft_phone_is_whole(visit->lookup.own.typed.phone);
     case SCREEN_TICKET_PHONE:
         return draft_phone_is_whole(visit->lookup.phone);
     default:

@@ -156,6 +156,11 @@ void hub_set_reserve(struct hub *hub, struct disk_reserve *reserve)
     hub->reserve = reserve;
 }
 
+void hub_set_own(struct hub *hub, const struct own_setup *setup)
+{
+    sync_server_set_own(hub->server, setup);
+}
+
 void hub_set_census_start(struct hub *hub, void (*start)(void *ctx), void *ctx)
 {
     hub->census.start = start;

@@ -17,6 +17,7 @@
 
 struct disk_reserve;
 struct hub;
+struct own_setup;  /* service/sync/own_question.h */
 struct sync_lock;  /* service/sync/server.h */
 struct sync_proof; /* likewise: what was found out about a request without the store */
 
@@ -67,6 +68,9 @@ void hub_proof_free(struct sync_proof *proof);
 
 /* Call it before the first step. The reserve outlives the hub. */
 void hub_set_reserve(struct hub *hub, struct disk_reserve *reserve);
+
+/* Lets kiosks ask for confirmation codes. Call it before the first request of a kiosk. */
+void hub_set_own(struct hub *hub, const struct own_setup *setup);
 
 /* Call it before the first step. A step then calls `start` instead of counting the census itself,
  * and `start` must make another thread call hub_count_census once, with a read-only store. */

@@ -266,6 +266,8 @@ static void handle_ask(struct handling *h)
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "remote")) {
         take_remote_report(h, &out);
+    } else if ((str_equal(ask, "code") || str_equal(ask, "bookings")) && server_ask_own(h, &out)) {
+        server_answer(h, 200, &out);
     } else if (str_equal(ask, "day")) {
         day_put_for_kiosk(h->server->store, h->server->env, h->session->kiosk, server_now(h), &out);
         server_answer(h, 200, &out);

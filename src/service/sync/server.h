@@ -54,6 +54,9 @@ struct sync_lock {
 };
 void sync_server_set_lock(struct sync_server *server, const struct sync_lock *lock);
 
+struct own_setup; /* service/sync/own_question.h */
+void sync_server_set_own(struct sync_server *server, const struct own_setup *setup);
+
 /* Reads and checks what needs no store: the JSON, the MAC, the head's signature, ops and their
  * envelopes. With a lock from any thread, beside sync_server_handle. The caller frees. */
 struct sync_proof *sync_server_prove(struct sync_server *server, const struct sync_call *call);

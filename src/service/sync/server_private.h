@@ -6,6 +6,7 @@
 #include "core/domain/op.h"
 #include "core/staff/access.h"
 #include "core/store/query.h"
+#include "service/sync/own_question.h"
 #include "service/sync/server.h"
 #include "service/sync/wire.h"
 
@@ -37,6 +38,7 @@ struct sync_server {
     const struct hub_keys *keys;
     const struct env *env;
     struct link_session *sessions; /* SESSIONS_MAX, by slot */
+    struct own_setup own;          /* zeroed: its questions are not answered */
     struct sync_lock lock; /* protects the sessions' ids, kiosks and keys; what only the handling
                               side uses (counter, used, contact_at, written_at, asks) needs none */
 };
@@ -95,6 +97,9 @@ void server_ask_copy(struct handling *h, struct buf *out);
 
 /* server_ticket.c */
 void server_ask_ticket(struct handling *h, struct buf *out);
+
+/* server_own.c. False: the question is malformed. */
+bool server_ask_own(struct handling *h, struct buf *out);
 
 /* server_full_disk.c */
 bool server_must_defer_ops(struct handling *h);

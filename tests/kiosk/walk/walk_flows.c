@@ -268,6 +268,39 @@ static void look_at_help(struct walk *walk)
     go_alone(walk->world);
 }
 
+/* The pages for cancelling by a code, with everything that may go wrong there. */
+static void look_at_own(struct walk *walk)
+{
+    struct app *app = &walk->world->app;
+    struct own_lookup *own = &app->visit.lookup.own;
+    struct link_news online = {.state = LINK_ONLINE, .is_enrolled = true, .has_content = true};
+    world_event(walk->world, (struct event){.kind = EVENT_LINK, .link = online});
+    for (int trouble = OWN_FINE; trouble <= OWN_TOO_SOON; trouble++) {
+        walk_start(walk);
+        (void)snprintf(walk->way, sizeof walk->way, "own bookings, trouble %d", trouble);
+        *own = (struct own_lookup){
+            .typed.phone = "13800376021", .trouble = (enum own_trouble)trouble, .wait_s = 600};
+        app_go(app, SCREEN_OWN_PHONE, "");
+        walk_look_through(walk);
+        app_go(app, SCREEN_OWN_CODE, "");
+        walk_look_through(walk);
+    }
+    app_go(app, SCREEN_OWN_LIST, "");
+    walk_look_through(walk);
+    for (; own->dates_n < 3; own->dates_n++) {
+        struct own_date *date = &own->dates[own->dates_n];
+        struct text name = app->setup.catalogue->series[0].name;
+        instant at = app->setup.now + own->dates_n * (instant)DAY_S;
+        *date = (struct own_date){.state = "waiting", .starts_at = at, .ends_at = at + HOUR_S};
+        (void)str_copy(date->title.zh, sizeof date->title.zh, name.zh);
+        (void)str_copy(date->title.en, sizeof date->title.en, name.en);
+    }
+    app_go(app, SCREEN_OWN_LIST, "");
+    walk_look_through(walk);
+    walk_start(walk);
+    go_alone(walk->world);
+}
+
 /* Everything screen “call” may have to say, online and alone, by day and at night. */
 static void look_at_call(struct walk *walk)
 {
@@ -397,6 +430,7 @@ void walk_flows(struct walk *walk)
     look_at_links(walk);
     look_at_call(walk);
     look_at_help(walk);
+    look_at_own(walk);
     look_at_machine(walk);
     look_at_pause(walk);
     look_at_presses(walk, SCREEN_HOME, "");

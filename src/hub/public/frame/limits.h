@@ -7,6 +7,7 @@
 #include <stddef.h>
 
 #include "base/env.h"
+#include "service/sync/own_question.h"
 
 /* X(kind, how many at once, how many an hour after that). A carrier puts many phones behind one
  * address, so the limits of an address are wide. */
@@ -49,5 +50,7 @@ void public_limits_destroy(struct public_limits *limits);
 int public_limits_take(struct public_limits *limits, const struct public_use *uses, size_t n);
 /* The same answer for one use, without counting it. */
 int public_limits_peek(struct public_limits *limits, struct public_use use);
+/* The `weigh` of struct own_setup, whose ctx is the limits. A kiosk counts as an address. */
+int public_limits_weigh_own(void *limits, enum own_use use, const char *phone, const char *kiosk);
 
 #endif

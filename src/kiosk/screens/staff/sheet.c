@@ -86,7 +86,8 @@ void sheet_follow(struct app *app, const struct event *event, struct effects *ef
     sheet->look_ms = at_ms + (sheet->tries < TRIES_MAX ? SOON_MS : LATER_MS);
     bool awaits_line = app->link.state == LINK_OFFLINE && waited_ms < LINK_MS;
     /* The line carries one question at a time, and a visitor's goes first. */
-    bool is_busy = app->visit.lookup.is_asking || !staff_is_settled(app);
+    bool is_busy =
+        app->visit.lookup.is_asking || app->visit.lookup.own.ask_id != 0 || !staff_is_settled(app);
     if ((sheet->ask_id != 0 && at_ms < sheet->until_ms) || awaits_line || is_busy) {
         return;
     }

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/domain/number.h"
+#include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/more.h"
 
 /* Finding one's ticket: by its slip, its number, or, with a network, the phone number. */
@@ -74,7 +75,7 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     bool is_online = app->link.state == LINK_ONLINE;
-    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
     rows[0] = (struct row){.icon = "scan",
                            .title = T(canvas, MSG_TICKETS_SCAN),
                            .line = T(canvas, MSG_TICKETS_SCAN_HINT)};
@@ -92,6 +93,13 @@ static void body(const struct canvas *canvas, struct column *column)
                      .title = T(canvas, MSG_TICKETS_PHONE),
                      .line = is_online ? T(canvas, MSG_TICKETS_PHONE_HINT) : no_phone_words(canvas),
                      .end = ROW_CHEVRON};
+    rows[3] = (struct row){.tap = {.id = "tickets.own",
+                                   .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
+                                   .state = rows[2].tap.state},
+                           .icon = "sms",
+                           .title = T(canvas, MSG_OWN_ROW),
+                           .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
+                           .end = ROW_CHEVRON};
     column_title(column, T(canvas, MSG_TICKETS_TITLE), T(canvas, MSG_TICKETS_HOW));
     if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
         rows[0] =
@@ -102,7 +110,7 @@ static void body(const struct canvas *canvas, struct column *column)
                          .end = ROW_CHEVRON};
     }
     /* Alone there is no hub that could be asked. */
-    column_rows(column, rows, app->link.state == LINK_NONE ? 2 : 3);
+    column_rows(column, rows, app->link.state == LINK_NONE ? 2 : own_lookup_is_set_up(app) ? 4 : 3);
     put_sample(canvas, column);
 }
 
@@ -115,7 +123,7 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.tickets", T(canvas, MSG_TICKETS_TITLE), body);
 }
 
-const struct screen screen_tickets = {.name = "tickets", .view = view};
+const struct screen screen_tickets = {.name = "tickets", .load = own_lookup_load, .view = view};
 
 /* ---- by number ---- */
 
@@ -342,10 +350,21 @@ static void view_phone(const struct app *app, struct canvas *canvas)
     input_digit_pad(&canvas->ui, pad, &keys);
 }
 
+/* A mobile number need not be typed again for a code. */
+static void look_up_phone(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    wipe_memory(&lookup->own, sizeof lookup->own);
+    if (phone_is_mobile(lookup->phone)) {
+        (void)str_copy(lookup->own.typed.phone, sizeof lookup->own.typed.phone, lookup->phone);
+    }
+    lookup_phone(app, effects);
+}
+
 static void key_phone(struct app *app, uint32_t code, struct effects *effects)
 {
     if (code == EVENT_KEY_ENTER && draft_phone_is_whole(app->visit.lookup.phone)) {
-        lookup_phone(app, effects);
+        look_up_phone(app, effects);
     } else {
         phone_type(app->visit.lookup.phone, code);
     }
@@ -362,7 +381,7 @@ static bool act_phone(struct app *app, const struct action *action, struct effec
         return true;
     case ACT_LOOK_UP:
         if (draft_phone_is_whole(app->visit.lookup.phone)) {
-            lookup_phone(app, effects);
+            look_up_phone(app, effects);
         }
         return true;
     default:
@@ -378,6 +397,17 @@ const struct screen screen_ticket_phone = {.name = "ticket_phone",
                                            .key = key_phone};
 
 /* ---- what a phone number has open: kind and date, no more ---- */
+
+static bool offers_code(const struct app *app)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    bool has_booking = false;
+    for (int i = 0; i < lookup->found_n; i++) {
+        has_booking |= lookup->found[i].kind == TICKET_BOOKING && !lookup->found[i].is_called_off;
+    }
+    return has_booking && own_lookup_is_set_up(app) && app->link.state == LINK_ONLINE &&
+           phone_is_mobile(lookup->own.typed.phone);
+}
 
 static void body_list(const struct canvas *canvas, struct column *column)
 {
@@ -402,15 +432,19 @@ static void body_list(const struct canvas *canvas, struct column *column)
                 .label = T(canvas, MSG_EVENT_MOVED), .icon = "alert", .tone = TONE_YELLOW};
         }
     }
-    column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND), T(canvas, MSG_TICKET_NEEDS_SLIP));
+    bool has_code = offers_code(canvas->app);
+    column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND),
+                 has_code ? NULL : T(canvas, MSG_TICKET_NEEDS_SLIP));
     if (lookup->found_n == 0) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE), NULL});
     } else {
         column_rows(column, rows, (size_t)lookup->found_n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, lookup->found_more);
-        column_banner(column, &(struct banner){TONE_BLUE, "print", T(canvas, MSG_TICKETS_LOST),
-                                               T(canvas, MSG_TICKETS_LOST_LINE)});
+        column_banner(column, &(struct banner){
+                                  TONE_BLUE, has_code ? "sms" : "print",
+                                  T(canvas, has_code ? MSG_OWN_LOST : MSG_TICKETS_LOST),
+                                  T(canvas, has_code ? MSG_OWN_LOST_LINE : MSG_TICKETS_LOST_LINE)});
     }
 }
 
@@ -423,7 +457,13 @@ static void view_list(const struct app *app, struct canvas *canvas)
         .icon = "keyboard",
         .kind = BUTTON_FILLED,
     };
-    if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
+    if (offers_code(app)) {
+        way =
+            (struct button){.tap = {.id = "tickets.own", .action = {ACT_GO, SCREEN_OWN_PHONE, ""}},
+                            .label = T(canvas, MSG_OWN_GO),
+                            .icon = "sms",
+                            .kind = BUTTON_FILLED};
+    } else if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
         way = (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
                               .label = T(canvas, MSG_TICKETS_LOST_CALL),
                               .icon = "bell",
@@ -433,4 +473,5 @@ static void view_list(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.found", T(canvas, MSG_TICKETS_PHONE_FOUND), body_list);
 }
 
-const struct screen screen_ticket_list = {.name = "ticket_list", .view = view_list};
+const struct screen screen_ticket_list = {
+    .name = "ticket_list", .load = own_lookup_load, .view = view_list};

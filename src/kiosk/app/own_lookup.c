@@ -1,0 +1,116 @@
+#include "kiosk/app/own_lookup.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/wipe.h"
+
+enum { AGAIN_AFTER_MS = MINUTE_S * 1000 };
+
+bool own_lookup_is_set_up(const struct app *app)
+{
+    return app->model.outsiders.sends_codes && app->link.state != LINK_NONE;
+}
+
+void own_lookup_load(struct app *app)
+{
+    if (app->setup.store != NULL) {
+        app->model.outsiders =
+            outsiders_read(app->setup.store, app->setup.station, &app->model.arena);
+    }
+}
+
+void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    struct own_lookup *own = &lookup->own;
+    struct buf question = {0};
+    if (own->ask_id != 0 || app->link.state != LINK_ONLINE || app->setup.store == NULL) {
+        return;
+    }
+    if (ask == OWN_ASK_ANOTHER_CODE && app->setup.at_ms - own->sent_ms < AGAIN_AFTER_MS) {
+        own->trouble = OWN_TOO_SOON;
+        return;
+    }
+    if (ask != OWN_ASK_BOOKINGS) {
+        wipe_memory(own->typed.code, sizeof own->typed.code);
+    }
+    own->trouble = OWN_NO_ANSWER;
+    if (own_question_put(app->setup.store, ask, &own->typed, &question) &&
+        str_copy(lookup->question, sizeof lookup->question, question.data)) {
+        own->trouble = OWN_FINE;
+        own->asked = ask;
+        own->ask_id = app_number(app);
+        effects_add(effects, &(struct effect){
+                                 .kind = EFFECT_ASK, .arg = own->ask_id, .text = lookup->question});
+    }
+    buf_fini(&question);
+}
+
+static void take_dates(struct own_lookup *own, const json_t *answer)
+{
+    const json_t *rows = json_object_get(answer, "bookings");
+    own->dates_n = own->opened = 0;
+    own->dates_more = (int)row_int(answer, "more");
+    for (size_t i = 0; i < json_array_size(rows) && i < OWN_BOOKINGS_MAX; i++) {
+        const json_t *row = json_array_get(rows, i);
+        struct own_date *date = &own->dates[own->dates_n++];
+        *date = (struct own_date){.starts_at = row_int(row, "starts_at"),
+                                  .ends_at = row_int(row, "ends_at")};
+        (void)str_copy(date->ticket, sizeof date->ticket, row_text(row, "ticket"));
+        (void)str_copy(date->lead, sizeof date->lead, row_text(row, "lead"));
+        (void)str_copy(date->state, sizeof date->state, row_text(row, "state"));
+        lookup_take_title(row, &date->title);
+    }
+}
+
+static enum own_trouble trouble_of(const char *refused)
+{
+    return str_equal(refused, "cannot_send")  ? OWN_CANNOT_SEND
+           : str_equal(refused, "too_often")  ? OWN_TOO_OFTEN
+           : str_equal(refused, "wrong_code") ? OWN_WRONG
+                                              : OWN_NO_ANSWER;
+}
+
+static void take_answer(struct app *app, const json_t *answer)
+{
+    struct own_lookup *own = &app->visit.lookup.own;
+    if (json_is_true(json_object_get(answer, "sent"))) {
+        own->sent_ms = app->setup.at_ms;
+        if (own->asked == OWN_ASK_CODE) {
+            app_go(app, SCREEN_OWN_CODE, "");
+        }
+    } else if (json_is_array(json_object_get(answer, "bookings"))) {
+        take_dates(own, answer);
+        wipe_memory(&own->typed, sizeof own->typed);
+        app_forget(app, SCREEN_OWN_CODE);
+        app_forget(app, SCREEN_OWN_PHONE);
+        app_forget(app, SCREEN_TICKET_LIST);
+        app_forget(app, SCREEN_TICKET_PHONE);
+        app_go(app, SCREEN_OWN_LIST, "");
+    } else {
+        own->trouble = trouble_of(row_text(answer, "refused"));
+        own->wait_s = (int)row_int(answer, "wait_s");
+        if (own->trouble == OWN_WRONG) {
+            wipe_memory(own->typed.code, sizeof own->typed.code);
+        }
+    }
+}
+
+bool own_lookup_answered(struct app *app, const struct event *event)
+{
+    struct own_lookup *own = &app->visit.lookup.own;
+    if (own->ask_id == 0 || event->ask_id != own->ask_id) {
+        return false;
+    }
+    own->ask_id = 0;
+    app->is_stale = true;
+    /* An answer for a visitor who has gone to another page is dropped. */
+    if (app_location(app)->screen ==
+        (own->asked == OWN_ASK_CODE ? SCREEN_OWN_PHONE : SCREEN_OWN_CODE)) {
+        json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
+        take_answer(app, answer);
+        json_decref(answer);
+    }
+    return true;
+}

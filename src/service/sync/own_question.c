@@ -1,0 +1,21 @@
+#include "service/sync/own_question.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+bool own_question_put(struct store *store, enum own_ask ask, const struct own_secret *secret,
+                      struct buf *out)
+{
+    char hex[META_VALUE_MAX];
+    unsigned char key[KEY_SIZE], box[sizeof *secret + SEAL_OVERHEAD];
+    if (!store_setting_get(store, "box_key", hex, sizeof hex) ||
+        !hex_decode(hex, key, sizeof key) || !box_key_is_usable(key)) {
+        return false;
+    }
+    personal_seal(store->env, key, secret, sizeof *secret, box);
+    buf_printf(out, "{\"ask\":\"%s\",%s\"sealed\":", ask == OWN_ASK_BOOKINGS ? "bookings" : "code",
+               ask == OWN_ASK_ANOTHER_CODE ? "\"again\":true," : "");
+    buf_put_json_hex(out, box, sizeof box);
+    buf_putc(out, '}');
+    return true;
+}

@@ -1,0 +1,134 @@
+/* The questions `code` and `bookings`. The bookings are not looked at before the code is right, so
+ * nothing can tell of them earlier. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/envelope.h"
+#include "core/store/body.h"
+#include "service/public/own_bookings.h"
+#include "service/public/sent_codes.h"
+#include "service/sync/server_private.h"
+
+enum { AGAIN_AFTER_S = MINUTE_S };
+
+void sync_server_set_own(struct sync_server *server, const struct own_setup *setup)
+{
+    server->own = *setup;
+}
+
+static instant now_of(const struct handling *h)
+{
+    return h->server->env->wall(h->server->env->ctx);
+}
+
+static bool open_secret(const struct handling *h, struct own_secret *out)
+{
+    unsigned char box[sizeof *out + SEAL_OVERHEAD];
+    char *plain = NULL;
+    size_t len = 0;
+    if (!wire_hex(h->body, "sealed", box, sizeof box) ||
+        personal_open(h->server->keys, h->arena, box, sizeof box, &plain, &len) != OK) {
+        return false;
+    }
+    memcpy(out, plain, sizeof *out);
+    keys_wipe(plain, len);
+    out->phone[PHONE_DIGITS] = out->code[PHONE_CODE_DIGITS] = '\0';
+    return phone_is_mobile(out->phone);
+}
+
+/* Appends the refusal if the use is over its limit. */
+static bool allow(const struct handling *h, enum own_use use, const char *phone, struct buf *out)
+{
+    const struct own_setup *own = &h->server->own;
+    int wait_s = own->weigh(own->ctx, use, phone, h->session->kiosk);
+    if (wait_s > 0) {
+        buf_printf(out, "{\"refused\":\"too_often\",\"wait_s\":%d}", wait_s);
+    }
+    return wait_s == 0;
+}
+
+/* The answer is the same whether the code is new or was sent earlier. */
+static void answer_code(struct handling *h, const char *phone, const struct sent_codes *codes,
+                        struct buf *out)
+{
+    struct store *store = h->server->store;
+    const char *station = h->session->station;
+    instant now = now_of(h);
+    enum code_supply supply = sent_codes_find_supply(store, station, now);
+    bool is_lost = codes->n > 0 && codes->fate == CODE_LOST;
+    bool is_fresh = codes->n > 0 && now < codes->at[0] + AGAIN_AFTER_S;
+    bool can_send = supply == CODES_READY && !(is_lost && is_fresh) && !h->call->is_disk_full;
+    bool is_probe = supply == CODES_FAILING && !h->call->is_disk_full &&
+                    sent_codes_may_probe(store, station, now);
+    bool is_due =
+        codes->n == 0 || is_lost || (!is_fresh && json_is_true(json_object_get(h->body, "again")));
+    if (is_probe || (can_send && is_due)) {
+        if (!allow(h, OWN_USE_TEXT, phone, out)) {
+            return;
+        }
+        can_send = sent_codes_add(store, h->server->keys, station, phone, now) && can_send;
+    }
+    buf_puts(out, can_send ? "{\"sent\":true}" : "{\"refused\":\"cannot_send\"}");
+}
+
+static void put_bookings(const struct own_booking *one, struct buf *out)
+{
+    int n = 0;
+    buf_puts(out, "{\"bookings\":[");
+    for (; one != NULL; one = one->next) {
+        if (n++ >= OWN_BOOKINGS_MAX) {
+            continue;
+        }
+        buf_printf(out, "%s{\"starts_at\":%lld", n > 1 ? "," : "", (long long)one->starts_at);
+        put_int(out, "ends_at", one->ends_at);
+        put_text(out, "ticket", one->ticket);
+        put_text(out, "lead", one->lead);
+        put_text(out, "state", one->state);
+        put_text(out, "zh", text_in(one->title, LANG_ZH));
+        put_text(out, "en", text_in(one->title, LANG_EN));
+        buf_putc(out, '}');
+    }
+    buf_printf(out, "],\"more\":%d}", n > OWN_BOOKINGS_MAX ? n - OWN_BOOKINGS_MAX : 0);
+}
+
+/* The hub computes the contact key itself, so that a code opens no other number's bookings. */
+static void answer_bookings(struct handling *h, const struct own_secret *secret,
+                            const struct sent_codes *codes, struct buf *out)
+{
+    const struct own_setup *own = &h->server->own;
+    unsigned char contact[HASH_SIZE];
+    if (!allow(h, OWN_USE_TRY, secret->phone, out)) {
+        return;
+    }
+    if (!sent_codes_match(codes, h->server->keys, secret->phone, secret->code)) {
+        (void)own->weigh(own->ctx, OWN_USE_WRONG_CODE, secret->phone, h->session->kiosk);
+        buf_puts(out, "{\"refused\":\"wrong_code\"}");
+        return;
+    }
+    if (!allow(h, OWN_USE_LIST, secret->phone, out)) {
+        return;
+    }
+    if (envelope_contact(h->server->store, own->cost, secret->phone, contact) != OK) {
+        buf_puts(out, "{\"refused\":\"busy\"}");
+        return;
+    }
+    put_bookings(own_bookings_find(h->server->store, contact, now_of(h), h->arena), out);
+}
+
+bool server_ask_own(struct handling *h, struct buf *out)
+{
+    struct own_secret secret = {0};
+    struct sent_codes codes;
+    if (h->server->own.weigh == NULL || !open_secret(h, &secret)) {
+        keys_wipe(&secret, sizeof secret);
+        return false;
+    }
+    sent_codes_find(h->server->store, h->server->keys, secret.phone, now_of(h), &codes);
+    if (str_equal(wire_text(h->body, "ask"), "code")) {
+        answer_code(h, secret.phone, &codes, out);
+    } else {
+        answer_bookings(h, &secret, &codes, out);
+    }
+    keys_wipe(&secret, sizeof secret);
+    return true;
+}

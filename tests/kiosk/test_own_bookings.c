@@ -1,0 +1,306 @@
+/* A visitor without her slip cancels with her phone number and a code. The screens' questions go
+ * through a real sync session to the hub, which shares its limits with the pages for phones. */
+#include <string.h>
+
+#include "base/str.h"
+#include "features/notifications/channel.h"
+#include "features/notifications/notification.h"
+#include "hub/public/frame/limits.h"
+#include "hub/public/ticket/phone.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/world.h"
+#include "lib/db/db.h"
+#include "support/check.h"
+#include "support/link.h"
+
+#define MINE "13800376021"
+#define DISCREET "13800376022"
+#define NOBODY "13800376023"
+#define SERIES                                                                                     \
+    "\"station\":\"demo\",\"icon\":\"talk\",\"capacity\":9,\"repeat\":{\"every\":\"day\"},"        \
+    "\"starts\":\"10:00\",\"ends\":\"11:00\",\"opens_days\":14,\"party_max\":1,"                   \
+    "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}"
+
+enum { KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000 };
+
+static const char content_dir[] = "tests/kiosk/screens/content";
+
+struct stage {
+    struct world world;
+    struct test_clock clock;
+    struct test_hub hub;
+    struct test_kiosk line; /* carries the questions */
+    char folder[FOLDER_SIZE];
+    struct phone phone;
+    struct arena arena;
+    const char *answer; /* the hub's last */
+};
+
+static void set_link(struct stage *s, enum link_state state)
+{
+    struct link_news link = {.state = state, .is_enrolled = true, .has_content = true};
+    world_event(&s->world, (struct event){.kind = EVENT_LINK, .link = link});
+}
+
+static const char *screen(const struct stage *s)
+{
+    return app_screen_name(&s->world.app);
+}
+
+static const char *page(struct stage *s)
+{
+    struct buf text = {0};
+    dump_page(NULL, app_frame(&s->world.app), &text);
+    const char *copy = arena_strdup(&s->arena, text.data);
+    buf_fini(&text);
+    return copy;
+}
+
+static bool says(struct stage *s, enum msg msg)
+{
+    const char *text = text_get(LANG_ZH, msg);
+    return strstr(page(s), arena_strndup(&s->arena, text, strcspn(text, "{"))) != NULL;
+}
+
+/* Taps, and carries the question that this raises to the hub and its answer back. */
+static void tap(struct stage *s, const char *id)
+{
+    const struct lookup *lookup = &s->world.app.visit.lookup;
+    world_wait(&s->world, 1000);
+    CHECK(world_tap(&s->world, id));
+    if (lookup->own.ask_id == 0) {
+        return;
+    }
+    CHECK(!app_is_settled(&s->world.app));
+    CHECK(strstr(lookup->question, lookup->own.typed.phone) == NULL);
+    CHECK(sync_client_ask(s->line.client, lookup->question));
+    CHECK(link_exchange(&s->line, &s->hub, false));
+    s->answer = arena_strdup(&s->arena, sync_client_ask_answer(s->line.client));
+    world_event(
+        &s->world,
+        (struct event){.kind = EVENT_ANSWERED, .ask_id = lookup->own.ask_id, .text = s->answer});
+}
+
+static void enter(struct stage *s, const char *digits)
+{
+    world_type(&s->world, digits, KEY_GAP_MS);
+    tap(s, "#own.go");
+}
+
+/* Returns the code that the hub has just sent to this number, or "" if it has sent none. */
+static const char *receive_text(struct stage *s, const char *number, enum messaging_outcome outcome)
+{
+    struct delivery text;
+    if (notification_claim(s->world.store, &s->world.hub_keys, &s->arena, s->world.now, &text, 1) ==
+        0) {
+        return "";
+    }
+    CHECK_STR(text.message.phone, number);
+    notification_settle(s->world.store, text.row, &(struct messaging_result){.outcome = outcome},
+                        s->world.now);
+    return text.message.variables[0].value;
+}
+
+static void come(struct stage *s)
+{
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
+    app_go(&s->world.app, SCREEN_TICKETS, "");
+}
+
+static const char *ask_for_code(struct stage *s, const char *number)
+{
+    come(s);
+    tap(s, "#tickets.own");
+    enter(s, number);
+    return receive_text(s, number, MESSAGING_SENT);
+}
+
+static const char *book(struct stage *s, const char *session, const char *number)
+{
+    static struct intent intent;
+    struct intent_answer answer;
+    intent = (struct intent){.kind = OP_BOOK, .book.seats = 1, .person.erase_days = 30};
+    CHECK(str_copy(intent.book.session, sizeof intent.book.session, session));
+    CHECK(str_copy(intent.person.phone, sizeof intent.person.phone, number));
+    CHECK(str_copy(intent.person.json, sizeof intent.person.json,
+                   arena_printf(&s->arena, "{\"phone\":\"%s\"}", number)));
+    intent_submit(&s->world.maker, &intent, &answer);
+    CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
+    return arena_strdup(&s->arena, answer.ticket);
+}
+
+static void add_channel(struct stage *s, const char *id, const char *template_name)
+{
+    struct channel_template template = {MESSAGING_TEXT, template_name, "SMS_1"};
+    struct channel_setup setup = {
+        .id = id,
+        .station = "",
+        .account = {.kind = MESSAGING_ALIYUN, .url = "http://127.0.0.1/", .secret = "S"},
+        .templates = &template,
+        .templates_len = 1,
+        .daily_cap = 200};
+    struct verdict verdict;
+    CHECK_INT(channel_add(s->world.store, &setup, &verdict), OK);
+    CHECK(link_settle(&s->line, &s->hub));
+}
+
+static void test_it_is_offered_only_where_it_works(struct stage *s)
+{
+    add_channel(s, "news", "request_done");
+    come(s);
+    CHECK(says(s, MSG_TICKETS_PHONE) && !says(s, MSG_OWN_ROW));
+    CHECK(!outsiders_read(s->line.store, "demo", &s->arena).sends_codes);
+    add_channel(s, "codes", "phone_code");
+    CHECK(outsiders_read(s->line.store, "demo", &s->arena).sends_codes);
+    set_link(s, LINK_OFFLINE);
+    come(s);
+    CHECK(says(s, MSG_OWN_OFFLINE));
+    (void)world_tap(&s->world, "#tickets.own");
+    CHECK_STR(screen(s), "tickets");
+    set_link(s, LINK_ONLINE);
+}
+
+static void test_she_cancels(struct stage *s)
+{
+    const char *ticket = book(s, "photo-class.2026-11-25", MINE);
+    (void)book(s, "quiet.2026-11-27", MINE);
+    const char *code = ask_for_code(s, MINE);
+    CHECK_STR(screen(s), "own_code");
+    enter(s, code[0] == '0' ? "111111" : "000000");
+    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, ticket) == NULL);
+    enter(s, code);
+    CHECK_STR(screen(s), "own_list");
+    CHECK_INT(s->world.app.visit.lookup.own.dates_n, 1);
+    CHECK(strstr(page(s),
+                 catalogue_find_series(s->world.app.setup.catalogue, "photo-class")->name.zh) !=
+          NULL);
+    tap(s, "#own.1");
+    tap(s, "#ticket.cancel");
+    tap(s, "#submit");
+    CHECK_INT(db_int(store_db(s->world.store), 0,
+                     "SELECT count(*) FROM booking WHERE state = 'cancelled' AND ticket = ?1", "s",
+                     ticket),
+              1);
+    tap(s, "#nav.back");
+    CHECK(strstr(page(s), text_word(LANG_ZH, "booking_state", "cancelled")) != NULL);
+    tap(s, "#nav.home");
+    static const struct own_lookup none;
+    CHECK_MEM(&s->world.app.visit.lookup.own, &none, sizeof none);
+}
+
+/* Everything that the hub says about a number, before and after the right code. */
+static const char *collect_answers(struct stage *s, const char *number)
+{
+    const char *code = ask_for_code(s, number), *sent = s->answer;
+    enter(s, code[0] == '0' ? "111111" : "000000");
+    const char *wrong = s->answer;
+    enter(s, code);
+    CHECK(says(s, MSG_OWN_NONE));
+    return arena_printf(&s->arena, "%s %s %s", sent, wrong, s->answer);
+}
+
+static void test_a_confidential_booking_leaves_no_trace(struct stage *s)
+{
+    (void)book(s, "quiet.2026-11-28", DISCREET);
+    const char *nobody = collect_answers(s, NOBODY);
+    CHECK_STR(collect_answers(s, DISCREET), nobody);
+}
+
+static void test_wrong_codes_are_limited(struct stage *s)
+{
+    static const char number[] = "13800376024";
+    const char *other = ask_for_code(s, "13800376025"), *code = ask_for_code(s, number);
+    for (int i = 0; i < WRONG_TRIES; i++) {
+        enter(s, other);
+        CHECK(says(s, MSG_OWN_WRONG));
+    }
+    enter(s, code);
+    CHECK(says(s, MSG_OWN_TOO_OFTEN));
+    CHECK(public_limits_peek(s->phone.limits, (struct public_use){LIMIT_PHONE_TRIES, number}) > 0);
+}
+
+static void test_texts_are_limited(struct stage *s)
+{
+    static const char number[] = "13800376026";
+    const char *first = ask_for_code(s, number);
+    CHECK_STR(ask_for_code(s, number), ""); /* The first is still valid. */
+    tap(s, "#own.again");
+    CHECK(says(s, MSG_OWN_AGAIN_SOON));
+    for (int i = 1; i <= TEXTS_AT_ONCE; i++) {
+        world_wait(&s->world, MINUTE_MS);
+        tap(s, "#own.again");
+        CHECK_INT(receive_text(s, number, MESSAGING_SENT)[0] != '\0', i < TEXTS_AT_ONCE);
+    }
+    CHECK(says(s, MSG_OWN_TOO_OFTEN));
+    s->world.now += PHONE_CODE_MINUTES * (instant)MINUTE_S;
+    enter(s, first);
+    CHECK(says(s, MSG_OWN_WRONG));
+}
+
+static void test_a_text_that_fails_is_not_waited_for(struct stage *s)
+{
+    static const char number[] = "13800376027";
+    come(s);
+    tap(s, "#tickets.own");
+    enter(s, number);
+    CHECK(receive_text(s, number, MESSAGING_REJECTED)[0] != '\0');
+    tap(s, "#nav.back");
+    tap(s, "#own.go");
+    CHECK(says(s, MSG_OWN_CANNOT_SEND));
+}
+
+static void test_the_summary_leads_there(struct stage *s)
+{
+    come(s);
+    s->world.asked =
+        "{\"tickets\":[{\"kind\":\"booking\",\"programme\":\"photo-class\",\"at\":1795600000}]}";
+    tap(s, "#tickets.phone");
+    world_type(&s->world, MINE, KEY_GAP_MS);
+    tap(s, "#tickets.go");
+    s->world.asked = NULL;
+    tap(s, "#tickets.own");
+    CHECK_STR(world_written(&s->world, "field.phone"), MINE);
+}
+
+static void begin(struct stage *s)
+{
+    char token[96];
+    world_open(&s->world, content_dir, &world_measure, 1080, 1920);
+    world_publish_changed(
+        &s->world, content_dir, "series", "quiet",
+        "{\"name\":\"Counselling\",\"confidential\":true,\"shown\":\"Meeting\"," SERIES);
+    s->hub = (struct test_hub){.store = s->world.store,
+                               .keys = s->world.hub_keys,
+                               .hub = s->world.hub,
+                               .env = s->world.env};
+    phone_open(&s->phone, s->world.store, &s->world.env, &s->world.hub_keys);
+    hub_set_own(s->world.hub,
+                &(struct own_setup){&contact_cost_least, public_limits_weigh_own, s->phone.limits});
+    s->clock = (struct test_clock){.wall = s->world.now, .random = 1};
+    folder_make(s->folder);
+    link_token(&s->hub, token);
+    link_kiosk_start(&s->line, s->folder, "line.db", &s->clock, token);
+    CHECK(link_settle(&s->line, &s->hub));
+    set_link(s, LINK_ONLINE);
+}
+
+int main(void)
+{
+    static struct stage s;
+    text_init();
+    begin(&s);
+    test_it_is_offered_only_where_it_works(&s);
+    test_she_cancels(&s);
+    test_a_confidential_booking_leaves_no_trace(&s);
+    test_wrong_codes_are_limited(&s);
+    test_texts_are_limited(&s);
+    test_the_summary_leads_there(&s);
+    test_a_text_that_fails_is_not_waited_for(&s);
+    link_kiosk_stop(&s.line);
+    fixture_remove(s.folder);
+    phone_close(&s.phone);
+    world_close(&s.world);
+    arena_fini(&s.arena);
+    return check_done();
+}
