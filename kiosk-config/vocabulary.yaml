@@ -6,7 +6,8 @@
 #   pairs: two lists with + between them. A word of each, anywhere in the search, means the subject.
 #   offered_as: words in the names of items that serve it, the best first. An item serves a subject if its name,
 #     line, found_by or first answers contain one of them. An item can also say so itself: subjects: [plumbing].
-# A subject that no item serves finds nothing. A station can add subjects in a file in its own folder.
+# If no item serves a subject, the search says that the station lacks it. So offered_as names only what really serves it,
+# and a word that merely comes close is a hint of another subject. A station can add subjects in a file in its own folder.
 vocabulary:
   # Personal care
   - id: haircut
@@ -79,12 +80,12 @@ vocabulary:
       - 装 安 加 install fit + 扶手 把手 抓手 rail handle
   - id: cleaning
     offered_as: 家政 保洁 打扫家务
-    zh: 打扫 保洁 家政 钟点工 小时工 做家务 家务 擦玻璃 擦窗户 拖地 扫地 大扫除 搞卫生 做卫生 收拾屋子 收拾房间 洗衣服 洗被子 洗窗帘 清洗油烟机 家里脏 屋里乱 擦窗 清洁 洗床单 除尘 收拾家 家里太乱 洗衣 干洗
+    zh: 打扫 保洁 家政 钟点工 小时工 做家务 家务 擦玻璃 擦窗户 拖地 扫地 大扫除 搞卫生 做卫生 收拾屋子 收拾房间 洗衣服 洗被子 洗窗帘 清洗油烟机 家里脏 屋里乱 擦窗 清洁 洗床单 除尘 收拾家 家里太乱 洗衣
     en: cleaner cleaning housework housekeeping maid chores laundry tidy clean-house clean-flat clean-apartment vacuum mop housekeeper
-    hints: clean
+    hints: clean 干洗
   - id: meals
     offered_as: 助餐 食堂 吃饭 送饭 代买
-    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的 饭堂 餐厅 伙食 填肚子 吃点啥 吃顿饭 饭点 夜饭 面馆 包子铺 订餐 长者餐
+    zh: 吃饭 食堂 饿 肚子饿 午饭 晚饭 早饭 早餐 午餐 晚餐 盒饭 快餐 饭馆 饭店 餐馆 小吃 便宜的饭 老年餐 助餐 送饭 做不了饭 没人做饭 吃的 饭堂 餐厅 伙食 填肚子 吃点啥 吃顿饭 饭点 夜饭 面馆 包子铺 订餐 长者餐 吃口 想吃
     en: eat hungry lunch dinner breakfast canteen restaurant meal cheap-food meals-wheels cafeteria diner snack starving supper
     hints: 饭 food
 
@@ -102,8 +103,8 @@ vocabulary:
   - id: illness
     offered_as: 坐诊 看医生 医生上门 问诊 陪您看病 卫生站
     zh: 看病 生病 病了 医生 大夫 门诊 诊所 卫生站 不舒服 难受 感冒 发烧 发热 咳嗽 嗓子疼 喉咙痛 流鼻涕 头疼 头痛 肚子疼 肚子痛 胃疼 胃痛 拉肚子 腹泻 便秘 恶心 呕吐 过敏 皮疹 发痒 牙疼 牙痛 心慌 乏力 没力气 哮喘 流感 上火 慢性病 全科 着凉 受凉 鼻塞 打喷嚏 嗓子 胃 肠胃 胀气 发炎 浮肿 肿 不得劲 瞧病 问诊 坐诊 开方 看大夫 身体不好 低烧 高烧 发高烧 牙 没胃口 吃不下 胃口 闹肚子 浑身疼 浑身没劲 咳 血脂高 皮肤 头晕脑胀 拉稀 肚子胀 反胃 反酸 烧心 痛风 湿疹 荨麻疹 长疙瘩 起疹子 痔疮 耳鸣 鼻炎 咽炎 肺炎 支气管 气短 打摆子 发冷 出虚汗 尿频 喉咙 咽喉 牙龈 口腔溃疡 社区医院 卫生院 卫生所 医务室 看诊 瞧瞧病
-    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting sneezing migraine eczema gout asthma itchy constipation runny-nose dentist chills
-    hints: 疼 痛 病 pain hurts ache medical
+    en: doctor gp physician clinic sick ill unwell fever cough flu sore-throat headache stomach stomachache diarrhoea diarrhea rash allergy toothache nausea caught-cold symptom infection vomiting sneezing migraine eczema gout asthma itchy constipation runny-nose chills
+    hints: 疼 痛 病 pain hurts ache medical 疫苗 打针 输液 vaccine dentist
   - id: aches
     offered_as: 中医 理疗 坐诊 骨密度
     zh: 腰疼 腰痛 腰酸 腿疼 腿痛 膝盖 关节 关节炎 风湿 颈椎 肩膀疼 肩周炎 脖子疼 背疼 腰椎 手麻 脚麻 中医 针灸 推拿 按摩 拔罐 艾灸 理疗 把脉 号脉 中药 调理 腿酸 酸痛 酸疼 腰 肩膀 脖子 腿麻 落枕 老寒腿 刮痧 火罐 腰间盘 腰椎间盘 扎针 贴膏药 腰不好 闪了腰 腰扭 胳膊疼 脚疼 脚后跟 坐骨神经 骨刺 五十肩 颈肩 正骨 敷药 三伏贴 体质 胳膊抬不起
@@ -112,14 +113,18 @@ vocabulary:
     offered_as: 骨密度 体检
     zh: 骨密度 骨质疏松 缺钙 骨头 抽筋
     en: bone osteoporosis calcium
+  - id: hearing
+    offered_as: 听力 大集
+    zh: 听力 测听力 查耳朵 查口腔
+    en: hearing-test hearing-check
   - id: eyes
     offered_as: 查眼底 视力 坐诊 老花镜
-    zh: 眼睛 眼底 视力 眼花 白内障 青光眼 看东西模糊 查眼 老花 老花镜 眼镜 验光 近视 眼科 眼干 流眼泪 飞蚊 眼病 重影 眼睛花 配眼镜
-    en: eye eyesight vision cataract glasses optician blurry glaucoma spectacles
-    hints: 看不清
+    zh: 眼睛 眼底 视力 眼花 白内障 青光眼 看东西模糊 查眼 老花 老花镜 眼镜 近视 眼科 眼干 流眼泪 飞蚊 眼病 重影 眼睛花
+    en: eye eyesight vision cataract glasses blurry glaucoma spectacles
+    hints: 看不清 配眼镜 验光 optician
   - id: vaccination
-    offered_as: 疫苗 接种 坐诊
-    zh: 疫苗 打疫苗 预防针 接种 打针 输液 流感针 防疫针 狂犬 肺炎针 带状疱疹
+    offered_as: 疫苗 接种
+    zh: 疫苗 打疫苗 预防针 接种 流感针 防疫针 狂犬 肺炎针 带状疱疹
     en: vaccine vaccination jab injection immunisation flu-shot booster
   - id: home-doctor
     offered_as: 医生上门 上门看病 家庭医生
@@ -155,6 +160,7 @@ vocabulary:
     pairs:
       - 手 手指 脚 腿 膝盖 胳膊 皮 hand finger knee leg arm + 划 割 破 擦 烫 磕 扎 口子 cut burn scrape scratch
       - 开水 热水 油 排气管 刀 玻璃 钉子 knife glass + 烫 割 划 扎 切 cut scalded
+      - 打球 踢球 跑步 运动 football basketball + 崴 扭 伤 摔 hurt twisted
   - id: distress
     offered_as: 心里话 舒心 心理 聊聊
     zh: 心烦 烦躁 烦心 郁闷 抑郁 焦虑 压力 心情 心里难受 心里堵 心里苦 心里不舒服 憋屈 委屈 难过 伤心 想哭 不开心 不高兴 想不开 不想活 活着没意思 自杀 崩溃 情绪 失眠 睡不着 睡不好 心事 倾诉 诉苦 开导 疏导 心理 心理咨询 心理医生 失恋 心累 发愁 害怕 减压 压抑 烦死 心慌意乱 提不起劲 没盼头 熬不住 撑不住 想死 轻生 产后抑郁 心结 憋闷 做噩梦 睡眠 整夜不睡 生闷气 闹心 糟心
@@ -177,8 +183,9 @@ vocabulary:
       - 买 捎 带 送 没 缺 buy bring deliver out need + 菜 米 油 盐 鸡蛋 水果 肉 馒头 面条 牛奶 food bread rice fruit oil eggs
   - id: parcels
     offered_as: 快递代 代收 代取 搭把手 代办
-    zh: 取快递 拿快递 寄快递 收快递 代收 包裹 寄东西 寄信 取件 快递柜 快递点 菜鸟 邮局 邮寄 取个快递 大件快递
-    en: parcel package post-office mail
+    zh: 取快递 拿快递 收快递 代收 包裹 取件 取个快递 大件快递
+    en: parcel package
+    hints: 寄快递 寄东西 寄信 快递柜 快递点 菜鸟 邮局 邮寄 post-office mail
   - id: carrying
     offered_as: 搭把手 搬
     zh: 搬东西 搬家 搬家具 搬不动 抬不动 拎不动 提不动 扛不动 拿不动 太重 太沉 重物 搬上楼 扛上楼 抬上楼 搬下楼 挪柜子 搭把手 帮把手 帮个忙 小忙 扶我 扶下楼 背下楼 够不着 挂窗帘 浇花 搬不了 搬一下 抬一下 搬运 扛米 提东西 拎东西 煤气罐 下楼梯 扛不上 搬不上 抬不了 提不了 拎不了 挪一挪 挪床 抬床 抬轮椅 换桶水 扛水 卸货
@@ -197,25 +204,28 @@ vocabulary:
     en: lock locksmith padlock
   - id: paperwork
     offered_as: 代办 办证 开证明
-    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 结婚证 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人 怀孕 生孩子 生育 退伍 办事 办理 开介绍信 开个证明 出证明 亲属关系 收入证明 贫困证明 政审 党组织关系 档案 独生子女证 乘车卡 老人卡 办卡 换证 领证 盖个章 公章 复印件
-    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass pregnant register notarise affidavit
-    hints: 申请 permit
+    zh: 代办 办证 办手续 手续 证明 开证明 盖章 证件 材料 交材料 居住证明 介绍信 老年证 老年卡 优待证 公交卡 敬老卡 残疾证 准生证 生育登记 死亡证明 无犯罪 房产证 补办 跑手续 社保卡 医保卡 退役军人 怀孕 生孩子 生育 退伍 办事 办理 开介绍信 开个证明 出证明 亲属关系 收入证明 贫困证明 政审 党组织关系 档案 独生子女证 乘车卡 老人卡 办卡 换证 领证 盖个章 公章 复印件
+    en: paperwork document certificate stamp official-letter proof-address application senior-card bus-pass pregnant register affidavit
+    hints: 申请 permit 缴费 交费 电费 水费 bill
   - id: identity-papers
     offered_as: 身份证 户籍 代办 民警 居住证
-    zh: 身份证 户口 户口本 落户 迁户口 上户口 户籍 护照 签证 通行证 换身份证 临时身份证 改名字 户口页
-    en: identity identity-card passport visa hukou household-registration id-card
+    zh: 身份证 户口 户口本 落户 迁户口 上户口 户籍 换身份证 临时身份证 改名字 户口页
+    en: identity identity-card hukou household-registration id-card
+    hints: 护照 签证 通行证 passport visa
   - id: bills
-    offered_as: 缴费 代办 学手机
-    zh: 交电费 交水费 电费 水费 燃气费 话费 缴费 交费 暖气费 取暖费 充话费 物业费 煤气费 网费 有线电视费 充电卡 欠费
-    en: bill pay-bill utility top-up
+    offered_as: 缴费窗口 代缴
+    zh: 交电费 交水费 电费 水费 燃气费 话费 暖气费 取暖费 充话费 物业费 煤气费 网费 有线电视费 充电卡 欠费 交话费 手机充值 水电费
+    en: pay-bill utility top-up electricity-bill water-bill gas-bill phone-bill power-bill
   - id: forms
     offered_as: 填表 约个时间 代办
     zh: 填表 填表格 表格 不会填 不识字 不会写字 写材料 写申请 代写 写信
     en: fill-form fill-out form
   - id: printing
-    offered_as: 打印 复印 服务窗口 代办
-    zh: 打印 复印 扫描 传真 证件照 打印机
-    en: print printer photocopy copy scanner
+    offered_as: 打印 复印
+    zh: 打印 复印 扫描 传真 打印机 复印机 印一份 印几份 影印 塑封 过塑 彩印 打份材料
+    en: print printer photocopy scanner photocopier xerox fax scan-document laminate printout make-copy make-copies copy-id copy-passport copy-document
+    pairs:
+      - 复印 打印 扫描 photocopy print copy + 身份证 证件 户口 材料 证明 社保卡 医保卡 简历 合同 作业 照片 id card document certificate resume contract homework
   - id: smartphone
     offered_as: 学手机 学用手机 智能手机
     zh: 学手机 用手机 智能手机 智能机 手机不会 不会用手机 玩手机 教手机 微信 视频通话 视频聊天 发朋友圈 支付宝 扫码 手机支付 网上挂号 网购 打车 抖音 下载 手机拍照 学电脑 电脑 手机课 学拍照 不会发 发照片 发语音 健康码 二维码 手机卡顿 字体调大 手机设置 手机不懂 发红包 网上买 网上缴费 扫一扫 小程序 手机内存 连不上网 打视频 快手 拼多多 淘宝 平板 老人机 忘了密码
@@ -232,6 +242,7 @@ vocabulary:
     offered_as: 服务窗口 取号
     zh: 取号 排号 排队 拿号 叫号 窗口 柜台 前台
     en: queue take-number counter front-desk line-up
+    hints: 打印 复印 print photocopy
   - id: mending
     offered_as: 缝补 缝缝补补 裁缝 大集
     zh: 缝补 补衣服 改衣服 改裤脚 裤脚 扦边 拉链 扣子 裁缝 缝纫 修鞋 补鞋 修伞 修表 补裤子 裤子破 衣服破 开线 钉扣子 换拉链 锁边 裤子长 鞋开胶 鞋底 针线
@@ -287,7 +298,7 @@ vocabulary:
   # The building and the street
   - id: building
     offered_as: 楼里院里 物业
-    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库 小区大门 大门坏 道闸 广告牌 外墙砖 阳台 围墙 公告栏坏 楼道窗 楼道门 单元楼 电梯停 电梯按钮 可视门铃 楼梯扶手 墙面 洇水 阴水 楼板 排水管 雨水管 天台 门岗 物业公司 物业不管
+    zh: 物业 楼道 楼梯 楼梯间 走廊 单元门 楼门 门禁 门禁卡 对讲机 门铃 楼道灯 声控灯 感应灯 楼梯灯 楼道黑 电梯 电梯坏 外墙 墙皮 脱落 屋顶 楼顶 房顶 漏雨 渗水 天花板 墙裂 裂缝 发霉 地下室 车棚 栏杆 信箱 监控 摄像头 公共设施 健身器材 化粪池 楼上漏水 楼里 公共区域 管道井 水箱间 防盗门 刷卡 刷不开 瓷砖掉 墙砖 雨棚 落水管 路面脏 楼下门 地库 车库 小区大门 大门坏 道闸 广告牌 外墙砖 阳台 围墙 公告栏坏 楼道窗 楼道门 单元楼 电梯停 电梯按钮 可视门铃 楼梯扶手 墙面 洇水 阴水 楼板 排水管 雨水管 天台 门岗 物业公司 物业不管 长毛 长霉 返潮
     en: elevator lift stairwell staircase hallway corridor intercom entrance-door door-entry roof ceiling mould mold property-management cctv landing buzzer lobby gutter
     hints: 小区 院里 stairs building
     pairs:
@@ -350,10 +361,14 @@ vocabulary:
     zh: 流浪狗 流浪猫 野狗 野猫 遛狗 不拴绳 不牵绳 不栓绳 没拴绳 养狗 狗咬 大狗 宠物 养鸡 狗证 恶犬 狗追 追着咬 咬人 猫叫 狗没绳 不牵狗 烈性犬 鸽子
     en: dog stray cat leash pet unleashed
     hints: 狗 猫
+    pairs:
+      - 狗 猫 dogs cats + 太多 乱跑 吓人 没人管 loose
   - id: pet-care
-    offered_as: 宠物 寄养 搭把手
-    zh: 喂猫 喂狗 寄养 兽医 宠物看病
-    en: pet-sitting feed-cat walk-dog vet
+    offered_as: 宠物 寄养
+    zh: 喂猫 喂狗 寄养 兽医 宠物看病 宠物医院 宠物寄养 宠物美容 宠物疫苗 绝育 猫粮 狗粮 领养 宠物店
+    en: pet-sitting feed-cat walk-dog vet veterinarian pet-boarding grooming kennel adopt-cat adopt-dog pet-food dog-food cat-food
+    pairs:
+      - 猫 狗 宠物 cat dog pet puppy + 看病 生病 病了 打针 疫苗 洗澡 剪毛 寄养 sick vaccine vaccination wash boarding haircut
   - id: fire-hazard
     offered_as: 消防隐患 消防
     zh: 消防 消防通道 消防栓 消火栓 灭火器 烟感 报警器 安全出口 逃生通道 飞线 拉线 私拉 拉电线 楼道充电 楼道里充电 电动车上楼 电瓶车上楼 进电梯 进楼道 电池上楼 杂物 堆杂物 堆东西 堆满 堆放 纸箱 易燃 隐患 火灾隐患 电线老化 电线裸露 楼道堵 通道堵 堵死 堵着 充电隐患 电线乱 乱拉 乱接 甩线 吊线 应急灯 防火门 没水带 入户充电 拖线板 从窗户拉 纸壳 废纸箱 堆破烂 堆废品 灭火器过期 消防门 疏散通道 消防车进不 烧纸 焚烧
@@ -372,6 +387,7 @@ vocabulary:
     en: bench improvement ramp add-bench more-benches shelter-bikes clothesline playground-equipment
     pairs:
       - 装 加 添 安 建 多放 希望 install add more + 椅子 长椅 凳子 灯 扶手 器材 车棚 垃圾桶 bench seats lights equipment
+      - 放几 摆几 加几 多几 + 椅子 凳子 长椅 灯
 
   # Emergencies
   - id: fire
@@ -440,12 +456,15 @@ vocabulary:
       - 楼上 楼下 隔壁 邻居 对门 儿媳 婆婆 儿子 物业 upstairs neighbour neighbor + 吵 闹 骂 漏水 占 矛盾 不讲理 noise noisy loud leak argue fight
   - id: legal-advice
     offered_as: 法律咨询 法律问题 律师 法律
-    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 公证 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议 欠款 借出去 债务 信用卡 网贷 被坑 消费纠纷 法务 普法 诉状 状子 立案 应诉 上诉 强制执行 老赖 追债 要账 被起诉 律师函 签字画押 霸王条款
+    zh: 律师 法律 打官司 官司 起诉 诉讼 告他 法院 法律援助 维权 合同 违约 赔偿 索赔 仲裁 欠钱 借钱 不还钱 欠债 借条 欠条 讨债 侵权 退款 假货 要不回来 欠的钱 赖账 不还 讨说法 判决 传票 被告 违法 合法 担保 协议 欠款 借出去 债务 信用卡 网贷 被坑 消费纠纷 法务 普法 诉状 状子 立案 应诉 上诉 强制执行 老赖 追债 要账 被起诉 律师函 签字画押 霸王条款
     en: lawyer legal law solicitor attorney sue court lawsuit contract compensation debt owes rights refund loan
+    hints: 公证
   - id: family-law
     offered_as: 法律咨询 法律问题 律师 调解
-    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱 不给生活费 不赡养 不管我 赶出来 不孝 争房子 分房子 房子留给 分遗产 遗赠 房本 加名 婚前 探视 分居 前夫 前妻 争家产
+    zh: 离婚 遗嘱 遗产 继承 分家 财产 房产 过户 赡养 不养老人 抚养 抚养费 彩礼 监护 立遗嘱 不给生活费 不赡养 不管我 赶出来 不孝 争房子 分房子 房子留给 分遗产 遗赠 房本 加名 婚前 探视 分居 前夫 前妻 争家产 写遗嘱
     en: divorce inheritance inherit make-will write-will testament custody alimony
+    pairs:
+      - 儿子 女儿 儿女 子女 + 不养 不管 不给 赶我
   - id: wages
     offered_as: 欠薪 法律问题 法律咨询 劳动
     zh: 欠薪 工资 拖欠 讨薪 欠工资 不发工资 不给钱 扣钱 扣工资 克扣 工钱 加班费 辞退 开除 裁员 劳动合同 劳动仲裁 劳动纠纷 没发钱 没给钱 不结账 要工资 血汗钱 被炒 不交社保 工资没 压工资 不结工钱 跑路 试用期 赔偿金 无故开除 被辞 被裁 工资条 包工头
@@ -536,7 +555,7 @@ vocabulary:
       - 找 想干 有没有 缺 looking find need want + 活 工作 事做 差事 work
   - id: business
     offered_as: 开店 助企 商户
-    zh: 开店 创业 营业执照 执照 个体户 做生意 小生意 店铺 门面 商铺 铺面 摆摊 招人 缺人 招员工 招服务员 招厨师 雇人 人手 许可证 贷款 我的店 店里 企业 招两个 招个 招几个 招帮工 招店员 开张 办执照 开个店 摊位申请 开小卖部 开超市 摆个摊 小本生意 工商 注册公司 报税 卫生许可 招牌 转让 创业贷
+    zh: 开店 创业 营业执照 执照 个体户 做生意 小生意 店铺 门面 商铺 铺面 摆摊 招人 缺人 招员工 招服务员 招厨师 雇人 人手 许可证 贷款 我的店 店里 企业 招两个 招个 招几个 招帮工 招店员 开张 办执照 开个店 摊位申请 开小卖部 开超市 摆个摊 小本生意 工商 注册公司 报税 卫生许可 招牌 转让 创业贷 小吃店 开小吃 开饭馆 早餐店
     en: business licence license open-shop hire recruit startup employees storefront entrepreneur
     hints: shop
     pairs:
@@ -661,14 +680,16 @@ vocabulary:
     offered_as: 拐杖 助行 轮椅
     zh: 拐杖 拐棍 手杖 拄拐 双拐 助行器 崴脚 脚崴 脚扭 腿骨折 腿摔 走路不稳 瘸 腿伤 脚伤 打石膏 石膏 拄的 拄着 腋拐 四脚拐 手拐 助步器
     en: crutch cane walking-stick walker sprained-ankle broken-leg twisted-ankle zimmer
+    pairs:
+      - 走路 walking + 费劲 困难 不稳 吃力 trouble difficulty unsteady
   - id: wifi
-    offered_as: wifi 无线网 驿站设施
+    offered_as: wifi 无线网
     zh: wifi 无线网 上网 网络 蹭网 流量 无线密码 网密码 连网 联网 热点 没网
     en: wifi wi-fi internet hotspot
   - id: storage
-    offered_as: 寄存 储物 搭把手
-    zh: 存包 存东西 放东西 储物柜 行李
-    en: luggage storage locker
+    offered_as: 寄存 储物
+    zh: 存包 存东西 放东西 储物柜 行李 存行李 寄存行李 行李寄存 寄存柜 存包柜
+    en: storage store-luggage leave-luggage luggage-storage left-luggage store-bag leave-bag store-suitcase
   - id: borrowing
     offered_as: 借东西 借用
     zh: 借东西 借用 能借 归还 还回去
@@ -717,8 +738,9 @@ vocabulary:
     hints: 车位
   - id: nearby
     offered_as: 附近有什么 地图
-    zh: 附近 周边 周围 公交 公交站 地铁 车站 银行 取钱 便利店 小卖部 小卖铺 小商店 商店 杂货店 烟酒店 水果店 五金店 取款机 加油站 公园 商场 附近哪
-    en: nearby bus subway metro bank atm neighbourhood corner-shop convenience-store
+    zh: 附近 周边 周围 便利店 小卖部 小卖铺 小商店 商店 杂货店 烟酒店 水果店 五金店 公园 商场 附近哪
+    en: nearby neighbourhood corner-shop convenience-store
+    hints: 公交 公交站 地铁 车站 银行 取钱 取款机 加油站 地铁站 bus-stop bus subway metro bank atm
 
   # Children
   - id: child-minding
@@ -766,9 +788,9 @@ vocabulary:
     hints: 书
   - id: senior-classes
     offered_as: 老年大学 上课
-    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后 学英语 学外语 学点啥 老年学校 老年课堂 活到老 报个班 报班 学门
-    en: senior-class senior-university elderly-class course lessons hobby photography learn-english learn-chinese lifelong evening-class
-    hints: 学 上课 class learn
+    zh: 老年大学 老年课 老年班 老年人上课 兴趣班 学点东西 学东西 退休生活 退休没事 老年活动 老年人活动 课程 学拍照 摄影 学摄影 老有所学 上大学 退休后 学点啥 老年学校 老年课堂 活到老 报个班 报班 学门
+    en: senior-class senior-university elderly-class course lessons hobby photography lifelong evening-class
+    hints: 学 上课 class learn 学英语 学外语 learn-english learn-chinese
     pairs:
       - 老人 老年人 老年 退休 seniors elderly retired + 学 课 班 活动 class learn activities
   - id: talks
@@ -782,9 +804,9 @@ vocabulary:
     hints: art
   - id: singing
     offered_as: 合唱 唱歌
-    zh: 唱歌 合唱 合唱团 学唱 声乐 歌咏 红歌 卡拉ok k歌 练歌 爱唱 唱唱歌 歌友 练嗓 学声乐 唱两句 歌唱
-    en: sing singing choir karaoke chorus song
-    hints: 唱 歌 音乐 music
+    zh: 唱歌 合唱 合唱团 学唱 声乐 歌咏 红歌 练歌 爱唱 唱唱歌 歌友 练嗓 学声乐 唱两句 歌唱
+    en: sing singing choir chorus song
+    hints: 唱 歌 音乐 music 卡拉ok k歌 karaoke
   - id: opera
     offered_as: 戏曲 豫剧 戏台
     zh: 戏曲 唱戏 听戏 看戏 京剧 豫剧 越剧 黄梅戏 曲剧 秦腔 评剧 昆曲 票友 戏迷 梆子
@@ -810,16 +832,19 @@ vocabulary:
     en: poetry recital catwalk modelling
   - id: exercise
     offered_as: 健身 锻炼 运动 太极
-    zh: 健身 锻炼 运动 跑步 跑步机 减肥 撸铁 哑铃 瑜伽 乒乓球 羽毛球 篮球 打球 游泳 活动筋骨 体育 健步 散步 走路锻炼 拉伸 门球 台球 踢毽子 跳绳 单杠 练练身体
-    en: gym exercise workout work-out fitness sport treadmill yoga weights ping-pong table-tennis badminton jogging pilates
+    zh: 健身 锻炼 运动 跑步 跑步机 减肥 撸铁 哑铃 活动筋骨 体育 健步 散步 走路锻炼 拉伸 踢毽子 跳绳 单杠 练练身体
+    en: gym exercise workout work-out fitness sport treadmill weights jogging
+    hints: 瑜伽 乒乓球 羽毛球 篮球 打球 游泳 门球 台球 yoga ping-pong table-tennis badminton pilates
   - id: board-games
     offered_as: 棋牌 下棋 会客厅
-    zh: 下棋 象棋 围棋 打牌 扑克 麻将 棋牌 棋友 杀两盘 下两盘 斗地主 掼蛋 桥牌 五子棋 跳棋 搓麻
-    en: chess mahjong cards board-game poker checkers
+    zh: 下棋 象棋 围棋 棋友 杀两盘 下两盘 五子棋 跳棋
+    en: chess board-game checkers
+    hints: 打牌 扑克 麻将 斗地主 掼蛋 桥牌 搓麻 棋牌 mahjong cards poker
   - id: shows
     offered_as: 看演出 戏台 演出 邻居节
-    zh: 演出 看演出 表演 节目 晚会 联欢 文艺演出 看电影 电影 热闹 音乐会
-    en: show performance concert movie film entertainment
+    zh: 演出 看演出 表演 节目 晚会 联欢 文艺演出 热闹 音乐会
+    en: show performance concert entertainment
+    hints: 看电影 电影 movie film
   - id: festivals
     offered_as: 过节 邻居节 过大年
     zh: 过节 节日 过年 春节 元宵 端午 中秋 重阳 国庆 元旦 包饺子 包粽子 庙会 年画
@@ -830,11 +855,12 @@ vocabulary:
     en: market fair bazaar flea stall second-hand
   - id: making-friends
     offered_as: 邻居节 邻里一起 预约活动
-    zh: 交朋友 认识邻居 认识人 交友 找伴 相亲 社交 认识朋友 结识 找对象 找老伴 搭子 联谊
-    en: make-friends meet-people meet-neighbours meet-neighbors socialise dating
+    zh: 交朋友 认识邻居 认识人 交友 找伴 社交 认识朋友 结识 搭子 联谊
+    en: make-friends meet-people meet-neighbours meet-neighbors socialise
+    hints: 相亲 找对象 找老伴 dating
   - id: events
     offered_as: 预约活动
-    zh: 有什么活动 有啥活动 参加活动 活动报名 报名活动 周末活动 最近活动 社区活动
+    zh: 有什么活动 有啥活动 参加活动 活动报名 报名活动 周末活动 最近活动 社区活动 好玩的 有啥玩的
     en: events
     hints: 活动 报名
   - id: invite-performers
@@ -940,11 +966,14 @@ vocabulary:
     en: thank thanks praise compliment grateful appreciate
     pairs:
       - 网格员 工作人员 师傅 社区 服务 staff worker + 表扬 感谢 谢谢 真好 很好 thank praise
+      - 点 + 赞
   - id: community-worker
     offered_as: 网格员 居委会
     zh: 网格员 居委会 社区电话 社区干部 社区主任 书记 社工 街道办 负责人 谁负责 谁管 归谁管 找谁 联系方式 电话号码 联系社区 管家 居委 村委 片长 网格长 包片 管我们楼 主任 社区的人 办公电话
     en: community-worker grid-worker grid-officer social-worker committee phone-number contact caseworker neighbourhood-committee
     hints: 社区 电话 联系
+    pairs:
+      - who + looks-after responsible in-charge
   - id: call-back
     offered_as: 联系我 回电话 留言
     zh: 回电话 回电 给我打电话 打电话给我 联系我 回个电话
@@ -974,10 +1003,166 @@ vocabulary:
     pairs:
       - 机器 屏幕 这个 machine screen kiosk + 不会 不懂 教我 confusing understand
   - id: small-print
-    offered_as: 大字 读出
+    offered_as: 大字 读出 高对比
     zh: 字太小 字小 看不清字 看不清 字大 大字 放大 字体 念给我 读给我 不认字 字看不见 字调大 调大 字号 语音播报 读出来 念出来 朗读
     en: text-small bigger-text large-print font read-aloud zoom magnify enlarge
   - id: notices
     offered_as: 公告
     zh: 通知 公告 告示 最新消息 有啥通知 新消息 告示栏 布告 公示
     en: notice announcement news bulletin
+
+  # The kiosk's voice
+  - id: louder
+    offered_as: 声音大一点
+    zh: 声音大一点 声音再大
+    en: louder
+    pairs:
+      - 声音 音量 语音 喇叭 volume sound voice + 大一点 大点 大些 调大 开大 调高 加大 太小 太轻 up increase quiet low
+  - id: quieter
+    offered_as: 声音小一点
+    zh: 声音小一点 声音再小
+    en: quieter
+    pairs:
+      - 声音 音量 语音 volume sound voice + 小一点 小点 小些 调小 关小 调低 关掉 down lower reduce
+      - 机器 屏幕 朗读 语音 音量 kiosk machine volume + 太吵 太响 太大 loud
+
+  # Often asked for, and seldom offered. Until an item serves one, the search says that the station lacks it.
+  - id: table-tennis
+    offered_as: 乒乓
+    zh: 乒乓球 打乒乓 打乒乓球 乒乓 球拍
+    en: ping-pong pingpong table-tennis
+  - id: ball-games
+    offered_as: 球场 球馆 羽毛球 篮球
+    zh: 打球 羽毛球 打羽毛球 篮球 打篮球 篮球场 足球 踢球 网球 排球 门球 台球 桌球 保龄球 高尔夫 球场 球馆
+    en: badminton basketball football soccer tennis volleyball billiards snooker bowling golf
+  - id: swimming
+    offered_as: 游泳
+    zh: 游泳 学游泳 游泳池 游泳馆 游泳课 泳池 温泉 桑拿 汗蒸
+    en: swim swimming swimming-pool swimming-lessons sauna spa
+  - id: yoga
+    offered_as: 瑜伽
+    zh: 瑜伽 瑜伽课 普拉提
+    en: yoga yoga-class pilates
+  - id: other-sports
+    offered_as: 跆拳道 滑冰 攀岩
+    zh: 跆拳道 空手道 拳击 散打 滑冰 溜冰 轮滑 滑雪 攀岩 骑马 钓鱼竿 去钓鱼 射箭
+    en: taekwondo karate boxing judo skating skiing climbing fishing archery
+  - id: card-games
+    offered_as: 棋牌室 麻将
+    zh: 麻将 打麻将 搓麻 麻将桌 麻将馆 棋牌室 打牌 扑克 打扑克 斗地主 掼蛋 桥牌
+    en: mahjong poker play-cards card-game bingo
+  - id: cinema
+    offered_as: 电影
+    zh: 电影 看电影 放电影 电影院 电影票
+    en: movie film cinema
+  - id: karaoke
+    offered_as: 卡拉ok k歌
+    zh: 卡拉ok k歌 ktv 歌厅
+    en: karaoke ktv
+  - id: gaming
+    offered_as: 网吧 电竞
+    zh: 网吧 游戏厅 电竞 游戏机 剧本杀
+    en: internet-cafe arcade-games play-video-games
+  - id: matchmaking
+    offered_as: 相亲 婚介
+    zh: 相亲 找对象 介绍对象 找老伴 婚介 征婚 红娘
+    en: dating matchmaking matchmaker girlfriend boyfriend
+  - id: weddings
+    offered_as: 婚姻登记 婚庆
+    zh: 结婚登记 登记结婚 婚姻登记 结婚证 领结婚证 离婚证 婚庆 婚纱 司仪 办婚礼
+    en: marriage-registration marriage-certificate marriage-licence marriage-license get-married register-marriage wedding
+  - id: photographs
+    offered_as: 照相 证件照
+    zh: 证件照 拍证件照 照相 照相馆 寸照 一寸照 洗照片 冲印 全家福 遗像
+    en: passport-photo id-photo photo-booth photo-studio print-photo
+  - id: posting
+    offered_as: 寄件 邮政
+    zh: 寄快递 寄个快递 发快递 寄包裹 寄东西 寄信 寄件 快递柜 快递点 菜鸟 邮局 邮寄 邮票 退货
+    en: post-office send-parcel send-package post-letter mail-letter mail-package post-parcel postage parcel-locker
+  - id: travel-papers
+    offered_as: 出入境 护照
+    zh: 护照 办护照 签证 办签证 通行证 港澳通行证 出入境 出国 移民 留学
+    en: passport renew-passport visa visa-extension immigration work-permit
+  - id: driving
+    offered_as: 驾照 车管
+    zh: 驾照 驾驶证 考驾照 学车 学开车 驾校 行驶证 上牌 上牌照 车牌 车辆年检 验车 违章 罚单 交罚款 车险 车管所
+    en: driving-licence driving-license drivers-license drivers-licence driving-lessons driving-test learn-drive licence-plate license-plate parking-fine traffic-fine car-insurance
+  - id: cars
+    offered_as: 洗车 汽修
+    zh: 洗车 修汽车 汽车保养 汽车充电 换机油 加油站 汽油 租车 买车 二手车 拖车 代驾
+    en: car-wash wash-car car-repair fix-car petrol gas-station rent-car car-rental hire-car buy-car tow
+  - id: transport
+    offered_as: 公交 地铁 订票
+    zh: 公交 公交车 几路车 地铁 火车 高铁 火车票 高铁票 车票 汽车票 机票 飞机票 订票 买票 机场 出租车 叫出租 公交卡充值 租自行车 借自行车 借电动车 租电动车
+    en: bus subway metro train train-ticket bus-ticket plane-ticket flight airport taxi cab rent-bike bike-rental borrow-bike
+    pairs:
+      - 公交站 地铁站 车站 bus-stop + 在哪 哪里 怎么走 怎么去 多远 where nearest
+      - 充 充值 top-up + 公交卡 地铁卡 bus-card
+  - id: travel
+    offered_as: 旅游 住宿
+    zh: 旅游 旅行 旅行社 跟团 酒店 宾馆 旅馆 民宿 订酒店 门票
+    en: hotel hostel travel-agency tour sightseeing book-hotel
+  - id: banking
+    offered_as: 银行网点 取款
+    zh: 银行 取钱 取款 取现 取现金 存钱 存款 取款机 atm 换零钱 换钱 外币 换外汇 美元 办银行卡 办信用卡 换硬币 存折 炒股 股票 基金 买保险 房贷 黄金
+    en: bank atm cash withdraw-money cash-machine exchange-money currency bank-account stocks mortgage buy-insurance
+  - id: taxes
+    offered_as: 报税 发票
+    zh: 个税 退税 交税 发票 开发票
+    en: tax tax-return invoice
+  - id: notary
+    offered_as: 公证
+    zh: 公证 公证处 做公证
+    en: notary notarise notarize
+  - id: phone-shop
+    offered_as: 修手机 修电脑
+    zh: 修手机 手机维修 修电脑 电脑维修 贴膜 换屏 碎屏 买手机 手机卡 电话卡 办手机卡 宽带 装宽带 重装系统 卖手机 二手手机 手表电池
+    en: phone-repair repair-phone fix-phone fix-laptop laptop-repair computer-repair fix-computer cracked-screen sim sim-card broadband buy-phone
+    pairs:
+      - 手机 电脑 屏幕 phone laptop computer + 摔坏 摔碎 碎了 进水 维修 cracked smashed repair
+  - id: dentist
+    offered_as: 牙科 看牙
+    zh: 牙科 牙医 看牙 拔牙 补牙 洗牙 镶牙 种牙 假牙 种植牙 牙套
+    en: dentist dental denture tooth-extraction filling braces
+  - id: optician
+    offered_as: 配镜 验光
+    zh: 配眼镜 验光 配镜 眼镜店 隐形眼镜 修眼镜
+    en: optician new-glasses buy-glasses contact-lenses
+    pairs:
+      - 配 买 修 + 眼镜 老花镜
+  - id: hospital-care
+    offered_as: 献血 核酸 产检
+    zh: 献血 核酸 做核酸 产检 孕检 做b超 做ct 整容 医美 亲子鉴定 健康证 月嫂 坐月子 月子中心
+    en: donate-blood blood-donation give-blood covid-test pcr ultrasound prenatal plastic-surgery
+  - id: beauty
+    offered_as: 美容 美甲
+    zh: 美容 美容院 美甲 化妆 纹身 纹眉 打耳洞 做脸
+    en: beauty-salon facial makeup tattoo piercing nail-art
+  - id: dry-cleaning
+    offered_as: 干洗 洗衣房
+    zh: 干洗 干洗店 洗衣店 洗衣房 自助洗衣 熨衣服 洗鞋 擦鞋
+    en: dry-cleaning dry-cleaner laundromat launderette ironing
+  - id: languages
+    offered_as: 英语课 外语 翻译
+    zh: 学英语 英语课 英语班 英语角 学外语 学日语 学普通话 翻译 雅思 编程 奥数 考研
+    en: learn-english english-class english-lessons learn-chinese chinese-class chinese-lessons mandarin-class mandarin-lessons translator translation interpreter coding programming
+  - id: estate-agent
+    offered_as: 房屋中介 租售
+    zh: 买房 卖房 二手房 房价 房源 看房 出租房子 租房子 装修公司 装修设计 搬家公司
+    en: buy-house buy-flat buy-apartment sell-house sell-flat estate-agent realtor rent-apartment rent-flat moving-company
+  - id: refreshments
+    offered_as: 咖啡 售货机
+    zh: 咖啡 奶茶 啤酒 白酒 买酒 香烟 买烟 打火机 吸烟室 吸烟区 冰淇淋 雪糕 售货机 点外卖 订蛋糕 鲜花 花店 酒吧 烧烤 火锅
+    en: coffee bubble-tea beer wine cigarette lighter smoking-area ice-cream vending pizza burger florist pub barbecue hotpot
+  - id: lottery
+    offered_as: 彩票
+    zh: 彩票 买彩票 双色球 刮刮乐 算命 看风水 算卦
+    en: lottery lottery-ticket fortune-teller horoscope
+  - id: worship
+    offered_as: 寺庙 教堂
+    zh: 寺庙 烧香 教堂 清真寺 做礼拜
+    en: church mosque temple pray
+  - id: forecast
+    offered_as: 天气预报
+    zh: 天气预报
+    en: weather-forecast

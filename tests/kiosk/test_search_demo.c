@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/screens/browse/found.h"
 #include "kiosk/screens/browse/results.h"
+#include "kiosk/screens/dump.h"
 #include "kiosk/screens/world.h"
 #include "support/check.h"
 
@@ -232,6 +234,54 @@ static void test_ended_activity(struct world *world)
     }
 }
 
+/* The sentence comes before the offer to send the words, and that before anything related. */
+static void test_not_here(struct world *world)
+{
+    struct buf page = {0};
+    app_go(&world->app, SCREEN_SEARCH, "");
+    finder_set(&world->app, "复印身份证");
+    dump_page(NULL, app_frame(&world->app), &page);
+    const char *none = strstr(page.data, text_get(LANG_ZH, MSG_SEARCH_NONE));
+    const char *send = strstr(page.data, "search.send"), *related = strstr(page.data, "found.");
+    CHECK(none != NULL && send > none && (related == NULL || related > send));
+    CHECK(world->app.visit.finder.n > 0 && world->app.visit.finder.missed.is_missed);
+    buf_fini(&page);
+}
+
+static void test_own_controls(struct world *world)
+{
+    finder_set(&world->app, "声音大一点");
+    CHECK(world_tap(world, "#found.function.louder"));
+    CHECK_INT(world->app.visit.volume, VOLUME_NORMAL + 1);
+    /* A control that is switched on is still found, and switches off. */
+    finder_set(&world->app, "对比度");
+    CHECK(world_tap(world, "#found.function.theme"));
+    CHECK_INT(world->app.visit.theme, THEME_CONTRAST);
+    CHECK(world_tap(world, "#found.function.theme"));
+    CHECK_INT(world->app.visit.theme, THEME_LIGHT);
+}
+
+static void test_nothing_is_listed_twice(struct world *world, enum lang lang)
+{
+    struct app *app = &world->app;
+    const struct finder *finder = &app->visit.finder;
+    app->visit.lang = lang;
+    for (size_t i = 0; i < app->setup.catalogue->services_len; i++) {
+        const struct service *service = &app->setup.catalogue->services[i];
+        if (!catalogue_is_for(service->station, "demo")) {
+            continue;
+        }
+        finder_set(app, text_in(service->name, lang));
+        CHECK_INT(finder->state, FINDER_FOUND);
+        for (size_t k = 0; k < finder->n; k++) {
+            const char *name = found_name(app, &finder->hits[k]);
+            for (size_t other = 0; other < k && name[0] != '\0'; other++) {
+                CHECK(!str_equal(name, found_name(app, &finder->hits[other])));
+            }
+        }
+    }
+}
+
 int main(void)
 {
     static struct world world;
@@ -242,6 +292,10 @@ int main(void)
     test_station(&world, "riverside");
     test_long_list(&world);
     test_notice_opens(&world);
+    test_not_here(&world);
+    test_own_controls(&world);
+    test_nothing_is_listed_twice(&world, LANG_ZH);
+    test_nothing_is_listed_twice(&world, LANG_EN);
     test_ended_activity(&world);
     world_close(&world);
     return check_done();

@@ -14,7 +14,7 @@ struct app;
 enum finder_state {
     FINDER_EMPTY, /* nothing is typed that can be looked for */
     FINDER_FOUND,
-    FINDER_NOTHING,
+    FINDER_NOTHING, /* the station lacks it; any hits are only related */
 };
 
 enum {

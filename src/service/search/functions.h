@@ -9,6 +9,11 @@
     X(CALL, "call", MSG_NAV_CALL, "bell")                                                          \
     X(LARGE, "large", MSG_NAV_LARGE, "size")                                                       \
     X(SPEAK, "speak", MSG_NAV_SPEAK, "speaker")                                                    \
+    X(LOUDER, "louder", MSG_SEARCH_LOUDER, "speaker")                                              \
+    X(QUIETER, "quieter", MSG_SEARCH_QUIETER, "quiet")                                             \
+    X(THEME, "theme", MSG_NAV_CONTRAST, "contrast")                                                \
+    X(REACH, "reach", MSG_NAV_LOWER, "down")                                                       \
+    X(END, "end", MSG_NAV_END, "exit")                                                             \
     X(LANG, "lang", MSG_LANG_SWITCH, "globe")                                                      \
     X(CARD, "card", MSG_CARD_NAME, "scooter")                                                      \
     X(NOTICES, "notices", MSG_NOTICES_TITLE, "megaphone")                                          \

@@ -279,6 +279,7 @@ struct search_index *search_index_build(const struct catalogue *catalogue, const
     }
     add_items(&build, catalogue, station);
     add_functions(&build);
+    index->lacking = (uint32_t)add_item(index, FUNCTION_NONE, CONTENT_MENU, "");
     add_subjects(&build, catalogue, station);
     stemmer_close(build.stemmer);
     arena_fini(&build.scratch);

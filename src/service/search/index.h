@@ -70,6 +70,7 @@ struct search_index {
     uint32_t buckets[INDEX_BUCKETS];
     struct search_hit *items;
     size_t items_n;
+    uint32_t lacking; /* an item that stands for everything that the station does not offer */
     struct index_subject *subjects;
     size_t subjects_n;
     uint32_t *pairs; /* the subject of each */
@@ -100,7 +101,8 @@ uint32_t index_find_symbol(const struct search_index *index, const char *text, b
 /* Returns a character's symbol, with all the ways in which it is read. */
 struct symbol index_read_character(uint32_t point);
 
-/* Links each subject to the items that name it, or whose texts show that they serve it. */
+/* Links each subject to the items that name it, or whose texts show that they serve it. A
+ * subject that none serves is linked to `lacking`. */
 void links_make(struct search_index *index, const struct catalogue *catalogue);
 
 #endif

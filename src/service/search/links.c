@@ -116,6 +116,10 @@ static void keep_links(struct linker *linker, struct index_subject *subject)
     for (size_t item = 0; item < index->items_n; item++) {
         room += linker->best[item] > 0;
     }
+    if (room == 0) {
+        note(linker, index->lacking, 1);
+        room = 1;
+    }
     struct subject_link *links = arena_array(&index->arena, room, sizeof *links);
     for (size_t item = 0; item < index->items_n; item++) {
         float best = linker->best[item];

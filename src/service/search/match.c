@@ -28,7 +28,7 @@ struct trial {
     uint8_t offset, len, start, end;
     uint8_t guesses; /* typos and homophones */
     uint8_t skips;
-    bool has_typo, has_initial, has_sound;
+    bool has_typo, has_initial, has_sound, has_slip;
     float cost, share;
 };
 
@@ -183,7 +183,8 @@ static void record(struct matcher *matcher, const struct trial *trial)
     }
     if (value > 0) {
         struct match *match = arena_alloc(matcher->arena, sizeof *match);
-        *match = (struct match){matcher->phrase, fit, value, span->matches};
+        *match = (struct match){matcher->phrase, fit, value, is_whole && !trial->has_slip,
+                                span->matches};
         span->matches = match;
     }
 }
@@ -237,6 +238,7 @@ static void take_step(struct matcher *matcher, struct trial trial, const struct 
     trial.has_typo |= slip >= SLIP_NEXT_KEY;
     trial.has_initial |= slip == SLIP_INITIAL;
     trial.has_sound |= is_sound;
+    trial.has_slip |= slip > SLIP_RARE_READING;
     if (is_plausible(matcher, &trial)) {
         record(matcher, &trial);
     }

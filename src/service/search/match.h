@@ -10,7 +10,8 @@ struct match {
     /* How likely it is that the visitor meant this: the letters that it explains, less a cost for
      * being a word of its own and for each slip. */
     float fit;
-    float value; /* how much it says about the phrase's owner; about 1 for a whole word */
+    float value;   /* how much it says about the phrase's owner; about 1 for a whole word */
+    bool is_whole; /* It is the whole phrase, typed without a slip. */
     const struct match *next;
 };
 

@@ -1,6 +1,9 @@
 /* The typed text can be split into words in many ways. A match counts as much as the best split
  * that contains it is close to the best split of all. Each item then gets the sum of its best
- * matches that do not overlap, and a word that fits few items counts more than a common one. */
+ * matches that do not overlap, and a word that fits few items counts more than a common one.
+ *
+ * The station lacks what was asked for if the text names a subject that nothing serves more clearly
+ * than any item, or if it has several words and they say little. */
 #include "service/search/rank.h"
 
 #include <math.h>
@@ -20,6 +23,13 @@ static const float pair_weight = 1.3F;
 static const float agreement_share = 0.3F;
 /* An item is shown if it reaches this score, and this share of the best one. */
 static const float score_least = 0.07F, share_least = 0.25F;
+/* A word that names something which the station lacks outweighs an ordinary word beside it, as in
+ * "photocopy my ID card". It does not count if an item gets this share of its value from it. */
+static const float lacking_weight = 1.4F, served_share = 0.62F;
+/* An item that scores less than `sure_least` is an answer only if the text is one word among
+ * fillers. A word says at least `word_least` about some item, and fewer letters than `rest_least`
+ * are no word. */
+static const float sure_least = 0.55F, word_least = 0.15F, rest_least = 2;
 
 /* The best match of one half of a pair. */
 struct side {
@@ -34,6 +44,7 @@ struct ranker {
     float before[POSITIONS], after[POSITIONS]; /* the best fit of the text up to, and from there */
     float *direct, *linked;                    /* for each item, of the span in hand */
     struct side *sides;
+    uint64_t word; /* the positions of the longest word */
 };
 
 /* How well the text from start to end does as one piece. */
@@ -81,13 +92,23 @@ static void spread_subject(struct ranker *ranker, size_t owner, float value)
     }
 }
 
-static void spread(struct ranker *ranker, const struct phrase *phrase, float value,
+static bool is_lacking(const struct search_index *index, size_t subject)
+{
+    return index->subjects[subject].links[0].item == index->lacking;
+}
+
+static void spread(struct ranker *ranker, const struct match *match, float value,
                    uint64_t positions)
 {
+    const struct phrase *phrase = match->phrase;
     if (phrase->source < SOURCE_WORD) {
         ranker->direct[phrase->owner] = fmaxf(ranker->direct[phrase->owner], value);
     } else if (phrase->source != SOURCE_PAIR) {
-        spread_subject(ranker, phrase->owner, value);
+        /* A hint or a part of a word is too little to tell a visitor that something is lacking. */
+        if ((phrase->source == SOURCE_WORD && match->is_whole) ||
+            !is_lacking(ranker->index, phrase->owner)) {
+            spread_subject(ranker, phrase->owner, value);
+        }
     } else if (value > ranker->sides[phrase->owner].value) {
         ranker->sides[phrase->owner] = (struct side){value, positions};
     }
@@ -102,10 +123,11 @@ static void weigh_span(struct ranker *ranker, size_t start, size_t end)
     memset(ranker->linked, 0, n * sizeof(float));
     for (const struct match *match = ranker->matches->spans[start][end].matches; match != NULL;
          match = match->next) {
-        spread(ranker, match->phrase, match->value * expf((around + match->fit) / doubt),
+        spread(ranker, match, match->value * expf((around + match->fit) / doubt),
                position_bit(end) - position_bit(start));
     }
-    float best = 0, squares = 0;
+    float best = 0, squares = 0, lacking = ranker->linked[ranker->index->lacking];
+    ranker->linked[ranker->index->lacking] = 0;
     for (size_t i = 0; i < n; i++) {
         float direct = ranker->direct[i], linked = ranker->linked[i];
         float value = fmaxf(direct, linked) + agreement_share * fminf(direct, linked);
@@ -118,6 +140,11 @@ static void weigh_span(struct ranker *ranker, size_t start, size_t end)
     float telling = logf(1 + (float)n / items) / logf(1 + (float)n);
     for (size_t i = 0; i < n; i++) {
         ranker->direct[i] *= telling;
+    }
+    ranker->direct[ranker->index->lacking] =
+        best < served_share * lacking ? lacking_weight * lacking : 0;
+    if (best >= word_least && (int)(end - start) > __builtin_popcountll(ranker->word)) {
+        ranker->word = position_bit(end) - position_bit(start);
     }
 }
 
@@ -136,8 +163,27 @@ static void add_pairs(struct ranker *ranker, float *scores)
     }
 }
 
-const float *rank_items(struct arena *arena, const struct search_index *index,
-                        const struct typed *typed, const struct matches *matches)
+/* Returns how many letters are neither the longest word nor a filler. */
+static float measure_rest(const struct ranker *ranker)
+{
+    const struct typed *typed = ranker->typed;
+    uint64_t known = ranker->word;
+    float width = 0;
+    for (size_t start = 0; start < typed->len; start++) {
+        for (size_t end = start + 1; end <= typed->len; end++) {
+            const struct span *span = &ranker->matches->spans[start][end];
+            if (span->is_filler && ranker->before[start] + span->fit + ranker->after[end] >=
+                                       ranker->after[0] - doubt) {
+                known |= position_bit(end) - position_bit(start);
+            }
+        }
+        width += (known & position_bit(start)) == 0 ? typed_width(typed, start, start + 1) : 0;
+    }
+    return width;
+}
+
+struct ranking rank_items(struct arena *arena, const struct search_index *index,
+                          const struct typed *typed, const struct matches *matches)
 {
     size_t n = index->items_n;
     struct ranker ranker = {.index = index,
@@ -151,7 +197,7 @@ const float *rank_items(struct arena *arena, const struct search_index *index,
     split(&ranker);
     float width = typed_width(typed, 0, typed->len);
     if (typed->len > 2 && width - ranker.after[0] > loss_most * width) {
-        return scores;
+        return (struct ranking){scores, width};
     }
     for (size_t end = 1; end <= typed->len; end++) {
         float *now = scores + end * n;
@@ -167,7 +213,7 @@ const float *rank_items(struct arena *arena, const struct search_index *index,
         }
     }
     add_pairs(&ranker, scores + typed->len * n);
-    return scores + typed->len * n;
+    return (struct ranking){scores + typed->len * n, measure_rest(&ranker)};
 }
 
 /* Of two items that fit alike, the one that does something for the visitor comes first. */
@@ -196,21 +242,26 @@ static int by_score(const void *a, const void *b)
 }
 
 struct search_hit *rank_list_hits(struct arena *arena, const struct search_index *index,
-                                  const float *scores, size_t *n)
+                                  struct ranking ranking, size_t *n)
 {
+    const float *scores = ranking.scores;
     struct subject_link *order = arena_array(arena, index->items_n, sizeof *order);
     for (uint32_t i = 0; i < index->items_n; i++) {
         order[i] = (struct subject_link){i, scores[i] * kind_weight(&index->items[i])};
     }
+    order[index->lacking].weight = 0;
     qsort(order, index->items_n, sizeof *order, by_score);
     float least = fmaxf(score_least, share_least * order[0].weight);
     for (*n = 0; *n < index->items_n && order[*n].weight >= least;) {
         (*n)++;
     }
+    bool is_only_related = scores[index->lacking] > order[0].weight ||
+                           (ranking.rest >= rest_least && order[0].weight < sure_least);
     struct search_hit *hits = arena_array(arena, *n, sizeof *hits);
     for (size_t i = 0; i < *n; i++) {
         hits[i] = index->items[order[i].item];
         hits[i].score = order[i].weight;
+        hits[i].is_only_related = is_only_related;
     }
     return hits;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "features/emergency/content.h"
 #include "service/search/rank.h"
 
 struct search {
@@ -48,6 +49,21 @@ static void follow_content(struct search *search, const struct search_question *
                               arena_strdup(&index->arena, question->station)};
 }
 
+/* Somebody who may need help at once is never told that the station has none. */
+static bool may_be_emergency(const struct search_question *question, const struct search_hit *hits,
+                             size_t n)
+{
+    static const float score_least = 0.4F;
+    const struct emergency *emergency =
+        catalogue_find_emergency(question->catalogue, question->station);
+    for (size_t i = 0; emergency != NULL && i < n && hits[i].score >= score_least; i++) {
+        if (hits[i].kind == CONTENT_PAGE && str_equal(hits[i].id, emergency->page)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct search_hit *search_ask(struct search *search, const struct search_question *question,
                               struct arena *arena, size_t *n)
 {
@@ -55,8 +71,13 @@ struct search_hit *search_ask(struct search *search, const struct search_questio
     follow_content(search, question);
     struct typed *typed = typed_scan(&scratch, search->index, question->lang, question->typed);
     const struct matches *matches = matches_find(&scratch, search->index, typed);
-    const float *scores = rank_items(&scratch, search->index, typed, matches);
-    struct search_hit *hits = rank_list_hits(arena, search->index, scores, n);
+    struct ranking ranking = rank_items(&scratch, search->index, typed, matches);
+    struct search_hit *hits = rank_list_hits(arena, search->index, ranking, n);
+    if (may_be_emergency(question, hits, *n)) {
+        for (size_t i = 0; i < *n; i++) {
+            hits[i].is_only_related = false;
+        }
+    }
     arena_wipe(&scratch);
     arena_fini(&scratch);
     return hits;

@@ -27,6 +27,9 @@ struct search_hit {
     enum content_kind kind;
     char id[CONTENT_ID_SIZE];
     float score; /* the higher, the better */
+    /* The station seems to lack what was asked for, so this is only related. It is the same in all
+     * hits of one search. */
+    bool is_only_related;
 };
 
 struct search_question {

@@ -117,11 +117,22 @@ static bool is_current(const struct station_visit *page, const struct search_ite
     }
 }
 
+static bool is_listed(const char *const *titles, size_t n, const char *title)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(titles[i], title)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_hits(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
     struct search_question question = {page->catalogue, page->visit.station->id, html->lang, typed};
     struct search *search = NULL;
+    const char *titles[HITS_MAX] = {0};
     size_t hits_n = 0, items_n = 0, listed = 0;
     search_create(&search);
     const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
@@ -135,11 +146,16 @@ static void put_hits(struct station_visit *page, const char *typed)
         const char *path = item != NULL && is_current(page, item)
                                ? station_path_of(page, item->kind, item->id)
                                : NULL;
-        if (path == NULL) {
+        if (path == NULL || is_listed(titles, listed, first_line(page, item->title))) {
             continue;
         }
+        titles[listed] = first_line(page, item->title);
+        if (listed == 0 && hits[i].is_only_related) {
+            html_notice(html, "warn", SAY(page, MSG_SEARCH_NONE));
+        }
         if (listed++ == 0) {
-            station_begin_rows(page, SAY(page, MSG_STATION_PAGE_FOUND));
+            station_begin_rows(page, SAY(page, hits[i].is_only_related ? MSG_SEARCH_RELATED
+                                                                       : MSG_STATION_PAGE_FOUND));
         }
         station_put_row(page, (struct station_row){path, NULL, first_line(page, item->title),
                                                    item->kind != CONTENT_NOTICE

@@ -40,9 +40,11 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
     case FUNCTION_CALL:
         return call_is_offered(app);
     case FUNCTION_SPEAK:
-        return app->setup.can_speak && !speak_is_on(app);
-    case FUNCTION_LARGE:
-        return app->visit.type_scale != SCALE_LARGE;
+    case FUNCTION_LOUDER:
+    case FUNCTION_QUIETER:
+        return app->setup.can_speak;
+    case FUNCTION_REACH:
+        return app->style.orientation == PORTRAIT;
     case FUNCTION_CARD:
         return rider_is_offered(app);
     case FUNCTION_LENDING:
@@ -59,6 +61,11 @@ static const struct action function_actions[FUNCTION_COUNT] = {
     [FUNCTION_CALL] = {ACT_CALL, 0, NULL},
     [FUNCTION_LARGE] = {ACT_LARGE, 0, NULL},
     [FUNCTION_SPEAK] = {ACT_SPEAK, 0, NULL},
+    [FUNCTION_LOUDER] = {ACT_VOLUME, 1, NULL},
+    [FUNCTION_QUIETER] = {ACT_VOLUME, -1, NULL},
+    [FUNCTION_THEME] = {ACT_THEME, 0, NULL},
+    [FUNCTION_REACH] = {ACT_REACH, 0, NULL},
+    [FUNCTION_END] = {ACT_END, 0, NULL},
     [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
     [FUNCTION_CARD] = {ACT_GO, SCREEN_CARD, ""},
     [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
@@ -82,19 +89,47 @@ bool found_is_opened_by(const struct app *app, const struct action *action)
     return false;
 }
 
+#define FUNCTION_FACE(name, id, title, icon) [FUNCTION_##name] = {title, icon},
+static const struct {
+    enum msg title;
+    const char *icon;
+} faces[FUNCTION_COUNT] = {FUNCTION_LIST(FUNCTION_FACE)};
+#undef FUNCTION_FACE
+
+/* A control that is switched on is named by what a touch does now, as it is among the tools. */
+static enum msg function_title(const struct app *app, enum search_function function)
+{
+    const struct visit *visit = &app->visit;
+    return function == FUNCTION_LARGE && visit->type_scale == SCALE_LARGE ? MSG_NAV_NORMAL
+           : function == FUNCTION_THEME && visit->theme != THEME_LIGHT    ? MSG_NAV_COLOURS
+           : function == FUNCTION_REACH && visit->reach != REACH_NORMAL   ? MSG_NAV_RAISE
+           : function == FUNCTION_SPEAK && speak_is_reading(app)          ? MSG_NAV_HUSH
+                                                                          : faces[function].title;
+}
+
+static const char *function_line(const struct canvas *canvas, enum search_function function)
+{
+    const struct visit *visit = &canvas->app->visit;
+    switch (function) {
+    case FUNCTION_TICKETS:
+        return T(canvas, MSG_SEARCH_TICKETS_LINE);
+    case FUNCTION_LOUDER:
+    case FUNCTION_QUIETER:
+        return TF(canvas, MSG_SEARCH_VOLUME_LINE, TN(canvas, visit->volume),
+                  TN(canvas, VOLUME_MOST));
+    case FUNCTION_LARGE:
+        return visit->type_scale == SCALE_LARGE ? T(canvas, MSG_SEARCH_LARGE_LINE) : "";
+    default:
+        return "";
+    }
+}
+
 static struct row function_row(const struct canvas *canvas, enum search_function function)
 {
-#define FUNCTION_FACE(name, id, title, icon) [FUNCTION_##name] = {title, icon},
-    static const struct {
-        enum msg title;
-        const char *icon;
-    } faces[FUNCTION_COUNT] = {FUNCTION_LIST(FUNCTION_FACE)};
-#undef FUNCTION_FACE
     return (struct row){.tap.action = function_actions[function],
                         .icon = faces[function].icon,
-                        .title = T(canvas, faces[function].title),
-                        .line =
-                            function == FUNCTION_TICKETS ? T(canvas, MSG_SEARCH_TICKETS_LINE) : "",
+                        .title = T(canvas, function_title(canvas->app, function)),
+                        .line = function_line(canvas, function),
                         .tag.label = T(canvas, MSG_SEARCH_KIND_FUNCTION)};
 }
 
@@ -142,6 +177,15 @@ static struct looks looks_of(const struct app *app, const struct search_hit *hit
     default:
         return (struct looks){0};
     }
+}
+
+const char *found_name(const struct app *app, const struct search_hit *hit)
+{
+    if (hit->function != FUNCTION_NONE) {
+        return text_get(app->visit.lang, function_title(app, hit->function));
+    }
+    struct looks looks = looks_of(app, hit);
+    return looks.icon != NULL ? text_in(looks.name, app->visit.lang) : "";
 }
 
 /* The row has no icon if the content no longer has the item. */

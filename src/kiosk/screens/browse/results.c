@@ -12,6 +12,8 @@
 static const float closed_share = 0.7F, repeated_share = 0.6F;
 /* One way to a service is listed by itself only if it fits clearly better than the service. */
 static const float way_lead = 1.1F;
+/* The score from which an item is worth showing although it is no answer. */
+static const float related_least = 0.2F;
 
 /* Whether a visitor could do nothing but read: the next session, if any, takes nobody. */
 static bool is_closed(const struct app *app, struct arena *arena, const struct search_hit *hit)
@@ -55,14 +57,28 @@ static bool leads_to(const struct app *app, const struct search_hit *from,
             (service->action == SERVICE_ACTION_PAGE && to->kind == CONTENT_PAGE));
 }
 
+/* A service that shares a general form with other services says more than that form. */
 static bool is_repeated(const struct app *app, const struct search_hit *hit)
 {
     const struct finder *finder = &app->visit.finder;
     for (size_t i = 0; i < finder->n; i++) {
-        const struct search_hit *better = &finder->hits[i];
-        /* A service that shares a general form with other services says more than that form. */
-        if (leads_to(app, better, hit) ||
-            (leads_to(app, hit, better) && str_equal(hit->id, better->id))) {
+        if (leads_to(app, &finder->hits[i], hit)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Two results are the same to a visitor if they have one name, or if one is a service and the other
+ * its own form, page or dates. */
+static bool is_listed(const struct app *app, const struct search_hit *hit)
+{
+    const struct finder *finder = &app->visit.finder;
+    const char *name = found_name(app, hit);
+    for (const struct search_hit *other = finder->hits; other < finder->hits + finder->n; other++) {
+        if ((name[0] != '\0' && str_equal(name, found_name(app, other))) ||
+            (str_equal(hit->id, other->id) &&
+             (leads_to(app, hit, other) || leads_to(app, other, hit)))) {
             return true;
         }
     }
@@ -79,6 +95,18 @@ static void insert(struct finder *finder, struct search_hit hit)
     finder->hits[at] = hit;
 }
 
+/* There is little room below the sentence that the station lacks it. */
+static void keep_related(struct finder *finder)
+{
+    enum { RELATED_MAX = 2 };
+    size_t n = 0;
+    while (n < finder->n && n < RELATED_MAX && finder->hits[n].score >= related_least) {
+        n++;
+    }
+    finder->n = n;
+    finder->more = 0;
+}
+
 static void ask(struct app *app)
 {
     struct finder *finder = &app->visit.finder;
@@ -91,7 +119,8 @@ static void ask(struct app *app)
                    &arena, &n);
     for (size_t i = 0; i < n; i++) {
         struct search_hit hit = hits[i];
-        if (!found_is_offered(app, &hit) || is_covered(app, &hit, hits, n)) {
+        if (!found_is_offered(app, &hit) || is_covered(app, &hit, hits, n) ||
+            is_listed(app, &hit)) {
             continue;
         }
         if (finder->n == FINDER_HITS_MAX) {
@@ -101,6 +130,10 @@ static void ask(struct app *app)
         hit.score *= is_closed(app, &arena, &hit) ? closed_share : 1;
         hit.score *= is_repeated(app, &hit) ? repeated_share : 1;
         insert(finder, hit);
+    }
+    finder->state = finder->n > 0 && !hits[0].is_only_related ? FINDER_FOUND : FINDER_NOTHING;
+    if (finder->state == FINDER_NOTHING) {
+        keep_related(finder);
     }
     arena_wipe(&arena);
     arena_fini(&arena);
@@ -124,10 +157,10 @@ void finder_refresh(struct app *app)
     if (finder->asked[strspn(finder->asked, " ")] == '\0') {
         return;
     }
+    finder->state = FINDER_NOTHING;
     if (app->setup.search != NULL && app->setup.catalogue != NULL) {
         ask(app);
     }
-    finder->state = finder->n == 0 ? FINDER_NOTHING : FINDER_FOUND;
 }
 
 void finder_follow(struct app *app, struct effects *effects)

@@ -197,7 +197,12 @@ static void put_ways_on(const struct canvas *canvas, struct column *column)
     if (n > 0) {
         column_chips(column, ask, n);
     }
-    column_chips_above_keys(column, ways, sizeof ways / sizeof ways[0]);
+    if (canvas->app->visit.finder.n > 0) {
+        column_section(column, T(canvas, MSG_SEARCH_RELATED), NULL);
+        put_found(canvas, column);
+    } else {
+        column_chips_above_keys(column, ways, sizeof ways / sizeof ways[0]);
+    }
 }
 
 static void put_nothing(const struct canvas *canvas, struct column *column)
