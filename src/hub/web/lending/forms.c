@@ -142,7 +142,25 @@ static struct lending_typed take_borrower(const struct lending_place *place,
     return typed;
 }
 
-static enum counter_next take_loan(struct lending_place *place)
+/* Shows the form again with the name from the register. It lends nothing. */
+static enum counter_next look_up(struct lending_place *place, const struct lending_item *item,
+                                 struct lending_typed *typed, const char *phone)
+{
+    struct turn *turn = place->turn;
+    size_t n = 0;
+    if (phone[0] == '\0') {
+        typed->phone_error = text_get(turn->lang, MSG_LOAN_DESK_BAD_PHONE);
+    } else {
+        const char *names = lending_look_up(place, phone, &n);
+        typed->in_register =
+            n > 0 ? text_fmt(turn->arena, turn->lang, MSG_LOAN_DESK_IN_REGISTER, names)
+                  : text_get(turn->lang, MSG_LOAN_DESK_NOT_IN_REGISTER);
+        typed->name = n == 1 && typed->name[0] == '\0' ? names : typed->name;
+    }
+    return lending_answer(place, item, typed);
+}
+
+static enum counter_next take_loan(struct lending_place *place, bool is_look)
 {
     struct lending_item item;
     char phone[PHONE_SIZE];
@@ -153,6 +171,9 @@ static enum counter_next take_loan(struct lending_place *place)
     struct lending_typed typed = take_borrower(place, &item.lendable->contact, phone);
     if (typed.phone_error != NULL || typed.name_error != NULL) {
         return lending_answer(place, &item, &typed);
+    }
+    if (is_look) {
+        return look_up(place, &item, &typed, phone);
     }
     struct buf *body = begin_body(place, OP_LEND, item.group, item.code);
     put_text(body, "ticket", place->turn->job->jot.ticket);
@@ -263,7 +284,8 @@ enum counter_next lending_take_form(struct turn *turn)
         return take_return(&place, move);
     }
     return str_equal(move, "scan")      ? take_scan(&place)
-           : str_equal(move, "lend")    ? take_loan(&place)
+           : str_equal(move, "lend")    ? take_loan(&place, false)
+           : str_equal(move, "look")    ? take_loan(&place, true)
            : str_equal(move, "extend")  ? take_about_loan(&place, OP_LOAN_EXTEND)
            : str_equal(move, "forgive") ? take_about_loan(&place, OP_FORGIVE)
            : str_equal(move, "undo")    ? take_undo(&place)

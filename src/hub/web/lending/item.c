@@ -74,14 +74,15 @@ static void put_contact(struct html *html, const struct contact_policy *contact,
                         const struct lending_typed *typed)
 {
     bool is_needed = contact->phone == PHONE_REQUIRED;
+    enum msg hint = is_needed ? MSG_LOAN_DESK_PHONE_WHY : MSG_LOAN_DESK_OPTIONAL;
     if (contact->phone != PHONE_NONE) {
         html_input(html,
                    (struct web_field){
                        html_say(html, MSG_LOAN_DESK_PHONE), "phone", typed->phone, "loan-phone",
                        typed->phone_error, .classes = "grow",
                        .beside = html_format(html, "<small>%s</small>",
-                                             html_say(html, is_needed ? MSG_LOAN_DESK_PHONE_WHY
-                                                                      : MSG_LOAN_DESK_OPTIONAL)),
+                                             typed->in_register != NULL ? typed->in_register
+                                                                        : html_say(html, hint)),
                        .more = html_attributes(html, " type=\"tel\" maxlength=\"30\"%a%a",
                                                html_flag(is_needed, "required"),
                                                html_flag(is_needed, "autofocus"))});
@@ -140,6 +141,10 @@ static void put_lending(struct lending_place *place, const struct lending_item *
     html_button(html, (struct web_button){
                           html_say(html, has_code ? MSG_LOAN_DESK_LEND : MSG_LOAN_DESK_LEND_ONE),
                           "check", "primary", .name = "move", .value = "lend"});
+    if (has_code && item->lendable->contact.phone != PHONE_NONE && lending_may_look_up(place)) {
+        html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_LOOK), "search",
+                                              .name = "move", .value = "look"});
+    }
     html_button(html, (struct web_button){html_say(html, MSG_LOAN_DESK_LEAVE), .classes = "plain",
                                           .href = lending_href(place, "", "")});
     html_write(html, "</div></form>\n");

@@ -36,6 +36,11 @@ struct markup lending_link_item(struct lending_place *place, const char *group, 
                                 int64_t n);
 /* The borrower's name and the end of the phone number. The reading is added to `shown`. */
 struct markup lending_describe_borrower(struct lending_place *place, const struct loan_row *loan);
+/* Whether the member may see any part of the station's register. */
+bool lending_may_look_up(const struct lending_place *place);
+/* Returns the names of the residents with this number whom the member may see, and sets *n. The
+ * reading is added to `shown`. */
+const char *lending_look_up(struct lending_place *place, const char *phone, size_t *n);
 /* The due time, or how late the loan is. */
 struct markup lending_describe_due(struct lending_place *place, const struct loan_row *loan);
 /* Writes a form with what staff may do about an open loan: the commonest two, or all of it. */
@@ -58,6 +63,7 @@ struct lending_typed {
     const char *phone, *name;
     const char *phone_error, *name_error;
     instant until;
+    const char *in_register; /* the answer to looking the number up, or NULL */
 };
 void lending_put_item(struct lending_place *place, const struct lending_item *item,
                       const struct lending_typed *typed);

@@ -8,6 +8,7 @@
 #include "core/store/body.h"
 #include "features/lending/label.h"
 #include "features/lending/overdue.h"
+#include "features/residents/listing.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
 
@@ -123,6 +124,44 @@ struct markup lending_describe_borrower(struct lending_place *place, const struc
                                : html_say(html, MSG_LOAN_DESK_NO_PHONE));
     json_decref(person);
     return words;
+}
+
+static struct ledger_call begin_call(const struct lending_place *place)
+{
+    struct turn *turn = place->turn;
+    return (struct ledger_call){.store = turn->store,
+                                .keys = turn->counter->keys,
+                                .member = &turn->member,
+                                .catalogue = place->catalogue,
+                                .station = place->station->id,
+                                .now = place->now,
+                                .lang = turn->lang,
+                                .arena = turn->arena};
+}
+
+bool lending_may_look_up(const struct lending_place *place)
+{
+    struct ledger_call call = begin_call(place);
+    return call.keys != NULL && people_may_any(&call);
+}
+
+const char *lending_look_up(struct lending_place *place, const char *phone, size_t *n)
+{
+    enum { NAMES_MOST = 6 };
+    const char *names[NAMES_MOST];
+    struct ledger_call call = begin_call(place);
+    struct listing all = lending_may_look_up(place) ? listing_read(&call) : (struct listing){0};
+    *n = 0;
+    for (size_t i = 0; i < all.n && *n < NAMES_MOST; i++) {
+        const struct listing_row *row = &all.rows[i];
+        struct person person;
+        if (str_equal(row->phone, phone) && (row->flags & LISTING_HAS_ENDED) == 0 &&
+            people_find_number(call.store, call.station, row->number, &person)) {
+            access_add_shown(&place->shown, person.id);
+            names[(*n)++] = row->name;
+        }
+    }
+    return *n > 0 ? text_join(call.arena, call.lang, names, *n) : "";
 }
 
 struct markup lending_describe_due(struct lending_place *place, const struct loan_row *loan)

@@ -2,11 +2,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "features/lending/desk_loan.h"
 #include "features/lending/label.h"
 #include "features/lending/loan_item.h"
+#include "features/residents/enter.h"
 #include "hub/web/browser.h"
 #include "support/check.h"
 
@@ -146,6 +149,42 @@ static void test_one_field_lends_and_takes_back(struct scene *s)
     press(li, "undo", "");
     CHECK(open_loans(s) == 0 && left(s, "chair", 4) == 4 && doomed_envelopes(s) == 2);
     CHECK(world_int(s->hub, "SELECT count(*) FROM report_loan") == 1 && !is_out_at_kiosk(s));
+}
+
+static void test_the_register_names_the_borrower(struct scene *s)
+{
+    static const char estate[] =
+        ",[\"estate\",\"e\",{\"id\":\"e\",\"station\":\"demo\",\"grid\":\"g1\",\"name\":\"e\","
+        "\"buildings\":[{\"first\":1,\"last\":2,\"units\":1,\"floors\":1,\"rooms\":1}]}]" LENDABLE(
+            "chairs", "demo", "chair", "轮椅", CHAIRS);
+    struct browser head = {.home = &s->home};
+    char badge[BADGE_CODE_SIZE];
+    struct verdict verdict;
+    struct op_id id;
+    fixture_publish_changed(s->hub, 3, NULL, NULL, estate);
+    CHECK_INT(people_enter(s->hub, NULL, OP_RESIDENT,
+                           json_pack("{ss ss si}", "station", "demo", "estate", "e", "building", 1),
+                           json_pack("{ss ss}", "name", "杨春梅", "phone", "13800000048"), &id,
+                           &verdict),
+              OK);
+    hire(&s->home, "wang", MEMBER_HEAD, badge);
+    log_in(&head, badge);
+    look(&head, "/shelf?code=CHAIR0001");
+    press(&head, "look", "phone=13800000049");
+    CHECK(says(&head, "名册里没找到") && strstr(head.html, "杨春梅") == NULL);
+    press(&head, "look", "phone=138+0000+0048");
+    CHECK(says(&head, "名册里是杨春梅") && open_loans(s) == 0);
+    CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
+
+    /* A greeter may not read the register. */
+    look(&s->li, "/shelf?code=CHAIR0001");
+    CHECK(strstr(s->li.html, "查名册") == NULL);
+    submit(&s->li, "value=\"lend\"", "move=look&phone=13800000048");
+    CHECK(says(&s->li, "名册里没找到") && strstr(s->li.html, "杨春梅") == NULL);
+
+    press(&head, "lend", "phone=13800000048");
+    CHECK_INT(open_loans(s), 1);
+    close_browser(&head);
 }
 
 static void test_old_pages_change_nothing(struct scene *s)
@@ -315,6 +354,7 @@ static void test_labels(struct scene *s)
 int main(void)
 {
     static void (*const tests[])(struct scene *) = {test_one_field_lends_and_takes_back,
+                                                    test_the_register_names_the_borrower,
                                                     test_old_pages_change_nothing,
                                                     test_overdue_loans,
                                                     test_counted_items,
