@@ -13,9 +13,14 @@ bool retired_is_kept(const char *kind_word)
            kind == CONTENT_ROOM || kind == CONTENT_LENDABLE || kind == CONTENT_SUPPLY;
 }
 
+bool retired_is_recalled(const char *kind_word)
+{
+    return retired_kind_is_recalled(content_kind_parse(kind_word));
+}
+
 void retired_keep(struct store *store, const struct content_row *row)
 {
-    if (retired_is_kept(row->kind)) {
+    if (retired_is_kept(row->kind) || retired_is_recalled(row->kind)) {
         db_run(store->db,
                "INSERT INTO retired_content(id, kind, body) VALUES(?1, ?2, ?3)"
                " ON CONFLICT(id, kind) DO UPDATE SET body = excluded.body",

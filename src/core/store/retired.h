@@ -1,13 +1,19 @@
 /* The forms, activities, rooms and stock items that were removed from content. The hub keeps the
  * last version of each, so that its records keep their names and stay open to the same staff. A
- * kiosk keeps none. All results are in the arena or in the store's catalogue. */
+ * kiosk keeps none. All results are in the arena or in the store's catalogue.
+ *
+ * Walls and their pages, matchings, kinds of help, partners, teams, occasions and hardship classes
+ * are kept too. The catalogue has them in `retired`, where the catalogue_recall_* functions of
+ * their features find them. Their rows have the time of the removal in "retired_at". */
 #ifndef CORE_STORE_RETIRED_H
 #define CORE_STORE_RETIRED_H
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/store.h"
 
+/* Whether the kind is one of the first group above, or one of the second. */
 bool retired_is_kept(const char *kind_word);
+bool retired_is_recalled(const char *kind_word);
 /* Hub: keeps this row, which is being removed. Rows of other kinds are ignored. */
 void retired_keep(struct store *store, const struct content_row *row);
 /* Hub: forgets the objects that are in force again. */

@@ -13,4 +13,9 @@ const struct catalogue *retired_read(struct store *store, const char *id, struct
 void retired_add_confidential(struct store *store, struct catalogue *catalogue,
                               struct arena *arena);
 
+/* `kind` is an enum content_kind, or -1. */
+bool retired_kind_is_recalled(int kind);
+/* Sets the catalogue's `retired`. */
+void retired_add_recalled(struct store *store, struct catalogue *catalogue, struct arena *arena);
+
 #endif

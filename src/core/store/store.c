@@ -518,6 +518,7 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     colleagues_apply(store, catalogue);
     if (is_hub(store)) {
         retired_add_confidential(store, catalogue, &store->catalogue_arena);
+        retired_add_recalled(store, catalogue, &store->catalogue_arena);
     }
     catalogue->edition = store_failures(store) == failures ? edition : STORE_EDITION_TORN;
     store->catalogue = catalogue;

@@ -87,6 +87,7 @@ static void read_help(struct reader *reader, const json_t *row, void *out)
                           .icon = read_string(reader, row, "icon"),
                           .name = read_text(reader, row, "name"),
                           .request = read_string(reader, row, "request")};
+    help->retired_at = json_integer_value(json_object_get(row, "retired_at"));
     help->needs = read_forms(reader, row, "needs", &help->needs_len);
     help->offered = read_forms(reader, row, "offered", &help->offered_len);
 }
@@ -157,6 +158,7 @@ static void read_matching(struct reader *reader, const json_t *row, void *out)
         times[i].time = read_string(reader, one, "time");
         times[i].answers = read_strings(reader, one, "answers", &times[i].answers_len);
     }
+    matching->retired_at = json_integer_value(json_object_get(row, "retired_at"));
     matching->forms = forms;
     matching->times = times;
 }
@@ -192,6 +194,31 @@ const struct partner *catalogue_find_partner(const struct catalogue *catalogue, 
         }
     }
     return NULL;
+}
+
+const struct matching *catalogue_recall_matching(const struct catalogue *catalogue,
+                                                 const char *station)
+{
+    const struct matching *found = catalogue_find_matching(catalogue, station);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_matching(catalogue->retired, station)
+               : found;
+}
+
+const struct help *catalogue_recall_help(const struct catalogue *catalogue, const char *id)
+{
+    const struct help *found = catalogue_find_help(catalogue, id);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_help(catalogue->retired, id)
+               : found;
+}
+
+const struct partner *catalogue_recall_partner(const struct catalogue *catalogue, const char *id)
+{
+    const struct partner *found = catalogue_find_partner(catalogue, id);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_partner(catalogue->retired, id)
+               : found;
 }
 
 bool partner_has_route(const struct partner *partner, const char *request)

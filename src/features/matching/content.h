@@ -9,6 +9,7 @@
 
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/ever.h"
 #include "core/content/catalogue/text.h"
 
 /* When somebody can help, or needs help. */
@@ -27,6 +28,7 @@ struct help {
     const char *request; /* by which visitors ask for it */
     const struct help_form *needs, *offered;
     size_t needs_len, offered_len;
+    instant retired_at; /* 0: it is in force */
 };
 
 struct partner_offer {
@@ -79,6 +81,7 @@ struct matching {
         const char *request; /* by which employers offer one, or "" */
         int32_t days;
     } jobs;
+    instant retired_at; /* 0: it is in force */
 };
 
 /* NULL: the station has none. */
@@ -86,6 +89,11 @@ const struct matching *catalogue_find_matching(const struct catalogue *catalogue
                                                const char *station);
 const struct help *catalogue_find_help(const struct catalogue *catalogue, const char *id);
 const struct partner *catalogue_find_partner(const struct catalogue *catalogue, const char *id);
+/* For records: these also find a retired object (core/store/retired.h). */
+const struct matching *catalogue_recall_matching(const struct catalogue *catalogue,
+                                                 const char *station);
+const struct help *catalogue_recall_help(const struct catalogue *catalogue, const char *id);
+const struct partner *catalogue_recall_partner(const struct catalogue *catalogue, const char *id);
 /* Whether the partner has a route for this kind, in any estate. */
 bool partner_has_route(const struct partner *partner, const char *request);
 /* Whether requests of this kind can be needs, by some of their answers at least. */
@@ -102,6 +110,8 @@ bool id_sets_meet(struct arena *arena, const char *one, const char *other);
 CATALOGUE_LIST(catalogue_helps, struct help, CONTENT_HELP)
 CATALOGUE_LIST(catalogue_partners, struct partner, CONTENT_PARTNER)
 CATALOGUE_LIST(catalogue_matchings, struct matching, CONTENT_MATCHING)
+CATALOGUE_EVER(catalogue_help_ever, struct help, CONTENT_HELP)
+CATALOGUE_EVER(catalogue_partner_ever, struct partner, CONTENT_PARTNER)
 
 extern const struct schema matching_schema;
 extern const struct catalogue_part matching_catalogue;

@@ -5,19 +5,43 @@
 
 enum { COUNCIL_REMIND_S = 3 * DAY_S };
 
+static bool has_offers(struct ledger_call *call, bool of_jobs)
+{
+    return db_int(call->store->db, 0,
+                  "SELECT 1 FROM offer WHERE station = ?1 AND until > ?2 AND is_ended = 0"
+                  " AND CASE WHEN sort = 'job' THEN 1 ELSE 0 END = ?3 LIMIT 1",
+                  "sii", call->station, call->now, (int64_t)of_jobs) != 0;
+}
+
+/* Whether a need is still open that was filed before the station's matching was retired. */
+static bool has_needs_left(struct ledger_call *call)
+{
+    const struct matching *retired = catalogue_recall_matching(call->catalogue, call->station);
+    struct need_reader reader = matching_reader(call);
+    struct needs needs = retired != NULL ? need_list_open(&reader) : (struct needs){0};
+    bool has = false;
+    for (size_t i = 0; retired != NULL && i < needs.len; i++) {
+        has = has || needs.all[i].filed_at <= retired->retired_at;
+    }
+    return has;
+}
+
+/* Without a matching, or with its jobs switched off, the pages stay while something is open. */
 static void offer_pages(struct ledger_call *call)
 {
     const struct matching *matching = catalogue_find_matching(call->catalogue, call->station);
-    if (matching == NULL) {
-        return;
+    int32_t job_days = offer_days(matching, OFFER_JOB);
+    if (matching != NULL || has_offers(call, false) || has_needs_left(call)) {
+        matching_add_link(call, "ledger.matching", "puzzle", LT(call, MSG_MATCHING_TITLE),
+                          LT(call, matching != NULL ? MSG_MATCHING_LINE : MSG_OUTLIVING_TAG),
+                          MATCHING_HOME);
+        matching_add_link(call, "ledger.delivery", "check", LT(call, MSG_MATCHING_DELIVERY),
+                          LT(call, MSG_MATCHING_DELIVERY_LINE), "matching/delivery");
     }
-    matching_add_link(call, "ledger.matching", "puzzle", LT(call, MSG_MATCHING_TITLE),
-                      LT(call, MSG_MATCHING_LINE), MATCHING_HOME);
-    matching_add_link(call, "ledger.delivery", "check", LT(call, MSG_MATCHING_DELIVERY),
-                      LT(call, MSG_MATCHING_DELIVERY_LINE), "matching/delivery");
-    if (matching->jobs.days > 0) {
+    if (job_days > 0 || has_offers(call, true)) {
         matching_add_link(call, "ledger.jobs", "briefcase", LT(call, MSG_MATCHING_JOBS),
-                          LF(call, MSG_MATCHING_JOBS_LINE, LN(call, matching->jobs.days)),
+                          job_days > 0 ? LF(call, MSG_MATCHING_JOBS_LINE, LN(call, job_days))
+                                       : LT(call, MSG_OUTLIVING_TAG),
                           MATCHING_JOBS);
     }
 }
@@ -68,8 +92,9 @@ static bool show(struct ledger_call *call)
     };
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(call->args[0], pages[i].word)) {
-            return catalogue_find_matching(call->catalogue, call->station) != NULL &&
-                   pages[i].show(call);
+            bool is_known = catalogue_recall_matching(call->catalogue, call->station) != NULL ||
+                            has_offers(call, false) || has_offers(call, true);
+            return is_known && pages[i].show(call);
         }
     }
     return false;

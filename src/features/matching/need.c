@@ -29,8 +29,11 @@ static enum reason judge_order(struct application *a, struct arena *arena)
     if (!right_holds(a, RIGHT_SETTLE, a->body.ticket)) {
         return REASON_NO_RIGHT;
     }
-    if (!need_find(&reader, a->body.ticket, &need) || need.kinds[0] == '\0' ||
-        need_offering(&reader, need.request->id) != NULL || need.is_closed) {
+    bool is_need = need_find(&reader, a->body.ticket, &need) && need.kinds[0] != '\0';
+    if (!is_need && !is_order && !is_hub(a->store)) {
+        return REASON_NONE; /* Only the hub knows a retired form or kind of help. */
+    }
+    if (!is_need || need_offering(&reader, need.request->id) != NULL || need.is_closed) {
         return REASON_NOT_ALLOWED_NOW;
     }
     bool has_taker = need_taker(&reader, need.ticket)[0] != '\0';
@@ -92,10 +95,13 @@ static void put_taker(struct store *store, const char *ticket, const struct requ
                                    "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
                                    " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
                                    "s", ticket);
-    put_text(out, "taker", query_next(query) ? query_text(query, 0) : "");
+    bool was_ordered = query_next(query);
+    put_text(out, "taker", was_ordered ? query_text(query, 0) : "");
     query_end(query);
     put_int(out, "is_need",
-            kind != NULL && catalogue_has_needs(catalogue, kind->id) &&
+            kind != NULL &&
+                (catalogue_has_needs(catalogue, kind->id) ||
+                 (was_ordered && catalogue_has_needs(catalogue->retired, kind->id))) &&
                 !request_is_discreet(catalogue, kind));
 }
 

@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
+#include "core/store/retired.h"
 #include "features/matching/content.h"
 #include "features/requests/agreed.h"
 
@@ -62,8 +63,12 @@ static bool add_kinds(const struct need_reader *reader, bool is_offering,
                       const struct answer *answer, struct need *need)
 {
     bool has_any = false;
-    for (size_t i = 0; i < catalogue_len(reader->catalogue, CONTENT_HELP); i++) {
-        const struct help *help = &catalogue_helps(reader->catalogue)[i];
+    for (size_t i = 0; i < catalogue_len_ever(reader->catalogue, CONTENT_HELP); i++) {
+        const struct help *help = catalogue_help_ever(reader->catalogue, i);
+        /* A retired kind keeps the needs that it had, and gains none. */
+        if (help->retired_at != 0 && (is_offering || need->filed_at > help->retired_at)) {
+            continue;
+        }
         size_t n = is_offering ? help->offered_len : help->needs_len;
         for (size_t k = 0; str_equal(help->station, reader->station) && k < n; k++) {
             const struct help_form *form = is_offering ? &help->offered[k] : &help->needs[k];
@@ -81,7 +86,7 @@ static bool add_kinds(const struct need_reader *reader, bool is_offering,
 static void add_where_and_when(const struct need_reader *reader, const struct answer *answer,
                                struct need *need)
 {
-    const struct matching *matching = catalogue_find_matching(reader->catalogue, reader->station);
+    const struct matching *matching = catalogue_recall_matching(reader->catalogue, reader->station);
     struct date date;
     if (answer->option == NULL && date_parse(answer->value, &date)) {
         bool is_working = calendar_is_working_day(&reader->catalogue->calendar, day_of_date(date));
@@ -145,7 +150,7 @@ const struct matching_form *need_offering(const struct need_reader *reader, cons
 static bool read_need(const struct need_reader *reader, struct query *query, struct need *out)
 {
     const struct request_kind *kind =
-        catalogue_find_request(reader->catalogue, query_text(query, 1));
+        retired_find_request(reader->store, query_text(query, 1), reader->arena);
     if (kind == NULL || request_is_discreet(reader->catalogue, kind)) {
         return false;
     }

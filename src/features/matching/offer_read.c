@@ -144,7 +144,7 @@ const struct grid *offer_find_grid(const struct catalogue *catalogue, const char
 const char *offer_from_words(const struct catalogue *catalogue, const struct offer *offer,
                              enum lang lang, struct arena *arena)
 {
-    const struct partner *partner = catalogue_find_partner(catalogue, offer->partner);
+    const struct partner *partner = catalogue_recall_partner(catalogue, offer->partner);
     return partner != NULL             ? arena_strdup(arena, text_in(partner->name, lang))
            : offer->sort == OFFER_JOB  ? offer->employer
            : offer->partner[0] != '\0' ? text_get(lang, MSG_MATCHING_PARTNERS)
@@ -167,7 +167,7 @@ static const char *set_words(const struct catalogue *catalogue, const char *set,
 
 static const char *kind_name(const struct catalogue *catalogue, const char *id, enum lang lang)
 {
-    const struct help *help = catalogue_find_help(catalogue, id);
+    const struct help *help = catalogue_recall_help(catalogue, id);
     return help != NULL ? text_in(help->name, lang) : NULL;
 }
 

@@ -241,7 +241,9 @@ bool matching_show_entry(struct ledger_call *call)
     static const enum msg titles[OFFER_SORT_COUNT] = {MSG_MATCHING_NEW_RESOURCE,
                                                       MSG_MATCHING_NEW_SKILL, MSG_MATCHING_NEW_JOB};
     struct entry entry = {.name = "", .phone = ""};
-    if (!matching_may_edit(call) || !read_entry(call, &entry)) {
+    if (!matching_may_edit(call) || !read_entry(call, &entry) ||
+        offer_days(catalogue_find_matching(call->catalogue, call->station), entry.offer.sort) ==
+            0) {
         return false;
     }
     bool is_job = entry.offer.sort == OFFER_JOB;

@@ -91,7 +91,8 @@ static size_t add_needs(struct ledger_call *call, const struct view *view)
 
 static void add_new(struct ledger_call *call, const struct offer *like, enum msg label)
 {
-    if (matching_may_edit(call)) {
+    if (matching_may_edit(call) &&
+        offer_days(catalogue_find_matching(call->catalogue, call->station), like->sort) > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "matching.add",
                                                .icon = "plus",
@@ -122,13 +123,28 @@ static size_t add_offers(struct ledger_call *call, const struct view *view, enum
     return n;
 }
 
+/* A retired partner is listed until the needs that were given to it are closed. */
+static bool is_listed(struct ledger_call *call, const struct partner *partner)
+{
+    if (catalogue_find_partner(call->catalogue, partner->id) != NULL) {
+        return true;
+    }
+    struct need_reader reader = matching_reader(call);
+    struct needs needs = need_list_ordered(&reader, partner->id, NULL);
+    bool has_open = false;
+    for (size_t i = 0; i < needs.len; i++) {
+        has_open = has_open || !needs.all[i].is_closed;
+    }
+    return has_open;
+}
+
 static size_t add_partners(struct ledger_call *call, const struct view *view)
 {
     struct offers offers = matching_offers(call, call->now);
     bool is_all = !view->filters[KIND][0] && !view->filters[GRID][0] && !view->filters[TIME][0];
     size_t n = 0;
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_PARTNER); i++) {
-        const struct partner *partner = &catalogue_partners(call->catalogue)[i];
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_PARTNER); i++) {
+        const struct partner *partner = catalogue_partner_ever(call->catalogue, i);
         const char **names = arena_array(call->arena, offers.len, sizeof *names);
         size_t len = 0;
         for (const struct offer *offer = offers.all; offer < offers.all + offers.len; offer++) {
@@ -136,7 +152,8 @@ static size_t add_partners(struct ledger_call *call, const struct view *view)
                 names[len++] = text_in(offer->what, call->lang);
             }
         }
-        if (len > 0 || (is_all && str_equal(partner->station, call->station))) {
+        if (len > 0 ||
+            (is_all && str_equal(partner->station, call->station) && is_listed(call, partner))) {
             struct outline_part row = {
                 .kind = OUTLINE_ROW,
                 .id = LP(call, "partner.%zu", ++n),
@@ -167,6 +184,9 @@ bool matching_show_list(struct ledger_call *call)
     }
     call->page.up = "";
     add_head(call, &view);
+    if (catalogue_find_matching(call->catalogue, call->station) == NULL) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_OUTLIVING_NOTE), NULL);
+    }
     size_t n = is_needs      ? add_needs(call, &view)
                : is_partners ? add_partners(call, &view)
                              : add_offers(call, &view, sort);
@@ -194,12 +214,14 @@ bool matching_show_jobs(struct ledger_call *call)
     int32_t days = offer_days(catalogue_find_matching(call->catalogue, call->station), OFFER_JOB);
     call->page.up = "";
     ledger_title(call, LT(call, MSG_MATCHING_JOBS),
-                 LF(call, MSG_MATCHING_JOBS_LINE, LN(call, days)));
-    if (add_offers(call, &(struct view){"", {"", "", ""}}, OFFER_JOB) == 0) {
+                 days > 0 ? LF(call, MSG_MATCHING_JOBS_LINE, LN(call, days))
+                          : LT(call, MSG_OUTLIVING_NOTE));
+    size_t n = add_offers(call, &(struct view){"", {"", "", ""}}, OFFER_JOB);
+    if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_MATCHING_JOBS_NONE),
                     LT(call, MSG_MATCHING_JOBS_NONE_LINE));
     }
-    return days > 0;
+    return days > 0 || n > 0;
 }
 
 bool matching_show_confirm(struct ledger_call *call)

@@ -51,7 +51,7 @@ static void add_contact(struct ledger_call *call, const struct offer *offer)
 
 static void add_facts(struct ledger_call *call, const struct offer *offer)
 {
-    const struct partner *partner = catalogue_find_partner(call->catalogue, offer->partner);
+    const struct partner *partner = catalogue_recall_partner(call->catalogue, offer->partner);
     ledger_fact(call, LT(call, MSG_MATCHING_KIND), matching_set_words(call, "kind", offer->kinds));
     ledger_fact(call, LT(call, MSG_MATCHING_PLACE), offer->place);
     ledger_fact(call, LT(call, MSG_MATCHING_PHONE),
@@ -71,8 +71,8 @@ static void add_facts(struct ledger_call *call, const struct offer *offer)
 
 static void add_tools(struct ledger_call *call, const struct offer *offer, const char *path)
 {
-    const char *days =
-        LN(call, offer_days(catalogue_find_matching(call->catalogue, call->station), offer->sort));
+    int32_t term = offer_days(catalogue_find_matching(call->catalogue, call->station), offer->sort);
+    const char *days = LN(call, term);
     if (offer->contact != 0 && call->keys != NULL) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_TOOL,
@@ -86,17 +86,22 @@ static void add_tools(struct ledger_call *call, const struct offer *offer, const
     if (offer->is_ended || offer->until + OFFER_LAPSED_S <= call->now) {
         return;
     }
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
-                                           .id = "offer.change",
-                                           .icon = "pencil",
-                                           .label = LT(call, MSG_MATCHING_CHANGE),
-                                           .go = matching_entry_path(call, offer)});
+    if (term > 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = "offer.change",
+                                               .icon = "pencil",
+                                               .label = LT(call, MSG_MATCHING_CHANGE),
+                                               .go = matching_entry_path(call, offer)});
+    }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "offer.end",
                                            .icon = "trash",
                                            .label = LT(call, MSG_MATCHING_END),
                                            .go = LP(call, "%s/end", path),
                                            .opens_here = true});
+    if (term == 0) {
+        return;
+    }
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "offer.renew",
@@ -194,7 +199,7 @@ bool matching_show_offer(struct ledger_call *call)
 
 bool matching_show_partner(struct ledger_call *call)
 {
-    const struct partner *partner = catalogue_find_partner(call->catalogue, call->args[1]);
+    const struct partner *partner = catalogue_recall_partner(call->catalogue, call->args[1]);
     if (partner == NULL || !str_equal(partner->station, call->station)) {
         return false;
     }

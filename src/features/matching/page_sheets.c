@@ -58,12 +58,12 @@ static struct tally print_kind(struct ledger_call *call, struct ledger_option ki
 bool matching_show_council(struct ledger_call *call)
 {
     const struct matching *matching = catalogue_find_matching(call->catalogue, call->station);
-    const struct series *council = catalogue_find_series(call->catalogue, matching->series);
+    const struct series *council =
+        matching != NULL ? catalogue_find_series(call->catalogue, matching->series) : NULL;
     instant at = council != NULL ? catalogue_next_start(call->catalogue, council, call->now) : 0;
     struct need_reader reader = matching_reader(call);
     struct needs needs = need_list_open(&reader);
     struct offers offers = matching_offers(call, call->now);
-    struct matching_options kinds = matching_list_options(call, "kind");
     size_t n = 0;
     call->page.up = MATCHING_HOME;
     call->page.paper.title = LT(call, MSG_MATCHING_TITLE);
@@ -76,8 +76,9 @@ bool matching_show_council(struct ledger_call *call)
     ledger_title(
         call, LT(call, MSG_MATCHING_COUNCIL),
         below(call, at != 0 ? call->page.paper.remark : "", LT(call, MSG_MATCHING_COUNCIL_LINE)));
-    for (size_t i = 0; i < kinds.n; i++) {
-        struct ledger_option kind = kinds.all[i];
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_HELP); i++) {
+        const struct help *help = catalogue_help_ever(call->catalogue, i);
+        struct ledger_option kind = {.id = help->id, .label = text_in(help->name, call->lang)};
         struct tally tally = print_kind(call, kind, needs, offers);
         if (tally.needs + tally.offers == 0) {
             continue;
@@ -89,13 +90,14 @@ bool matching_show_council(struct ledger_call *call)
         struct outline_part row = {
             .kind = OUTLINE_ROW,
             .id = LP(call, "kind.%s", kind.id),
-            .icon = catalogue_find_help(call->catalogue, kind.id)->icon,
+            .icon = help->icon,
             .label = kind.label,
             .line = LF(call, MSG_MATCHING_TALLY, LN(call, (int64_t)tally.needs),
                        LN(call, (int64_t)tally.offers)),
             .tag = tally.offers == 0 ? LT(call, MSG_MATCHING_UNMATCHED) : NULL,
             .tone = OUTLINE_CAUTION,
-            .go = LP(call, MATCHING_HOME "/_kind.%s", kind.id)};
+            .go = help->retired_at == 0 ? LP(call, MATCHING_HOME "/_kind.%s", kind.id)
+                                        : MATCHING_HOME};
         ROW_ADD(call, row, LN(call, (int64_t)tally.needs), LN(call, (int64_t)tally.offers));
     }
     return true;

@@ -181,9 +181,9 @@ const char *matching_taker(struct ledger_call *call, const struct need *need)
 {
     struct need_reader reader = matching_reader(call);
     const char *name = need_taker(&reader, need->ticket);
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_PARTNER); i++) {
-        if (str_equal(catalogue_partners(call->catalogue)[i].name.zh, name)) {
-            return text_in(catalogue_partners(call->catalogue)[i].name, call->lang);
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_PARTNER); i++) {
+        if (str_equal(catalogue_partner_ever(call->catalogue, i)->name.zh, name)) {
+            return text_in(catalogue_partner_ever(call->catalogue, i)->name, call->lang);
         }
     }
     return text_said(call->lang, name);
@@ -192,7 +192,7 @@ const char *matching_taker(struct ledger_call *call, const struct need *need)
 static const char *icon_of(struct ledger_call *call, const char *kinds, const char *otherwise)
 {
     const char *first = id_set_next(call->arena, &kinds);
-    const struct help *help = first != NULL ? catalogue_find_help(call->catalogue, first) : NULL;
+    const struct help *help = first != NULL ? catalogue_recall_help(call->catalogue, first) : NULL;
     return help != NULL ? help->icon : otherwise;
 }
 

@@ -103,26 +103,49 @@ static bool shares_title(const json_t *copy, const json_t *form)
     return false;
 }
 
-/* A form that hides a confidential one is kept as confidential, so that they still look alike. */
-void guard_keep_retired(struct store *store, const struct thing *thing, const json_t *before)
+void guard_vet(struct application *a)
 {
+    bool changes_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
+                           a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
+    if (changes_content && is_hub(a->store)) {
+        a->verdict.limit = 1;
+    }
+}
+
+bool guard_keeps(const struct application *a, const char *kind_word)
+{
+    return retired_is_kept(kind_word) || (a->verdict.limit != 0 && retired_is_recalled(kind_word));
+}
+
+/* A form that hides a confidential one is kept as confidential, so that they still look alike. */
+void guard_keep_retired(struct application *a, const struct thing *thing, const json_t *before)
+{
+    if (!guard_keeps(a, thing->kind)) {
+        return;
+    }
+    struct store *store = a->store;
     struct arena arena = {0};
     json_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
     if (json_object_get(object, "urgencies") != NULL && shares_title(before, object)) {
         json_object_set_new(object, "confidential", json_true());
         json_object_set(object, "shown", json_object_get(object, "name"));
     }
-    retired_keep(store, &(struct content_row){thing->kind, thing->id,
-                                              content_object_to_row(thing->kind, object, &arena)});
+    const char *row = content_object_to_row(thing->kind, object, &arena);
+    if (retired_is_recalled(thing->kind)) {
+        row = arena_printf(&arena, "{\"retired_at\":%lld,%s", (long long)a->context->arrived_at,
+                           row + 1);
+    }
+    retired_keep(store, &(struct content_row){thing->kind, thing->id, row});
     json_decref(object);
     arena_fini(&arena);
 }
 
-void guard_remember(struct store *store, const struct thing *thing, const json_t *before,
+void guard_remember(struct application *a, const struct thing *thing, const json_t *before,
                     const json_t *after)
 {
+    struct store *store = a->store;
     if (copy_object(after, thing->kind, thing->id) == NULL) {
-        guard_keep_retired(store, thing, before);
+        guard_keep_retired(a, thing, before);
     }
     if (family_of(thing) == NULL) {
         return;

@@ -8,6 +8,8 @@
 #include "core/content/diff/edit.h"
 #include "core/store/store.h"
 
+struct application;
+
 /* Returns why one of the edits, which lead from `before` to `after`, is not allowed, or
  * REASON_NONE. */
 enum reason guard_judge(struct store *store, const json_t *edits, const json_t *before,
@@ -15,11 +17,18 @@ enum reason guard_judge(struct store *store, const json_t *edits, const json_t *
 /* Returns those of the edits that are allowed on this copy, and adds the number of the others to
  * *left_out. The caller owns the array. */
 json_t *guard_filter(struct store *store, const json_t *edits, const json_t *before, int *left_out);
-/* Hub: keeps the thing's object, which is being removed from this copy. */
-void guard_keep_retired(struct store *store, const struct thing *thing, const json_t *before);
+/* The mechanism's `vet`. The releases kept fewer kinds of retired objects, and their ops must
+ * rebuild to the same tables. So the hub sets `limit` to 1 in the verdict of each op that changes
+ * content, and only such an op keeps the further kinds. The body cannot say this, because an older
+ * kiosk may have written it. */
+void guard_vet(struct application *a);
+/* Whether this op keeps a removed object of this kind (core/store/retired.h). */
+bool guard_keeps(const struct application *a, const char *kind_word);
+/* Hub: keeps the thing's object, which is being removed from this copy, if guard_keeps. */
+void guard_keep_retired(struct application *a, const struct thing *thing, const json_t *before);
 /* Hub: records how private the thing's object is in both copies, and keeps an object that is
  * removed (core/store/retired.h). */
-void guard_remember(struct store *store, const struct thing *thing, const json_t *before,
+void guard_remember(struct application *a, const struct thing *thing, const json_t *before,
                     const json_t *after);
 
 /* Returns all that the hub remembers; at a kiosk that is nothing. The caller owns the result. */

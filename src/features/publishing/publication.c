@@ -194,7 +194,7 @@ static json_t *write_copy(struct application *a, const json_t *before, const jso
         struct content_row row = {thing.kind, thing.id,
                                   object != NULL ? content_object_to_row(thing.kind, object, &arena)
                                                  : NULL};
-        guard_remember(a->store, &thing, before, after);
+        guard_remember(a, &thing, before, after);
         publish_row(a, &row, object != NULL ? object : copy_object(before, thing.kind, thing.id));
     }
     arena_fini(&arena);
@@ -594,4 +594,4 @@ static const struct derived_row derived[] = {
 };
 static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};
 const struct mechanism mechanism_publication = {
-    .ops = ops, .derived = derived, .due = due, .follow = follow};
+    .ops = ops, .derived = derived, .due = due, .follow = follow, .vet = guard_vet};

@@ -295,11 +295,11 @@ void publish_end(struct application *a, int64_t revision)
 }
 
 /* Keeps the last version of each object that is in force and is not among the loaded ones. */
-static void retire_absent(struct store *store, const json_t *objects)
+static void retire_absent(struct application *a, const json_t *objects)
 {
     struct arena arena = {0};
     struct content_row *rows = NULL;
-    size_t n = store_content(store, "", &arena, &rows);
+    size_t n = store_content(a->store, "", &arena, &rows);
     json_t *loaded = json_object(), *before = NULL;
     for (size_t i = 0; i < json_array_size(objects); i++) {
         const json_t *row = json_array_get(objects, i);
@@ -308,10 +308,9 @@ static void retire_absent(struct store *store, const json_t *objects)
     }
     for (size_t i = 0; i < n; i++) {
         const char *key = arena_printf(&arena, "%s/%s", rows[i].kind, rows[i].id);
-        if (retired_is_kept(rows[i].kind) && json_object_get(loaded, key) == NULL) {
+        if (guard_keeps(a, rows[i].kind) && json_object_get(loaded, key) == NULL) {
             before = before != NULL ? before : copy_of_rows(rows, n);
-            guard_keep_retired(store, &(struct thing){.kind = rows[i].kind, .id = rows[i].id},
-                               before);
+            guard_keep_retired(a, &(struct thing){.kind = rows[i].kind, .id = rows[i].id}, before);
         }
     }
     json_decref(before);
@@ -328,7 +327,7 @@ static void publish_effect(struct application *a)
                   "DELETE FROM incoming");
     /* Loads without this key kept nothing, and a rebuild must give the same tables. */
     if (row_int(a->body.json, "retires") != 0) {
-        retire_absent(a->store, objects);
+        retire_absent(a, objects);
     }
     pictures_publish(a->store, json_object_get(a->body.json, "pictures"));
     bool moves = false;

@@ -103,7 +103,7 @@ static struct filters ask_filters(struct ledger_call *call)
                                         LT(call, MSG_REGISTER_ALL_BUILDINGS), options, n));
     }
     ask_age(call, &filters);
-    options = pick_class_options(call, &n);
+    options = pick_class_options_with(call, NULL, &n);
     if (n > 0) {
         filters.class = ledger_filter(call, "class", LT(call, MSG_PEOPLE_CLASSES),
                                       LT(call, MSG_REGISTER_ALL_CLASSES), options, n);

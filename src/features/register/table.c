@@ -253,7 +253,7 @@ static void add_resident(const struct table *table, uint32_t index)
 bool register_show_table(struct ledger_call *call)
 {
     size_t classes = 0;
-    (void)pick_class_options(call, &classes);
+    (void)pick_class_options_with(call, NULL, &classes);
     struct table table = {.call = call,
                           .has_care = catalogue_find_care(call->catalogue, call->station) != NULL,
                           .has_classes = classes > 0};

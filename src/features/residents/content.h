@@ -3,6 +3,7 @@
 #define FEATURES_RESIDENTS_CONTENT_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/ever.h"
 
 /* A class of need in the register of residents (features/residents/people.h). */
 struct hardship {
@@ -13,6 +14,7 @@ struct hardship {
 };
 
 CATALOGUE_LIST(catalogue_hardships, struct hardship, CONTENT_HARDSHIP)
+CATALOGUE_EVER(catalogue_hardship_ever, struct hardship, CONTENT_HARDSHIP)
 
 extern const struct schema residents_schema;
 extern const struct catalogue_part residents_catalogue;

@@ -59,11 +59,11 @@ const char *detail_words(const struct person_details *details, enum detail detai
         return text_get(lang, str_equal(value, "f") ? MSG_PEOPLE_FEMALE : MSG_PEOPLE_MALE);
     }
     const char **names = (const char **)arena_array(
-        arena, catalogue_len(catalogue, CONTENT_HARDSHIP) + 1, sizeof *names);
+        arena, catalogue_len_ever(catalogue, CONTENT_HARDSHIP) + 1, sizeof *names);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP); i++) {
-        names[n] = text_in(catalogue_hardships(catalogue)[i].name, lang);
-        n += classes_have(value, catalogue_hardships(catalogue)[i].id);
+    for (size_t i = 0; i < catalogue_len_ever(catalogue, CONTENT_HARDSHIP); i++) {
+        names[n] = text_in(catalogue_hardship_ever(catalogue, i)->name, lang);
+        n += classes_have(value, catalogue_hardship_ever(catalogue, i)->id);
     }
     return text_join(arena, lang, names, n);
 }

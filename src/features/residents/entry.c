@@ -125,13 +125,13 @@ static const char *ask_sex(const struct form *form)
     return ledger_field(call, field);
 }
 
-/* A class that the content no longer has stays as it is. */
+/* A retired class can be taken from a resident, but not given. An unknown one stays as it is. */
 static const char *ask_classes(const struct form *form)
 {
     struct ledger_call *call = form->call;
     struct ledger_field field = field_of(form, DETAIL_CLASSES, LEDGER_FIELD_SEVERAL, 0);
     const char *classes = form->details.classes, *stored = "";
-    field.options = pick_class_options(call, &field.options_len);
+    field.options = pick_class_options_with(call, classes, &field.options_len);
     if (field.options_len == 0) {
         return classes;
     }

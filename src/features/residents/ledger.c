@@ -18,8 +18,8 @@ static const char *building_path(struct ledger_call *call, const struct person *
 
 static bool has_classes(const struct ledger_call *call)
 {
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
-        if (catalogue_is_for(catalogue_hardships(call->catalogue)[i].station, call->station)) {
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_HARDSHIP); i++) {
+        if (catalogue_is_for(catalogue_hardship_ever(call->catalogue, i)->station, call->station)) {
             return true;
         }
     }
@@ -329,13 +329,14 @@ static bool show_needs(struct ledger_call *call)
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_PEOPLE_NEEDS_OFFLINE), NULL);
         return true;
     }
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_HARDSHIP); i++) {
-        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = catalogue_hardship_ever(call->catalogue, i);
         const char *name = text_in(one->name, call->lang),
                    *path = LP(call, "people/needs/%s", one->id);
         size_t n = count_class(all, one->id);
         const char *count = LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)n));
-        if (chosen[0] == '\0' && catalogue_is_for(one->station, call->station)) {
+        bool is_listed = n > 0 || i < catalogue_len(call->catalogue, CONTENT_HARDSHIP);
+        if (chosen[0] == '\0' && is_listed && catalogue_is_for(one->station, call->station)) {
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "class.%s", one->id),
                                                    .label = name,

@@ -325,12 +325,20 @@ const struct ledger_option *pick_building_options(struct ledger_call *call,
 
 const struct ledger_option *pick_class_options(struct ledger_call *call, size_t *n)
 {
-    size_t most = catalogue_len(call->catalogue, CONTENT_HARDSHIP);
+    return pick_class_options_with(call, "", n);
+}
+
+const struct ledger_option *pick_class_options_with(struct ledger_call *call, const char *held,
+                                                    size_t *n)
+{
+    size_t most = catalogue_len_ever(call->catalogue, CONTENT_HARDSHIP);
     struct ledger_option *options = arena_array(call->arena, most, sizeof *options);
     *n = 0;
     for (size_t i = 0; i < most; i++) {
-        const struct hardship *one = &catalogue_hardships(call->catalogue)[i];
-        if (catalogue_is_for(one->station, call->station)) {
+        const struct hardship *one = catalogue_hardship_ever(call->catalogue, i);
+        bool is_offered = i < catalogue_len(call->catalogue, CONTENT_HARDSHIP) || held == NULL ||
+                          classes_have(held, one->id);
+        if (is_offered && catalogue_is_for(one->station, call->station)) {
             options[(*n)++] =
                 (struct ledger_option){.id = one->id, .label = text_in(one->name, call->lang)};
         }

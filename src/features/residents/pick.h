@@ -28,6 +28,9 @@ const struct ledger_option *pick_estate_options(struct ledger_call *call, size_t
 const struct ledger_option *pick_building_options(struct ledger_call *call,
                                                   const struct estate *estate, size_t *n);
 const struct ledger_option *pick_class_options(struct ledger_call *call, size_t *n);
+/* The same, and those of the retired classes that are among `held`; with NULL, all of them. */
+const struct ledger_option *pick_class_options_with(struct ledger_call *call, const char *held,
+                                                    size_t *n);
 
 /* What a step of a path names; NULL and 0: nothing. */
 const struct estate *pick_estate(struct ledger_call *call, const char *id);

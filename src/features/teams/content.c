@@ -110,6 +110,22 @@ const struct occasion *catalogue_find_occasion(const struct catalogue *catalogue
     return NULL;
 }
 
+const struct team *catalogue_recall_team(const struct catalogue *catalogue, const char *id)
+{
+    const struct team *found = catalogue_find_team(catalogue, id);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_team(catalogue->retired, id)
+               : found;
+}
+
+const struct occasion *catalogue_recall_occasion(const struct catalogue *catalogue, const char *id)
+{
+    const struct occasion *found = catalogue_find_occasion(catalogue, id);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_occasion(catalogue->retired, id)
+               : found;
+}
+
 const struct occasion *catalogue_occasion_of(const struct catalogue *catalogue, const char *series)
 {
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {

@@ -3,6 +3,7 @@
 #define FEATURES_TEAMS_CONTENT_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/ever.h"
 
 /* Activities, by their ids. */
 struct series_list {
@@ -52,6 +53,9 @@ struct broadcast {
 /* NULL: there is none. */
 const struct team *catalogue_find_team(const struct catalogue *catalogue, const char *id);
 const struct occasion *catalogue_find_occasion(const struct catalogue *catalogue, const char *id);
+/* For records: these also find a retired object (core/store/retired.h). */
+const struct team *catalogue_recall_team(const struct catalogue *catalogue, const char *id);
+const struct occasion *catalogue_recall_occasion(const struct catalogue *catalogue, const char *id);
 /* The first that lists the series. */
 const struct occasion *catalogue_occasion_of(const struct catalogue *catalogue, const char *series);
 const struct broadcast *catalogue_broadcast_of(const struct catalogue *catalogue,
@@ -62,6 +66,7 @@ struct broadcast_date broadcast_on(const struct broadcast *broadcast, day_number
 CATALOGUE_LIST(catalogue_teams, struct team, CONTENT_TEAM)
 CATALOGUE_LIST(catalogue_occasions, struct occasion, CONTENT_OCCASION)
 CATALOGUE_LIST(catalogue_broadcasts, struct broadcast, CONTENT_BROADCAST)
+CATALOGUE_EVER(catalogue_team_ever, struct team, CONTENT_TEAM)
 
 extern const struct schema teams_schema;
 extern const struct catalogue_part teams_catalogue;

@@ -16,8 +16,9 @@ bool teams_are_kept(const struct ledger_call *call)
         }
     }
     return db_int(call->store->db, 0,
-                  "SELECT 1 FROM recap WHERE station = ?1 AND batch > '' LIMIT 1", "s",
-                  call->station) != 0 &&
+                  "SELECT 1 FROM recap WHERE station = ?1 AND (minutes > 0 OR batch > '')"
+                  " UNION ALL SELECT 1 FROM volunteer WHERE station = ?1 LIMIT 1",
+                  "s", call->station) != 0 &&
            ledger_may(call, RIGHT_EDIT, "");
 }
 
@@ -76,7 +77,7 @@ const char *teams_event_name(struct ledger_call *call, const char *event)
         return recap.title;
     }
     const char *id = arena_strndup(call->arena, event, strcspn(event, "."));
-    struct text name = recap_subject_find(call->catalogue, event, &subject)
+    struct text name = recap_subject_recall(call->catalogue, event, &subject)
                            ? subject.name
                            : retired_find_title(call->store, false, id, call->arena);
     return text_is_empty(name) ? LT(call, MSG_RECAP_UNNAMED) : text_in(name, call->lang);

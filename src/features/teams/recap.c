@@ -35,6 +35,19 @@ bool recap_subject_find(const struct catalogue *catalogue, const char *event,
     return true;
 }
 
+bool recap_subject_recall(const struct catalogue *catalogue, const char *event,
+                          struct recap_subject *out)
+{
+    const struct catalogue *retired = catalogue->retired;
+    if (!recap_subject_find(catalogue, event, out)) {
+        return retired != NULL && recap_subject_find(retired, event, out);
+    }
+    if (out->occasion == NULL && retired != NULL) {
+        out->occasion = catalogue_occasion_of(retired, out->series->id);
+    }
+    return true;
+}
+
 const char *recap_words(const struct recap_subject *subject, const char *words, enum lang lang)
 {
     for (size_t i = 0; subject->occasion != NULL && i < subject->occasion->sayings_len; i++) {

@@ -56,6 +56,9 @@ struct recap_subject {
 /* False: the id is none, or content has its series or occasion no more. */
 bool recap_subject_find(const struct catalogue *catalogue, const char *event,
                         struct recap_subject *out);
+/* The same for a record, whose occasion may be retired. */
+bool recap_subject_recall(const struct catalogue *catalogue, const char *event,
+                          struct recap_subject *out);
 /* Its sentence in that language, if it is a ready one; else as it was written. */
 const char *recap_words(const struct recap_subject *subject, const char *words, enum lang lang);
 

@@ -93,12 +93,18 @@ static const char *ask_words(struct ledger_call *call, const struct form *form)
 /* It begins with those that were noted, or else with the one team whose activity it is. */
 static json_t *ask_teams(struct ledger_call *call, const struct form *form)
 {
-    size_t all = catalogue_len(call->catalogue, CONTENT_TEAM), n = 0, usual = 0;
+    size_t all = catalogue_len_ever(call->catalogue, CONTENT_TEAM), n = 0, usual = 0;
     struct ledger_option *options = arena_array(call->arena, all + 1, sizeof *options);
     const char *noted = LP(call, " %s ", form->was.teams), *ids = "";
     const struct series *series = form->subject.series;
     json_t *teams = json_array();
-    for (const struct team *team = catalogue_teams(call->catalogue); all-- > 0; team++) {
+    for (size_t i = 0; i < all; i++) {
+        const struct team *team = catalogue_team_ever(call->catalogue, i);
+        /* A correction keeps a retired team that the record names. */
+        if (i >= catalogue_len(call->catalogue, CONTENT_TEAM) &&
+            strstr(noted, LP(call, " %s ", team->id)) == NULL) {
+            continue;
+        }
         if (!catalogue_is_for(team->station, call->station)) {
             continue;
         }

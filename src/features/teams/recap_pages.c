@@ -233,7 +233,7 @@ static const char *team_names(struct ledger_call *call, const char *ids)
     for (const char *at = ids; *at != '\0' && n < RECAP_TEAMS_MAX; at += strspn(at, " ")) {
         size_t len = strcspn(at, " ");
         const struct team *team =
-            catalogue_find_team(call->catalogue, arena_strndup(call->arena, at, len));
+            catalogue_recall_team(call->catalogue, arena_strndup(call->arena, at, len));
         if (team != NULL) {
             names[n++] = text_in(team->name, call->lang);
         }
@@ -276,6 +276,7 @@ static bool show_one(struct ledger_call *call)
         return true;
     }
     bool is_known = recap_subject_find(call->catalogue, recap.event, &subject);
+    (void)recap_subject_recall(call->catalogue, recap.event, &subject);
     call->page.up = "events";
     if (recap.is_imported) {
         call->page.up = LP(call, "events/month/%s", teams_date(call, recap.day));

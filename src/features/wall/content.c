@@ -130,16 +130,33 @@ static const char *translate_step(const struct wall_step *step, struct arena *ar
 const char *wall_translate(const struct catalogue *catalogue, struct arena *arena, enum lang lang,
                            const char *words)
 {
-    size_t n = catalogue != NULL && lang != LANG_ZH ? catalogue_len(catalogue, CONTENT_WALL) : 0;
+    size_t n =
+        catalogue != NULL && lang != LANG_ZH ? catalogue_len_ever(catalogue, CONTENT_WALL) : 0;
     const char *said = words;
     for (size_t i = 0; i < n && said == words; i++) {
-        const struct wall *wall = &catalogue_walls(catalogue)[i];
+        const struct wall *wall = catalogue_wall_ever(catalogue, i);
         said = translate_phrase(wall->phrases, lang, words);
         for (size_t k = 0; k < wall->steps_len && said == words; k++) {
             said = translate_step(&wall->steps[k], arena, lang, words);
         }
     }
     return said != words ? said : text_said(lang, words);
+}
+
+const struct wall *catalogue_recall_wall(const struct catalogue *catalogue, const char *id)
+{
+    const struct wall *found = catalogue_find_wall(catalogue, id);
+    return found == NULL && catalogue != NULL && catalogue->retired != NULL
+               ? catalogue_find_wall(catalogue->retired, id)
+               : found;
+}
+
+const struct page *wall_recall_page(const struct catalogue *catalogue, const struct wall *wall)
+{
+    const struct page *page = catalogue_find_page(catalogue, wall->page);
+    return page == NULL && catalogue->retired != NULL
+               ? catalogue_find_page(catalogue->retired, wall->page)
+               : page;
 }
 
 int wall_find_step(const struct wall *wall, const char *id)

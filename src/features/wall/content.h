@@ -4,6 +4,7 @@
 #define FEATURES_WALL_CONTENT_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/ever.h"
 
 /* How neighbours answer what stands on it. */
 enum wall_manner {
@@ -58,6 +59,9 @@ const char *wall_translate(const struct catalogue *catalogue, struct arena *aren
                            const char *words);
 /* Separates a step's name from its words in a note. */
 #define WALL_NOTE_JOINT " · "
+/* For records: these also find a retired object (core/store/retired.h). */
+const struct wall *catalogue_recall_wall(const struct catalogue *catalogue, const char *id);
+const struct page *wall_recall_page(const struct catalogue *catalogue, const struct wall *wall);
 /* -1: it has none such. */
 int wall_find_step(const struct wall *wall, const char *id);
 
@@ -69,6 +73,7 @@ enum wall_leak wall_find_leak(const struct catalogue *catalogue, const struct wa
                               const char *words, const char **word);
 
 CATALOGUE_LIST(catalogue_walls, struct wall, CONTENT_WALL)
+CATALOGUE_EVER(catalogue_wall_ever, struct wall, CONTENT_WALL)
 
 extern const struct schema wall_schema;
 extern const struct catalogue_part wall_catalogue;

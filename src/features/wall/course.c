@@ -55,7 +55,7 @@ static void settle(struct application *a, const char *ticket, const char *note)
 
 static const struct wall *wall_of(struct application *a, const struct posting *posting)
 {
-    return catalogue_find_wall(store_catalogue_locked(a->store), posting->wall);
+    return catalogue_recall_wall(store_catalogue_locked(a->store), posting->wall);
 }
 
 /* Their requests are done from the start, so that staff have nothing to do about them. */
@@ -183,9 +183,9 @@ void course_remove(struct application *a, struct posting *posting, const char *n
 
 static bool is_claimed_by(const struct catalogue *catalogue, const char *request)
 {
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
-        if (catalogue_walls(catalogue)[i].manner == WALL_CLAIM &&
-            str_equal(catalogue_walls(catalogue)[i].answers, request)) {
+    for (size_t i = 0; i < catalogue_len_ever(catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = catalogue_wall_ever(catalogue, i);
+        if (wall->manner == WALL_CLAIM && str_equal(wall->answers, request)) {
             return true;
         }
     }
@@ -209,7 +209,9 @@ static void vet_filed(struct application *a, struct arena *arena)
         return;
     }
     const struct wall *wall =
-        posting_find(a->store, id, arena, &posting) ? wall_of(a, &posting) : NULL;
+        posting_find(a->store, id, arena, &posting)
+            ? catalogue_find_wall(store_catalogue_locked(a->store), posting.wall)
+            : NULL;
     if (wall == NULL || posting.ended_at != 0) {
         verdict_set(a, VERDICT_REFUSED, REASON_POSTING_OVER);
     } else if (!str_equal(wall->answers, a->body.request) ||

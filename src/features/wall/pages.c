@@ -32,8 +32,14 @@ static const char *day_words(struct ledger_call *call, instant at)
 static const struct page *page_of(const struct ledger_call *call, const struct wall *wall)
 {
     return wall != NULL && str_equal(wall->station, call->station)
-               ? catalogue_find_page(call->catalogue, wall->page)
+               ? wall_recall_page(call->catalogue, wall)
                : NULL;
+}
+
+/* A retired wall keeps its postings, and takes no new ones. */
+static bool is_retired(const struct ledger_call *call, const struct wall *wall)
+{
+    return catalogue_find_wall(call->catalogue, wall->id) == NULL;
 }
 
 /* A row that leads on; without the right to post it only tells. */
@@ -338,9 +344,8 @@ static void add_posting(struct ledger_call *call, const struct wall *wall,
     }
 }
 
-static void show_wall(struct ledger_call *call, const struct wall *wall)
+static void add_proposals(struct ledger_call *call, const struct wall *wall)
 {
-    tell_unsent(call);
     struct query *query =
         db_query(call->store->db, "SELECT r.ticket" WAITING_SQL " ORDER BY r.due_at, r.op", "ss",
                  wall->request, call->station);
@@ -352,6 +357,16 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
         add_waiting(call, arena_strdup(call->arena, query_text(query, 0)), n);
     }
     query_end(query);
+}
+
+static void show_wall(struct ledger_call *call, const struct wall *wall)
+{
+    tell_unsent(call);
+    if (is_retired(call, wall)) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_OUTLIVING_NOTE), NULL);
+    } else {
+        add_proposals(call, wall);
+    }
     size_t n = 0;
     const struct posting *list =
         posting_list(call->store, wall->id, POSTING_FOR_STAFF, call->now, call->arena, &n);
@@ -370,7 +385,7 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_WALL_DESK_NONE), NULL);
     }
-    if (ledger_may(call, RIGHT_EDIT, "")) {
+    if (ledger_may(call, RIGHT_EDIT, "") && !is_retired(call, wall)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "wall.new",
                                                .opens_here = true,
@@ -382,7 +397,7 @@ static void show_wall(struct ledger_call *call, const struct wall *wall)
 
 static bool show(struct ledger_call *call)
 {
-    const struct wall *wall = catalogue_find_wall(call->catalogue, call->args[ARG_WALL]);
+    const struct wall *wall = catalogue_recall_wall(call->catalogue, call->args[ARG_WALL]);
     const struct page *page = page_of(call, wall);
     const char *about = call->args[ARG_ABOUT];
     bool is_entry = call->args[ARG_WHAT][0] != '\0';
@@ -396,6 +411,9 @@ static bool show(struct ledger_call *call)
         call->page.up = "";
         show_wall(call, wall);
         return true;
+    }
+    if (is_retired(call, wall) && (str_equal(about, "new") || str_starts(about, WALL_OF_TICKET))) {
+        return false;
     }
     if (str_equal(about, "new")) {
         return is_entry && wall_show_entry(call, wall, NULL, "");
@@ -421,24 +439,33 @@ static bool show(struct ledger_call *call)
 
 static void offer(struct ledger_call *call)
 {
-    for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_WALL); i++) {
-        const struct wall *wall = &catalogue_walls(call->catalogue)[i];
+    for (size_t i = 0; i < catalogue_len_ever(call->catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = catalogue_wall_ever(call->catalogue, i);
         const struct page *page = page_of(call, wall);
-        if (page == NULL) {
+        size_t listed = 1;
+        if (page != NULL && is_retired(call, wall)) {
+            (void)posting_list(call->store, wall->id, POSTING_FOR_STAFF, call->now, call->arena,
+                               &listed);
+        }
+        if (page == NULL || listed == 0) {
             continue;
         }
         int64_t posted =
             db_int(call->store->db, 0,
                    "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0", "s", wall->id);
-        int64_t waiting = db_int(call->store->db, 0, "SELECT count(*)" WAITING_SQL, "ss",
-                                 wall->request, call->station);
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .id = LP(call, "wall.%s", wall->id),
-                                               .icon = arena_strdup(call->arena, page->icon),
-                                               .label = words_in(call, page->name),
-                                               .line = LF(call, MSG_WALL_DESK_COUNTS,
-                                                          LN(call, posted), LN(call, waiting)),
-                                               .go = LP(call, "walls/%s", wall->id)});
+        int64_t waiting = is_retired(call, wall)
+                              ? 0
+                              : db_int(call->store->db, 0, "SELECT count(*)" WAITING_SQL, "ss",
+                                       wall->request, call->station);
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_ROW,
+                       .id = LP(call, "wall.%s", wall->id),
+                       .icon = arena_strdup(call->arena, page->icon),
+                       .label = words_in(call, page->name),
+                       .line = LF(call, MSG_WALL_DESK_COUNTS, LN(call, posted), LN(call, waiting)),
+                       .tag = is_retired(call, wall) ? LT(call, MSG_OUTLIVING_TAG) : NULL,
+                       .go = LP(call, "walls/%s", wall->id)});
     }
 }
 
@@ -446,9 +473,9 @@ static void offer(struct ledger_call *call)
 static void remind(struct ledger_call *call)
 {
     for (size_t i = 0;
-         i < catalogue_len(call->catalogue, CONTENT_WALL) && ledger_may(call, RIGHT_EDIT, "");
+         i < catalogue_len_ever(call->catalogue, CONTENT_WALL) && ledger_may(call, RIGHT_EDIT, "");
          i++) {
-        const struct wall *wall = &catalogue_walls(call->catalogue)[i];
+        const struct wall *wall = catalogue_wall_ever(call->catalogue, i);
         const struct page *page = wall->manner == WALL_CLAIM ? page_of(call, wall) : NULL;
         int64_t n =
             page == NULL

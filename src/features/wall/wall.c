@@ -52,7 +52,7 @@ static bool read_deed(struct application *a, struct deed *out)
     if (a->kind == OP_POST) {
         out->wall = catalogue_find_wall(out->catalogue, wall);
     } else if (posting_find(a->store, out->id, &out->arena, &out->posting)) {
-        out->wall = catalogue_find_wall(out->catalogue, out->posting.wall);
+        out->wall = catalogue_recall_wall(out->catalogue, out->posting.wall);
     }
     return utf8_count(out->zh) <= POSTING_WORDS_MAX &&
            (undo == NULL || json_integer_value(undo) == 1);
@@ -156,7 +156,8 @@ static enum reason judge_back(struct application *a, const struct deed *deed)
     if (!is_offered || !station_of_op(a, station) || !str_equal(station, deed->posting.station)) {
         return REASON_BAD_BODY;
     }
-    if (deed->posting.ended_at != 0) {
+    if (deed->posting.ended_at != 0 ||
+        catalogue_find_wall(deed->catalogue, deed->wall->id) == NULL) {
         return REASON_POSTING_OVER;
     }
     int64_t touches =
@@ -171,6 +172,11 @@ static enum reason judge_deed(struct application *a, struct deed *deed)
     if (a->kind == OP_POSTING_LAPSE) {
         instant until = deed->posting.claim_until;
         return until != 0 && until <= a->judged_at ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+    }
+    /* Staff finish the postings of a retired wall, which only the hub knows. */
+    if (deed->wall == NULL && deed->posting.id != NULL && !deed->posting.is_removed &&
+        a->kind != OP_POSTING_BACK && !is_hub(a->store)) {
+        return REASON_NONE;
     }
     if (deed->wall == NULL || deed->posting.is_removed) {
         return a->kind == OP_POST ? REASON_UNKNOWN_KIND : REASON_POSTING_OVER;

@@ -95,13 +95,13 @@ static void add_posting(struct store *store, struct arena *arena, struct public_
     const struct catalogue *catalogue = store_catalogue(store);
     struct posting posting;
     const struct wall *wall = posting_of_answer(store, out->number, arena, &posting)
-                                  ? catalogue_find_wall(catalogue, posting.wall)
+                                  ? catalogue_recall_wall(catalogue, posting.wall)
                                   : NULL;
     if (wall == NULL) {
         return;
     }
     out->is_claim_over = posting_is_claim_over(&posting, wall, out->number);
-    const struct page *about = catalogue_find_page(catalogue, wall->page);
+    const struct page *about = wall_recall_page(catalogue, wall);
     if (out->kind != NULL && about != NULL && !posting.is_removed) {
         out->wall_name = about->name;
         out->posting_words = posting.words;

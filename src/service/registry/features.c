@@ -83,7 +83,6 @@
     X(warden_references)                                                                           \
     X(amenity_references)                                                                          \
     X(response_references)                                                                         \
-    X(recap_references)                                                                            \
     X(figures_references)                                                                          \
     X(map)                                                                                         \
     X(reports)                                                                                     \

@@ -69,8 +69,9 @@ static const char *read_page(struct story *story, const char *path)
     (void)str_copy(place.path, sizeof place.path, path);
     struct ledger_page page = ledger_make(&asker, &place, &story->arena);
     for (size_t i = 0; str_equal(page.path, path) && i < page.outline.n; i++) {
-        const char *label = page.outline.parts[i].label;
-        buf_printf(&text, "%s\n", label != NULL ? label : "");
+        const struct outline_part *part = &page.outline.parts[i];
+        buf_printf(&text, "%s\n%s\n", part->label != NULL ? part->label : "",
+                   part->line != NULL ? part->line : "");
     }
     return keep_text(story, &text);
 }
@@ -155,22 +156,28 @@ static const struct retirement {
     {"lendables", "power-banks", "", read_stock, "powr", "充电宝"},
     {"supplies", "winter-parcels", "", read_sheets, "demo", "\"n\":1"},
     {"emergency", "demo-emergency", "正开着它", read_list, "list", "alarm/one/"},
-    {"hardships", "old-alone", .warns = "记着这一类的"},
+    {"hardships", "old-alone", "记着这一类的", read_page, "people/needs", "独居老人"},
     {"care", "demo-care", .warns = "1 份关爱档案"},
-    {"walls", "works-wall", .warns = "墙上还有 1 条没办完"},
-    {"helps", "equipment", .warns = "1 条资源或岗位"},
-    {"partners", "anhe-care", .warns = "派给它的事没办完"},
-    {"partners", "xunda", .warns = "1 条资源或岗位"},
-    {"matching", "demo-matching", .warns = "2 条资源或岗位|1 条资源或岗位"},
-    {"teams", "choir-group", .warns = "1 条活动记录"},
-    {"occasions", "guest-show", .warns = "1 条活动记录"},
+    {"walls", "works-wall", "墙上还有 1 条没办完", read_page, "", "微实事"},
+    {"pages", "works", "", read_page, "", "微实事"},
+    {"helps", "mending", "", read_page, "matching/list/needs", "漏水"},
+    {"requests", "home-repair", "", read_page, "matching/list/needs", "漏水"},
+    {"helps", "equipment", "1 条资源或岗位", read_page, "matching/council", "设备工具"},
+    {"partners", "anhe-care", "派给它的事没办完", read_page, "matching/list/partners", "安和养老"},
+    {"partners", "xunda", "1 条资源或岗位", read_page, "matching/list/resource", "迅达快递"},
+    {"matching", "demo-matching", "2 条资源或岗位|1 条资源或岗位", read_page,
+     "matching/list/resource", "梯子"},
+    {"matching", "demo-matching", "", read_page, "matching/list/needs", "漏水"},
+    {"matching", "demo-matching", "", read_page, "matching/council", "维修"},
+    {"matching", "demo-matching", "", read_page, "", "已撤下"},
+    {"teams", "choir-group", "", read_page, "events/one/guest-show.2027-01-11.1000", "合唱队"},
+    {"occasions", "guest-show", "", read_page, "events/month", "送演出上门"},
     {"roster", "demo-roster", .warns = "队伍名册里还有 1 人"},
     {"figures", "leaflets", .warns = "条补录和月底数"},
     {"maps", "whole-map", .warns = "1 个位置"},
     {"sensors", "smoke-detector", .warns = "1 台设备用着它"},
-    {"categories", .warns = "Only content names them, and its check refuses a missing one."},
-    {"services", .warns = "A request names its form, not the service that led to it."},
-    {"pages", .warns = "A posting names its wall, which cannot lose its page."},
+    {"categories", .warns = "No record names one, and the check refuses content that does."},
+    {"services", .warns = "A request names its form, and figures count the services in force."},
     {"menus", .warns = "They only lead somewhere."},
     {"seasons", .warns = "The usual menu returns."},
     {"plans", .warns = "A request keeps the words of its place."},
@@ -474,6 +481,90 @@ static void test_service_of_an_ended_activity(struct story *story, const json_t 
     check_has("services", read_list(story, "list"), "已经结束的“医养大集”");
 }
 
+static const char *act(struct story *story, enum op_kind kind, char actor, const char *fields)
+{
+    struct verdict verdict =
+        story_submit(story, &(struct story_row){0, kind, "", fields, NULL}, actor, STORY_AT_KIOSK);
+    return verdict.code == VERDICT_ACCEPTED ? "accepted" : reason_word(verdict.reason);
+}
+
+static const char *last_op(struct story *story)
+{
+    char *id = arena_alloc(&story->arena, 2 * OP_ID_SIZE + 1);
+    hex_encode(story->last_op.bytes, OP_ID_SIZE, id);
+    return id;
+}
+
+static const char *claim(struct story *story, char ticket, const char *wish)
+{
+    return act(story, OP_FILE, 'v',
+               arena_printf(&story->arena,
+                            "'ticket':'@%c','request':'wish-claim','grid':'g1',"
+                            "'urgency':'usual','fields':{},'posting':'%s'",
+                            ticket, wish));
+}
+
+static void test_a_retired_wall_is_finished_and_gains_nothing(struct story *story)
+{
+    struct db *db = store_db(story->data.store);
+    story_mark(story);
+    CHECK_STR(act(story, OP_POST, 'h', "'wall':'wish-wall','zh':'一盏台灯'"), "accepted");
+    const char *wish = last_op(story);
+    CHECK_STR(claim(story, 'E', wish), "accepted");
+    publish_without(story, "wall", "wish-wall");
+    publish_without(story, "page", "wishes");
+    check_has("walls", read_page(story, "walls/wish-wall"), "一盏台灯");
+    CHECK_STR(act(story, OP_POST, 'h', "'wall':'wish-wall','zh':'一把椅子'"), "unknown_kind");
+    CHECK_STR(act(story, OP_WITHDRAW, 'v', "'ticket':'@E'"), "accepted");
+    CHECK_INT(db_int(db, 0, "SELECT 1 FROM posting WHERE id = ?1 AND claim = ''", "s", wish), 1);
+    CHECK_STR(claim(story, 'F', wish), "posting_over");
+    const char *step = arena_printf(&story->arena, "'posting':'%s','step':'delivered'", wish);
+    CHECK_STR(act(story, OP_POSTING_STEP, 'h', step), "accepted");
+    CHECK(db_int(db, 0, "SELECT ended_at FROM posting WHERE id = ?1", "s", wish) != 0);
+    story_undo(story);
+}
+
+static void check_rebuild(struct story *story)
+{
+    char difference[400] = "";
+    bool is_same = false;
+    CHECK_INT(store_commit(story->data.store), OK);
+    CHECK_INT(store_rebuild(story->data.store, &is_same, difference, sizeof difference), OK);
+    CHECK_STR(is_same ? "" : difference, "");
+    CHECK_INT(store_begin(story->data.store), OK);
+}
+
+#define OCCASION(id, side)                                                                         \
+    "'station':'demo','edits':[{'kind':'occasion','id':'" id "','" side "':{'id':'" id             \
+    "','station':'demo','order':99,'icon':'stage','name':{'zh':'" id "','en':'" id "'}}}]"
+#define RECORD(id)                                                                                 \
+    "'station':'demo','event':'" id                                                                \
+    ".2027-01-11.1000','date':'2027-01-11','version':1,'came':5,'minutes':60,'words':'','teams':[]"
+
+static void test_publications_keep_what_they_remove(struct story *story)
+{
+    struct db *db = store_db(story->data.store);
+    CHECK_STR(act(story, OP_EDIT, 'h', OCCASION("picnic", "now")), "accepted");
+    const char *back = arena_printf(&story->arena, "'station':'demo','op':'%s'", last_op(story));
+    CHECK_STR(act(story, OP_EDIT, 'h', OCCASION("parade", "now")), "accepted");
+    CHECK_STR(act(story, OP_RECAP, 'h', RECORD("picnic")), "accepted");
+    CHECK_STR(act(story, OP_RECAP, 'h', RECORD("parade")), "accepted");
+    CHECK_STR(act(story, OP_EDIT_BACK, 'h', back), "accepted");
+    CHECK_STR(act(story, OP_EDIT, 'h', OCCASION("parade", "was")), "accepted");
+    CHECK_INT(db_int(db, 0, "SELECT count(*) FROM content WHERE id IN('picnic', 'parade')", ""), 0);
+    check_has("occasions", read_page(story, "events/month"), "picnic");
+    check_has("occasions", read_page(story, "events/month"), "parade");
+    check_rebuild(story);
+
+    /* This is what a release would have stored for the same ops. */
+    db_run(
+        db,
+        "UPDATE op SET data = replace(data, ',\"limit\":1', '') WHERE kind IN('edit', 'edit_back')",
+        "");
+    db_run(db, "DELETE FROM retired_content WHERE kind = 'occasion'", "");
+    check_rebuild(story);
+}
+
 int main(void)
 {
     static struct story story;
@@ -497,6 +588,8 @@ int main(void)
     for (size_t i = 0; i < sections_len; i++) {
         check_section(&story, copy, &sections[i]);
     }
+    test_a_retired_wall_is_finished_and_gains_nothing(&story);
+    test_publications_keep_what_they_remove(&story);
     test_service_of_an_ended_activity(&story, copy);
     json_decref(copy);
     story_end(&story);

@@ -116,13 +116,19 @@ static struct text name_of(const struct catalogue *catalogue, uint64_t kinds, co
     AMONG(SERVICE, catalogue->services, catalogue->services_len, name)
     AMONG(PARTNER, catalogue_partners(catalogue), catalogue_len(catalogue, CONTENT_PARTNER), name)
     AMONG(CATEGORY, catalogue->categories, catalogue->categories_len, name)
+    const struct catalogue *retired = catalogue->retired;
+    if (retired != NULL) {
+        AMONG(HARDSHIP, catalogue_hardships(retired), catalogue_len(retired, CONTENT_HARDSHIP),
+              name)
+        AMONG(PARTNER, catalogue_partners(retired), catalogue_len(retired, CONTENT_PARTNER), name)
+    }
 #undef AMONG
     const struct lendable *lendable =
         kinds & KIND(LENDABLE) ? catalogue_find_lendable(catalogue, id) : NULL;
     const struct supply *supply =
         kinds & KIND(SUPPLY) ? catalogue_find_supply(catalogue, id) : NULL;
-    const struct wall *wall = kinds & KIND(WALL) ? catalogue_find_wall(catalogue, id) : NULL;
-    const struct page *page = wall != NULL ? catalogue_find_page(catalogue, wall->page) : NULL;
+    const struct wall *wall = kinds & KIND(WALL) ? catalogue_recall_wall(catalogue, id) : NULL;
+    const struct page *page = wall != NULL ? wall_recall_page(catalogue, wall) : NULL;
     if (lendable != NULL || supply != NULL) {
         return lendable != NULL ? lendable->article.name : supply->article.name;
     }

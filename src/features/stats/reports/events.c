@@ -115,7 +115,7 @@ static const char *team_names(struct making *making, const char *ids)
     for (const char *at = ids; *at != '\0' && n < RECAP_TEAMS_MAX; at += strspn(at, " ")) {
         size_t len = strcspn(at, " ");
         const struct team *team =
-            catalogue_find_team(making->catalogue, arena_strndup(making->arena, at, len));
+            catalogue_recall_team(making->catalogue, arena_strndup(making->arena, at, len));
         if (team != NULL) {
             names[n++] = making_copy(making, team->name);
         }

@@ -46,8 +46,9 @@ static bool is_confidential(const struct making *making, enum rows_of of, const 
     }
     struct arena arena = {0};
     const struct series *series = retired_find_bookable(store, subject, &arena);
-    const struct occasion *occasion = series != NULL ? catalogue_occasion_of(catalogue, subject)
-                                                     : catalogue_find_occasion(catalogue, subject);
+    const struct occasion *occasion = series != NULL
+                                          ? catalogue_occasion_of(catalogue, subject)
+                                          : catalogue_recall_occasion(catalogue, subject);
     bool is = (series != NULL && series->is_confidential) ||
               (occasion != NULL && occasion->is_confidential);
     arena_fini(&arena);

@@ -159,7 +159,7 @@ static void put_job_actions(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct partner *partner =
-        catalogue_find_partner(store_catalogue(html->store), view->job->party);
+        catalogue_recall_partner(store_catalogue(html->store), view->job->party);
     put_button(view, OP_JOB_REMIND, MSG_PASSED_REMIND, "bell");
     if (partner != NULL && partner->phone[0] != '\0') {
         html_button(

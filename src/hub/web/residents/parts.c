@@ -65,8 +65,8 @@ struct markup residents_markup_classes(struct html *html, const struct person_de
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     size_t mark = html_mark(html);
-    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_HARDSHIP); i++) {
-        const struct hardship *one = &catalogue_hardships(catalogue)[i];
+    for (size_t i = 0; i < catalogue_len_ever(catalogue, CONTENT_HARDSHIP); i++) {
+        const struct hardship *one = catalogue_hardship_ever(catalogue, i);
         if (classes_have(details->classes, one->id)) {
             html_write(html, " <span class=\"tag\">%s</span>", one->name);
         }
