@@ -159,7 +159,11 @@ static void restore_register(struct application *a, const struct person *person)
         " UNION ALL SELECT turn, judged_at, 0, body ->> 'state' FROM op"
         "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
         "  AND kind IN('resident_state', 'resident')"
-        "  AND code = 'accepted' AND turn < ?3 AND body ->> 'person' = ?1"
+        "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
+        /* It named a duplicate, and came after the merge (merged_redirect). */
+        "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
+        "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
+        "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
         " UNION ALL SELECT turn, at, day, result FROM care_entry WHERE person = ?1 AND undone = ''"
         "  AND result IN('seen', 'hospital', 'moved') ORDER BY 1",
         "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);

@@ -195,9 +195,8 @@ static const struct ledger_deed *ask_all(const struct pair *pair)
     json_object_set_new(body, "version", json_integer(kept->version));
     json_object_set_new(body, "merge", json_string(duplicate->id));
     json_object_set_new(body, "merge_version", json_integer(duplicate->version));
-    if (state != kept->state) {
-        json_object_set_new(body, "state", json_string(person_state_word(state)));
-    }
+    /* Also if it does not change: an undone visit has the state worked out again from the log. */
+    json_object_set_new(body, "state", json_string(person_state_word(state)));
     return pick_save(call, body, &details, LP(call, PEOPLE_TO_RESIDENT "/%s", kept->id),
                      LT(call, MSG_REGISTER_MERGED));
 }

@@ -2,8 +2,8 @@
  *
  *   merge merge_version   This entry, at this version, is a duplicate of `person` and leaves the
  *                         register. Every feature moves its records to `person`, in its `attend`.
- *   [state]               With a merge: here or in_hospital, if the two entries disagree.
- *   apart                 This entry is somebody else, however alike the two look.
+ *   [state]               With a merge: here or in_hospital, whatever the visits of both have
+ * found. apart                 This entry is somebody else, however alike the two look.
  *
  * Both entries as they were before a merge stay encrypted, and are erased with the resident.
  * Tickets are found by phone number, so the number that was not chosen is still needed. An op that

@@ -225,6 +225,24 @@ static void test_history_follows(void)
     stop(&s);
 }
 
+/* An undone visit has the state worked out again, from the ops and visits of both entries. */
+static void test_undo_after_merge(void)
+{
+    static struct stage s;
+    struct person person;
+    start(&s);
+    must(&s, "head", OP_CARE_OPEN, s.duplicate, NULL);
+    must(&s, "head", OP_CARE_ENTER, s.duplicate, make_entry(&s, "visit", "hospital"));
+    CHECK_INT(merge(&s, "head", s.kept, s.duplicate, 1), REASON_NONE);
+    must(&s, "head", OP_CARE_ENTER, s.kept, make_entry(&s, "visit", "seen"));
+    const char *visit = last_id(&s);
+    must(&s, "head", OP_RESIDENT_STATE, s.duplicate, json_pack("{ss}", "state", "died"));
+    must(&s, "head", OP_CARE_UNDO, s.kept, json_pack("{ss si}", "op", visit, "restores", 1));
+    CHECK(people_find(s.hub, s.kept, &person));
+    CHECK_INT(person.state, PERSON_DIED);
+    stop(&s);
+}
+
 static void test_refusals(void)
 {
     static struct stage s;
@@ -306,6 +324,7 @@ static void test_listing_follows(void)
 int main(void)
 {
     test_history_follows();
+    test_undo_after_merge();
     test_refusals();
     test_listing_follows();
     return check_done();
