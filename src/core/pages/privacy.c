@@ -5,9 +5,11 @@
 
 #include "base/str.h"
 #include "core/pages/steps.h"
+#include "core/pages/table.h"
 #include "lib/db/db.h"
 
 enum { ID_LEN = 2 * OP_ID_SIZE };
+_Static_assert((int)LEDGER_WINDOW_ROWS <= (int)ACCESS_SHOWN_MAX, "a reading names a whole page");
 
 /* The id of the person or household that a row leads to, as a step of its path; else NULL. */
 static const char *find_subject(const struct outline_part *part)

@@ -19,7 +19,7 @@
 #include "core/domain/op.h"
 #include "core/store/store.h"
 
-enum { ACCESS_SHOWN_MAX = 48, ACCESS_BODY_SIZE = 3072 };
+enum { ACCESS_SHOWN_MAX = 64, ACCESS_BODY_SIZE = 3072 };
 
 /* A zeroed struct means that there is nothing to record. */
 struct access {

@@ -231,3 +231,28 @@ bool register_select(struct ledger_call *call, struct register_selection *out)
     (void)ask_filters(call);
     return true;
 }
+
+/* One page has no more rows to tick, and the record of an export names that many. */
+void register_select_ticked(struct ledger_call *call, struct register_selection *out)
+{
+    struct ledger_ticks ticks = ledger_ticks(call);
+    int32_t numbers[LEDGER_WINDOW_ROWS];
+    size_t n = 0;
+    for (size_t i = 0; i < ticks.n && n < LEDGER_WINDOW_ROWS; i++) {
+        struct person person;
+        if (people_find_for(call, ticks.ids[i], &person)) {
+            numbers[n++] = person.number;
+        }
+    }
+    uint32_t *found = arena_array(call->arena, n, sizeof *found);
+    *out = (struct register_selection){.listing = listing_read(call), .found = found};
+    for (uint32_t row = 0; row < out->listing.n && out->n < n; row++) {
+        bool is_ticked = false;
+        for (size_t i = 0; i < n; i++) {
+            is_ticked = is_ticked || numbers[i] == out->listing.rows[row].number;
+        }
+        if (is_ticked) {
+            found[out->n++] = row;
+        }
+    }
+}

@@ -18,5 +18,7 @@ struct register_selection {
 
 /* Adds the tabs and the filters to the page. False: the path names no tab. */
 bool register_select(struct ledger_call *call, struct register_selection *out);
+/* The ticked residents whom the member may see. It sets only `listing`, `found` and `n`. */
+void register_select_ticked(struct ledger_call *call, struct register_selection *out);
 
 #endif

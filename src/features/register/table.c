@@ -17,7 +17,7 @@ enum { EXPORT_ROWS_MOST = 10000, PHONE_TAIL = 4, MOBILE_HEAD = 3, MOBILE_DIGITS 
 struct table {
     struct ledger_call *call;
     struct register_selection selection;
-    bool has_care, has_classes;
+    bool has_care, has_classes, is_of_ticks;
 };
 
 /* ---- above the table ---- */
@@ -82,7 +82,8 @@ static void add_tick_tools(const struct table *table)
         enum msg label;
     } tools[] = {{table->has_care, "files", "heart", MSG_REGISTER_FILES},
                  {table->has_classes, "classes", NULL, MSG_REGISTER_CLASSES},
-                 {true, "merge", NULL, MSG_REGISTER_MERGE_TICKED}};
+                 {true, "merge", NULL, MSG_REGISTER_MERGE_TICKED},
+                 {may_export(table->call), "export", "doc", MSG_TABLE_EXPORT}};
     struct ledger_call *call = table->call;
     for (size_t i = 0; i < sizeof tools / sizeof tools[0]; i++) {
         if (tools[i].is_offered) {
@@ -101,6 +102,12 @@ static void add_tick_tools(const struct table *table)
 static void add_sorting_column(const struct table *table, enum msg label, bool is_age)
 {
     struct ledger_call *call = table->call;
+    if (table->is_of_ticks) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_COLUMN,
+                                               .label = LT(call, label),
+                                               .is_number = is_age});
+        return;
+    }
     ledger_add(
         call,
         (struct outline_part){
@@ -237,7 +244,7 @@ static void add_resident(const struct table *table, uint32_t index)
                    .tick = person_has_ended(person) ? NULL : person->id,
                    .is_personal = true});
     add_values(table, row, &entry);
-    if (call->is_export || entry.details == NULL) {
+    if (call->is_export || table->is_of_ticks || entry.details == NULL) {
         return;
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
@@ -250,13 +257,27 @@ static void add_resident(const struct table *table, uint32_t index)
     }
 }
 
-bool register_show_table(struct ledger_call *call)
+static struct table make_table(struct ledger_call *call)
 {
     size_t classes = 0;
     (void)pick_class_options_with(call, NULL, &classes);
-    struct table table = {.call = call,
+    return (struct table){.call = call,
                           .has_care = catalogue_find_care(call->catalogue, call->station) != NULL,
                           .has_classes = classes > 0};
+}
+
+static void add_rows(const struct table *table)
+{
+    add_columns(table);
+    struct ledger_window window = ledger_window(table->call, table->selection.n);
+    for (size_t i = window.from; i < window.until; i++) {
+        add_resident(table, table->selection.found[i]);
+    }
+}
+
+bool register_show_table(struct ledger_call *call)
+{
+    struct table table = make_table(call);
     if (!register_select(call, &table.selection)) {
         return false;
     }
@@ -275,10 +296,26 @@ bool register_show_table(struct ledger_call *call)
     if (!str_equal(table.selection.tab, "ended")) {
         add_tick_tools(&table);
     }
-    add_columns(&table);
-    struct ledger_window window = ledger_window(call, table.selection.n);
-    for (size_t i = window.from; i < window.until; i++) {
-        add_resident(&table, table.selection.found[i]);
+    add_rows(&table);
+    return true;
+}
+
+bool register_show_export(struct ledger_call *call)
+{
+    struct table table = make_table(call);
+    if (!may_export(call)) {
+        return false;
     }
+    table.is_of_ticks = true;
+    register_select_ticked(call, &table.selection);
+    const char *count = LN(call, (int64_t)table.selection.n);
+    ledger_title(call, LT(call, MSG_REGISTER_TICKED), LF(call, MSG_PEOPLE_COUNT, count));
+    call->page.up = "people";
+    if (table.selection.n == 0) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_REGISTER_NONE_TICKED), NULL);
+        return true;
+    }
+    ledger_offer_export(call, LF(call, MSG_REGISTER_EXPORT, count));
+    add_rows(&table);
     return true;
 }

@@ -202,6 +202,7 @@ static void put_head(struct turn *turn, struct html *html, const struct studio_v
     }
     if (page->export_label != NULL) {
         closed.list = page->path;
+        closed.ticks = view->address->ticks;
         html_button(html, (struct web_button){page->export_label, "doc",
                                               .href = ledger_address_link(
                                                   turn->arena, &closed, view->query, EXPORT_QUERY),

@@ -182,6 +182,7 @@ enum counter_next ledger_export(struct turn *turn)
     const char *path = turn->request->path + strlen(COUNTER_LEDGER "/");
     struct ledger_address asked = ledger_address_read(turn, path);
     struct ledger_address address = ledger_address_closed(&asked);
+    address.ticks = asked.ticks;
     struct ledger_page page = ledger_page_for(turn, &address, LEDGER_FOR_EXPORT);
     /* Without its words, which end with the login, the file would hold more than was asked for. */
     if (address.find[0] != '\0' && typed_decrypt(turn, address.find) == NULL) {

@@ -39,6 +39,12 @@ def errors(page):
     return re.findall(r'class="error" id="field-(\w+)-hint"', text(page))
 
 
+def read_cells(answer):
+    with zipfile.ZipFile(io.BytesIO(answer.body)) as file:
+        return html.unescape("".join(file.read(name).decode() for name in file.namelist()
+                                     if name.endswith(".xml")))
+
+
 class Register(Station):
     def test_register(self):
         self.open_station()
@@ -49,6 +55,7 @@ class Register(Station):
         self.the_table_filters()
         self.old_addresses_lead_to_it()
         self.only_the_manager_exports()
+        self.ticked_residents_are_exported()
         self.ticked_residents_get_files()
         self.ticked_residents_get_a_class()
         self.in_chromium()
@@ -79,6 +86,9 @@ class Register(Station):
             self.assertEqual(names(result), found, words)
             self.assertEqual(counts(result).get("here", 0), len(found))
             self.assertNotIn("13800000031", text(result))
+        record, = self.hub.rows("SELECT shown FROM report_access WHERE subject = 'people'"
+                                " ORDER BY length(shown) DESC LIMIT 1")
+        self.assertEqual(len(set(record["shown"].split())), 50)
         self.assertIn("138 **** 0031", text(self.officer.get(PEOPLE + "/_estate.fangji")))
         self.assertTrue(self.hub.rows(
             "SELECT 1 FROM report_access WHERE staff = 'liu' AND shown LIKE ?"
@@ -98,9 +108,7 @@ class Register(Station):
         link, = (one for one in self.manager.get(path).links if "export=" in one)
         self.assertFalse([one for one in self.officer.get(path).links if "export=" in one])
         self.assertEqual(self.officer.get(link).status, 403)
-        with zipfile.ZipFile(io.BytesIO(self.manager.get(link).body)) as file:
-            cells = html.unescape("".join(file.read(name).decode() for name in file.namelist()
-                                          if name.endswith(".xml")))
+        cells = read_cells(self.manager.get(link))
         for words in ("王秀蓝", "13800000031", "1950-01-10", "李建华", "纺机新村 3栋 2单元501"):
             self.assertIn(words, cells)
         self.assertNotRegex(cells, "赵大勇|孙玉珍")
@@ -108,6 +116,21 @@ class Register(Station):
                                 " WHERE subject LIKE 'export/people/%'")
         self.assertEqual(record, {"staff": "zhang",
                                   "shown": " ".join((self.li, self.wang, self.wang2))})
+
+    def ticked_residents_are_exported(self):
+        path = PEOPLE + "/_estate.fangji"
+        self.assertNotIn("ticked.export", text(self.officer.get(path)))
+        page = tick(self.manager, self.manager.get(path), "export", self.sun, self.wang, "0" * 32)
+        self.assertEqual(names(page), ["孙玉珍", "王秀兰"])
+        link, = (one for one in page.links if "export=" in one)
+        self.assertEqual(self.officer.get(link).status, 403)
+        self.assertEqual(self.manager.get(re.sub(r"ticks=\w+", "ticks=0", link)).status, 403)
+        cells = read_cells(self.manager.get(link))
+        self.assertRegex(cells, "(?s)孙玉珍.*王秀兰.*13800000021")
+        self.assertNotRegex(cells, "李长顺|王秀蓝")
+        self.assertEqual(self.hub.rows("SELECT shown FROM report_access"
+                                       " WHERE subject = 'export/people/export'"),
+                         [{"shown": self.sun + " " + self.wang}])
 
     def ticked_residents_get_files(self):
         page = self.officer.get(PEOPLE + "/_estate.fangji")
@@ -228,6 +251,9 @@ class Register(Station):
         page = self.officer.get(PEOPLE + "/merge/%s/%s" % (self.wang, self.wang2))
         hers = text(fill(self.officer, page, "people.merge", {"f.name": "1"}))
         self.assertRegex(hers, "(?s)<h1>王秀兰</h1>.*独居老人.*残疾人.*李建华")
+        self.assertEqual(self.hub.rows("SELECT body ->> 'state' AS state FROM op"
+                                       " WHERE body ->> 'merge' <> '' ORDER BY n"),
+                         [{"state": "in_hospital"}, {"state": "here"}])
         before = self.count("resident")
         self.import_residents("".join(REGISTER.splitlines(True)[i] for i in (0, 1, 2, 5, 6)))
         self.assertEqual((self.count("resident"), self.listed("/list/alike")), (before, []))

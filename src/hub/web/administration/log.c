@@ -259,8 +259,9 @@ static void put_page(struct html *html, const struct audit_entry *entry)
                                  str_equal(first, "matter") || str_equal(first, "job_slip")));
     }
     if (entry->shown > (last != NULL ? 1 : 0)) { /* The page of one record needs no count. */
-        enum msg count =
-            entry->shown < ACCESS_SHOWN_MAX ? MSG_ADMIN_LOG_SHOWN : MSG_ADMIN_LOG_SHOWN_MANY;
+        enum { EARLIER_SHOWN_MAX = 48 };         /* Older records were cut off there. */
+        bool may_be_cut = entry->shown >= ACCESS_SHOWN_MAX || entry->shown == EARLIER_SHOWN_MAX;
+        enum msg count = may_be_cut ? MSG_ADMIN_LOG_SHOWN_MANY : MSG_ADMIN_LOG_SHOWN;
         html_write(html, " <small>%s</small>", html_say(html, count, entry->shown));
     }
 }
