@@ -44,6 +44,7 @@ class Sessions(Station):
         self.session = self.bookings[0]["session"]
         self.day = datetime.date.fromisoformat(self.session.split(".")[1])
         self.old_addresses_lead_to_the_list()
+        self.only_bookings_are_disguised()
         self.mistakes_change_nothing()
         self.it_is_moved_in_four_clicks()
         self.a_room_that_is_booked_is_asked_about()
@@ -76,6 +77,17 @@ class Sessions(Station):
             links = client.get(LIST).links
             self.assertIn("/counter/participants/" + self.session, links)
             self.assertEqual(any("/move/" in one or "/off/" in one for one in links), may)
+
+    def only_bookings_are_disguised(self):
+        manager = self.hire("zhang", "head")
+        page = manager.get(LIST + "?of=law-thursday")
+        self.assertIn("法律咨询日", words(page))
+        self.assertNotIn("约个时间", words(page))
+        sheet = next(one for one in page.links if "/participants/law-thursday." in one)
+        notice = manager.get(sheet.replace("participants", "sessions/notice"))
+        self.assertIn("法律咨询日", words(notice))
+        self.assertIn("约个时间", words(manager.get(sheet)))
+        self.assertNotIn("法律咨询日", words(manager.get(sheet)))
 
     def mistakes_change_nothing(self):
         self.old_page = self.officer.get(LIST + "/move/" + self.session)

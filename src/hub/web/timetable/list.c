@@ -156,9 +156,8 @@ static void put_row(struct timetable *page, const struct listed_session *session
         is_first ? "first" : "further", plan->is_withdrawn ? " off" : "", is_open ? " chosen" : "",
         html_attribute(html, "id", is_open ? "here" : NULL),
         text_day_near(html->arena, html->lang, plan->starts_at, html->now),
-        text_span(html->arena, plan->starts_at, plan->ends_at), session->id, plan->series->shown);
-    html_write(html, "<td>%s</td><td class=\"whole\">%s</td>",
-               plan->series->is_confidential ? NULL : text_in(plan->where, html->lang),
+        text_span(html->arena, plan->starts_at, plan->ends_at), session->id, plan->series->name);
+    html_write(html, "<td>%s</td><td class=\"whole\">%s</td>", text_in(plan->where, html->lang),
                markup_seats(html, session));
     put_state(page, session, is_open);
     put_actions(page, session);
@@ -262,7 +261,7 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
         const struct series *series = &page->catalogue->series[i];
         if (catalogue_is_for(series->station, page->station) &&
             participants_may_read(&page->turn->member, series)) {
-            html_option(html, series->id, text_in(series->shown, html->lang), series == view->of);
+            html_option(html, series->id, text_in(series->name, html->lang), series == view->of);
         }
     }
     html_write(html, "</select>");

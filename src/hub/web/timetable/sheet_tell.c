@@ -253,12 +253,12 @@ enum counter_next timetable_show_notice(struct turn *turn, const struct listed_s
     const char *title = text_get(turn->lang, MSG_SESSIONS_NOTICE);
     frame_begin(turn, &html, title, "timetable door-notice");
     const char *is = say_date(&html, plan->starts_at);
-    bool has_place = plan->is_elsewhere && !plan->is_withdrawn && !plan->series->is_confidential;
+    bool has_place = plan->is_elsewhere && !plan->is_withdrawn;
     html_begin_head(&html, title);
     html_button(&html, (struct web_button){html_say(&html, MSG_SESSIONS_PRINT_NOTICE), "print",
                                            "primary print end", .more = ATTRIBUTES(" hidden")});
     html_write(
-        &html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>", plan->series->shown,
+        &html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>", plan->series->name,
         plan->is_withdrawn  ? html_say(&html, MSG_STAFF_CALLED_OFF, is)
         : plan->was_at != 0 ? html_say(&html, MSG_STAFF_MOVED, say_date(&html, plan->was_at), is)
                             : is,

@@ -152,7 +152,7 @@ static const char *find_clash(const struct move *move)
     }
     const struct series *user = find_user(move);
     return user != NULL ? text_fmt(arena, lang, MSG_SESSIONS_ROOM_USED, text_in(room->name, lang),
-                                   text_in(user->shown, lang))
+                                   text_in(user->name, lang))
                         : NULL;
 }
 
