@@ -229,6 +229,38 @@ static void test_each_child_has_a_name(struct world *world)
     free(intent);
 }
 
+static void test_an_added_child_is_named(struct world *world)
+{
+    struct arena arena = {0};
+    struct slip_data slip = {0};
+    begin(world, SCREEN_SESSION, "half-past-four.2026-11-25");
+    touch(world, "session.book");
+    type(world, "LELE");
+    touch(world, "children.next");
+    type(world, "13900002222");
+    touch(world, "contact.next");
+    type(world, "WANG");
+    touch(world, "name.done contact.agree submit");
+    CHECK(submission_slip(&world->app, &arena, &slip));
+    const char *qr = arena_strdup(&arena, slip.qr);
+    touch(world, "result.done");
+    world_type(world, qr, 3);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    touch(world, "ticket.party party.2");
+    CHECK(shows(world, "第 2 个孩子叫什么名字"));
+    touch(world, "ticket.child");
+    type(world, "13900002222");
+    touch(world, "field.name");
+    type(world, "TIAN");
+    touch(world, "name.done field.agree contact.next submit");
+    CHECK(shows(world, "记下了") && shows(world, "已写 1 个"));
+    touch(world, "nav.back");
+    CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
+    touch(world, "ticket.party party.1");
+    CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
+    arena_fini(&arena);
+}
+
 static void test_only_the_booking_is_disguised(struct world *world)
 {
     world->now = november(26, 9 * HOUR_S);
@@ -290,6 +322,7 @@ int main(void)
     test_words_from_the_review_need_consent(&world);
     test_something_else_is_never_joined(&world);
     test_each_child_has_a_name(&world);
+    test_an_added_child_is_named(&world);
     test_only_the_booking_is_disguised(&world);
     test_a_grey_button_leads_to_what_is_missing(&world);
     world_close(&world);

@@ -341,6 +341,7 @@ struct submission {
     enum slip_mark { SLIP_FIRST, SLIP_REPRINT } mark;
     bool is_slip_old; /* it says what is not so any more */
     bool is_changed;  /* a booking is another one since; its new slip may still wait for a token */
+    int32_t first_added; /* … the number of the first place that it gained; 0: none */
     bool wants_token;
     /* The answer that told what has to be done at once (draft_warning); "": none. */
     char warned_field[CONTENT_ID_SIZE], warned_option[CONTENT_ID_SIZE];

@@ -231,8 +231,10 @@ void submission_renew_slip(struct app *app, struct effects *effects)
     bool is_same = str_equal(submission->answer.ticket, number);
     int64_t job = is_same ? submission->job : 0;
     bool is_changed = is_same && submission->is_changed;
+    int32_t first_added = is_changed ? submission->first_added : 0;
     wipe_memory(submission, sizeof *submission);
     submission->job = job;
+    submission->first_added = first_added;
     submission->is_changed = is_changed;
     submission->state = SUBMISSION_ANSWERED;
     submission->link = app_intent_link(app);
@@ -264,6 +266,10 @@ static void take_rebooked(struct app *app, struct effects *effects)
     struct submission *submission = &app->visit.submission;
     struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     struct session_plan plan;
+    if (submission->intent.kind == OP_ENTRUST && submission->answer.status == OK &&
+        submission->answer.verdict.code == VERDICT_ACCEPTED) {
+        submission->first_added = 0; /* The visitor has seen to the names. */
+    }
     if (submission->intent.kind != OP_REBOOK || submission->answer.status != OK ||
         submission->answer.verdict.code != VERDICT_ACCEPTED ||
         !str_equal(submission->intent.move.ticket, ticket->number) ||
@@ -274,6 +280,7 @@ static void take_rebooked(struct app *app, struct effects *effects)
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_BOOKED));
     }
     str_copy(ticket->session, sizeof ticket->session, submission->intent.move.session);
+    submission->first_added = submission->intent.move.seats > ticket->seats ? ticket->seats + 1 : 0;
     ticket->seats = submission->intent.move.seats;
     ticket->starts_at = plan.starts_at;
     ticket->ends_at = plan.ends_at;

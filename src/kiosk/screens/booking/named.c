@@ -19,24 +19,56 @@ static const char *adults_words(const struct canvas *canvas)
                                  : TF(canvas, MSG_NAMED_ADULTS, TN(canvas, ticket->adults));
 }
 
-void named_put_row(const struct canvas *canvas, struct column *column)
+static bool may_name(const struct app *app)
 {
-    const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = ticket_of(app);
     const struct series *series = catalogue_find_series(app->setup.catalogue, ticket->programme);
     bool is_ahead = ticket->ends_at > app->setup.now &&
                     (app->visit.lookup.dates_n > 1 ||
                      str_equal(ticket->state, booking_state_word(BOOKING_BOOKED)) ||
                      str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN)));
+    return ticket->kind == TICKET_BOOKING && series != NULL && series->is_collected && is_ahead &&
+           app_can_send(app, OP_ENTRUST);
+}
+
+void named_put_row(const struct canvas *canvas, struct column *column)
+{
     struct row row = {.tap = {.id = "ticket.named", .action = {ACT_GO, SCREEN_NAMED, ""}},
                       .icon = "child",
                       .title = T(canvas, MSG_NAMED_TITLE),
                       .line = adults_words(canvas),
                       .end = ROW_CHEVRON};
-    if (ticket->kind == TICKET_BOOKING && series != NULL && series->is_collected && is_ahead &&
-        app_can_send(app, OP_ENTRUST)) {
+    if (may_name(canvas->app)) {
         column_rows(column, &row, 1);
     }
+}
+
+void named_put_added(const struct canvas *canvas, struct column *column)
+{
+    int32_t first = canvas->app->visit.submission.first_added;
+    struct button name = {.tap = {.id = "ticket.child", .action = {ACT_CHOOSE, 0, NAMED_CHILD}},
+                          .label = T(canvas, MSG_NAMED_ADD_CHILD),
+                          .icon = "child",
+                          .kind = BUTTON_FILLED,
+                          .size = BUTTON_INLINE};
+    if (first > 0 && may_name(canvas->app)) {
+        column_banner(column,
+                      &(struct banner){TONE_YELLOW, "child",
+                                       TF(canvas, MSG_CHILDREN_ASK_NTH, TN(canvas, first)), NULL});
+        column_space(column);
+        column_put(column, widget_button, &name);
+    }
+}
+
+bool named_ticket_act(struct app *app, const struct action *action)
+{
+    if (action->kind != ACT_CHOOSE || action->ref == NULL || !str_equal(action->ref, NAMED_CHILD)) {
+        return false;
+    }
+    app_go(app, SCREEN_NAMED, "");
+    draft_begin(&app->visit.draft, DRAFT_NAMING, NAMED_CHILD);
+    app_go(app, SCREEN_CONTACT, NAMED_CHILD);
+    return true;
 }
 
 /* Name and phone number were given: it only has to be sent. */

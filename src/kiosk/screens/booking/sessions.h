@@ -48,6 +48,9 @@ bool arrive_put(const struct canvas *canvas, struct column *column);
 const char *dates_rest_words(const struct canvas *canvas);
 void dates_put_row(const struct canvas *canvas, struct column *column);
 void named_put_row(const struct canvas *canvas, struct column *column);
+/* Asks for the name of a child who was added to the booking a moment ago. */
+void named_put_added(const struct canvas *canvas, struct column *column);
+bool named_ticket_act(struct app *app, const struct action *action);
 
 /* ---- told.c ---- */
 /* What came of the last events, where anything is noted; a screen that puts it has loaded it. */

@@ -239,6 +239,7 @@ static void put_changed(const struct canvas *canvas, struct column *column)
         str_equal(submission->answer.ticket, ticket_of(canvas->app)->number)) {
         column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, MSG_REBOOK_DONE),
                                                rebook_words(canvas)});
+        named_put_added(canvas, column);
     }
 }
 
@@ -547,7 +548,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     if (app->visit.submission.state == SUBMISSION_SENT) {
         return action->kind != ACT_END;
     }
-    if (work_ticket_act(app, action, effects)) {
+    if (work_ticket_act(app, action, effects) || named_ticket_act(app, action)) {
         return true;
     }
     switch ((enum action_kind)action->kind) {
