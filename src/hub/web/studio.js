@@ -66,8 +66,6 @@ if (ledger) {
       event.stopPropagation();
     }
   });
-  /* The main button follows all that it saves, as on a terminal. */
-  ledger.append(...ledger.querySelectorAll(".last"));
 
   /* Each choice is a page of its own: it stays under the mouse, however far down it was made. */
   const choices = [...ledger.querySelectorAll(".tabs a, a.option")];

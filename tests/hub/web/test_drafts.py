@@ -158,6 +158,24 @@ class DraftsTest(PageTest):
         first.fill("people.save", {"f.phone": "13900000103"})
         self.assertRegex(first.page, "(?s)<h1>孙小满</h1>.*tel:13900000103")
 
+    def a_second_browser_changes_an_earlier_answer(self):
+        """On pages of one question each, a resident must not get somebody else's sensor."""
+        self.hub.ctl("sensors", "add", "aep", "--format", "aep")
+        first = Tab(self.client, "/counter/ledger/sensors/new/door-sensor/aep")
+        second = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', first.page)[1])
+        first.write("door-1")
+        first.follow("place.person")
+        first.follow("people.search")
+        second.write("door-2")
+        first.write("王秀英")
+        self.assertIn("在另一个窗口里改过", first.page)
+        self.assertIn('value="王秀英"', first.page)
+        second.follow("place.person")
+        second.follow("people.search")
+        second.write("赵松柏")
+        second.follow("person.2")
+        self.assertIn("door-2", second.page)
+
     def a_duplicated_tab_starts_afresh(self, browser):
         original, = browser.tabs()
         for path, field in (("/jot", "[name=what]"),
@@ -193,6 +211,7 @@ class DraftsTest(PageTest):
         self.two_new_residents()
         self.a_second_browser_changes_the_draft()
         self.a_duplicated_tab_starts_afresh(self.typed_but_not_sent())
+        self.a_second_browser_changes_an_earlier_answer()
 
 
 if __name__ == "__main__":
