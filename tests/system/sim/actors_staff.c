@@ -12,6 +12,8 @@
 #include "duplicates.h"
 #include "editors.h"
 #include "hub_node.h"
+#include "namesakes.h"
+#include "relocations.h"
 #include "trace.h"
 
 enum op_kind actors_staff_move(struct rng *rng, const char *state)
@@ -277,6 +279,12 @@ void actors_staff(struct world *world)
         }
         if (hub_stands(world)) {
             duplicates_act(world);
+        }
+        if (hub_stands(world)) {
+            namesakes_act(world);
+        }
+        if (hub_stands(world)) {
+            relocations_act(world);
         }
         if (hub_stands(world)) {
             editors_act(world);

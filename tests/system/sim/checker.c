@@ -13,8 +13,10 @@
 #include "departures.h"
 #include "duplicates.h"
 #include "messages.h"
+#include "namesakes.h"
 #include "parties.h"
 #include "phones.h"
+#include "relocations.h"
 #include "riders.h"
 #include "sensors.h"
 #include "sightings.h"
@@ -520,6 +522,8 @@ void checker_conclude(struct world *world)
     sightings_check(world);
     departures_check(world);
     duplicates_check(world);
+    namesakes_check(world);
+    relocations_check(world);
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"
                    " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"

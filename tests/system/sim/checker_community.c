@@ -9,6 +9,9 @@
 
 #define ACCEPTED(kinds) " FROM op o WHERE o.code = 'accepted' AND o.kind IN(" kinds ")"
 #define ID "lower(hex(o.id))"
+/* The op's resident, or the one into whom that entry was merged. */
+#define PERSON                                                                                     \
+    "coalesce((SELECT m.kept FROM resident_merged m WHERE m.id = o.body ->> 'person'), o.body ->> 'person')"
 
 static void check_alarms(struct world *world, struct db *db)
 {
@@ -86,7 +89,7 @@ static void check_visits(struct world *world, struct db *db)
                    "SELECT " ID ", o.kiosk" ACCEPTED("'care_enter'") IS_UNTOLD
                    " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.id = " ID
                    " AND (e.person, e.result, e.day) ="
-                   " (o.body ->> 'person', o.body ->> 'result', o.body ->> 'day'))",
+                   " (" PERSON ", o.body ->> 'result', o.body ->> 'day'))",
                    "a visit is lost");
     expect_no_rows(world, db,
                    "SELECT id, person FROM care_entry"
@@ -98,7 +101,7 @@ static void check_visits(struct world *world, struct db *db)
                    "a visit is not as staff left it");
     expect_no_rows(world, db,
                    "SELECT " ID ", o.kiosk" ACCEPTED("'care_open'") IS_UNTOLD
-                   " AND o.body ->> 'person' NOT IN (SELECT person FROM care_file)",
+                   " AND " PERSON " NOT IN (SELECT person FROM care_file)",
                    "a care file is lost");
 }
 
@@ -125,8 +128,10 @@ static void read_implied(struct db *db, const char *person, char steward[CONTENT
 static void check_stewards(struct world *world, struct db *db)
 {
     char implied[CONTENT_ID_SIZE];
-    struct query *query =
-        db_query(db, "SELECT person, steward FROM care_file WHERE closed_at = 0", "");
+    struct query *query = db_query(db,
+                                   "SELECT person, steward FROM care_file WHERE closed_at = 0"
+                                   " AND person NOT IN (SELECT kept FROM resident_merged)",
+                                   "");
     while (query_next(query)) {
         read_implied(db, query_text(query, 0), implied);
         if (implied[0] == '\0' || !str_equal(implied, query_text(query, 1))) {

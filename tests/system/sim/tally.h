@@ -36,6 +36,9 @@
     X(STRIKES, "texts struck", "kind = 'strike' AND code = 'accepted'")                            \
     X(PHOTOS_REMOVED, "photos removed", "kind = 'photo_remove' AND code = 'accepted'")             \
     X(VISITS, "care visits", "kind = 'care_enter' AND code = 'accepted'")                          \
+    X(RESIDENTS_MERGED, "residents merged", "n IN (SELECT op FROM resident_merged)")               \
+    X(RELOCATIONS, "new places told",                                                              \
+      "kind = 'change' AND turn IN (SELECT turn FROM ticket_event WHERE kind = 'relocated')")      \
     X(HAND_OVERS, "hand-overs that moved files",                                                   \
       "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")
 
