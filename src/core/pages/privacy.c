@@ -11,12 +11,14 @@
 enum { ID_LEN = 2 * OP_ID_SIZE };
 _Static_assert((int)LEDGER_WINDOW_ROWS <= (int)ACCESS_SHOWN_MAX, "a reading names a whole page");
 
-/* The id of the person or household that a row leads to, as a step of its path; else NULL. */
+/* The id of the person or household that a row or a button leads to, as a step of its path; else
+ * NULL. */
 static const char *find_subject(const struct outline_part *part)
 {
     const struct ledger_deed *deed = part->deed;
     const char *step = deed != NULL ? deed->then : part->go;
-    bool is_person = part->is_personal && part->kind == OUTLINE_ROW;
+    bool is_person =
+        part->is_personal && (part->kind == OUTLINE_ROW || part->kind == OUTLINE_BUTTON);
     while (is_person && step != NULL && (step = strchr(step, '/')) != NULL) {
         if (strspn(++step, "0123456789abcdef") == ID_LEN) {
             return step;

@@ -214,11 +214,12 @@ static void add_likeness(struct ledger_call *call, const struct entry *entry,
                                      .id = LP(call, "apart.%d", (int)row->number),
                                      .label = LT(call, MSG_REGISTER_APART),
                                      .deed = register_tell_apart(call, entry, older.person, NULL)});
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
-                                           .id = LP(call, "merge.%d", (int)row->number),
-                                           .label = LT(call, MSG_REGISTER_COMPARE),
-                                           .go = LP(call, "people/merge/%s/%s", older.person->id,
-                                                    entry->person->id)});
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_BUTTON,
+                         .id = LP(call, "merge.%d", (int)row->number),
+                         .label = LT(call, MSG_REGISTER_COMPARE),
+                         .go = LP(call, "people/merge/%s/%s", older.person->id, entry->person->id),
+                         .is_personal = true});
 }
 
 static void add_resident(const struct table *table, uint32_t index)

@@ -352,6 +352,9 @@ static const struct {
      "s/x.yaml:2:43: \"sat\" has no session on that day; expected one of its dates\n"
      "s/x.yaml:2:75: \"hall\" has no slot at that time; expected one of its days and slots (also in line 3)"},
     {"changes:\n"
+     "- {id: a, session: good.2026-01-05, starts: 15:00, ends: 16:00, why: W, where: P}\n",
+     "s/x.yaml:2:20: a session of \"good\" is in another place, but the activity names no usual one; expected its place"},
+    {"changes:\n"
      "- {id: a, session: good.2026-01-05, starts: 15:00, ends: 14:00, why: W}\n"
      "- {id: b, session: good.2026-01-06, starts: 15:00, ends: 16:00}\n"
      "- {id: c, session: good.2026-01-05, date: 5.1., starts: 15:00, ends: 16:00, why: W}\n"

@@ -243,9 +243,30 @@ void check_change(struct checker *checker, const struct node *node)
     check_refer_session(checker, session);
 }
 
+/* Without a usual place, nobody could be told where to go if the session were moved back. */
+static void check_usual_place(struct checker *checker, const struct object *change,
+                              const struct object *const *objects, size_t len)
+{
+    struct session_ref ref;
+    if (change->kind != CONTENT_CHANGE ||
+        (!object_has(change, "where") && !object_has(change, "room")) ||
+        !session_id_parse(node_word(object_node(change), "session"), &ref)) {
+        return;
+    }
+    for (size_t i = 0; i < len; i++) {
+        if (objects[i]->kind == CONTENT_SERIES && strcmp(objects[i]->id, ref.bookable) == 0 &&
+            !object_has(objects[i], "where")) {
+            checker->file = change->file;
+            check_say(checker, yaml_get(object_node(change), "session")->at,
+                      MSG_FILE_NO_USUAL_PLACE, check_quote(checker, ref.bookable));
+        }
+    }
+}
+
 void check_changes(struct checker *checker, const struct object *const *objects, size_t len)
 {
     for (size_t i = 0; i < len; i++) {
+        check_usual_place(checker, objects[i], objects, len);
         for (size_t k = 0; objects[i]->kind == CONTENT_CHANGE && k < i; k++) {
             const char *session = node_word(object_node(objects[i]), "session");
             if (objects[k]->kind == CONTENT_CHANGE && session[0] != '\0' &&

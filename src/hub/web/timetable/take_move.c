@@ -114,6 +114,9 @@ static const char *find_error(const struct move *move)
     if (is_stale(move) || is_same(move)) {
         return text_get(lang, is_stale(move) ? MSG_SESSIONS_STALE : MSG_SESSIONS_SAME);
     }
+    if (move->wanted.is_elsewhere && text_is_empty(move->wanted.series->facts.where)) {
+        return text_get(lang, MSG_SESSIONS_NO_USUAL_PLACE);
+    }
     if (starts_at == move->session.plan.starts_at) {
         return NULL;
     }
