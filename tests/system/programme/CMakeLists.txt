@@ -1,7 +1,7 @@
 # The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
 set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py)
-# These run optimised, because programme_renamed plays the same scripts under the sanitizers.
+# These run optimised, because programme_renamed plays the same scripts, outside CI with sanitizers.
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME programme.${name} COMMAND ${play} ${YIZHAN_OPTIMISED} ${script})
@@ -15,8 +15,8 @@ foreach(script ${scripts})
   endif()
 endforeach()
 add_test(NAME programme_walked
-  COMMAND ${play} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
+  COMMAND ${play} ${YIZHAN_JOURNEYS} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
 add_test(NAME programme_renamed
-  COMMAND ${play} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --renamed ${scripts})
+  COMMAND ${play} ${YIZHAN_JOURNEYS} --renamed ${scripts})
 yizhan_long_tests(programme_walked programme_renamed)
 yizhan_test_seconds(70 programme_walked programme_renamed)
