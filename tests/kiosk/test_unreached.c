@@ -36,7 +36,7 @@ static void check_page(struct world *world, instant now, bool is_promised)
     phone_get(&phone, arena_printf(&arena, "/T/%s.%s", answer->ticket, answer->token));
     CHECK_INT(phone.status, 200);
     CHECK_INT(phone_shows(&phone, "2 小时内"), is_promised);
-    CHECK_INT(phone_shows(&phone, "值班员会优先处理"), is_promised && now > answer->verdict.due_at);
+    CHECK_INT(phone_shows(&phone, "已经超过约定时间"), is_promised && now > answer->verdict.due_at);
     CHECK_INT(phone_shows(&phone, "急事请打电话 <a class=\"whole\" href=\"tel:000-0102\""),
               !is_promised);
     phone_close(&phone);

@@ -16,6 +16,15 @@ const char *programme_words(const struct canvas *canvas, struct text title)
 
 enum { FEW_LEFT = 3 };
 
+/* Booking mostly opens at midnight, and then the day alone is clearer. */
+static const char *opening_words(const struct canvas *canvas, instant at)
+{
+    instant now = canvas->app->setup.now;
+    return day_of_instant(at - 1) != day_of_instant(at)
+               ? text_day_near(canvas->arena, canvas->lang, at, now)
+               : text_moment(canvas->arena, canvas->lang, at, now);
+}
+
 const char *session_words(const struct canvas *canvas, const struct session_info *info)
 {
     instant now = canvas->app->setup.now;
@@ -38,8 +47,7 @@ const char *session_words(const struct canvas *canvas, const struct session_info
     case SESSION_FULL:
         return T(canvas, MSG_SESSION_FULL);
     case SESSION_NOT_YET:
-        return TF(canvas, MSG_SESSION_NOT_OPEN,
-                  text_moment(canvas->arena, canvas->lang, info->facts.opens_at, now));
+        return TF(canvas, MSG_SESSION_NOT_OPEN, opening_words(canvas, info->facts.opens_at));
     case SESSION_CLOSED:
         return T(canvas, now >= info->starts_at ? MSG_SESSION_RUNNING : MSG_SESSION_CLOSED);
     case SESSION_OVER:

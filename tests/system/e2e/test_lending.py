@@ -61,7 +61,7 @@ class LendingTest(StageTest):
         here.tap("contact.next")
         self.assertIn("借好了", here.tap("submit").text())
         self.loans("lent")
-        here.scan_until(code, lambda tree: "当天归还" in tree.text())
+        here.scan_until(code, lambda tree: "已借出，最晚" in tree.text())
         there.scan_until(code, lambda tree: "别的驿站" in tree.text())
         self.assertIn("已归还", there.tap("thing.back").text())
         self.loans("returned")

@@ -454,8 +454,8 @@ static void body_series(const struct canvas *canvas, struct column *column)
         listing_add(canvas, &listing, &app->model.agenda.items[i], LEAD_DAY_ONLY);
     }
     if (listing.n == 0) {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ACTIVITIES_NONE_KIND), NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "info",
+                                               T(canvas, MSG_STATION_PAGE_NO_DATES), NULL});
     } else {
         column_titled_rows(column, T(canvas, MSG_ITEM_NEXT_TIMES), listing.rows, listing.n);
     }

@@ -34,8 +34,10 @@ static void put_steps(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < kind->fields_len; i++) {
         asked += kind->fields[i].condition.kind != CONDITION_IF;
     }
-    points[n++] = TF(canvas, MSG_ITEM_STEP_ANSWER,
-                     TN(canvas, (int64_t)(asked > settled ? asked - settled : asked)));
+    if (asked > 0) {
+        points[n++] = TF(canvas, MSG_ITEM_STEP_ANSWER,
+                         TN(canvas, (int64_t)(asked > settled ? asked - settled : asked)));
+    }
     if (contact_is_asked(&kind->contact)) {
         points[n++] = T(canvas, kind->contact.phone == PHONE_REQUIRED ? MSG_ITEM_STEP_CONTACT
                                                                       : MSG_ITEM_STEP_OPTIONAL);
@@ -199,7 +201,11 @@ static void put_promises(const struct canvas *canvas, const struct request_kind 
     if (n == 0) {
         return;
     }
-    column_section(column, T(canvas, MSG_REQUESTS_PROMISE), NULL);
+    if (kind->urgencies_len == 1) { /* An urgency's name only tells it from the others. */
+        facts[0].label = T(canvas, MSG_REQUESTS_PROMISE);
+    } else {
+        column_section(column, T(canvas, MSG_REQUESTS_PROMISE), NULL);
+    }
     column_facts(column, FACTS_BESIDE, facts, n);
 }
 

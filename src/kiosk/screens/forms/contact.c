@@ -96,7 +96,10 @@ static const char *next_label(const struct canvas *canvas)
     const struct contact_policy *policy = draft_policy(app);
     const struct draft_contact *contact = &app->visit.draft.contact;
     if (is_complete(app)) {
-        return TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
+        enum draft_kind kind = app->visit.draft.kind;
+        return kind == DRAFT_LOAN || kind == DRAFT_NAMING /* They have no review. */
+                   ? T(canvas, MSG_NAV_CONTINUE)
+                   : TF(canvas, MSG_NAV_NEXT_STEP, T(canvas, MSG_FORM_STEP_CHECK));
     }
     if (!draft_name_is_complete(contact, policy)) {
         return T(canvas,

@@ -1,6 +1,7 @@
 /* The facts on a ticket's page, and the banner that says that its session is in another place. */
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/request.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
 
 static const struct lookup_ticket *ticket_of(const struct canvas *canvas)
@@ -34,9 +35,13 @@ void ticket_put_facts(const struct canvas *canvas, struct column *column)
     struct facts known = ticket_find_facts(canvas);
     /* It is theirs already, and its own time stands above. */
     known.whom = known.when = (struct text){"", ""};
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    if (ticket->kind == TICKET_REQUEST && request_is_completed(request_state_of(ticket->state))) {
+        known.bring = (struct text){"", ""};
+    }
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &known, facts);
-    if (n > 0 && ticket_is_open(ticket_of(canvas))) {
+    if (n > 0 && ticket_is_open(ticket)) {
         column_facts_if_room(column, FACTS_BESIDE, facts, n);
     }
 }

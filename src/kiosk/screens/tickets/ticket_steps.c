@@ -158,7 +158,7 @@ void ticket_put_state_only(const struct canvas *canvas, struct column *column)
     column_banner(column, &how);
 }
 
-/* What the mark says, for the step that is open. */
+/* The mark in words, for the open step. A step that has yet to happen is not called on time. */
 static const char *mark_words(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
@@ -171,8 +171,6 @@ static const char *mark_words(const struct canvas *canvas)
     case MARK_YELLOW:
         return T(canvas, MSG_MARK_YELLOW);
     case MARK_BLUE:
-        return ticket_of(canvas)->due_at != 0 && arrived_at(canvas) == 0 ? T(canvas, MSG_MARK_BLUE)
-                                                                         : NULL;
     case MARK_NONE:
         break;
     }
