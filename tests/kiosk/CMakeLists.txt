@@ -17,7 +17,7 @@ yizhan_test(test_search_demo SOURCES test_search_demo.c LINKS screens_world)
 add_executable(score_search score_search.c)
 target_link_libraries(score_search PRIVATE flags screens_world)
 target_include_directories(score_search PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-add_test(NAME search_queries COMMAND score_search --least 190 tests/kiosk/queries.tsv
+add_test(NAME search_queries COMMAND score_search --least 390 tests/kiosk/queries.tsv
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_executable(score_pinyin score_pinyin.c)
 target_link_libraries(score_pinyin PRIVATE flags screens_world)

@@ -15,6 +15,7 @@ static const struct content_row extra[] = {
      "\"pairs\":[\"猫 cat + 出差 holiday\"]}"},
     {"subject", "kites", "{\"id\":\"kites\",\"zh\":\"风筝 纸鸢\",\"hints\":\"春游\"}"},
     {"subject", "bees", "{\"id\":\"bees\",\"zh\":\"蜂蜜\"}"},
+    {"subject", "zoo", "{\"id\":\"zoo\",\"zh\":\"动物园 小票\"}"},
     {"subject", "theirs",
      "{\"id\":\"theirs\",\"station\":\"other\",\"offered_as\":\"寄养\",\"zh\":\"鹦鹉\"}"},
     {"subject", "broken", "{\"id\":\"broken\",\"offered_as\":\"寄养\",\"zh\":\"仓鼠\",\"en\":7}"},
@@ -123,6 +124,7 @@ static void test_functions(struct fixture *fixture)
 {
     expect(fixture, LANG_ZH, "小票丢了|xiaopiaodiule|取消预约", "function.tickets");
     expect(fixture, LANG_ZH, "字太小", "function.large");
+    expect(fixture, LANG_ZH, "动物园", ""); /* Its subject only shares a word with a function. */
     expect(fixture, LANG_EN, "I lost my receipt", "function.tickets");
 }
 

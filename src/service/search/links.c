@@ -109,16 +109,29 @@ static void follow_lead(struct linker *linker, const char *id)
     }
 }
 
+/* A function of the kiosk that merely shares a word with a subject does not serve it: the switch
+ * between the languages teaches no English. */
+static bool is_served(const struct linker *linker)
+{
+    for (size_t item = 0; item < linker->index->items_n; item++) {
+        bool is_function = linker->index->items[item].function != FUNCTION_NONE;
+        if (linker->best[item] > (is_function ? said_weight : 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void keep_links(struct linker *linker, struct index_subject *subject)
 {
     struct search_index *index = linker->index;
     size_t room = 0;
+    if (!is_served(linker)) {
+        memset(linker->best, 0, index->items_n * sizeof *linker->best);
+        note(linker, index->lacking, 1);
+    }
     for (size_t item = 0; item < index->items_n; item++) {
         room += linker->best[item] > 0;
-    }
-    if (room == 0) {
-        note(linker, index->lacking, 1);
-        room = 1;
     }
     struct subject_link *links = arena_array(&index->arena, room, sizeof *links);
     for (size_t item = 0; item < index->items_n; item++) {

@@ -15,6 +15,7 @@ static const struct {
     [SLIP_HOMOPHONE] = {2.4F, 0.55F},
     [SLIP_NEXT_KEY] = {3, 0.75F},
     [SLIP_TYPO] = {3.8F, 0.65F},
+    [SLIP_OTHER_SOUND] = {4.4F, 0.5F},
 };
 /* What a match loses by being a word of its own. Fillers are the most common words. */
 static const float word_cost = 1.5F, filler_cost = 1, part_cost = 0.7F, skip_cost = 1.2F;
@@ -179,7 +180,8 @@ static void record(struct matcher *matcher, const struct trial *trial)
         value *= filler_half_share;
     } else if (span->is_filler && !is_everything(matcher, trial)) {
         bool is_listed = is_whole && (source <= SOURCE_FOUND_BY || source >= SOURCE_WORD);
-        value *= !is_listed ? 0 : trial->len > 1 ? 0.7F : 0.3F;
+        /* In pinyin it is more often the filler than a word that sounds like it. */
+        value *= !is_listed ? 0 : trial->len == 1 ? 0.3F : trial->has_sound ? 0.45F : 0.7F;
     }
     if (value > 0) {
         struct match *match = arena_alloc(matcher->arena, sizeof *match);
@@ -211,6 +213,7 @@ static bool allows(const struct matcher *matcher, const struct trial *trial, enu
         return source > SOURCE_FILLER && source != SOURCE_MORE;
     case SLIP_NEXT_KEY:
     case SLIP_TYPO:
+    case SLIP_OTHER_SOUND:
         return forgives_typos(matcher, trial);
     default:
         return true;

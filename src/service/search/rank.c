@@ -26,10 +26,15 @@ static const float score_least = 0.07F, share_least = 0.25F;
 /* A word that names something which the station lacks outweighs an ordinary word beside it, as in
  * "photocopy my ID card". It does not count if an item gets this share of its value from it. */
 static const float lacking_weight = 1.4F, served_share = 0.62F;
+/* A lacking thing is only mentioned in passing if a pair describes an item with this score, as in
+ * "the mahjong downstairs is too loud". */
+static const float described_least = 1.7F;
 /* An item that scores less than `sure_least` is an answer only if the text is one word among
  * fillers. A word says at least `word_least` about some item, and fewer letters than `rest_least`
  * are no word. */
 static const float sure_least = 0.55F, word_least = 0.15F, rest_least = 2;
+/* In a text of this many letters, an item that scores less than `chance_most` fits by chance. */
+static const float long_least = 9, chance_most = 0.35F;
 
 /* The best match of one half of a pair. */
 struct side {
@@ -158,8 +163,14 @@ static void add_pairs(struct ranker *ranker, float *scores)
             spread_subject(ranker, index->pairs[i], pair_weight * left->value * right->value);
         }
     }
+    ranker->linked[index->lacking] *= lacking_weight;
+    bool is_described = false;
     for (size_t i = 0; i < index->items_n; i++) {
         scores[i] += ranker->linked[i];
+        is_described |= ranker->linked[i] >= sure_least && scores[i] >= described_least;
+    }
+    if (is_described && ranker->linked[index->lacking] < sure_least) {
+        scores[index->lacking] = 0;
     }
 }
 
@@ -197,7 +208,7 @@ struct ranking rank_items(struct arena *arena, const struct search_index *index,
     split(&ranker);
     float width = typed_width(typed, 0, typed->len);
     if (typed->len > 2 && width - ranker.after[0] > loss_most * width) {
-        return (struct ranking){scores, width};
+        return (struct ranking){scores, width, width};
     }
     for (size_t end = 1; end <= typed->len; end++) {
         float *now = scores + end * n;
@@ -213,7 +224,7 @@ struct ranking rank_items(struct arena *arena, const struct search_index *index,
         }
     }
     add_pairs(&ranker, scores + typed->len * n);
-    return (struct ranking){scores + typed->len * n, measure_rest(&ranker)};
+    return (struct ranking){scores + typed->len * n, measure_rest(&ranker), width};
 }
 
 /* Of two items that fit alike, the one that does something for the visitor comes first. */
@@ -256,7 +267,8 @@ struct search_hit *rank_list_hits(struct arena *arena, const struct search_index
         (*n)++;
     }
     bool is_only_related = scores[index->lacking] > order[0].weight ||
-                           (ranking.rest >= rest_least && order[0].weight < sure_least);
+                           (ranking.rest >= rest_least && order[0].weight < sure_least) ||
+                           (ranking.width >= long_least && order[0].weight < chance_most);
     struct search_hit *hits = arena_array(arena, *n, sizeof *hits);
     for (size_t i = 0; i < *n; i++) {
         hits[i] = index->items[order[i].item];

@@ -7,6 +7,7 @@
 struct ranking {
     const float *scores; /* for each of the index's items, in the arena */
     float rest;          /* the letters beside the longest word and the fillers */
+    float width;         /* of the whole text, in letters */
 };
 
 struct ranking rank_items(struct arena *arena, const struct search_index *index,

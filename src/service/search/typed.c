@@ -128,7 +128,8 @@ static void read_syllable(struct lattice *lattice, size_t start, size_t len)
             add_sound_step(lattice, sound, start, end, SLIP_INITIAL);
         } else if (is_pinyin && len > 1 && name_len > 1 &&
                    words_differ_by_one(letters, len, name, name_len)) {
-            add_sound_step(lattice, sound, start, end, typo_kind(letters, len, name));
+            add_sound_step(lattice, sound, start, end,
+                           is_whole ? SLIP_OTHER_SOUND : typo_kind(letters, len, name));
         }
     }
     wipe_memory(plain, sizeof plain);

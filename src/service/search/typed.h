@@ -23,6 +23,7 @@ enum slip {
     SLIP_HOMOPHONE,    /* another character with the same sound */
     SLIP_NEXT_KEY,     /* a neighbouring key, or one letter wrong in a long English word */
     SLIP_TYPO,         /* any other wrong, missing, extra or swapped letter */
+    SLIP_OTHER_SOUND,  /* either of those two, although what was typed is a syllable itself */
     SLIP_COUNT,
 };
 
