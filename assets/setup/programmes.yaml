@@ -229,6 +229,7 @@ content:
       sections.0.body: {zh: 不要进地下室和涵洞。一楼进水先关电闸，再往高处走。, en: "Stay out of basements and underpasses. If water comes in, switch off the power and move higher."}
       sections.1.body: {zh: 屋里不要烧炭。家里太冷，请告诉驿站。, en: "Do not burn charcoal indoors. If your home is too cold, tell the station."}
   # The demo asks for many services with one form. Here each of them has a form of its own.
+  # An entry that removes a question or an option also removes the conditions that name it.
   requests:
     - {id: [fire-risk, flood, road, street-light, property, small-help, biz-help], who: {zh: 网格员, en: A community worker}}
     - {id: [errand-paper, mediation], when: {zh: 窗口开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
@@ -237,7 +238,7 @@ content:
     - {id: legal, who: {zh: 志愿律师, en: A volunteer lawyer}}
     - {id: property, fields.what.options.leak.warning: ""}
     - {id: skill-offer, fields.grid: ""}
-    - {id: escort, fields.hospital: {id: hospital, kind: text, max: 30, required: true, label: {zh: 去哪家医院, en: "Which hospital?"}}}
+    - {id: escort, fields.hospital: {id: hospital, kind: text, max: 30, required: true, label: {zh: 去哪家医院, en: "Which hospital?"}}, fields.words: ""}
     - id: home-service
       name: {zh: 上门打扫, en: Help with housework}
       line: {zh: 帮出门不便的老人做家务, en: For seniors who cannot get out}
@@ -246,13 +247,14 @@ content:
       cost: {zh: 免费, en: Free}
       who: {zh: 志愿者, en: Volunteers}
       fields.what: ""
+      fields.words: ""
     - {id: haircut-home, like: home-service, name: {zh: 约上门理发, en: Ask for a home haircut}, line: {zh: 只剪，不烫不染, en: Cuts only}, subjects: [haircut-at-home], found_by: ""}
     - {id: companion, like: home-service, name: {zh: 请人来陪我聊聊, en: Ask for a friendly visit}, line: {zh: 聊天、读报、下棋, en: "A chat, the paper or chess"}, subjects: [company], found_by: ""}
     - {id: pressure-home, like: home-service, name: {zh: 上门量血压、测血糖, en: Blood pressure at home}, line: {zh: 出门不方便，我们上门测, en: For seniors who cannot get out}, subjects: "", found_by: "", who: {zh: 护士, en: A nurse}}
     - {id: doctor-home, like: home-service, name: {zh: 约医生上门, en: Ask for a home doctor}, line: {zh: 下不了楼，家庭医生来看, en: If you cannot get downstairs}, subjects: [home-doctor], found_by: "", who: {zh: 家庭医生, en: A family doctor}, cost: {zh: 上门免费，药费照医保, en: The visit is free; medicine is charged as insured}}
     - {id: nursing-home, like: home-service, name: {zh: 约上门护理, en: Ask for nursing at home}, line: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}, subjects: [nursing-care], found_by: "", who: {zh: 养老服务机构的护理员, en: A carer from a care provider}, cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}}
     - {id: bath-home, like: nursing-home, name: {zh: 约上门洗澡, en: Ask for help with bathing}, subjects: [bathing]}
-    - {id: small-help, subjects: [carrying, light-bulb], found_by: "", fields.what.options.child: "", fields.what.options.key: ""}
+    - {id: small-help, subjects: [carrying, light-bulb], found_by: "", fields.what.options.child: "", fields.what.options.key: "", fields.when.asked_unless: "", fields.minded: ""}
     - {id: key-keep, like: small-help, name: {zh: 存一把钥匙, en: Leave a spare key}, line: {zh: 约个时间，到窗口当面封好, en: We seal it with you at the desk}, subjects: [spare-key], fields.what: "", fields.words: ""}
     - {id: child-mind, like: key-keep, name: {zh: 请人看一会儿孩子, en: Ask for child minding}, line: {zh: 每次不超过 2 小时, en: Up to 2 hours}, subjects: "", who: {zh: 值班员, en: Staff on duty}}
     - {id: curtain-watch, like: look-after, name: {zh: 请每天看看窗帘, en: Ask for a curtain check}, line: {zh: 两天没拉开，我们来敲门, en: We knock if it stays shut for two days}, subjects: "", found_by: "", fields.how: ""}
