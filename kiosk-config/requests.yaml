@@ -31,7 +31,7 @@
 #     phone number and must be less than erase_days
 #   wording: the visitor's words for the steps, where 已接单 and 办好了 do not fit. filed, taken, posted (on a
 #     wall), done and refused are each {name (≤8), line (≤40)}. unrated: true asks for no confirmation or rating,
-#     and offers no reopening. untimed: true shows no due time. demo/walls.yaml has examples
+#     and has no reopening or follow-up call. untimed: true sets no due time. See demo/walls.yaml
 #   confidential: true also needs shown, a neutral title for slips and lists. Give every confidential request
 #     the name of one ordinary request as that title, and the same time limit. Slips and lists then hide
 #     the details of the ordinary request too, so nobody can tell them apart

@@ -82,6 +82,16 @@ bool request_is_overdue(enum request_state state, instant due_at, instant now)
     return request_is_open(state) && request_is_late(due_at, now);
 }
 
+bool request_is_following(instant filed_at, instant due_at, instant closed_at)
+{
+    return due_at == 0 && closed_at != 0 && closed_at == filed_at;
+}
+
+enum request_state request_following_state_for(enum request_state state, enum op_kind kind)
+{
+    return kind == OP_WITHDRAW && state == REQUEST_DONE ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
+}
+
 void request_limit_follow(struct request_limit *limit, const char *event_kind, instant at)
 {
     int kind = op_kind_parse(event_kind);

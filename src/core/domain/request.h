@@ -58,6 +58,12 @@ struct request_limit {
 #define EVENT_POSTED "posted"
 void request_limit_follow(struct request_limit *limit, const char *event_kind, instant at);
 
+/* Following a posting on a wall files a request that is closed at once and has no due time. It
+ * gives the follower a ticket, and is nobody's work. */
+bool request_is_following(instant filed_at, instant due_at, instant closed_at);
+/* The state by which a move of such a request is judged: it can only be withdrawn. */
+enum request_state request_following_state_for(enum request_state state, enum op_kind kind);
+
 /* Who wants to move it: the visitor who holds its slip, or staff. */
 enum request_mover { MOVER_STAFF, MOVER_VISITOR };
 /* Whether this kind is a move of a request that is theirs to make at all. */

@@ -5,7 +5,10 @@
 
 /* A duplicate that was merged keeps its row for its resident, and that row has the state of the
  * request that it follows. It is no work of its own, and no figure counts it. */
-#define REQUEST_IS_COUNTED "r.merged_into = ''"
+#define REQUEST_IS_UNMERGED "r.merged_into = ''"
+/* It is not just the ticket of somebody who follows a posting (request_is_following). */
+#define REQUEST_IS_WORK "(r.due_at <> 0 OR r.closed_at IS NULL OR r.closed_at <> r.filed_at)"
+#define REQUEST_IS_COUNTED "(" REQUEST_IS_UNMERGED " AND " REQUEST_IS_WORK ")"
 /* The kind whose form the resident filled in, and to whose terms she agreed. */
 #define REQUEST_FIRST_KIND "coalesce(nullif(r.first_kind, ''), r.kind)"
 
@@ -13,7 +16,7 @@
  * with it. The partial indexes need this one, and request_listed the other. */
 #define REQUEST_IS_AWAITED "r.closed_at IS NULL"
 /* It is open work for staff. */
-#define REQUEST_IS_OPEN "(" REQUEST_IS_AWAITED " AND " REQUEST_IS_COUNTED ")"
+#define REQUEST_IS_OPEN "(" REQUEST_IS_AWAITED " AND " REQUEST_IS_UNMERGED ")"
 #define REQUEST_HAS_OPEN_STATE "r.state IN('filed', 'taken', 'working', 'provisional')"
 #define REQUEST_IS_OPEN_AT(at) "(" REQUEST_IS_AWAITED " OR r.closed_at > " at ")"
 #define REQUEST_IS_COMPLETED "r.state IN('done', 'confirmed')"

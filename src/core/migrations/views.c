@@ -2,6 +2,7 @@
  * data; columns hold content ids; times are station time. */
 #include <stddef.h>
 
+#include "core/domain/request_sql.h"
 #include "core/migrations/migrations.h"
 
 #define ISO(column) "replace(datetime(" column " + 28800, 'unixepoch'), ' ', 'T') || '+08:00'"
@@ -49,7 +50,7 @@ static const char visitor_views[] =
     "  CASE state WHEN 'filed' THEN 'passed' ELSE 'accepted' END"
     " ELSE nullif(passed, '') END AS passed_on, is_referred AS referred"
     ", nullif(merged_into, '') AS merged_into, coalesce(nullif(first_kind, ''), kind) AS first_kind"
-    " FROM request WHERE state <> 'provisional';"
+    " FROM request r WHERE state <> 'provisional' AND " REQUEST_IS_WORK ";"
 
     "DROP VIEW IF EXISTS report_loan;"
     "CREATE VIEW report_loan AS SELECT ticket, kiosk, item,"

@@ -246,21 +246,23 @@ static bool is_still_news(const struct bundle *bundle, enum news_kind kind,
                           const struct incident *request)
 {
     struct store *store = bundle->context.store;
+    enum { CLOSED = -1 };
     instant due_at =
-        db_int(store->db, 0,
+        db_int(store->db, CLOSED,
                "SELECT " REQUEST_NEXT_DUE " FROM request r WHERE ticket = ?1 AND " REQUEST_IS_OPEN,
                "s", request->ref);
     switch (kind) {
     case NEWS_OVERDUE:
-        return request_is_late(due_at, bundle->context.now);
+        return due_at != CLOSED && request_is_late(due_at, bundle->context.now);
     case NEWS_DUE_SOON:
         return due_at >= bundle->context.now && due_at <= bundle->context.now + DAY_S;
     case NEWS_PASSED:
-        return due_at != 0 && (request->state == INCIDENT_WAITING || request->owner[0] != '\0');
+        return due_at != CLOSED &&
+               (request->state == INCIDENT_WAITING || request->owner[0] != '\0');
     case NEWS_JOB_BACK:
         return job_back_is_due(store, request->ref, bundle->context.now);
     case NEWS_PHOTO:
-        return due_at != 0;
+        return due_at != CLOSED;
     case NEWS_FILED:
         return request->state == INCIDENT_WAITING;
     default:

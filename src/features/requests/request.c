@@ -114,11 +114,12 @@ static void file_judge(struct application *a)
         verdict_set(a, VERDICT_REFUSED, REASON_UNKNOWN_KIND);
         return;
     }
-    if (!may_note(a, catalogue_find_request(catalogue, a->body.request))) {
+    const struct request_kind *kind = catalogue_find_request(catalogue, a->body.request);
+    if (!may_note(a, kind)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
         return;
     }
-    a->verdict.due_at = find_due(a, station, &term);
+    a->verdict.due_at = wording_of(catalogue, kind)->is_untimed ? 0 : find_due(a, station, &term);
     if (a->has_clock) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
     } else {
@@ -153,6 +154,7 @@ struct request_row {
     char urgency[CONTENT_ID_SIZE];
     instant due_at;
     bool is_finished; /* by an outside party, and not confirmed */
+    bool is_closed;   /* whatever the state in its facts is */
     struct request_facts facts;
 };
 
@@ -160,8 +162,8 @@ static bool request_read(struct application *a, struct request_row *out)
 {
     struct query *query =
         db_query(a->store->db,
-                 "SELECT op, kind, urgency, state, rating, kiosk, due_at, passed FROM request"
-                 " WHERE ticket = ?1",
+                 "SELECT op, kind, urgency, state, rating, kiosk, due_at, passed, filed_at,"
+                 " coalesce(closed_at, 0) FROM request WHERE ticket = ?1",
                  "s", a->body.ticket);
     if (!query_next(query)) {
         return false;
@@ -184,6 +186,12 @@ static bool request_read(struct application *a, struct request_row *out)
         passed = PASSED_FINISHED;
     }
     row.is_finished = passed == PASSED_FINISHED;
+    /* A kiosk's time of filing may differ from the hub's, so it leaves the withdrawal to the hub.
+     */
+    bool is_following =
+        is_hub(a->store)
+            ? request_is_following(query_int(query, 8), row.due_at, query_int(query, 9))
+            : a->kind == OP_WITHDRAW && row.due_at == 0 && row.facts.state == REQUEST_DONE;
     query_end(query);
     if (!is_hub(a->store) && a->context->by_staff) {
         /* What they did a moment ago counts, though the hub has not heard. */
@@ -192,7 +200,9 @@ static bool request_read(struct application *a, struct request_row *out)
                        &standing);
         row.facts.state = standing.state;
     }
-    row.facts.state = passed_state_for(row.facts.state, passed, a->kind);
+    row.facts.state = is_following ? request_following_state_for(row.facts.state, a->kind)
+                                   : passed_state_for(row.facts.state, passed, a->kind);
+    row.is_closed = is_following;
     *out = row;
     return true;
 }
@@ -208,7 +218,8 @@ static instant due_anew(struct application *a, const struct request_row *row)
     if (urgency == NULL || station == NULL) {
         return a->judged_at + DAY_S; /* its kind is gone from content; a day is a fair promise */
     }
-    return catalogue_due(catalogue, station, &urgency->term, a->judged_at);
+    instant due_at = catalogue_due(catalogue, station, &urgency->term, a->judged_at);
+    return wording_of(catalogue, kind)->is_untimed ? 0 : due_at;
 }
 
 /* Older kiosks and the command line may name a day off. A request whose term is in working days is
@@ -309,7 +320,8 @@ static void move_judge(struct application *a)
 
 static void set_state(struct application *a, const struct request_row *row, enum request_state to)
 {
-    bool was_open = request_is_open(row->facts.state), is_open = request_is_open(to);
+    bool was_open = !row->is_closed && request_is_open(row->facts.state),
+         is_open = request_is_open(to);
     db_run(a->store->db, "UPDATE request SET state = ?2 WHERE op = ?1", "is", row->op,
            request_state_word(to));
     if (was_open && !is_open) {

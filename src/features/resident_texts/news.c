@@ -298,7 +298,8 @@ static bool read_request(const struct gathering *g, struct asked *r)
  * an apology for a claim that she has let lapse. */
 static struct news reword(const struct gathering *g, const struct asked *r, struct news news)
 {
-    bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED;
+    bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED ||
+                      news.kind == NEWS_REQUEST_FINISHED;
     bool is_wall_news = r->on_wall.turn > r->closed.turn && r->state != REQUEST_WITHDRAWN &&
                         (news.kind == NEWS_REQUEST_TAKEN || r->on_wall.at >= news.happened_at);
     if (is_wall_news) {

@@ -68,7 +68,7 @@ static void tell_followers(struct application *a, const struct posting *posting,
     struct query *query =
         db_query(a->store->db,
                  "SELECT r.ticket FROM posting_answer p JOIN request r ON r.ticket = p.ticket"
-                 " WHERE p.posting = ?1 AND r.kind = ?2 ORDER BY r.op",
+                 " WHERE p.posting = ?1 AND r.kind = ?2 AND r.state <> 'withdrawn' ORDER BY r.op",
                  "ss", posting->id, wall->follows);
     while (query_next(query)) {
         ticket_event_add(a, query_text(query, 0), op_kind_word(OP_POSTING_STEP), note);
@@ -108,8 +108,9 @@ void course_write(struct application *a, const struct posting *posting)
 void course_begin(struct application *a, const struct posting *posting)
 {
     if (posting->source[0] != '\0') {
-        db_run(a->store->db, "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at < ?2",
-               "si", posting->source, a->judged_at + DUE_S);
+        db_run(a->store->db,
+               "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at BETWEEN 1 AND ?2", "si",
+               posting->source, a->judged_at + DUE_S);
         ticket_event_add(a, posting->source, EVENT_POSTED, posting->words.zh);
     }
 }
@@ -252,6 +253,37 @@ static const char *describe_reached(const struct posting *posting, const struct 
                                     : NOTE(MSG_WALL_THANKS);
 }
 
+/* This makes it a following (core/domain/request.h). Nobody has accepted it, so its history has no
+ * such step. */
+static void close_following(struct application *a, enum op_kind how, const char *note)
+{
+    db_run(a->store->db,
+           "UPDATE request SET state = 'taken', due_at = 0 WHERE ticket = ?1 AND state = 'filed'",
+           "s", a->body.ticket);
+    move(a, a->body.ticket, how, note);
+}
+
+/* Older kiosks offer these requests in their lists, without a posting. A claim's own words and its
+ * due time presume one, and a step of the wall takes the place of both. */
+static void attend_unchosen(struct application *a)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    const struct request_wording *wording =
+        wording_of(catalogue, catalogue_find_request(catalogue, a->body.request));
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = &catalogue_walls(catalogue)[i];
+        if (str_equal(wall->follows, a->body.request)) {
+            close_following(a, OP_REFUSE, NOTE(MSG_WALL_NOTE_UNFOLLOWABLE));
+            return;
+        }
+    }
+    /* Content of the releases has no wording, and their ops must replay to the same history. */
+    if (wording->is_unrated && is_claimed_by(catalogue, a->body.request)) {
+        ticket_event_add(a, a->body.ticket, op_kind_word(OP_POSTING_STEP),
+                         NOTE(MSG_WALL_NOTE_UNCHOSEN));
+    }
+}
+
 static void attend_filed(struct application *a, struct arena *arena)
 {
     struct posting posting;
@@ -263,6 +295,9 @@ static void attend_filed(struct application *a, struct arena *arena)
         /* Promised before the hub went back to a copy that lacks the posting. */
         staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
     }
+    if (wall == NULL && state_of(a->store, a->body.ticket) == REQUEST_FILED) {
+        attend_unchosen(a);
+    }
     bool is_follower = wall != NULL && str_equal(wall->follows, a->body.request);
     if (wall == NULL || (!is_follower && !str_equal(wall->answers, a->body.request))) {
         return;
@@ -270,11 +305,7 @@ static void attend_filed(struct application *a, struct arena *arena)
     db_run(a->store->db, "INSERT INTO posting_answer(ticket, posting) VALUES(?1, ?2)", "ss",
            a->body.ticket, id);
     if (is_follower) {
-        /* Nobody has accepted it, so its history has no such step. */
-        db_run(a->store->db,
-               "UPDATE request SET state = 'taken' WHERE ticket = ?1 AND state = 'filed'", "s",
-               a->body.ticket);
-        move(a, a->body.ticket, OP_DONE, describe_reached(&posting, wall));
+        close_following(a, OP_DONE, describe_reached(&posting, wall));
     }
     if (is_follower || wall->manner != WALL_CLAIM) {
         return;

@@ -225,7 +225,8 @@ static void add_opinions(struct ledger_call *call, const struct wall *wall,
     if (wall->follows[0] != '\0') {
         int64_t followers = db_int(call->store->db, 0,
                                    "SELECT count(*) FROM posting_answer a JOIN request r"
-                                   " ON r.ticket = a.ticket WHERE a.posting = ?1 AND r.kind = ?2",
+                                   " ON r.ticket = a.ticket WHERE a.posting = ?1 AND r.kind = ?2"
+                                   " AND r.state <> 'withdrawn'",
                                    "ss", posting->id, wall->follows);
         ledger_fact(call, text_get(call->lang, MSG_WALL_FOLLOWERS),
                     text_number(call->arena, followers));

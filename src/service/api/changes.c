@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/store/retired.h"
 #include "lib/db/db.h"
 #include "service/api/cursor.h"
@@ -41,13 +42,13 @@ static struct query *find_changes(struct store *store, const struct api_cursor *
         "SELECT v.turn, v.ticket, k.station, r.kind, r.owner FROM ticket_event v"
         " CROSS JOIN request r ON r.ticket = v.ticket CROSS JOIN kiosk k ON k.id = r.kiosk"
         " WHERE v.turn >= ?1 AND v.turn < ?3 * 1024 AND (v.turn > ?1 OR v.ticket > ?2)"
-        " AND NOT EXISTS"
+        " AND " REQUEST_IS_WORK " AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event w WHERE w.ticket = v.ticket AND w.turn > v.turn)"
         " AND NOT EXISTS (SELECT 1 FROM consent d WHERE d.ticket = v.ticket AND d.op * 1024 > v.turn)"
         " UNION ALL SELECT c.op * 1024, c.ticket, k.station, r.kind, r.owner FROM consent c"
         " CROSS JOIN request r ON r.ticket = c.ticket CROSS JOIN kiosk k ON k.id = r.kiosk"
         " WHERE c.op >= (?1 + 1023) / 1024 AND c.op < ?3 AND (c.op * 1024 > ?1 OR c.ticket > ?2)"
-        " AND NOT EXISTS"
+        " AND " REQUEST_IS_WORK " AND NOT EXISTS"
         "  (SELECT 1 FROM ticket_event w WHERE w.ticket = c.ticket AND w.turn >= c.op * 1024)"
         " AND NOT EXISTS (SELECT 1 FROM consent d WHERE d.ticket = c.ticket AND d.op > c.op)"
         " UNION ALL SELECT r.op * 1024, r.ticket, k.station, r.kind, r.owner FROM request r"

@@ -122,6 +122,16 @@ static void add_what_code_shows(struct store *store, struct arena *arena, struct
     add_posting(store, arena, out);
 }
 
+/* The names of its steps would tell its kind. */
+static void add_what_number_shows(struct store *store, struct arena *arena,
+                                  struct public_ticket *out)
+{
+    const struct request_wording *wording =
+        wording_of(store_catalogue(store), retired_find_request(store, out->view.programme, arena));
+    out->wording.is_unrated = wording->is_unrated;
+    out->wording.is_untimed = wording->is_untimed;
+}
+
 void public_ticket_find(struct store *store, struct arena *arena, const char *reference,
                         const char *date, instant now, struct public_ticket *out)
 {
@@ -153,7 +163,12 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
     out->phone_to_call = find_phone_to_call(store, &out->view, now);
     if (out->access == ACCESS_CODE) {
         add_what_code_shows(store, arena, out);
+    } else if (out->view.is_request) {
+        add_what_number_shows(store, arena, out);
     }
+    out->is_following =
+        out->view.is_request &&
+        request_is_following(out->view.created_at, out->view.due_at, out->view.closed_at);
 }
 
 void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
@@ -279,6 +294,10 @@ bool public_ticket_offers(const struct public_ticket *ticket, enum op_kind kind,
         view->is_request ? request_state_parse(view->state) : booking_state_parse(view->state);
     if (!public_ticket_knows(ticket, kind) || state < 0) {
         return false;
+    }
+    if (ticket->is_following) {
+        return request_allows(request_following_state_for((enum request_state)state, kind), false,
+                              kind, MOVER_VISITOR);
     }
     if (view->is_request) {
         return !(kind == OP_WITHDRAW && (ticket->is_joined || view->passed == PASSED_FINISHED)) &&

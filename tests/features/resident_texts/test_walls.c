@@ -1,17 +1,20 @@
 /* What a wisher, a donor and a follower are sent, and what their tickets' pages say on a phone. */
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/store/internal.h"
 #include "features/resident_texts/stage.h"
 #include "features/wall/posting.h"
 #include "hub/public/ticket/phone.h"
 #include "service/public/switch.h"
+#include "service/staff_api/requests/request_list.h"
 #include "support/check.h"
 
 #define DONOR "13800000002"
-#define REQUEST(id, name, wording)                                                                 \
-    ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"" name "\","      \
-    "\"fields\":[],\"contact\":{\"phone\":\"optional\"},\"wording\":{" wording "},"                \
-    "\"urgencies\":[{\"id\":\"u\",\"name\":\"U\",\"promise\":\"PROMISE\","                         \
+#define REQUEST(id, name, wording)                                                                  \
+    ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"" name "\","       \
+    "\"fields\":[],\"follow_up_days\":1,\"contact\":{\"phone\":\"optional\"},\"wording\":{" wording \
+    "},"                                                                                            \
+    "\"urgencies\":[{\"id\":\"u\",\"name\":\"U\",\"promise\":\"PROMISE\","                          \
     "\"within\":{\"unit\":\"hours\",\"n\":48}}]}]"
 #define STEP(key, name) "\"" key "\":{\"name\":\"" name "\",\"line\":\"after " name "\"}"
 #define WALL(id, more)                                                                             \
@@ -23,6 +26,7 @@
 #define WISH REQUEST("wish", "心愿", STEP("posted", "POSTED") "," STEP("done", "GRANTED"))
 #define CLAIM REQUEST("claim", "认领", "\"unrated\":true," STEP("done", "THANKS"))
 #define FOLLOW REQUEST("follow", "关注", "\"unrated\":true,\"untimed\":true," STEP("done", "NOTED"))
+#define NOTICE REQUEST("notice", "说一声", "\"untimed\":true")
 #define WISHES WALL("wishes", "\"neighbours\":\"claim\",\"answers\":\"claim\"")
 #define TOPICS WALL("topics", "\"neighbours\":\"opinion\",\"follows\":\"follow\"")
 
@@ -37,7 +41,8 @@ static void begin(struct scene *scene, const char *wall)
     struct stage *s = &scene->s;
     struct posting posting = {.id = ""};
     start(s, TEXTS);
-    fixture_publish_changed(s->store, ++s->revision, NULL, NULL, WISH CLAIM FOLLOW WISHES TOPICS);
+    fixture_publish_changed(s->store, ++s->revision, NULL, NULL,
+                            WISH CLAIM FOLLOW NOTICE WISHES TOPICS);
     CHECK_INT(public_switch_set(s->store, true), OK);
     phone_open(&scene->phone, s->store, &s->world.hub.env, &s->world.hub.keys);
     scene->source = request(s, "wish", MOBILE, "");
@@ -165,11 +170,103 @@ static void test_a_topic_is_followed(struct scene *scene)
     end(scene);
 }
 
+static void open_by_number(struct scene *scene, const char *number)
+{
+    phone_get(&scene->phone, arena_printf(&scene->s.arena, "/T/%s", number));
+    CHECK_INT(scene->phone.status, 200);
+}
+
+static struct request_reader make_reader(struct stage *s, struct member *head)
+{
+    *head = (struct member){.id = "wang", .role = MEMBER_HEAD, .is_active = true};
+    return (struct request_reader){
+        .store = s->store, .member = head, .arena = &s->arena, .now = s->world.clock.wall};
+}
+
+static size_t count_tab(struct stage *s, enum request_tab tab)
+{
+    struct member head;
+    struct request_reader reader = make_reader(s, &head);
+    return request_list_find(&reader, &(struct request_filter){0}, tab, 0, 0).counts[tab].n;
+}
+
+static void test_a_follower_is_no_work_and_can_stop(struct scene *scene)
+{
+    struct stage *s = &scene->s;
+    struct member head;
+    begin(scene, "topics");
+    const char *follower = answer(scene, "follow");
+    open_by_number(scene, follower);
+    CHECK(shows(scene, "<h1>关注中") && !shows(scene, "办好了") && !shows(scene, "NOTED"));
+    open_page(scene, follower, "");
+    CHECK(shows(scene, "<h1>NOTED") && !shows(scene, "工作人员回复"));
+
+    s->world.clock.wall += HOUR_S;
+    phone_send(&scene->phone, phone_find_form(&scene->phone, "不再关注"), "");
+    phone_follow(&scene->phone);
+    CHECK(shows(scene, "<h1>已不再关注") && !shows(scene, "value=\"withdraw\""));
+    take_step(scene, "b");
+    CHECK_STR(send_now(s), "text " MOBILE " request_news 心愿");
+
+    answer(scene, "follow");
+    scene->posting = "";
+    CHECK_STR(world_state(s->store, answer(scene, "follow")), "refused");
+    struct request_reader reader = make_reader(s, &head);
+    struct request_news news = request_list_count_since(&reader, 0);
+    CHECK(news.filed == 1 && news.done == 0);
+    CHECK_INT(count_tab(s, REQUEST_TAB_ALL), 1);
+    CHECK_INT(db_int(s->store->db, 0, "SELECT count(*) FROM report_request", ""), 1);
+    end(scene);
+}
+
+static void test_a_donor_is_not_asked_how_it_went(struct scene *scene)
+{
+    struct stage *s = &scene->s;
+    begin(scene, "wishes");
+    open_by_number(scene, scene->source);
+    CHECK(shows(scene, "已接单") && !shows(scene, "按时") && !shows(scene, "POSTED"));
+    const char *claim = answer(scene, "claim");
+    take_step(scene, "c");
+    open_by_number(scene, claim);
+    CHECK(shows(scene, "办好了") && !shows(scene, "确认") && !shows(scene, "THANKS"));
+    s->world.clock.wall += 2 * DAY_S;
+    CHECK_INT(count_tab(s, REQUEST_TAB_SETTLED), 2);
+    CHECK_INT(count_tab(s, REQUEST_TAB_UNCONFIRMED), 1);
+    CHECK_INT(count_tab(s, REQUEST_TAB_CALL), 1);
+    end(scene);
+}
+
+static void test_a_claim_comes_without_a_wish(struct scene *scene)
+{
+    begin(scene, "wishes");
+    scene->posting = "";
+    open_page(scene, answer(scene, "claim"), "");
+    CHECK(shows(scene, "还没有选是墙上的哪一条") && !shows(scene, "PROMISE"));
+    CHECK_INT(count_tab(&scene->s, REQUEST_TAB_WAITING), 1);
+    end(scene);
+}
+
+static void test_an_untimed_request_is_never_late(struct scene *scene)
+{
+    struct stage *s = &scene->s;
+    begin(scene, "wishes");
+    request(s, "notice", DONOR, "");
+    request(s, "wish", DONOR, "");
+    CHECK_STR(send_at(s, at(2, 15)), "text " DONOR " request_late 心愿");
+    CHECK_INT(count_tab(s, REQUEST_TAB_WAITING), 2);
+    CHECK_INT(count_tab(s, REQUEST_TAB_OVERDUE), 1);
+    end(scene);
+}
+
 int main(void)
 {
     static struct scene scene;
     test_a_wish_is_granted(&scene);
     test_nobody_apologises_for_a_lapse_or_a_long_wait(&scene);
     test_a_topic_is_followed(&scene);
+    test_a_follower_is_no_work_and_can_stop(&scene);
+    test_a_donor_is_not_asked_how_it_went(&scene);
+    test_a_claim_comes_without_a_wish(&scene);
+    test_an_untimed_request_is_never_late(&scene);
     return check_done();
 }

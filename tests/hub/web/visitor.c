@@ -32,6 +32,9 @@ static void fill(const struct catalogue *catalogue, size_t turn, const char *wor
                  const struct buf *recording, struct intent *out)
 {
     const struct request_kind *kind = &catalogue->requests[turn % catalogue->requests_len];
+    if (kind->wording.is_untimed) { /* Following a posting would give staff no work. */
+        kind = &catalogue->requests[0];
+    }
     struct buf fields = {0}, shown = {0}, person = {0};
     memset(out, 0, sizeof *out);
     out->kind = OP_FILE;

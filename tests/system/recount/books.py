@@ -124,6 +124,8 @@ class Books:
         self._file(op, dict(body, ticket=op["id"], grid=self.people[body["person"]]["grid"]))
 
     def _file(self, op, body):
+        if any(wall.get("follows") == body["request"] for wall in self.content["wall"].values()):
+            return  # Following a posting is nobody's work.
         kind = {**self.content["request"], **self.content["jot"]}[body["request"]]
         category = kind.get("category") if kind["id"] in self.content["request"] else None
         self.filed += 1

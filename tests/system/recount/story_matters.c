@@ -191,7 +191,8 @@ static bool answers_a_wall(const struct catalogue *catalogue, const struct reque
 {
     bool does = false;
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_WALL); i++) {
-        does = does || str_equal(catalogue_walls(catalogue)[i].answers, kind->id);
+        does = does || str_equal(catalogue_walls(catalogue)[i].answers, kind->id) ||
+               str_equal(catalogue_walls(catalogue)[i].follows, kind->id);
     }
     return does;
 }
@@ -239,6 +240,16 @@ static instant go_on_posting(struct life *life, struct story *story)
     return story_within(life, 20 * 24);
 }
 
+static void follow(struct life *life, const struct story *story, const struct wall *wall)
+{
+    struct story follower = *story;
+    const struct request_kind *kind = catalogue_find_request(life->catalogue, wall->follows);
+    story_take_ticket(life, &follower);
+    story_act(life, &follower, (struct act){.kind = OP_FILE, .has_contact = true},
+              "'ticket':'%s','request':'%s','grid':'','urgency':'%s','posting':'%s'", follower.id,
+              kind->id, kind->urgencies[0].id, story->ref);
+}
+
 instant story_posting(struct life *life, struct story *story)
 {
     const struct wall *wall;
@@ -250,6 +261,9 @@ instant story_posting(struct life *life, struct story *story)
     struct outcome outcome = STORY_DO(life, story, OP_POST, "'wall':'%s','zh':'%s','source':'%s'",
                                       wall->id, wall->phrases.list[0].zh, story->id);
     str_copy(story->ref, sizeof story->ref, outcome.id);
+    if (wall->follows[0] != '\0') {
+        follow(life, story, wall);
+    }
     story->subject = wall;
     story->n = 0;
     return go_to(story, go_on_posting, story_within(life, 40 * 24));

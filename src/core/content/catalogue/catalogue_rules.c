@@ -343,6 +343,9 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     read_wording(reader, json_object_get(row, "wording"), &kind->wording);
     kind->contact = read_contact(reader, row);
     kind->follow_up_days = read_int(reader, row, "follow_up_days", 0, 0, FOLLOW_UP_DAYS_MAX);
+    if (kind->wording.is_unrated && !kind->is_confidential) {
+        kind->follow_up_days = 0; /* The call asks whether the resident is satisfied. */
+    }
     kind->is_on_the_way = read_bool(reader, row, "on_the_way");
     kind->is_joinable = kind->is_on_the_way || read_bool(reader, row, "joinable");
     kind->is_by_phone = read_bool(reader, row, "by_phone");

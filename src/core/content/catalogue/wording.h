@@ -23,7 +23,7 @@ struct wording_step {
 
 struct request_wording {
     bool is_unrated; /* The visitor is not asked to confirm, rate or reopen it. */
-    bool is_untimed; /* The visitor waits for nothing, and is shown no due time. */
+    bool is_untimed; /* The visitor waits for nothing, so it has no due time. */
     struct wording_step steps[WORDING_STAGES];
 };
 

@@ -181,9 +181,10 @@ static void read_due(struct reading *reading)
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS " AND " REQUEST_IS_OPEN " AND r.state <> 'provisional'"
 /* clang-format off */
+/* A request without a due time is neither in time nor late. */
 #define SETTLED                                                                                    \
     "SELECT " DAY("r.closed_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                       \
-    " CASE WHEN " REQUEST_IS_LATE("p.due_at", "r.closed_at") " THEN 0 ELSE 2 END"                  \
+    " CASE WHEN p.due_at = 0 OR " REQUEST_IS_LATE("p.due_at", "r.closed_at") " THEN 0 ELSE 2 END"  \
     " + CASE WHEN r.rating >= 4 THEN 12 WHEN r.rating > 0 THEN 4 ELSE 0 END"                       \
     " FROM request r CROSS JOIN request_promise p ON p.op = r.op"                                  \
     " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND " REQUEST_IS_COMPLETED                   \
@@ -195,7 +196,7 @@ static void read_due(struct reading *reading)
     "SELECT " DAY("p.due_at") ", 1, r.grid, r.kind, r.ticket, '', '', 0,"                          \
     " CASE WHEN r.due_at > p.due_at AND" HAS_EVENT("e.kind IN('delay', 'agree')")                  \
     " THEN 16 ELSE 0 END FROM request_promise p CROSS JOIN request r ON r.op = p.op"               \
-    " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND r.state <> 'provisional'"                     \
+    " WHERE p.kiosk" KIOSKS WITHIN("p.due_at") " AND p.due_at <> 0 AND r.state <> 'provisional'"   \
     " AND " REQUEST_IS_OPEN_AT("p.due_at") " AND " REQUEST_IS_COUNTED                              \
     " AND NOT" HAS_EVENT("e.kind = 'posted' AND e.at <= p.due_at")
 /* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the

@@ -123,7 +123,7 @@ static void put_photo_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     size_t room = request_photos_count_room(html->store, work->ticket.number);
-    if (room == 0 || work->ticket.wording.is_untimed ||
+    if (room == 0 || work->ticket.wording.is_untimed || work->ticket.is_following ||
         !public_ticket_knows(&work->ticket, OP_VISITOR_PHOTO)) {
         return;
     }
@@ -172,7 +172,11 @@ static void put_request_actions(struct ticket_work *work)
     }
     put_photo_form(work);
     put_photo_removal(work);
-    if (offers(work, OP_WITHDRAW)) {
+    if (offers(work, OP_WITHDRAW) && work->ticket.is_following) {
+        const char *text = text_get(work->visit.html.lang, MSG_WALL_UNFOLLOW_SURE);
+        put_question(work, &(struct question){op_kind_word(OP_WITHDRAW), "undo", MSG_WALL_UNFOLLOW,
+                                              text, NULL, MSG_WALL_UNFOLLOW});
+    } else if (offers(work, OP_WITHDRAW)) {
         const char *text = text_get(work->visit.html.lang, MSG_TICKET_SURE_WITHDRAW);
         put_question(work,
                      &(struct question){op_kind_word(OP_WITHDRAW), "undo", MSG_TICKET_WITHDRAW,

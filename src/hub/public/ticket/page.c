@@ -42,6 +42,20 @@ static bool is_ended_claim(const struct public_ticket *ticket)
            str_equal(ticket->view.state, request_state_word(REQUEST_REFUSED));
 }
 
+static bool is_unfollowed(const struct public_ticket *ticket)
+{
+    return ticket->is_following && request_state_of(ticket->view.state) == REQUEST_WITHDRAWN;
+}
+
+/* The usual sentences promise a time limit, and ask for a confirmation or a reopening. */
+static bool has_no_usual_sentence(const struct public_ticket *ticket)
+{
+    enum request_state state = request_state_of(ticket->view.state);
+    return ticket->is_following ||
+           (request_is_open(state) ? !public_ticket_is_timed(ticket)
+                                   : ticket->wording.is_unrated && state != REQUEST_WITHDRAWN);
+}
+
 static bool has_come_back(const struct public_ticket *ticket)
 {
     const struct ticket_view *view = &ticket->view;
@@ -59,14 +73,21 @@ void ticket_put_next(struct ticket_work *work)
     const char *next = may_act ? text_word(html->lang, "phones_next", state) : NULL;
     bool is_taken = str_equal(state, request_state_word(REQUEST_TAKEN));
     const struct wording_step *own = public_ticket_step(&work->ticket, html->now);
-    if (own != NULL) {
+    if (is_unfollowed(&work->ticket)) {
+        next = text_get(html->lang, MSG_WALL_UNFOLLOWED_LINE);
+    } else if (own != NULL) {
         next = text_is_empty(own->line) ? NULL : text_in(own->line, html->lang);
+    } else if (work->ticket.is_following && work->ticket.access != ACCESS_CODE) {
+        next = text_get(html->lang, MSG_WORDING_FOOTER);
     } else if (is_ended_claim(&work->ticket)) {
         next = text_get(html->lang, MSG_PHONES_CLAIM_ENDED_HINT);
     } else if (is_taken && has_come_back(&work->ticket)) {
         next = text_get(html->lang, MSG_PASSED_TOLD_BACK);
-    } else if (is_taken && request_is_overdue(REQUEST_TAKEN, work->ticket.view.due_at, html->now)) {
-        next = NULL; /* The usual sentence says that it will be done on time. */
+    } else if ((is_taken &&
+                request_is_overdue(REQUEST_TAKEN, work->ticket.view.due_at, html->now)) ||
+               (work->ticket.view.is_request && str_equal(state, work->ticket.view.state) &&
+                has_no_usual_sentence(&work->ticket))) {
+        next = NULL; /* It would say, for example, that it will be done on time. */
     } else if (next == NULL) {
         next = text_word(html->lang, work->ticket.view.is_request ? "page_request" : "page_booking",
                          state);
@@ -98,7 +119,8 @@ static const char *find_news(const struct ticket_work *work)
     struct request_photo *photos = NULL;
     for (size_t i = 0; i < sizeof news / sizeof news[0]; i++) {
         if (str_equal(did, op_kind_word(news[i].kind)) && str_equal(did, last)) {
-            return text_get(html->lang, news[i].words);
+            return text_get(html->lang,
+                            is_unfollowed(&work->ticket) ? MSG_WALL_UNFOLLOWED : news[i].words);
         }
     }
     if (str_equal(did, op_kind_word(OP_REOPEN)) && str_equal(last, JOB_EVENT_NOT_MENDED)) {
@@ -167,8 +189,15 @@ static const char *find_title(const struct ticket_work *work)
     if (own != NULL) {
         return text_in(own->name, html->lang);
     }
+    if (work->ticket.is_following && request_state_of(view->state) != REQUEST_REFUSED) {
+        return text_get(html->lang,
+                        is_unfollowed(&work->ticket) ? MSG_WALL_UNFOLLOWED : MSG_WALL_FOLLOWING);
+    }
     if (is_ended_claim(&work->ticket)) {
         return text_get(html->lang, MSG_PHONES_CLAIM_ENDED);
+    }
+    if (work->ticket.wording.is_unrated && request_is_completed(request_state_of(state))) {
+        return text_get(html->lang, MSG_PHONES_STEP_DONE); /* No confirmation is awaited. */
     }
     bool is_collected = view->events_len > 0 && str_equal(view->events[view->events_len - 1].kind,
                                                           op_kind_word(OP_COLLECT));

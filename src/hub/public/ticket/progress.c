@@ -123,7 +123,7 @@ static struct steps list_steps(const struct html *html, const struct public_tick
 
 static void put_steps(struct html *html, const struct public_ticket *ticket)
 {
-    if (count_steps(&ticket->view) == 0) {
+    if (count_steps(&ticket->view) == 0 || ticket->is_following) {
         return;
     }
     struct steps steps = list_steps(html, ticket);
@@ -174,8 +174,9 @@ static enum msg label_closing(const struct public_ticket *ticket)
 {
     switch (request_state_parse(ticket->view.state)) {
     case REQUEST_REFUSED:
-        return ticket->is_claim_over || ticket->view.is_referred ? MSG_PHONES_ENDED_AT
-                                                                 : MSG_PHONES_REFUSED_AT;
+        return ticket->is_claim_over || ticket->view.is_referred || ticket->wording.is_unrated
+                   ? MSG_PHONES_ENDED_AT
+                   : MSG_PHONES_REFUSED_AT;
     case REQUEST_WITHDRAWN:
         return MSG_PHONES_WITHDRAWN_AT;
     default:
@@ -187,7 +188,7 @@ static void put_due(struct html *html, const struct public_ticket *ticket)
 {
     const struct ticket_view *view = &ticket->view;
     const struct urgency *promise = find_promise(ticket);
-    if (ticket->wording.is_untimed) {
+    if (ticket->wording.is_untimed || ticket->is_following) {
         return;
     }
     if (!request_is_open(request_state_of(view->state))) {
@@ -308,7 +309,12 @@ static void put_words(struct html *html, const struct public_ticket *ticket)
         }
     }
     for (size_t i = 0; i < 2; i++) {
-        if (shown[i] != NULL) {
+        if (i == 0 && shown[i] != NULL && ticket->is_following) { /* The program wrote it. */
+            bool is_latest = shown[i] == &ticket->view.events[ticket->view.events_len - 1];
+            html_write(html, "%s",
+                       html_some(html, "<p class=\"body\">%s</p>\n",
+                                 is_latest ? translate(html, shown[i]->note) : NULL));
+        } else if (shown[i] != NULL) {
             html_write(html,
                        "<div class=\"body\"><h2 class=\"small\">%s · %s</h2>"
                        "<p class=\"lines\">%s</p></div>\n",

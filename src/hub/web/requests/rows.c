@@ -66,7 +66,7 @@ static bool was_late(const struct request_summary *summary)
 const char *request_row_say_kept(struct arena *arena, enum lang lang,
                                  const struct request_summary *summary)
 {
-    if (!request_is_completed(summary->state) || summary->is_due_covered) {
+    if (!request_is_completed(summary->state) || summary->is_due_covered || summary->due_at == 0) {
         return "";
     }
     return was_late(summary)

@@ -114,7 +114,7 @@ static bool may_move(const struct app *app, enum op_kind kind)
     }
     return ticket->kind == TICKET_REQUEST && !ticket->is_pending && state >= 0 &&
            !(kind == OP_WITHDRAW && ticket->passed == PASSED_FINISHED) &&
-           request_allows(passed_state_for((enum request_state)state, ticket->passed, kind),
+           request_allows(ticket_state_for(app, (enum request_state)state, kind),
                           ticket->rating > 0, kind, MOVER_VISITOR);
 }
 
@@ -167,6 +167,15 @@ static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
            (kind == OP_ACCEPT && is_awaited(ticket) && !ticket->is_offered);
 }
 
+static const struct {
+    enum op_kind kind;
+    enum msg words;
+} said[] = {{OP_CANCEL, MSG_TICKET_CANCELLED},
+            {OP_ACCEPT, MSG_OFFER_ACCEPTED},
+            {OP_WITHDRAW, MSG_TICKET_WITHDRAWN},
+            {OP_CONFIRM, MSG_TICKET_CONFIRMED},
+            {OP_RATE, MSG_TICKET_RATED}};
+
 /* What the last move came to. */
 static void put_move(const struct canvas *canvas, struct column *column)
 {
@@ -202,18 +211,10 @@ static void put_move(const struct canvas *canvas, struct column *column)
     if (submission->intent.kind == OP_ACCEPT && ticket_of(canvas->app)->is_pending) {
         return; /* the offer itself says that it is noted */
     }
-    static const struct {
-        enum op_kind kind;
-        enum msg words;
-    } said[] = {{OP_CANCEL, MSG_TICKET_CANCELLED},
-                {OP_ACCEPT, MSG_OFFER_ACCEPTED},
-                {OP_WITHDRAW, MSG_TICKET_WITHDRAWN},
-                {OP_CONFIRM, MSG_TICKET_CONFIRMED},
-                {OP_RATE, MSG_TICKET_RATED}};
     for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
         if (submission->intent.kind == said[i].kind) {
-            column_banner(column, &(struct banner){TONE_GOOD, "check", T(canvas, said[i].words),
-                                                   dates_rest_words(canvas)});
+            const char *words = ticket_say(canvas, said[i].words), *rest = dates_rest_words(canvas);
+            column_banner(column, &(struct banner){TONE_GOOD, "check", words, rest});
         }
     }
     if (submission->intent.kind == OP_REOPEN && (ticket_of(canvas->app)->passed != PASSED_NO ||
@@ -271,16 +272,14 @@ static void put_sure(const struct canvas *canvas, struct column *column)
 {
     enum lookup_sure sure = sure_of(canvas->app);
     bool is_cancel = sure == SURE_CANCEL;
+    bool is_one_of_many = canvas->app->visit.lookup.dates_n > 1;
+    enum msg ask = !is_cancel       ? MSG_TICKET_SURE_WITHDRAW
+                   : is_one_of_many ? MSG_DATES_SURE_ONE
+                                    : MSG_TICKET_SURE;
+    enum msg hint = is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY : MSG_TICKET_CANCEL_CONFIRM;
     if (sure != SURE_NO) {
-        column_banner(column,
-                      &(struct banner){
-                          TONE_YELLOW, "info",
-                          T(canvas, !is_cancel ? MSG_TICKET_SURE_WITHDRAW
-                                    : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_SURE_ONE
-                                                                            : MSG_TICKET_SURE),
-                          is_cancel ? T(canvas, is_unseen(canvas->app) ? MSG_DATES_NEXT_ONLY
-                                                                       : MSG_TICKET_CANCEL_CONFIRM)
-                                    : NULL});
+        column_banner(column, &(struct banner){TONE_YELLOW, "info", ticket_say(canvas, ask),
+                                               is_cancel ? T(canvas, hint) : NULL});
     }
 }
 
@@ -444,11 +443,11 @@ static size_t sure_buttons(const struct canvas *canvas, struct button *out)
     bool is_cancel = sure_of(canvas->app) == SURE_CANCEL;
     out[0] = move_button(canvas, "ticket.keep", ACT_KEEP, T(canvas, MSG_TICKET_KEEP), NULL,
                          BUTTON_OUTLINE);
-    out[1] = move_button(canvas, "submit", is_cancel ? ACT_CANCEL : ACT_WITHDRAW,
-                         T(canvas, !is_cancel                              ? MSG_TICKET_DO_WITHDRAW
-                                   : canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_DO_LEAVE
-                                                                           : MSG_TICKET_YES_CANCEL),
-                         "check", BUTTON_FILLED);
+    enum msg cancel =
+        canvas->app->visit.lookup.dates_n > 1 ? MSG_DATES_DO_LEAVE : MSG_TICKET_YES_CANCEL;
+    const char *label = ticket_say(canvas, is_cancel ? cancel : MSG_TICKET_DO_WITHDRAW);
+    out[1] = move_button(canvas, "submit", is_cancel ? ACT_CANCEL : ACT_WITHDRAW, label, "check",
+                         BUTTON_FILLED);
     return 2;
 }
 
@@ -497,7 +496,7 @@ static size_t buttons_of(const struct canvas *canvas, struct button *out)
     }
     if (may_move(app, OP_WITHDRAW)) {
         out[n++] = move_button(canvas, "ticket.withdraw", ACT_ASK_WITHDRAW,
-                               T(canvas, MSG_TICKET_WITHDRAW), "undo", BUTTON_OUTLINE);
+                               ticket_say(canvas, MSG_TICKET_WITHDRAW), "undo", BUTTON_OUTLINE);
     }
     if (may_move(app, OP_REOPEN)) {
         out[n++] = move_button(canvas, "ticket.reopen", ACT_ASK_REOPEN,

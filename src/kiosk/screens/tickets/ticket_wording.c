@@ -1,6 +1,8 @@
 #include "kiosk/screens/tickets/ticket_wording.h"
 
+#include "base/str.h"
 #include "core/domain/passed.h"
+#include "features/wall/content.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 
 struct request_limit ticket_find_limit(const struct lookup_ticket *ticket)
@@ -27,6 +29,37 @@ bool ticket_is_timed(const struct app *app)
            !ticket_find_limit(&app->visit.lookup.ticket).is_open_ended;
 }
 
+static bool is_following(const struct app *app)
+{
+    const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    const struct catalogue *catalogue = app->setup.catalogue;
+    bool is_known = ticket->kind == TICKET_REQUEST && ticket->programme[0] != '\0';
+    for (size_t i = 0; is_known && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
+        if (str_equal(catalogue_walls(catalogue)[i].follows, ticket->programme)) {
+            return true;
+        }
+    }
+    return is_known && request_is_following(ticket->created_at, ticket->due_at, ticket->closed_at);
+}
+
+enum request_state ticket_state_for(const struct app *app, enum request_state state,
+                                    enum op_kind kind)
+{
+    return is_following(app) && !request_is_open(state)
+               ? request_following_state_for(state, kind)
+               : passed_state_for(state, app->visit.lookup.ticket.passed, kind);
+}
+
+const char *ticket_say(const struct canvas *canvas, enum msg usual)
+{
+    enum msg own = usual == MSG_TICKET_WITHDRAW || usual == MSG_TICKET_DO_WITHDRAW
+                       ? MSG_WALL_UNFOLLOW
+                   : usual == MSG_TICKET_SURE_WITHDRAW ? MSG_WALL_UNFOLLOW_SURE
+                   : usual == MSG_TICKET_WITHDRAWN     ? MSG_WALL_UNFOLLOWED
+                                                       : usual;
+    return T(canvas, is_following(canvas->app) ? own : usual);
+}
+
 static enum wording_stage find_stage(const struct app *app, const char *state)
 {
     return wording_stage_of(state, ticket_find_limit(&app->visit.lookup.ticket).is_posted);
@@ -40,7 +73,21 @@ static const char *name_of(const struct canvas *canvas, const struct wording_ste
 const char *ticket_name_step(const struct canvas *canvas, const char *state)
 {
     const struct app *app = canvas->app;
-    return name_of(canvas, wording_find(ticket_find_wording(app), find_stage(app, state)));
+    if (request_state_of(state) == REQUEST_WITHDRAWN && is_following(app)) {
+        return T(canvas, MSG_WALL_UNFOLLOWED);
+    }
+    const char *own =
+        name_of(canvas, wording_find(ticket_find_wording(app), find_stage(app, state)));
+    if (own != NULL || request_state_of(state) != REQUEST_DONE) {
+        return own;
+    }
+    /* The usual name says that a confirmation is awaited. */
+    const struct catalogue *catalogue = app->setup.catalogue;
+    const struct request_kind *kind =
+        catalogue_find_request(catalogue, app->visit.lookup.ticket.programme);
+    return is_following(app)                         ? T(canvas, MSG_WALL_FOLLOWING)
+           : wording_of(catalogue, kind)->is_unrated ? T(canvas, MSG_PHONES_STEP_DONE)
+                                                     : NULL;
 }
 
 const char *ticket_name_event(const struct canvas *canvas, const char *event)

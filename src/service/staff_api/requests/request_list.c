@@ -244,18 +244,37 @@ static struct entries find_open(const struct search *search)
 /* The index is ordered by the time of closing, so these queries also bound that by the first day of
  * the filter. They allow a week for a kiosk whose clock was ahead. */
 
+/* The kinds that no resident is asked to confirm, each between two spaces. */
+static const char *list_unrated_kinds(const struct search *search)
+{
+    const struct catalogue *catalogue = search->catalogue;
+    const char *ids = " ";
+    for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
+        if (catalogue->requests[i].wording.is_unrated &&
+            wording_of(catalogue, &catalogue->requests[i])->is_unrated) {
+            ids = arena_printf(search->reader->arena, "%s%s ", ids, catalogue->requests[i].id);
+        }
+    }
+    return ids;
+}
+#define IS_UNRATED(ids) "instr(" ids ", ' ' || r.kind || ' ') > 0"
+
 /* In no order, and no more than one beyond what is counted. */
 static void find_some_settled(const struct search *search, bool is_done, struct entries *found)
 {
     size_t most = found->n + REQUEST_COUNT_MAX + 1;
     struct query *query = db_query(
         search->db,
-        "SELECT r.op, r.closed_at FROM request r INDEXED BY request_listed WHERE" OF_STATION
-        " AND r.state IN(?7, ?8, ?9) AND r.closed_at >= ?2 - 604800" FILTERED,
-        FILTER_TYPES "sss", FILTER_VALUES(search), is_done ? "done" : "confirmed",
-        is_done ? "" : "refused", is_done ? "" : "withdrawn");
+        "SELECT r.op, r.closed_at, " IS_UNRATED(
+            "?10") " FROM request r INDEXED BY request_listed WHERE" OF_STATION
+                   " AND r.state IN(?7, ?8, ?9) AND r.closed_at >= ?2 - 604800 AND " REQUEST_IS_WORK
+                       FILTERED,
+        FILTER_TYPES "ssss", FILTER_VALUES(search), is_done ? "done" : "confirmed",
+        is_done ? "" : "refused", is_done ? "" : "withdrawn", list_unrated_kinds(search));
     while (found->n < most && query_next(query)) {
-        unsigned tabs = TAB(SETTLED) | TAB(ALL) | (is_done ? TAB(UNCONFIRMED) : 0);
+        bool is_unconfirmed = is_done && query_int(query, 2) == 0;
+        unsigned tabs = TAB(SETTLED) | TAB(ALL) | (is_unconfirmed ? TAB(UNCONFIRMED) : 0);
+        most += is_done && !is_unconfirmed;
         add_entry(search->reader->arena, found,
                   (struct entry){query_int(query, 0), 2, -query_int(query, 1), tabs});
     }
@@ -270,9 +289,11 @@ static void find_latest_settled(const struct search *search, bool is_done_only, 
         search->db,
         "SELECT r.op, r.closed_at FROM request r INDEXED BY request_listed WHERE" OF_STATION
         " AND r.state IN('done', ?7, ?8, ?9) AND r.closed_at >= ?2 - 604800" FILTERED
-        " ORDER BY r.closed_at DESC LIMIT ?10",
-        FILTER_TYPES "sssi", FILTER_VALUES(search), is_done_only ? "" : "confirmed",
-        is_done_only ? "" : "refused", is_done_only ? "" : "withdrawn", (int64_t)most);
+        " AND " REQUEST_IS_WORK
+        " AND NOT " IS_UNRATED("?11") " ORDER BY r.closed_at DESC LIMIT ?10",
+        FILTER_TYPES "sssis", FILTER_VALUES(search), is_done_only ? "" : "confirmed",
+        is_done_only ? "" : "refused", is_done_only ? "" : "withdrawn", (int64_t)most,
+        is_done_only ? list_unrated_kinds(search) : "");
     /* Rows that were closed in the same second keep the order in which they come. */
     for (int64_t place = 0; query_next(query); place++) {
         add_entry(search->reader->arena, found,
@@ -353,12 +374,14 @@ static void keep_tickets(const struct search *search, const struct request_filte
 {
     struct arena *arena = search->reader->arena;
     struct entries kept = {.n = 0};
+    const char *unrated = list_unrated_kinds(search);
     for (size_t i = 0; i < filter->tickets_len; i++) {
         struct query *query =
             db_query(search->db,
-                     "SELECT r.op, r.closed_at, r.state = 'done' FROM request r"
-                     " WHERE r.ticket = ?7 AND (?1 = '' OR" OF_STATION ")" FILTERED,
-                     FILTER_TYPES "s", FILTER_VALUES(search), filter->tickets[i]);
+                     "SELECT r.op, r.closed_at, r.state = 'done' AND NOT " IS_UNRATED(
+                         "?8") " FROM request r"
+                               " WHERE r.ticket = ?7 AND (?1 = '' OR" OF_STATION ")" FILTERED,
+                     FILTER_TYPES "ss", FILTER_VALUES(search), filter->tickets[i], unrated);
         if (!query_next(query)) {
             continue;
         }
