@@ -18,8 +18,8 @@ categories:
   - {id: arts, of: activities, icon: music, name: {zh: 文艺, en: Arts}}
   - {id: kids, of: activities, icon: blocks, name: {zh: 亲子, en: Children}}
   - {id: clinic, of: activities, icon: pulse, name: {zh: 健康, en: Health}}
-  - {id: council, of: activities, icon: table, name: {zh: 议事, en: Meetings}}
-  - {id: together, of: activities, icon: lantern, name: {zh: 集市和节庆, en: Fairs and festivals}}
+  - {id: council, of: activities, icon: table, name: {zh: 议事和咨询, en: Meetings and advice}}
+  - {id: together, of: activities, icon: lantern, name: {zh: 便民和节庆, en: Services and fairs}}
 
   - {id: home, of: requests, icon: visit, name: {zh: 上门帮忙, en: Help at home}}
   - {id: errand, of: requests, icon: bag, name: {zh: 代买代办, en: Errands}}

@@ -134,7 +134,7 @@ requests:
     by_phone: true
     icon: cone
     name: {zh: 路坏了, en: Damaged road}
-    line: {zh: 坑、井盖、积水，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
+    line: {zh: 坑、井盖、水洼，24 小时内有人来, en: "Potholes, manholes, puddles: within 24 hours"}
     found_by: {zh: 路面破损, en: roads pavement}
     whom: {zh: 谁看到都可以说, en: Anyone who sees it}
     when: {zh: 随时, en: Any time}
@@ -148,7 +148,7 @@ requests:
         options:
           - {id: cover, name: {zh: 井盖不见了, en: Open manhole}, urgency: fence}
           - {id: hole, name: {zh: 路面有坑, en: Pothole}}
-          - {id: puddle, name: {zh: 积水, en: Puddle}}
+          - {id: puddle, name: {zh: 有水洼, en: Puddle}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么问题, en: "What is wrong?"}}
       - id: passable
@@ -241,7 +241,7 @@ requests:
     line: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}
     found_by: {zh: 提意见, en: complain}
     whom: {zh: 骑手·快递·环卫, en: "Riders, couriers, street cleaners"}
-    when: {zh: 随时；周三 14:30 也可当面说, en: "Any time; Wednesdays at 14:30 in person"}
+    when: {zh: 随时, en: "Any time"}
     who: {zh: 社区去找管这件事的部门，一起办, en: We take it up with the office in charge}
     not_done: {zh: 不问您在哪个平台，也不看身份证, en: "We do not ask who you work for, or for your ID"}
     fields:
@@ -294,7 +294,7 @@ requests:
         label: {zh: 这是哪一类, en: "What is it?"}
         options:
           - {id: praise, name: {zh: 表扬, en: Praise}}
-          - {id: advice, name: {zh: 建议, en: Advice}}
+          - {id: advice, name: {zh: 建议, en: A suggestion}}
           - {id: complaint, name: {zh: 投诉, en: A complaint}}
       - id: about
         kind: choice
@@ -310,6 +310,10 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 个工作日内回话, en: Answered within 2 working days}, within: {unit: working-days, n: 2}}
     contact: {phone: optional, name: surname}
+    wording:
+      filed: {name: {zh: 等回话, en: Awaiting a reply}}
+      taken: {name: {zh: 有人在看了, en: Being read}}
+      done: {name: {zh: 回话了, en: Answered}}
 
   - id: message
     category: voice
@@ -331,6 +335,10 @@ requests:
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内回话, en: Answered within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: optional, name: surname}
+    wording:
+      filed: {name: {zh: 等回话, en: Awaiting a reply}, line: {zh: 有了回话，扫小票就能看到。, en: Scan your slip to read the reply.}}
+      taken: {name: {zh: 有人在看了, en: Being read}}
+      done: {name: {zh: 回话了, en: Answered}}
 
   - id: jot
     category: report

@@ -12,7 +12,7 @@ grids:
     lately: {zh: 上门量血压 86 次，装扶手 4 处，代买 41 单。, en: "86 blood pressure visits, 4 handrails, 41 errands."}
   - id: g2
     name: {zh: 文艺网格, en: Arts grid}
-    portrait: {zh: 梧桐里二区和剧团小院，戏曲爱好者多，文艺志愿队 80 人。, en: "Wutongli 2 and Theatre Court: opera lovers, an arts team of 80."}
+    portrait: {zh: 梧桐里二区和剧团小院，戏曲爱好者多，戏曲队就有 80 人。, en: "Wutongli 2 and Theatre Court: opera lovers, with a troupe of 80."}
     plan: {zh: 排练有场地，编节目有老师，过节有演出。, en: "Rooms to rehearse in, teachers to help with new pieces, shows at festivals."}
     steward: {zh: 网格员小周, en: Mr Zhou}
     steward_hours: {zh: 工作日 9:00–17:00，周五到剧团小院, en: "Weekdays 9:00–17:00, Fridays at Theatre Court"}
@@ -29,7 +29,7 @@ grids:
   - id: g4
     name: {zh: 童行网格, en: Family grid}
     portrait: {zh: 学府苑和彩虹家园，年轻家庭多，孩子多。, en: "Xuefu Garden and Rainbow Homes: young families and many children."}
-    plan: {zh: 儿童之家天天开，户外有自然教育角和故事角，放学有四点半课堂。, en: "A children's room, outdoor nature and story corners, and an after-school class."}
+    plan: {zh: 屋里有儿童之家，户外有自然教育角和故事角，放学有四点半课堂。, en: "A children's room, outdoor nature and story corners, and an after-school class."}
     steward: {zh: 网格员孙姐, en: Ms Sun}
     steward_hours: {zh: 工作日 9:00–18:00，周六上午, en: "Weekdays 9:00–18:00, Saturday morning"}
     steward_phone: 000-0114

@@ -4,7 +4,7 @@
 #   group    the prefix of these items' codes, in lowercase letters and digits, the same at every station.
 #            A wheelchair with YZT-CHAI-R000-1-… belongs to the group "chair". Codes have
 #            8 to 24 letters and digits. The web page prints their labels under 借还和物资.
-#   name     at most 8 characters; line: where to find them, or a useful tip
+#   name     at most 8 characters; line: where to find them (shown after 在哪里)
 #   lent     counted: borrowed anonymously with one tap; scanned: each item has its own code
 #   hours    the loan period in hours; or days: in days, until the end of the last day
 #   count    the starting stock; a later count by staff replaces it
@@ -73,7 +73,7 @@ lendables:
     icon: toolbox
     group: tool
     name: {zh: 工具箱, en: Toolbox}
-    line: {zh: 螺丝刀、扳手、锤子、卷尺, en: "Screwdrivers, spanners, hammer"}
+    line: {zh: 在门口右侧，有螺丝刀、扳手、锤子, en: "Right of the door: screwdrivers, spanners, hammer"}
     found_by: {zh: 修东西, en: tools fix}
     lent: scanned
     hours: 4
@@ -83,7 +83,7 @@ lendables:
     icon: pump
     group: pump
     name: {zh: 打气筒, en: Pump}
-    line: {zh: 电动车、自行车都能用, en: "For scooters and bicycles"}
+    line: {zh: 在门口右侧，电动车也能用, en: "Right of the door; fits scooters too"}
     found_by: {zh: 充气 车胎, en: pumps tyre}
     lent: scanned
     hours: 2
@@ -93,7 +93,7 @@ lendables:
     icon: book
     group: book
     name: {zh: 图书, en: Books}
-    line: {zh: 书背上有码，扫一下就借走, en: "Scan the code on the back"}
+    line: {zh: 在二楼梧桐书院, en: "In the library upstairs"}
     lent: scanned
     days: 30
     count: 600

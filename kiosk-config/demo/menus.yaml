@@ -51,7 +51,7 @@ menus:
     audience: family
     greeting: {zh: 您好，带孩子来玩？, en: "Welcome, families"}
     items:
-      - {id: book, size: large, icon: blocks, name: {zh: 亲子活动, en: For children}, line: {zh: 黏土、自然、书法, en: "Clay, nature, art"}, target: activities, ref: kids}
+      - {id: book, size: large, icon: blocks, name: {zh: 亲子活动, en: For children}, line: {zh: 黏土、自然小课, en: "Clay, nature"}, target: activities, ref: kids}
       - {id: services, size: large, icon: child, name: {zh: 孩子和家庭, en: Families}, line: {zh: 儿童之家、看孩子, en: Child minding}, target: services, ref: family}
       - {id: after-school, icon: pencil, name: {zh: 四点半课堂, en: After school}, line: {zh: 上学日 16:30, en: "School days, 16:30"}, target: series, ref: half-past-four}
       - {id: play, icon: sprout, name: {zh: 去哪儿玩, en: Play areas}, line: {zh: 屋里、屋外, en: Indoors and out}, target: page, ref: for-children}

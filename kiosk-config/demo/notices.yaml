@@ -28,7 +28,7 @@ notices:
   - id: choir-away
     kind: closed
     title: {zh: 12 月 15 日合唱排练停一次, en: No choir on 15 December}
-    body: {zh: 当晚外出演出，下周二照常。, en: "The choir is away that evening; next Tuesday as usual."}
+    body: {zh: 当晚外出演出，之后的周二照常。, en: "The choir is away that evening; back to normal the Tuesday after."}
     from: 2026-11-20
     until: 2026-12-15
     sessions: [choir.2026-12-15]

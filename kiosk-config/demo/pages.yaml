@@ -220,7 +220,7 @@ pages:
     found_by: {zh: 童行 自然教育角 红色故事角, en: playground}
     sections:
       - heading: {zh: 儿童之家, en: Children's room}
-        body: {zh: 学府苑 3 号楼一层，有绘本、玩具和书桌。周二至周日 9:00–18:00。, en: "Xuefu Garden, building 3: picture books, toys and desks. Tue to Sun 9:00–18:00."}
+        body: {zh: 学府苑 3 号楼一层，有绘本、玩具和书桌。周二至周日 9:00–18:00，周一只开四点半课堂。, en: "Xuefu Garden, building 3: picture books, toys and desks. Tue to Sun 9:00–18:00; Mondays only for the after-school class."}
       - heading: {zh: 自然教育角, en: Nature corner}
         body: {zh: 彩虹家园的花坛边，可以认叶子、种小葱。随时能去。, en: "By the flower beds at Rainbow Homes: learn about leaves and plant spring onions. Always open."}
       - heading: {zh: 红色故事角, en: Story corner}
@@ -254,7 +254,7 @@ pages:
       - {heading: {zh: 队伍, en: Teams}, body: {zh: 来看、来学，或者请他们来。, en: "Watch, learn, or invite them."}, ref: teams}
       - {heading: {zh: 谁能帮什么, en: Who can help}, body: {zh: 单位和邻居能提供的场地、手艺和东西。, en: "Rooms, skills and things that partners and neighbours offer."}, ref: offers}
       - {heading: {zh: 家门口的岗位, en: Jobs nearby}, body: {zh: 社区核过的岗位，不收押金。, en: Checked by the community. No deposit.}, ref: jobs}
-      - {heading: {zh: 捐的东西去哪了, en: Where donations go}, body: {zh: 每送出一批，都写在这里。, en: Every delivery is listed here.}, ref: donations}
+      - {heading: {zh: 捐的东西去哪了, en: Where donations go}, body: {zh: 每送出一批都有记录。, en: Every delivery is recorded.}, ref: donations}
       - {heading: {zh: 五事工作法, en: How things get done}, body: {zh: 您提的事，我们怎么办。, en: What happens when you raise an issue.}, ref: five-steps}
       - {heading: {zh: 年轻人和夜生活, en: Young people}, body: {zh: 实践、夜市、工人文化宫。, en: "Placements, night market, workers' club."}, ref: young-people}
 

@@ -4,7 +4,7 @@ requests:
     category: voice
     icon: phone
     name: {zh: 请网格员联系我, en: Please contact me}
-    line: {zh: 工作时间 2 小时内联系您, en: Within 2 hours in the daytime}
+    line: {zh: 白天 2 小时内联系您, en: Within 2 hours in the daytime}
     found_by: {zh: 找人 回电话, en: call back}
     whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
@@ -35,9 +35,8 @@ requests:
     found_by: {zh: 买东西 买菜 跑腿, en: groceries errands}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
-    cost: {zh: 跑腿免费，只付商店小票上的钱, en: You pay only what is on the shop's receipt}
+    cost: {zh: 跑腿免费，送到时照商店小票付钱, en: "On delivery you pay only what is on the shop's receipt"}
     who: {zh: 银发管家, en: The seniors' helper}
-    bring: {zh: 买东西的零钱, en: Change to pay for the goods}
     not_done: {zh: 一次最多 8 样；处方药和烟酒不能代买, en: "Up to 8 items; no prescription medicine, tobacco or alcohol"}
     fields:
       - id: goods
@@ -205,7 +204,7 @@ requests:
         required: true
         label: {zh: 办什么事, en: "What is it?"}
         options:
-          - {id: allowance, name: {zh: 高龄津贴, en: Allowance}}
+          - {id: allowance, name: {zh: 高龄津贴, en: Old-age allowance}}
           - {id: health, name: {zh: 医保报销, en: Health claim}}
           - {id: pension, name: {zh: 养老认证, en: Pension check}}
           - {id: disability, name: {zh: 残疾人补贴, en: Disability allowance}}
@@ -232,8 +231,8 @@ requests:
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 工作日上门，时间您来选, en: "On working days, at a time you choose"}
-    cost: {zh: 洗澡一次 40 元，困难的免费；护理先说好价钱；其他免费, en: "Baths 40 yuan (free if money is tight), nursing as agreed, the rest free"}
-    who: {zh: 便民服务队、卫生服务站、安和养老, en: "Volunteers, the health centre, Anhe care centre"}
+    cost: {zh: 上门免费；洗澡、护理和药费另算, en: "The visit is free; baths, nursing and medicines cost extra"}
+    who: {zh: 便民服务队、卫生服务站或安和养老, en: "Volunteers, the health centre or Anhe care centre"}
     not_done: {zh: 上门的人不收现金，也不卖东西, en: Our helpers take no cash and sell nothing}
     fields:
       - id: what
@@ -244,8 +243,8 @@ requests:
           - {id: hair, name: {zh: 理发, en: Haircut}}
           - {id: nails, name: {zh: 修甲, en: Nail care}}
           - {id: pressure, name: {zh: 测血压血糖, en: Blood pressure and sugar}}
-          - {id: bath, name: {zh: 帮洗澡, en: Bath}}
-          - {id: nursing, name: {zh: 护理, en: Nursing}}
+          - {id: bath, name: {zh: 洗澡：40 元，困难的免费, en: "Bath: ¥40, free if in need"}}
+          - {id: nursing, name: {zh: 护理：先说好价钱, en: "Nursing: price agreed first"}}
           - {id: company, name: {zh: 陪伴, en: A friendly visit}}
           - {id: doctor, name: {zh: 医生上门看看, en: A doctor}}
           - {id: chores, name: {zh: 打扫家务, en: Housework}}
@@ -272,7 +271,7 @@ requests:
     whom: {zh: 居民, en: Residents}
     when: {zh: 周二、周六上门；漏水随时, en: "Tue and Sat; leaks any time"}
     cost: {zh: 人工免费，配件照商店小票付钱, en: "Labour is free; parts as on the shop's receipt"}
-    who: {zh: 维修志愿队, en: The repair volunteers}
+    who: {zh: 维修志愿队或师傅, en: Volunteers or a repairer}
     not_done: {zh: 燃气和承重墙我们修不了，请找专业师傅, en: Gas and load-bearing walls need a professional}
     fields:
       - id: what
@@ -307,7 +306,7 @@ requests:
     whom: {zh: 所有居民, en: All residents}
     when: {zh: 1 个工作日内联系, en: Contact within 1 working day}
     cost: {zh: 免费, en: Free}
-    who: {zh: 您那一片的网格员和邻居, en: Your community worker and neighbours}
+    who: {zh: 网格员来安排, en: "Your community worker arranges it"}
     fields:
       - id: what
         kind: choice
@@ -322,8 +321,8 @@ requests:
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么事, en: "What is it?"}}
       - {id: when, kind: halfdays, max: 5, required: true, asked_unless: what.child, label: {zh: 哪些半天方便, en: When suits you?}}
-      - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, asked_if: what.child, label: {zh: 哪些半天要人看, en: When do you need it?}}
-      - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}}
+      - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, asked_if: what.child, label: {zh: 哪些半天要人看, en: When do you need it?}, hint: {zh: 一次最多 2 小时，几点再商量, en: Up to 2 hours; we agree the time}}
+      - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}, hint: {zh: 门牌号联系时再问, en: We ask for your door later}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}
@@ -352,7 +351,7 @@ requests:
           - {id: other, name: {zh: 别的，见面再说, en: I'll say when we meet}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}, arrival: true}
     contact: {phone: required, name: surname}
 
   - id: look-after
@@ -379,7 +378,7 @@ requests:
           - {id: unsure, name: {zh: 见面再商量, en: Let's talk first}}
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 个工作日内上门商量, en: A visit within 2 working days}, within: {unit: working-days, n: 2}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 2 个工作日内上门商量, en: A visit within 2 working days}, within: {unit: working-days, n: 2}, arrival: true}
     contact: {phone: required, name: surname}
 
   - id: escort
@@ -423,7 +422,7 @@ requests:
     name: {zh: 上门看看家里安不安全, en: Home safety visit}
     line: {zh: 扶手、防滑、浴室，5 个工作日, en: "Handrails, floors, bath: 5 working days"}
     whom: {zh: 家里有老人的, en: Households with older people}
-    when: {zh: 周五下午上门看, en: "Visits on Friday afternoons"}
+    when: {zh: 工作日上门，来之前先联系您, en: "On a working day; we get in touch first"}
     cost: {zh: 咨询免费, en: Advice is free}
     who: {zh: 居家安全小组, en: The home safety team}
     fields:
@@ -441,7 +440,7 @@ requests:
         options: [{id: own, name: {zh: 自己的, en: Our own}}, {id: rented, name: {zh: 租的, en: Rented}}, {id: public, name: {zh: 公房, en: Public housing}}, {id: other, name: {zh: 别的, en: Other}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 5 个工作日内上门看, en: A visit within 5 working days}, within: {unit: working-days, n: 5}, arrival: true}
     contact: {phone: required, name: surname}
     follow_up_days: 7
 
@@ -468,7 +467,7 @@ requests:
           - {id: gate, name: {zh: 门禁坏了, en: Door lock broken}}
           - id: leak
             name: {zh: 漏水, en: A leak}
-            warning: {zh: 自己家漏水请办“小修”，4 小时上门, en: "Leak at home? Use Small repairs: 4 hours"}
+            warning: {zh: 别碰湿的电线；自家漏水请另办“小修”, en: "Avoid wet wires. Leak at home? Use Small repairs"}
           - {id: rail, name: {zh: 扶手松了, en: Loose handrail}}
           - {id: clean, name: {zh: 卫生, en: Cleaning}}
           - {id: lift, name: {zh: 电梯, en: The lift}}
@@ -490,10 +489,10 @@ requests:
     name: {zh: 调解, en: Mediation}
     line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
     whom: {zh: 居民、商户, en: "Residents, shops"}
-    when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
+    when: {zh: 工作日；想约晚上，联系时说一声, en: "Working days; for an evening, tell us when we get in touch"}
     where: {zh: 梧桐和事室, en: Mediation room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
+    who: {zh: 网格员；您同意了，才请调解员、民警、律师或邻居, en: "A community worker; a mediator, police officer, lawyer or neighbour only if you agree"}
     confidential: true
     shown: {zh: 约个时间, en: An appointment}
     fields:
@@ -554,7 +553,7 @@ requests:
     category: talks
     icon: scales
     name: {zh: 法律问题, en: Legal question}
-    line: {zh: 周四和律师当面聊，替您保密, en: "See a lawyer on a Thursday, in confidence"}
+    line: {zh: 我们替您约周四的律师，替您保密, en: "We book you a lawyer for a Thursday, in confidence"}
     subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪, en: lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
@@ -588,7 +587,7 @@ requests:
     name: {zh: 上门讲政策, en: Benefits advice at home}
     line: {zh: 能说方言，3 个工作日内来, en: "In dialect if you like, 3 working days"}
     whom: {zh: 居民, en: Residents}
-    when: {zh: 3 个工作日内约好, en: Arranged within 3 working days}
+    when: {zh: 3 个工作日内上门, en: "A visit within 3 working days"}
     cost: {zh: 免费, en: Free}
     who: {zh: 懂政策的工作人员, en: Our advisers}
     fields:
@@ -604,7 +603,7 @@ requests:
         options: [{id: mandarin, name: {zh: 普通话, en: Mandarin}}, {id: dialect, name: {zh: 方言, en: Dialect}}]
       - {id: door, kind: place, place: door, required: true, label: {zh: 到哪里, en: "Where?"}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内上门, en: A visit within 3 working days}, within: {unit: working-days, n: 3}, arrival: true}
     contact: {phone: required, name: surname}
 
   # The confidential ones above are shown under this name, with this time limit.

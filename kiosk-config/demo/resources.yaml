@@ -143,6 +143,7 @@ helps:
       - {request: small-help, answers: [what.key, what.other]}
     offered:
       - {request: resource-offer, answers: [what.skill]}
+      - {request: donate, answers: [what.other]}
 
 partners:
   - id: health-post
@@ -200,13 +201,13 @@ partners:
     offers:
       - {id: playground, name: {zh: 操场, en: Playground}, kind_of: venue, times: [weekend]}
       - {id: auditorium, name: {zh: 礼堂, en: Assembly hall}, kind_of: venue, times: [evening, weekend]}
-      - {id: nursery, name: {zh: 苗圃, en: Plant nursery}, kind_of: childcare, grids: [g4]}
+      - {id: nursery, name: {zh: 孩子种菜的苗圃, en: A garden for children}, kind_of: childcare, grids: [g4]}
   - id: teachers-college
     icon: book
     name: {zh: 师范学院实践基地, en: Teachers' College}
     phone: 000-0209
     offers:
-      - {id: psychologist, name: {zh: 心理师, en: A counsellor}, kind_of: fellowship, skill: true, times: [weekend]}
+      - {id: psychologist, name: {zh: 心理师陪您聊聊, en: A chat with a counsellor}, kind_of: fellowship, skill: true, times: [weekend]}
       - {id: library, name: {zh: 图书, en: Books}, kind_of: things}
   - id: arcade-shops
     icon: shop
@@ -280,7 +281,7 @@ requests:
         required: true
         min: 1
         max: 4
-        label: {zh: 会什么, en: Your skills}
+        label: {zh: 能帮什么, en: "How can you help?"}
         options: [{id: repair, name: {zh: 维修, en: Repairs}}, {id: hair, name: {zh: 理发, en: Haircuts}}, {id: nursing, name: {zh: 护理, en: Nursing}}, {id: law, name: {zh: 法律, en: Law}}, {id: arts, name: {zh: 文艺, en: Arts}}, {id: children, name: {zh: 带孩子, en: Children}}, {id: patrol, name: {zh: 巡逻, en: Patrols}}, {id: head, name: {zh: 想当楼栋长, en: Building rep}}, {id: doctor, name: {zh: 看病, en: Medicine}}, {id: teaching, name: {zh: 教课, en: Teaching}}, {id: hands, name: {zh: 出力就行, en: General help}}]
       - id: when
         kind: choice
@@ -305,18 +306,18 @@ requests:
     category: give
     icon: box
     name: {zh: 捐东西, en: Donate items}
-    line: {zh: 不收现金；东西给了谁，站里会贴出来, en: "No cash; we show where it all goes"}
+    line: {zh: 不收现金；送出去都有记录, en: "No cash; every delivery is recorded"}
     found_by: {zh: 捐衣服 捐书 旧衣服 捐物, en: clothes}
     whom: {zh: 单位和居民, en: Firms and residents}
     when: {zh: 3 个工作日内和您约时间, en: We arrange a time within 3 working days}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 现金、药和过期的食品，我们不能收；姓名电话留到东西送出为止, en: "No cash, medicine or expired food. We keep your name and phone until the items are passed on"}
+    not_done: {zh: 现金、药和过期的食品，我们不能收, en: "No cash, medicine or expired food"}
     fields:
       - id: what
         kind: choice
         required: true
         label: {zh: 是什么, en: "What is it?"}
-        options: [{id: clothes, name: {zh: 衣被, en: Clothes and bedding}}, {id: books, name: {zh: 图书文具, en: Books and pens}}, {id: food, name: {zh: 米面油, en: "Rice, flour, oil"}}, {id: tools, name: {zh: 工具家电, en: Tools and appliances}}, {id: aids, name: {zh: 轮椅拐杖, en: "Wheelchair, crutches"}}]
+        options: [{id: clothes, name: {zh: 衣被, en: Clothes and bedding}}, {id: books, name: {zh: 图书文具, en: Books and pens}}, {id: food, name: {zh: 米面油, en: "Rice, flour, oil"}}, {id: tools, name: {zh: 工具家电, en: Tools and appliances}}, {id: aids, name: {zh: 轮椅拐杖, en: "Wheelchair, crutches"}}, {id: other, name: {zh: 别的，联系时再说, en: Something else}}]
       - id: state
         kind: choice
         required: true
@@ -330,7 +331,7 @@ requests:
       unrated: true
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在安排, en: Being arranged}}
-      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。东西给了谁，请看“捐的东西去哪了”。, en: Thank you. See Where donations go for who gets it.}}
+      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。送出去都有记录，可以到咨询台看。, en: Thank you. The desk can show you the record of deliveries.}}
       refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: resource-need

@@ -127,11 +127,10 @@ rooms:
     capacity: 1
     waiting_max: 2
     opens_days: 14
-    no_show_minutes: 15
   - id: studio
     icon: video
     name: {zh: 共享直播间, en: Live studio}
-    line: {zh: 3 人，值班员在场, en: "3 people, with staff present"}
+    line: {zh: 最多 3 人上镜，值班员在场, en: "Up to 3 on camera, with staff present"}
     whom: {zh: 居民、商户、求职者, en: "Residents, shops, job seekers"}
     when: {zh: 周二至周四 14:00–18:00，一次最多 4 小时, en: "Tue–Thu 14:00–18:00, up to 4 hours"}
     where: {zh: 二楼右手第一间, en: "Upstairs, first on the right"}

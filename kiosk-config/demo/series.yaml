@@ -40,7 +40,7 @@ series:
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
     where: {zh: 社区广场；下雨改到大厅，当天 7 点前通知, en: "Community square; in the hall when it rains"}
-    cost: {zh: 免费，配件照商店小票付钱, en: "Free; spare parts as on the shop's receipt"}
+    cost: {zh: 免费, en: "Free"}
     who: {zh: 卫生服务站、来帮忙的单位和志愿者, en: "The health centre, partners, volunteers"}
     bring: {zh: 医保卡, en: Your health insurance card}
     repeat: {every: month-day, day: 25}
@@ -320,7 +320,7 @@ series:
     repeat: {every: month-weekday, nth: -1, weekday: fri}
     starts: 14:30
     ends: 16:30
-    capacity: 30
+    capacity: 16
     party_max: 2
     waiting_max: 5
     opens_days: 30
@@ -363,6 +363,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 爱心守护者服务队, en: The guardians' team}
     bring: {zh: 罩衣, en: An apron}
+    not_done: {zh: 大人和孩子各算 1 位, en: "Book a place for each adult and each child"}
     repeat: {every: month-weekday, nth: 3, weekday: sun}
     starts: 10:00
     ends: 11:30
@@ -386,6 +387,7 @@ series:
     where: {zh: 自然教育角；雨天进儿童之家, en: "Nature corner; indoors when it rains"}
     cost: {zh: 免费, en: Free}
     who: {zh: 大学生志愿者, en: Student volunteers}
+    not_done: {zh: 大人和孩子各算 1 位, en: "Book a place for each adult and each child"}
     repeat: {every: week, weekdays: [sat], skip_holidays: true}
     starts: 16:00
     ends: 17:00
@@ -410,6 +412,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 社区便民服务队, en: The volunteer team}
     bring: {zh: 不怕脏的衣服（手套站里有）, en: Old clothes (we have gloves)}
+    not_done: {zh: 大人和孩子各算 1 位, en: "Book a place for each adult and each child"}
     repeat: {every: month-weekday, nth: 1, weekday: sun}
     starts: 09:30
     ends: 11:00
@@ -458,7 +461,6 @@ series:
     party_max: 4
     waiting_max: 30
     opens_days: 30
-    no_show_minutes: 10
 
   - id: neighbours-day
     category: together
@@ -514,7 +516,7 @@ series:
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
-    not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}
+    not_done: {zh: 理发还是修甲，到了再说；有糖尿病的，修脚前先问医生, en: "Say on the day which you want. With diabetes, ask your doctor before foot care"}
     repeat: {every: month-day, day: 20}
     starts: 08:30
     ends: 11:10
@@ -577,7 +579,7 @@ series:
     line: {zh: 一人一刻钟，关上门说, en: "15 minutes each, in private"}
     found_by: {zh: 警察 警官 派出所 谈心室 巡逻, en: police patrol}
     whom: {zh: 所有居民, en: All residents}
-    when: {zh: 每周一 15:00–17:00；之后和网格员一起巡逻, en: "Mondays 15:00–17:00, then on patrol with our community workers"}
+    when: {zh: 每周一 15:00–17:00；之后民警和网格员一起巡逻, en: "Mondays 15:00–17:00; the officer then patrols with our community workers"}
     where: {zh: 一楼谈心室, en: "Quiet room, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区民警, en: The local police officer}
@@ -600,6 +602,7 @@ series:
     where: {zh: 儿童之家, en: Children's room}
     cost: {zh: 免费, en: Free}
     who: {zh: 墨香书法队, en: The calligraphy team}
+    not_done: {zh: 大人和孩子各算 1 位, en: "Book a place for each adult and each child"}
     repeat: {every: date, dates: [2027-01-30]}
     starts: 10:00
     ends: 11:30

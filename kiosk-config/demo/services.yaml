@@ -19,9 +19,8 @@ services:
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 每天 9:00–17:00, en: "Daily 9:00–17:00"}
     where: {zh: 送到家门口, en: To your door}
-    cost: {zh: 跑腿免费，只付商店小票上的钱, en: You pay only what is on the shop's receipt}
+    cost: {zh: 跑腿免费，送到时照商店小票付钱, en: "On delivery you pay only what is on the shop's receipt"}
     who: {zh: 银发管家, en: The seniors' helper}
-    bring: {zh: 买东西的零钱, en: Change to pay for the goods}
     not_done: {zh: 一次最多 8 样；处方药和烟酒不能代买, en: "Up to 8 items; no prescription medicine, tobacco or alcohol"}
     target: request
     ref: errand-shop
@@ -32,7 +31,7 @@ services:
     name: {zh: 代办手续, en: Paperwork for you}
     line: {zh: 不用您跑，我们替您办, en: We do the queueing for you}
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
-    whom: {zh: 老人、残疾人, en: Older and disabled people}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
     where: {zh: 窗口交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
@@ -49,7 +48,7 @@ services:
     found_by: {zh: 体检 检查身体 高血压 糖尿病, en: check-ups checkups diabetes}
     whom: {zh: 居民, en: Residents}
     when: {zh: 每天 8:30–10:30, en: "Daily 8:30–10:30"}
-    where: {zh: 一楼健康角；出门不方便，我们上门, en: "Health corner; at home if you cannot come"}
+    where: {zh: 一楼健康角，直接来；要上门，点下面的按钮, en: "Walk in to the health corner, or use the button below for a home visit"}
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站护士, en: A nurse from the health centre}
     not_done: {zh: 测血糖的话，请先别吃早饭, en: "For a blood sugar test, please come before breakfast"}
@@ -78,12 +77,11 @@ services:
     line: {zh: 工作日上门，时间您来选, en: On a working day that suits you}
     found_by: {zh: 剪头发 剃头, en: barber hairdresser haircuts}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
-    when: {zh: 5 个工作日内上门, en: Within 5 working days}
+    when: {zh: 5 个工作日内，挑您方便的半天, en: "A half day of your choice within 5 working days"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队，两人一组, en: "The volunteer team, in pairs"}
-    bring: {zh: 一条毛巾、一把椅子, en: "A towel and a chair"}
-    not_done: {zh: 只剪不烫不染；上门的人不收现金, en: "Cuts only, no perms or colour; our helpers take no cash"}
+    not_done: {zh: 请备好毛巾和椅子；只剪不烫不染，不收现金, en: "Have a towel and a chair ready; cuts only, and we take no cash"}
     target: request
     ref: home-service
     settles: what.hair
@@ -112,7 +110,7 @@ services:
     found_by: {zh: 剪指甲 修脚, en: toenails feet}
     whom: {zh: 70 岁以上, en: Ages 70 and over}
     when: {zh: 每月 20 日 8:30–11:10, en: "The 20th, 8:30–11:10"}
-    where: {zh: 一楼大厅；卧床可上门, en: "The hall; at home if bedridden"}
+    where: {zh: 一楼大厅；卧床的请办“上门服务”, en: "The hall; if bedridden, ask under Home visits"}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
     not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}
@@ -126,7 +124,7 @@ services:
     line: {zh: 聊天、读报、下棋, en: "A chat, the newspaper or a game of chess"}
     found_by: {zh: 陪伴 孤单 说话, en: lonely company}
     whom: {zh: 一个人住的老人, en: Older people who live alone}
-    when: {zh: 每周 1 次，约 1 小时, en: "Once a week, about an hour"}
+    when: {zh: 工作日上门，一次约 1 小时, en: "On a working day, for about an hour"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
     who: {zh: 志愿者两人同行, en: "Volunteers, in pairs"}
@@ -144,7 +142,7 @@ services:
     when: {zh: 周二、周六上门；漏水 4 小时内到, en: "Tue and Sat; leaks within 4 hours"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 人工免费，配件照商店小票付钱, en: "Labour is free; parts as on the shop's receipt"}
-    who: {zh: 维修志愿队, en: The repair volunteers}
+    who: {zh: 维修志愿队或师傅, en: Volunteers or a repairer}
     not_done: {zh: 燃气和承重墙我们修不了，请找专业师傅, en: Gas and load-bearing walls need a professional}
     target: request
     ref: home-repair
@@ -153,15 +151,14 @@ services:
     icon: bath
     audiences: [elder]
     name: {zh: 上门帮洗澡, en: Help with bathing}
-    line: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
+    line: {zh: 第一次上门先看看情况, en: "The first visit is to see what is needed"}
     found_by: {zh: 助浴 擦身, en: baths shower wash}
     whom: {zh: 生活要人照顾的老人, en: Older people who need care}
-    when: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
+    when: {zh: 工作日，时间您来选；第一次先看看情况, en: "On a working day you choose; the first visit is to see what is needed"}
     where: {zh: 您家里，请家里人陪着, en: "At home, with a relative there"}
     cost: {zh: 一次 40 元，到驿站交；家里困难的免费, en: "40 yuan, paid at the station; free if money is tight"}
     who: {zh: 安和养老服务中心, en: Anhe care centre}
-    bring: {zh: 换洗衣服、毛巾, en: "Clothes, towels"}
-    not_done: {zh: 发烧或伤口没好，请改天再洗, en: "With a fever or an open wound, please wait until you are better"}
+    not_done: {zh: 请备好换洗衣服和毛巾；发烧或伤口没好，改天再洗, en: "Have clothes and towels ready; no bath with a fever or an open wound"}
     target: request
     ref: home-service
     settles: what.bath
@@ -173,7 +170,7 @@ services:
     line: {zh: 翻身、清洁、量体温, en: "Turning, washing, temperature"}
     found_by: {zh: 护工 照顾 卧床, en: carer nurse}
     whom: {zh: 生活要人照顾的老人, en: Older people who need care}
-    when: {zh: 先上门看看，再约时间, en: "We visit first, then set a time"}
+    when: {zh: 工作日，时间您来选；第一次先看看情况, en: "On a working day you choose; the first visit is to see what is needed"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}
     who: {zh: 安和养老服务中心, en: Anhe care centre}
@@ -189,12 +186,11 @@ services:
     line: {zh: 下不了楼，家庭医生来看, en: For those who cannot get out}
     found_by: {zh: 上门看病 上门诊疗 失能 出诊, en: housebound}
     whom: {zh: 卧床或下不了楼的老人, en: Older people who are housebound}
-    when: {zh: 5 个工作日内上门, en: Within 5 working days}
+    when: {zh: 5 个工作日内，挑您方便的半天, en: "A half day of your choice within 5 working days"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 上门免费，药费照医保, en: The visit is free; medicines go through your insurance}
     who: {zh: 卫生服务站家庭医生, en: The health centre's family doctor}
-    bring: {zh: 病历、正在吃的药, en: Medical records and your medicines}
-    not_done: {zh: 急病别等，请打 120, en: "If it is urgent, call 120"}
+    not_done: {zh: 请备好病历和正在吃的药；急病别等，请打 120, en: "Have your records and medicines ready; if it is urgent, call 120"}
     target: request
     ref: home-service
     settles: what.doctor
@@ -222,7 +218,7 @@ services:
     line: {zh: 扶手、防滑、浴室，上门看, en: "Handrails, floors, bathroom"}
     found_by: {zh: 适老化改造 防摔, en: falls grab rails}
     whom: {zh: 家里有老人的, en: Households with older people}
-    when: {zh: 每周五下午上门看, en: "Visits on Friday afternoons"}
+    when: {zh: 工作日上门，来之前先联系您, en: "On a working day; we get in touch first"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 咨询免费, en: Advice is free}
     who: {zh: 居家安全小组, en: The home safety team}
@@ -238,7 +234,7 @@ services:
     found_by: {zh: 敬老院, en: nursing home}
     whom: {zh: 老人和家里人, en: Older people and their families}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
-    where: {zh: 一楼窗口, en: The desk}
+    where: {zh: 咨询台, en: "The desk"}
     cost: {zh: 免费, en: Free}
     who: {zh: 安和养老服务中心, en: Anhe care centre}
     bring: {zh: 老人的病历（有就带上）, en: "Medical records, if you have them"}
@@ -295,10 +291,10 @@ services:
     line: {zh: 闹了矛盾，帮您说和，替您保密, en: "Help to settle a dispute, in confidence"}
     found_by: {zh: 吵架 纠纷, en: dispute quarrel}
     whom: {zh: 居民、商户, en: "Residents, shops"}
-    when: {zh: 工作日，可约晚上, en: "Working days, evenings too"}
+    when: {zh: 工作日；想约晚上，联系时说一声, en: "Working days; for an evening, tell us when we get in touch"}
     where: {zh: 梧桐和事室, en: Mediation room}
     cost: {zh: 免费, en: Free}
-    who: {zh: 调解员、网格员、民警、律师和热心邻居；您说的只有他们知道, en: "A mediator, community worker, police officer, lawyer and neighbours; nobody else is told"}
+    who: {zh: 网格员；您同意了，才请调解员、民警、律师或邻居, en: "A community worker; a mediator, police officer, lawyer or neighbour only if you agree"}
     not_done: {zh: 双方都愿意才坐下来谈，我们不判谁对谁错, en: "We meet only if both sides agree, and we don't take sides"}
     target: request
     ref: mediation
@@ -325,7 +321,7 @@ services:
     found_by: {zh: 补贴 退休金 政策明白人, en: allowance}
     whom: {zh: 居民, en: Residents}
     when: {zh: 窗口开着就能问，也能约上门, en: "At the desk, or at home"}
-    where: {zh: 一楼窗口, en: The desk}
+    where: {zh: 窗口直接问；要上门，点下面的按钮, en: "Ask at the desk, or use the button below for a home visit"}
     cost: {zh: 免费, en: Free}
     who: {zh: 懂政策的工作人员，能说方言, en: "Our advisers, in dialect if you like"}
     not_done: {zh: 能领多少各人不一样，窗口帮您算, en: "Amounts vary; the desk will work out yours"}
@@ -343,7 +339,7 @@ services:
     cost: {zh: 免费, en: Free}
     who: {zh: 儿童之家值班员, en: Children's room staff}
     bring: {zh: 水杯, en: A water bottle}
-    not_done: {zh: 这里不托管，要人看着请约帮看孩子, en: This is a playroom; book child minding if you need to leave}
+    not_done: {zh: 这里不托管，要人看着请约帮看孩子；周一只开四点半课堂, en: "To leave a child, book child minding. On Mondays it opens only for the after-school class"}
   - id: reading-room
     category: spaces
     icon: book
@@ -362,7 +358,7 @@ services:
     name: {zh: 共享空间, en: Shared rooms}
     line: {zh: 8 个空间，按小时预约, en: "8 rooms, by the hour"}
     whom: {zh: 居民、社团、商户, en: "Residents, clubs, shops"}
-    when: {zh: 每天，整点开始；晚到 15 分钟，就让给排队的人, en: "Daily, on the hour; we hold it for 15 minutes"}
+    when: {zh: 各间不一样，都从整点开始, en: "It depends on the room; always from the full hour"}
     where: {zh: 驿站和剧团小院, en: Station and Theatre Court}
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员, en: Duty staff}
@@ -391,9 +387,9 @@ services:
     whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
     when: {zh: 随时, en: Any time}
     where: {zh: 驿站机或窗口, en: Kiosk or desk}
-    cost: {zh: 免费, en: Free}
+    cost: {zh: 不花钱，也没有报酬, en: "It costs nothing, and is unpaid"}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 帮忙没有报酬，没空了说一声就行, en: "It is unpaid, and you can stop whenever you like"}
+    not_done: {zh: 没空了说一声就行, en: You can stop whenever you like}
     target: request
     ref: skill-offer
 
@@ -449,7 +445,7 @@ services:
     icon: cap
     audiences: [elder, resident]
     name: {zh: 老年大学月课, en: Seniors' college}
-    line: {zh: 每月 7 日上午，40 人, en: "The 7th, 40 places"}
+    line: {zh: 每月 7 日上午，40 人, en: "The 7th of each month, 40 places"}
     whom: {zh: 55 岁以上, en: Ages 55 and over}
     when: {zh: 每月 7 日 9:00–10:30, en: "The 7th, 9:00–10:30"}
     where: {zh: 一楼多功能厅, en: Ground-floor hall}
@@ -503,7 +499,7 @@ services:
     when: {zh: 每周上门一次，每天一个电话或短信, en: "One visit a week, one call or text a day"}
     where: {zh: 您家里, en: Your home}
     cost: {zh: 免费, en: Free}
-    who: {zh: 银发管家, en: The seniors' helper}
+    who: {zh: 那一片的网格员, en: "The community worker for that area"}
     not_done: {zh: 我们不是急救，身体不舒服请先打 120, en: "We are not an emergency service; if you feel ill, call 120"}
     target: request
     ref: look-after

@@ -29,8 +29,8 @@ station:
   area: {zh: 示范街道梧桐里社区, en: "Wutongli community, Shifan Street"}
   address: {zh: 梧桐路 18 号一层, en: "18 Wutong Road, ground floor"}
   hours:
-    zh: 大厅每天 8:30–20:00；小哥休息区 6:00–24:00；窗口周一至周五 8:30–17:30，周六上午
-    en: "Hall 8:30–20:00 daily; riders' room 6:00–24:00; desk Mon–Fri 8:30–17:30 and Sat morning"
+    zh: 大厅每天 7:00–21:00；小哥休息区 6:00–24:00；窗口周一至周五 8:30–17:30，周六上午
+    en: "Hall 7:00–21:00 daily; riders' room 6:00–24:00; desk Mon–Fri 8:30–17:30 and Sat morning"
   phone: 000-0101
   night_phone: 000-0102
   text_phone: 000-0109
@@ -39,4 +39,4 @@ station:
   check_in: {hours: 3, grid: g3}
   microphone: true
   platform: {name: {zh: 城市随手拍, en: City photo reports}, code: "https://example.org/report"}
-  return_box: {zh: 夜里放进小哥门外的还物箱。, en: "At night, use the box by the riders' door."}
+  return_box: {zh: 夜里，小件放进小哥门外的还物箱。, en: "At night, put small items in the box by the riders' door."}

@@ -55,7 +55,7 @@ supplies:
     icon: gift
     group: parcel
     name: {zh: 冬季慰问品, en: Winter parcel}
-    line: {zh: 窗口开着的时候，到一楼领, en: "At the desk, while it is open"}
+    line: {zh: 一楼窗口，上班时间来领, en: "At the desk, while it is open"}
     whom: {zh: 80 岁以上老人、困难家庭, en: "People over 80, families in need"}
     months: [11, 12, 1]
     count: 90

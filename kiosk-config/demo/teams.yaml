@@ -207,7 +207,7 @@ teams:
     page: teams
     icon: scissors
     name: {zh: 理发队, en: Barbers}
-    line: {zh: 商街理发店的师傅们, en: "From the arcade's shops"}
+    line: {zh: 便民服务队里的理发师傅, en: "The barbers of the volunteer team"}
     members: 6
     works: {zh: 给老人理发、修甲, en: Hair and nails for older people}
     meet: {series: [haircut-day, haircut-nails]}
@@ -219,7 +219,7 @@ teams:
     page: teams
     icon: child
     name: {zh: 护苗队, en: For children}
-    line: {zh: 老师和大学生, en: Teachers and students}
+    line: {zh: 爱心守护者服务队的老师和大学生, en: "Teachers and students of the guardians' team"}
     members: 14
     works: {zh: 陪写作业、带手工、讲安全, en: "Homework, crafts, staying safe"}
     meet: {series: [clay-time]}
@@ -232,7 +232,7 @@ teams:
     page: teams
     icon: brush
     name: {zh: 文艺辅导队, en: Art tutors}
-    line: {zh: 剧团演员和书法老师, en: Actors and calligraphers}
+    line: {zh: 剧团演员和墨香书法队的老师, en: "Actors, and teachers of the calligraphy team"}
     members: 9
     works: {zh: 帮着排节目、写春联, en: They coach acts and write couplets}
     learn: {series: [calligraphy]}
@@ -453,7 +453,7 @@ requests:
       unrated: true
       filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
       taken: {name: {zh: 在和队里商量, en: Asking the team}}
-      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“谁在帮忙”里这支队伍。, en: See the team under Our teams for when it meets.}}
+      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“我们的队伍”里这支队伍。, en: See the team under Our teams for when it meets.}}
       refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
 
   - id: join-helpers
@@ -488,7 +488,7 @@ requests:
       unrated: true
       filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
       taken: {name: {zh: 在和队里商量, en: Asking the team}}
-      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“谁在帮忙”里这支队伍。, en: See the team under Our teams for when it meets.}}
+      done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“我们的队伍”里这支队伍。, en: See the team under Our teams for when it meets.}}
       refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
 
   - id: volunteer-ask
@@ -517,7 +517,7 @@ requests:
 pages:
   - id: teams
     icon: users
-    name: {zh: 谁在帮忙, en: Our teams}
+    name: {zh: 我们的队伍, en: Our teams}
     line: {zh: 10 支志愿队，9 支文艺队, en: "10 volunteer teams, 9 arts groups"}
     found_by: {zh: 队伍 微团队 志愿者 文艺队 志愿队, en: teams volunteers}
     sections:

@@ -153,7 +153,7 @@ requests:
         kind: choice
         required: true
         label: {zh: 哪方面的事, en: "Which subject?"}
-        options: [{id: drying, name: {zh: 晾衣杆放哪儿, en: Drying poles}}, {id: parking, name: {zh: 车位怎么错时用, en: Sharing parking}}, {id: dancing, name: {zh: 广场舞几点收, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
+        options: [{id: drying, name: {zh: 晾晒, en: Drying laundry}}, {id: parking, name: {zh: 停车, en: Parking}}, {id: dancing, name: {zh: 广场舞, en: Dancing hours}}, {id: dogs, name: {zh: 养狗, en: Dogs}}, {id: other, name: {zh: 别的, en: Something else}}]
       - {id: place, kind: place, place: building, class: open, label: {zh: 是哪栋楼的事, en: "Which building?"}}
     urgencies:
       - {id: usual, name: {zh: 下次议事会, en: Next meeting}, promise: {zh: 告诉您会不会拿来商量, en: We'll say if it will be discussed}, within: {unit: hours, n: 744}, before: tree-talk}
@@ -197,6 +197,7 @@ requests:
       unrated: true
       untimed: true
       filed: {name: {zh: 记下了, en: Noted}, line: {zh: 这件事每有进展，都会记下来给您看。, en: Each step of the discussion will be recorded for you.}}
+      taken: {name: {zh: 社区看到了, en: We have seen it}}
       done: {name: {zh: 已关注, en: Following}, line: {zh: 这件事的进展都写在这里。, en: The news of this topic appears here.}}
 
   - id: small-wish
@@ -258,7 +259,7 @@ requests:
     contact: {phone: required, name: surname}
     wording:
       unrated: true
-      filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。东西请送到驿站，由我们转交。, en: "We will contact you. Bring any item to the station, and we pass it on."}}
+      filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。有东西请送到驿站，由我们转交。, en: "We will contact you. Bring any item to the station, and we pass it on."}}
       taken: {name: {zh: 社区知道了, en: Claim noted}, line: {zh: 东西请送到驿站；出时间的，社区和您约。, en: "Bring any item to the station. If you give time, we arrange it with you."}}
       done: {name: {zh: 心愿圆了, en: Wish granted}, line: {zh: 谢谢您，好邻居。, en: Thank you for being a good neighbour.}}
       refused: {name: {zh: 认领已结束, en: Claim ended}, line: {zh: 谢谢您的心意。还想帮忙，请到心愿墙看看。, en: "Thank you for offering. To help again, please see the wish wall."}}

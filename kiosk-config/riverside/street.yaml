@@ -39,7 +39,7 @@ pages:
   - id: rs-ideas
     icon: bulb
     name: {zh: 小哥点子, en: "Riders' ideas"}
-    line: {zh: 大家想要的，办到哪一步, en: "Ideas for the estate, and their progress"}
+    line: {zh: 大家想要的，办到哪一步, en: "What riders ask for, and its progress"}
     sections:
       - heading: {zh: 有好点子, en: Got an idea?}
         body: {zh: 跟值班员说一声，有用的我们去办。, en: "Tell our staff. If it helps, we'll do it."}
@@ -50,9 +50,14 @@ requests:
     icon: bulb
     name: {zh: 出个点子, en: Share an idea}
     line: {zh: 怎么跑单更顺手, en: What would make your job easier?}
-    cost: {zh: 免费, en: Free}
     fields:
       - {id: idea, kind: text, required: true, max: 60, label: {zh: 您的点子, en: Your idea}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 我们会回话, en: We'll reply}, within: {unit: working-days, n: 7}}
     contact: {phone: optional, name: none}
+    wording:
+      filed: {name: {zh: 等回话, en: Awaiting a reply}}
+      taken: {name: {zh: 驿站在了解, en: Looking into it}}
+      posted: {name: {zh: 上墙了, en: On the wall}, line: {zh: 大家可以点“我支持”。每一步都会写在这里。, en: Others can support it. Each step will appear here.}}
+      done: {name: {zh: 有结果了, en: Concluded}}
+      refused: {name: {zh: 这次办不了, en: Not this time}}
