@@ -5,12 +5,13 @@
 #include "base/utf8.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "features/residents/details.h"
 
 enum { NAME_COLUMN = 1, FOUND_MOST = 60 };
 
 void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth)
 {
-    ROW_HEADS(call, first, MSG_CARE_RESIDENT, MSG_CARE_LIVES, fourth, MSG_CARE_LAST);
+    ROW_HEADS(call, first, MSG_CARE_RESIDENT, MSG_FILES_AGE, MSG_CARE_LIVES, fourth, MSG_CARE_LAST);
 }
 
 static const char *shorten(struct ledger_call *call, const char *text)
@@ -59,6 +60,14 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
     return value;
 }
 
+static const char *say_age(struct ledger_call *call, const struct care_case *one)
+{
+    int age = one->details != NULL ? details_find_age(details_read_birth(one->details),
+                                                      date_of_day(day_of_instant(call->now)))
+                                   : -1;
+    return age >= 0 ? LF(call, MSG_RESIDENT_AGE, LN(call, age)) : "";
+}
+
 void care_table_add(struct ledger_call *call, const struct care_case *one, struct outline_part row,
                     struct outline_part first, const char *fourth)
 {
@@ -69,6 +78,7 @@ void care_table_add(struct ledger_call *call, const struct care_case *one, struc
     first.kind = OUTLINE_VALUE;
     ledger_add(call, row);
     ledger_add(call, first);
+    ledger_value(call, say_age(call, one));
     ledger_value(call, one->address);
     ledger_value(call, fourth);
     ledger_add(call,
@@ -109,6 +119,10 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
                               .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
         is_alert ? care_alert_words(call, &one->standing)
                  : text_word(call->lang, "care_way", care_way_word(way)));
+    if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {
+        /* The form shows the family's number, and takes the result of the call. */
+        row_add_opener(call, &row, "family", LT(call, MSG_FOLLOW_CALL_FAMILY), row.go);
+    }
     care_table_add_actions(call, one, row.id, way, true);
     if (one->standing.knocked_at != 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
