@@ -1,5 +1,7 @@
 #include "core/pages/older.h"
 
+#include "core/pages/steps.h"
+
 static const char *any(const char *text)
 {
     return text != NULL ? text : "";
@@ -47,4 +49,12 @@ size_t older_parts(struct outline_part *parts, size_t n, struct arena *arena)
         }
     }
     return len;
+}
+
+void older_choose_filter(struct ledger_call *call, const char *name, const char *id)
+{
+    struct ledger_steps *steps = call->steps;
+    if (id[0] != '\0' && steps->filters_len < STEPS_FILTERS_MAX) {
+        steps->filters[steps->filters_len++] = (struct step_filter){.name = name, .id = id};
+    }
 }

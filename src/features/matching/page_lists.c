@@ -1,5 +1,6 @@
 /* The lists: needs, resources, skills and partners under one filter; what was handed in; jobs. */
 #include "base/str.h"
+#include "core/pages/older.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
 
@@ -43,7 +44,6 @@ static void add_head(struct ledger_call *call, struct view *view)
                 {"partners", MSG_MATCHING_PARTNERS}};
     ledger_title(call, LT(call, MSG_MATCHING_TITLE), NULL);
     for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
-
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
                                                .id = LP(call, "tab.%s", tabs[i].word),
                                                .label = LT(call, tabs[i].label),
@@ -52,8 +52,13 @@ static void add_head(struct ledger_call *call, struct view *view)
                                                             : OUTLINE_PLAIN,
                                                .go = LP(call, "matching/list/%s", tabs[i].word)});
     }
+    /* Earlier releases had the filters in the path: matching/list/WHICH/KIND/GRID/TIME. */
+    if (call->args[2][0] != '\0') {
+        call->page.path = LP(call, "matching/list/%s", view->which);
+    }
     for (int i = 0; i < FILTERS; i++) {
         struct matching_options options = matching_list_options(call, filters[i].word);
+        older_choose_filter(call, filters[i].word, matching_arg(call, 2 + i));
         view->filters[i] = ledger_filter(call, filters[i].word, LT(call, filters[i].label),
                                          LT(call, filters[i].all), options.all, options.n);
     }

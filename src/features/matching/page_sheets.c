@@ -142,11 +142,13 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
                                          request_state_word(need->state), need->is_referred);
     row.tone = is_late ? OUTLINE_WRONG : OUTLINE_INFO;
     if (n == 1) {
-        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_TERMS, MSG_MATCHING_OWNER, MSG_MATCHING_TAKER,
-                  MSG_MATCHING_MEASURE, MSG_TABLE_STATE);
+        ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_TERMS, MSG_MATCHING_NUMBER, MSG_MATCHING_OWNER,
+                  MSG_MATCHING_TAKER, MSG_MATCHING_MEASURE, MSG_TABLE_STATE);
     }
     bool has_owner = need->owner[0] != '\0';
-    ROW_ADD(call, row, matching_need_terms(call, need),
+    char *number = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
+    number_show(need->ticket, number);
+    ROW_ADD(call, row, matching_terms(call, need->grids, need->times), number,
             has_owner ? ledger_member_name(call, need->owner) : LT(call, MSG_MATCHING_NOBODY),
             has_owner && taker[0] == '\0' ? LT(call, MSG_MATCHING_OURSELVES) : taker, measure);
     (void)ledger_print(call, matching_line(call, row.label, row.tag), line);

@@ -11,8 +11,9 @@ import ending
 from stage import ROOT
 
 LEDGER = "/counter/ledger/"
-REGISTER = ("姓名,住址,手机号码\n王秀英,纺机新村3栋2单元301,13800000001\n"
-            "赵德顺,纺机新村3栋2单元302,13800000002\n宋金花,纺机新村3栋2单元401,13800000003\n")
+REGISTER = ("姓名,住址,手机号码,出生日期,紧急联系人,紧急联系人电话\n"
+            "王秀英,纺机新村3栋2单元301,13800000001,,,\n赵德顺,纺机新村3栋2单元302,13800000002,,,\n"
+            "宋金花,纺机新村3栋2单元401,13800000003,1936-06-02,宋小梅,13900000004\n")
 
 
 def part(name):
@@ -91,7 +92,9 @@ class LedgerTablesTest(PageTest):
         # A later look at the curtain does not hide the findings.
         self.assertRegex(page.open("curtain.2.enter").send("result.open").row("赵德顺"),
                          "(?s)拉开.*夜里总醒")
-        self.assertIn("马上去", page.press("call.3.unanswered").row("宋金花"))
+        self.assertNotIn("打给家属", page.row("宋金花"))
+        self.assertRegex(page.press("call.3.unanswered").row("宋金花"), "(?s)马上去.*90 岁.*打给家属")
+        self.assertIn("宋小梅 · 139 0000 0004", self.at("care").open("sought.3.family").text())
         page.open("sought.3.enter").send("result.no_answer")
         self.assertIn("就打 110", page.text())
         # An alert is in every list, whatever its filters.
@@ -138,6 +141,12 @@ class LedgerTablesTest(PageTest):
         self.assertIn("姓名和电话要一起改", page.send("entry.save", name="小李").text())
         self.assertIn("周末", page.send("entry.save", name="", time=["weekend"]).row("修锁"))
         self.assertFalse(self.at("matching/list/skill/_kind.venue").row("修锁"))
+        # Earlier releases had the filters in the path.
+        self.assertFalse(self.at("matching/list/skill/venue/-/-").row("修锁"))
+        self.assertFalse(self.at("matching/list/skill/mending/-/evening").row("修锁"))
+        page = self.at("matching/list/skill/mending/-/weekend")
+        self.assertTrue(page.row("修锁"))
+        self.assertIn("matching/list/resource/_kind.mending/_time.weekend", page.page)
 
     def events_and_volunteers(self):
         page = self.at("events").open("events.other").send("event.save", what="guest-show")
