@@ -165,6 +165,17 @@ enum counter_next editor_show_kinds(struct turn *turn)
 
 /* ---- a list ---- */
 
+/* Returns how often an activity without weekdays or dates takes place, or "". */
+static const char *say_rhythm(const struct html *html, const json_t *repeat)
+{
+    const char *every = json_word(repeat, "every");
+    const char *word = text_word(html->lang, "key_word.every",
+                                 str_starts(every, "month")     ? "month"
+                                 : str_starts(every, "quarter") ? "quarter"
+                                                                : every);
+    return word != NULL ? word : "";
+}
+
 /* Says enough to tell two objects of the same name apart, such as two duties. */
 static const char *summarise(const struct html *html, const json_t *object)
 {
@@ -184,7 +195,7 @@ static const char *summarise(const struct html *html, const json_t *object)
     }
     const char *starts = json_word(object, "starts");
     const char *parts[] = {
-        n > 0 ? text_join(html->arena, html->lang, days, n) : "",
+        n > 0 ? text_join(html->arena, html->lang, days, n) : say_rhythm(html, repeat),
         starts[0] != '\0' ? arena_printf(html->arena, "%s–%s", starts, json_word(object, "ends"))
                           : "",
         json_text(json_object_get(object, "line"), html->lang), json_word(object, "phone"),

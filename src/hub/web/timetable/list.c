@@ -274,9 +274,9 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
 
 static void put_table(struct timetable *page, const struct session_list *list, enum msg none)
 {
-    static const enum msg columns[] = {
-        MSG_SESSIONS_DAY,    MSG_SESSIONS_TIME,  MSG_SESSIONS_ACTIVITY, MSG_SESSIONS_WHERE,
-        MSG_SESSIONS_BOOKED, MSG_SESSIONS_STATE, MSG_SESSIONS_ACTIONS};
+    static const enum msg columns[] = {MSG_SESSIONS_DAY,      MSG_SESSIONS_TIME,
+                                       MSG_SESSIONS_ACTIVITY, MSG_SESSIONS_WHERE,
+                                       MSG_SESSIONS_BOOKED,   MSG_SESSIONS_STATE};
     struct html *html = &page->html;
     /* A refresh would replace what somebody is filling in. */
     html_write(html, "<div id=\"rows\"%a>", html_flag(page->opened[0] == '\0', "data-live"));
@@ -284,8 +284,12 @@ static void put_table(struct timetable *page, const struct session_list *list, e
         html_write(html, "<p class=\"empty\">%s</p></div>", html_say(html, none));
         return;
     }
-    html_table_begin(html, (struct web_table){"stacks", html_say(html, MSG_PARTICIPANTS_TITLE),
-                                              columns, .n = sizeof columns / sizeof columns[0]});
+    struct markup actions =
+        html_format(html, "<th scope=\"col\"><span class=\"unseen\">%s</span></th>",
+                    html_say(html, MSG_SESSIONS_ACTIONS));
+    html_table_begin(html,
+                     (struct web_table){"stacks", html_say(html, MSG_PARTICIPANTS_TITLE), columns,
+                                        .n = sizeof columns / sizeof columns[0], .cells = actions});
     for (size_t i = 0; i < list->n; i++) {
         put_row(page, &list->all[i],
                 i == 0 || day_of_instant(list->all[i].plan.starts_at) !=
