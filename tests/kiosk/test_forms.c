@@ -267,10 +267,18 @@ static void test_only_the_booking_is_disguised(struct world *world)
     world_event(world, (struct event){.kind = EVENT_TIME});
     app_wipe(&world->app, SCREEN_HOME, &world->effects);
     CHECK(shows(world, "法律咨询日") && !shows(world, "约个时间"));
-    CHECK(speak_listener(&world->app).catalogue == NULL);
+    static struct narration page, row;
+    const struct draw_list *list = app_frame(&world->app);
+    struct listener of_page = speak_page_listener(&world->app),
+                    of_row = speak_listener(&world->app);
+    narrate_page(&of_page, list, &page);
+    narrate_node(&of_row, list, draw_find_id(list, "session.law-thursday.2026-11-26"), &row);
+    CHECK(strstr(page.text, "法律咨询日") != NULL);
+    CHECK(strstr(row.text, "约个时间") != NULL && strstr(row.text, "法律") == NULL);
     touch(world, "session.law-thursday.2026-11-26");
     CHECK(shows(world, "法律咨询日") && !has(world, "party.more"));
-    CHECK(speak_listener(&world->app).catalogue != NULL);
+    CHECK_STR(app_frame(&world->app)->name, "约个时间");
+    CHECK(speak_page_listener(&world->app).catalogue != NULL);
     touch(world, "session.book contact.none");
     CHECK(shows(world, "小票上只写“约个时间”") && !shows(world, "几个人来"));
     touch(world, "submit");

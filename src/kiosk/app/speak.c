@@ -35,20 +35,23 @@ struct box speak_mark(const struct app *app)
     return is_marked ? speaking->said.marks[speaking->line] : (struct box){0};
 }
 
-/* A timetable is the same for everybody, so its names tell nothing about the visitor. */
-static bool is_timetable(enum screen_id screen)
-{
-    return screen == SCREEN_HOME || screen == SCREEN_ATTRACT || screen == SCREEN_ACTIVITIES;
-}
-
 struct listener speak_listener(const struct app *app)
 {
-    return (struct listener){
-        .catalogue = is_timetable(app_location(app)->screen) ? NULL : app->setup.catalogue,
-        .style = &app->style,
-        .lang = app->visit.lang,
-        .has_headphones = app->visit.speaking.has_headphones,
-        .is_called = app->model.called.number != 0};
+    return (struct listener){.catalogue = app->setup.catalogue,
+                             .style = &app->style,
+                             .lang = app->visit.lang,
+                             .has_headphones = app->visit.speaking.has_headphones,
+                             .is_called = app->model.called.number != 0};
+}
+
+struct listener speak_page_listener(const struct app *app)
+{
+    enum screen_id screen = app_location(app)->screen;
+    struct listener listener = speak_listener(app);
+    if (screen == SCREEN_HOME || screen == SCREEN_ATTRACT || screen == SCREEN_ACTIVITIES) {
+        listener.catalogue = NULL;
+    }
+    return listener;
 }
 
 /* ---- the voice ---- */
@@ -212,7 +215,7 @@ static void know(struct app *app)
 static void put_reading(struct app *app, bool is_asked, struct narration *out)
 {
     struct speaking *speaking = &app->visit.speaking;
-    struct listener listener = speak_listener(app);
+    struct listener listener = speak_page_listener(app);
     bool wants_rest = is_asked && speaking->briefed_page == page_of(app);
     bool is_brief = app_location(app)->screen == SCREEN_HOME && app->visit.idle.state == IDLE_NO &&
                     app->visit.scan.news == SCAN_NOTHING && app_location(app)->page == 0 &&

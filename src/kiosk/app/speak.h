@@ -18,6 +18,9 @@ bool speak_shows_volume(const struct app *app);
 /* What is being read, on the screen; empty: nothing. */
 struct box speak_mark(const struct app *app);
 struct listener speak_listener(const struct app *app);
+/* For a page that is read from top to bottom. A timetable is the same for everybody, so it is read
+ * with its confidential names. The row under the ring is not, because it may be the one chosen. */
+struct listener speak_page_listener(const struct app *app);
 
 /* ---- what is said at the end of this update ---- */
 /* Somebody has done something. */

@@ -38,6 +38,11 @@ const char *plan_name(const struct canvas *canvas, const struct plan_point *poin
 /* A session's places as a tag, and as a sentence. */
 struct tag session_tag(const struct canvas *canvas, const struct session_info *info);
 const char *session_words(const struct canvas *canvas, const struct session_info *info);
+/* The small words beside the heading of an activity that the visitor has opened. Others can read a
+ * heading from afar, so it is the neutral title, and a confidential name is put before these words.
+ */
+const char *series_small_words(const struct canvas *canvas, const struct series *series,
+                               const char *words);
 /* “A12”; and of the one that was called a moment ago “请 A12 到服务窗口”, else NULL. */
 const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number);
 const char *queue_call_words(const struct canvas *canvas);

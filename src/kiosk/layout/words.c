@@ -25,6 +25,17 @@ static const char *opening_words(const struct canvas *canvas, instant at)
                : text_moment(canvas->arena, canvas->lang, at, now);
 }
 
+const char *series_small_words(const struct canvas *canvas, const struct series *series,
+                               const char *words)
+{
+    if (!series->is_confidential) {
+        return words;
+    }
+    const char *name = canvas_text(canvas, series->name);
+    return words != NULL && words[0] != '\0' ? arena_printf(canvas->arena, "%s · %s", name, words)
+                                             : name;
+}
+
 const char *session_words(const struct canvas *canvas, const struct session_info *info)
 {
     instant now = canvas->app->setup.now;

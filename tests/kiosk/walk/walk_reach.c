@@ -80,8 +80,8 @@ static bool is_banner(const struct app *app, const struct draw_list *list, struc
     return false;
 }
 
-/* A fact, a field or a choice that is made. Where to go and what to bring bind nobody, and a
- * ticket's facts were submitted long ago. */
+/* A fact, a field or a choice that is made. Where to go and what to bring bind nobody, a
+ * skipped question sends nothing, and a ticket's facts were submitted long ago. */
 static bool is_submitted(const struct app *app, const struct draw_list *list,
                          const struct draw_cmd *cmd)
 {
@@ -91,6 +91,7 @@ static bool is_submitted(const struct app *app, const struct draw_list *list,
     }
     return node->role == ROLE_TEXT && node->value[0] != '\0' && !is_banner(app, list, cmd->box) &&
            app_location(app)->screen != SCREEN_TICKET &&
+           !str_equal(node->value, text_get(app->visit.lang, MSG_REVIEW_SKIPPED)) &&
            !str_equal(node->name, text_get(app->visit.lang, MSG_FIELD_WHERE)) &&
            !str_equal(node->name, text_get(app->visit.lang, MSG_FIELD_BRING));
 }

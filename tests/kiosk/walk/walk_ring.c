@@ -55,13 +55,12 @@ static bool is_offered(const struct draw_list *list, const char *text)
 }
 
 /* Whatever was filled in so far must not be heard, nor how it is shown in short. */
-static void listen(struct walk *walk, const char *said)
+static void listen_for_answers(struct walk *walk, const char *said)
 {
     struct app *app = &walk->world->app;
     struct arena arena = {0};
     const char *phones[] = {app->visit.draft.contact.phone, app->visit.lookup.phone,
                             app->visit.rider.phone};
-    listen_for_names(walk, said);
     for (size_t i = 0; i < sizeof phones / sizeof phones[0]; i++) {
         const char *phone = phones[i];
         if (strlen(phone) > 4) {
@@ -90,7 +89,19 @@ static void listen(struct walk *walk, const char *said)
     arena_fini(&arena);
 }
 
+static void listen(struct walk *walk, const char *said)
+{
+    listen_for_names(walk, said);
+    listen_for_answers(walk, said);
+}
+
 /* ---- the page as a whole ---- */
+
+/* It is the same for everybody. Only when it is read whole do its names tell of no choice. */
+static bool is_timetable(enum screen_id screen)
+{
+    return screen == SCREEN_HOME || screen == SCREEN_ATTRACT || screen == SCREEN_ACTIVITIES;
+}
 
 /* The first key: the page is told, and begins with its title; a dialog with its question. */
 static void hear_title(struct walk *walk, const struct draw_list *list)
@@ -100,7 +111,8 @@ static void hear_title(struct walk *walk, const struct draw_list *list)
     static struct narration page, news, title;
     struct listener listener = speak_listener(app);
     page = news = title = (struct narration){0};
-    narrate_page(&listener, list, &page);
+    struct listener of_page = speak_page_listener(app);
+    narrate_page(&of_page, list, &page);
     narrate_news(&listener, list, &nothing, NEWS_OF_ALL, &news);
     const struct draw_cmd *cmd = NULL;
     bool is_dialog = app->visit.idle.state != IDLE_NO || app->visit.scan.news != SCAN_NOTHING;
@@ -112,7 +124,10 @@ static void hear_title(struct walk *walk, const struct draw_list *list)
         !str_starts(news.text, title.text)) {
         walk_tell(walk, "it does not say its title", title.text, list->window);
     }
-    listen(walk, page.text);
+    if (!is_timetable(app_location(app)->screen)) {
+        listen_for_names(walk, page.text);
+    }
+    listen_for_answers(walk, page.text);
     listen(walk, news.text);
 }
 

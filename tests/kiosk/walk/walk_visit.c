@@ -70,8 +70,10 @@ static void look_for_name(struct walk *walk, struct text name)
     const char *words = text_in(name, app->visit.lang);
     /* What there is to read about it says what it is; its heading does not. */
     enum screen_id screen = app_location(app)->screen;
-    bool is_read = screen == SCREEN_REQUEST || screen == SCREEN_SESSION;
-    if (says(app_frame(app), words, is_read ? TITLES : ANYWHERE)) {
+    bool is_filled_in = screen == SCREEN_FORM || screen == SCREEN_CONTACT ||
+                        screen == SCREEN_NAME || screen == SCREEN_REVIEW ||
+                        screen == SCREEN_RESULT || screen == SCREEN_TICKET;
+    if (says(app_frame(app), words, is_filled_in ? ANYWHERE : TITLES)) {
         tell(walk, words);
     }
     if (screen == SCREEN_RESULT && submission_slip(app, &arena, &data)) {
@@ -83,15 +85,12 @@ static void look_for_name(struct walk *walk, struct text name)
     arena_fini(&arena);
 }
 
-/* What is confidential goes by its neutral title from its page to its slip. */
+/* Lists may name what is confidential. No heading does, and nothing from its form to its slip. */
 static void look_for_confidential(struct walk *walk)
 {
     const struct app *app = &walk->world->app;
     const struct catalogue *catalogue = app->setup.catalogue;
-    enum screen_id screen = app_location(app)->screen;
-    if (screen != SCREEN_REQUEST && screen != SCREEN_FORM && screen != SCREEN_CONTACT &&
-        screen != SCREEN_NAME && screen != SCREEN_REVIEW && screen != SCREEN_RESULT &&
-        screen != SCREEN_TICKET && screen != SCREEN_SESSION) {
+    if (clerk_is_in(&app->visit.staff.clerk)) {
         return;
     }
     for (size_t i = 0; catalogue && i < catalogue->requests_len; i++) {

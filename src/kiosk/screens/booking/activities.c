@@ -438,9 +438,11 @@ static void body_series(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const struct series *series =
         catalogue_find_bookable(app->setup.catalogue, app_location(app)->ref);
+    const char *title = canvas_text(canvas, series->shown);
     column_title(column,
-                 menu_title(canvas, MENU_SERIES, series->id, canvas_text(canvas, series->name)),
-                 canvas_text(canvas, series->line));
+                 series->is_confidential ? title
+                                         : menu_title(canvas, MENU_SERIES, series->id, title),
+                 series_small_words(canvas, series, canvas_text(canvas, series->line)));
     struct fact facts[FACTS_MAX];
     size_t n = facts_of(canvas, &series->facts, facts);
     course_put_chips(canvas, column);

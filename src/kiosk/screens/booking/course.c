@@ -211,8 +211,9 @@ static void body(const struct canvas *canvas, struct column *column)
     const char *parts[] = {every_words(canvas, first_of(canvas->app)),
                            text_span(canvas->arena, dates[0]->starts_at, dates[0]->ends_at),
                            TF(canvas, MSG_DATES_COUNT, TN(canvas, (int64_t)chosen))};
-    column_title(column, canvas_text(canvas, series->name),
-                 text_join(canvas->arena, canvas->lang, parts, 3));
+    column_title(
+        column, canvas_text(canvas, series->shown),
+        series_small_words(canvas, series, text_join(canvas->arena, canvas->lang, parts, 3)));
     if (canvas->app->link.state == LINK_OFFLINE) {
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED), NULL});
@@ -243,7 +244,7 @@ static void view(const struct app *app, struct canvas *canvas)
                           .icon = "check",
                           .kind = BUTTON_FILLED};
     chrome_bottom(canvas, &rest, &book, count_chosen(app, dates, n) > 0 ? 1 : 0);
-    chrome_column(canvas, rest, "list.course", canvas_text(canvas, dates[0]->series->name), body);
+    chrome_column(canvas, rest, "list.course", canvas_text(canvas, dates[0]->series->shown), body);
 }
 
 /* Who comes back to change it need not say again who they are. */

@@ -469,10 +469,11 @@ static void view(const struct app *app, struct canvas *canvas)
             .kind = BUTTON_FILLED};
     }
     chrome_bottom(canvas, &rest, &book, session_is_bookable(info) ? 1 : 0);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.eyebrow = eyebrow(canvas, info),
-                                    .title = canvas_text(canvas, info->series->name)});
-    chrome_column(canvas, rest, "list.session", canvas_text(canvas, info->series->name), body);
+    struct page_hero hero = {.eyebrow = eyebrow(canvas, info),
+                             .title = canvas_text(canvas, info->series->shown)};
+    hero.eyebrow = series_small_words(canvas, info->series, hero.eyebrow);
+    chrome_hero(canvas, &rest, &hero);
+    chrome_column(canvas, rest, "list.session", hero.title, body);
 }
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)

@@ -128,6 +128,20 @@ static void body_service(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* The neutral title of the confidential kind or activity that the service leads to, else NULL. */
+static const char *service_disguise(const struct canvas *canvas, const struct service *service)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    if (service->action == SERVICE_ACTION_REQUEST) {
+        const struct request_kind *kind = catalogue_find_request(catalogue, service->action_ref);
+        return kind != NULL && kind->is_confidential ? canvas_text(canvas, kind->shown) : NULL;
+    }
+    const struct series *series = service->action == SERVICE_ACTION_SERIES
+                                      ? catalogue_find_bookable(catalogue, service->action_ref)
+                                      : NULL;
+    return series != NULL && series->is_confidential ? canvas_text(canvas, series->shown) : NULL;
+}
+
 static struct button service_button(const struct canvas *canvas, const struct service *service)
 {
     static const struct {
@@ -141,10 +155,11 @@ static struct button service_button(const struct canvas *canvas, const struct se
         [SERVICE_ACTION_PAGE] = {SCREEN_PAGE, MSG_SESSION_LOOK, "doc"},
     };
     const char *label =
-        service->action == SERVICE_ACTION_REQUEST
-            ? button_words(canvas, TF(canvas, MSG_ITEM_APPLY, canvas_text(canvas, service->name)),
-                           T(canvas, MSG_ITEM_APPLY_BRIEF))
-            : T(canvas, of[service->action].label);
+        service->action != SERVICE_ACTION_REQUEST ? T(canvas, of[service->action].label)
+        : service_disguise(canvas, service) != NULL
+            ? T(canvas, MSG_ITEM_APPLY_BRIEF)
+            : button_words(canvas, TF(canvas, MSG_ITEM_APPLY, canvas_text(canvas, service->name)),
+                           T(canvas, MSG_ITEM_APPLY_BRIEF));
     return (struct button){
         .tap = {.id = "item.go",
                 .action = {ACT_GO, (int64_t)of[service->action].screen, service->action_ref}},
@@ -165,10 +180,13 @@ static void view_service(const struct app *app, struct canvas *canvas)
     struct button go = service_button(canvas, service);
     chrome_bottom(canvas, &rest, &go,
                   service->action == SERVICE_ACTION_NONE || service->ways_len > 0 ? 0 : 1);
+    const char *own = canvas_text(canvas, service->name),
+               *neutral = service_disguise(canvas, service);
     const char *name =
-        menu_title(canvas, MENU_SERVICE, service->id, canvas_text(canvas, service->name));
+        neutral != NULL ? neutral : menu_title(canvas, MENU_SERVICE, service->id, own);
     chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = name,
+                &(struct page_hero){.eyebrow = neutral != NULL ? own : NULL,
+                                    .title = name,
                                     .line = canvas_text(canvas, service->line),
                                     .icon = service->icon});
     chrome_column(canvas, rest, "list.service", name, body_service);
@@ -236,7 +254,10 @@ static void view_request(const struct app *app, struct canvas *canvas)
         chrome_gone(canvas, rest);
         return;
     }
-    const char *name = menu_title(canvas, MENU_REQUEST, kind->id, canvas_text(canvas, kind->name));
+    /* Others can read a heading from afar, so a confidential name is shown small. */
+    const char *own = canvas_text(canvas, kind->name);
+    const char *name = kind->is_confidential ? canvas_text(canvas, kind->shown)
+                                             : menu_title(canvas, MENU_REQUEST, kind->id, own);
     struct button go = {
         .tap = {.id = "item.go", .action = {ACT_GO, SCREEN_FORM, kind->id}},
         .label = T(canvas, MSG_REQUESTS_START),
@@ -245,7 +266,8 @@ static void view_request(const struct app *app, struct canvas *canvas)
     };
     chrome_bottom(canvas, &rest, &go, 1);
     chrome_hero(canvas, &rest,
-                &(struct page_hero){.title = name,
+                &(struct page_hero){.eyebrow = kind->is_confidential ? own : NULL,
+                                    .title = name,
                                     /* What the line promises nobody can hear of now. */
                                     .line = app->link.is_refused ? T(canvas, MSG_REFUSED_LINE)
                                             : !promise_holds_for_kind(app, kind)

@@ -54,7 +54,7 @@ static const struct series *series_of(const struct app *app)
 static void body_programme(const struct canvas *canvas, struct column *column)
 {
     const struct broadcast *broadcast = canvas->subject;
-    column_title(column, canvas_text(canvas, series_of(canvas->app)->name),
+    column_title(column, canvas_text(canvas, series_of(canvas->app)->shown),
                  canvas_text(canvas, broadcast->themes));
     column_content(column);
     if (put_dates(canvas, column, false) == 0) {
@@ -97,7 +97,7 @@ static void body_code(const struct canvas *canvas, struct column *column)
     instant now = canvas->app->setup.now;
     bool is_over = shown->plan.ends_at <= now;
     struct text title =
-        text_is_empty(shown->date.name) ? shown->plan.series->name : shown->date.name;
+        text_is_empty(shown->date.name) ? shown->plan.series->shown : shown->date.name;
     const char *when = text_moment(canvas->arena, canvas->lang, shown->plan.starts_at, now);
     if (is_over && shown->date.replay[0] == '\0') {
         column_title(column, canvas_text(canvas, title), when);
