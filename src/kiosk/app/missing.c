@@ -9,12 +9,44 @@
 
 enum { PAGES_MAX = 40, MARK_PX = 6, MARK_GAP_PX = 4 };
 
-static const struct draw_cmd *find_button(const struct draw_list *list)
+struct tap missing_lead(struct tap tap, const char *id)
 {
-    const struct draw_cmd *cmd = NULL;
-    while ((cmd = draw_next_node(list, cmd)) != NULL && cmd->node.action.kind != ACT_MISSING) {
+    if (tap.state == TAP_DISABLED && id != NULL) {
+        tap.action = (struct action){ACT_MISSING, 0, id};
     }
-    return cmd;
+    return tap;
+}
+
+/* The id of what this button lacks, or NULL. Reopening and looking up always lack the same. A whole
+ * phone number that cannot be looked up lacks the network, and no control supplies that. */
+static const char *find_lack(const struct app *app, const struct draw_list *list,
+                             const struct draw_node *node)
+{
+    if (node->enabled != NODE_DISABLED) {
+        return NULL;
+    }
+    switch (node->action.kind) {
+    case ACT_MISSING:
+        return node->action.ref;
+    case ACT_REOPEN:
+        return app->visit.lookup.reason == 0 ? "why" : NULL;
+    case ACT_LOOK_UP:
+        return draw_find_id(list, "field.number") != NULL      ? "field.number"
+               : draft_phone_is_whole(app->visit.lookup.phone) ? NULL
+                                                               : "field.phone";
+    default:
+        return NULL;
+    }
+}
+
+/* The next button that lacks something. after is NULL for the first. */
+static const struct draw_cmd *find_button(const struct app *app, const struct draw_list *list,
+                                          const struct draw_cmd *after)
+{
+    while ((after = draw_next_node(list, after)) != NULL &&
+           find_lack(app, list, &after->node) == NULL) {
+    }
+    return after;
 }
 
 /* The next control with this id or of this group. after is NULL for the first. */
@@ -54,9 +86,13 @@ static const struct draw_cmd *turn_to(struct app *app, const char *id)
 void missing_tap(struct app *app, int from_x, int from_y, int x, int y, struct effects *effects)
 {
     char id[2 * CONTENT_ID_SIZE];
-    const struct draw_cmd *button = find_button(app_frame(app));
+    const struct draw_list *list = app_frame(app);
+    const struct draw_cmd *button = find_button(app, list, NULL);
+    while (button != NULL && !box_contains(button->seen, x, y)) {
+        button = find_button(app, list, button);
+    }
     if (button == NULL || !box_contains(button->seen, from_x, from_y) ||
-        !box_contains(button->seen, x, y) || !str_copy(id, sizeof id, button->node.action.ref)) {
+        !str_copy(id, sizeof id, find_lack(app, list, &button->node))) {
         return;
     }
     const struct draw_cmd *control = turn_to(app, id);
@@ -79,8 +115,8 @@ static struct box enclose(struct box a, struct box b)
 
 void missing_mark(const struct app *app, struct draw_list *list)
 {
-    const struct draw_cmd *button = app->visit.missing != 0 ? find_button(list) : NULL;
-    const char *id = button != NULL ? button->node.action.ref : NULL;
+    const struct draw_cmd *button = app->visit.missing != 0 ? find_button(app, list, NULL) : NULL;
+    const char *id = button != NULL ? find_lack(app, list, &button->node) : NULL;
     if (id == NULL || app->visit.missing != hash_text(ring_page(app), id)) {
         return;
     }

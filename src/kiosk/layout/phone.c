@@ -1,6 +1,7 @@
 /* A page that asks for a mobile number, by which shares and cards are counted, and nothing else. */
 #include <string.h>
 
+#include "kiosk/app/missing.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
 
@@ -54,6 +55,7 @@ void chrome_phone_page(struct canvas *canvas, const struct phone_page *page)
                      : T(canvas, page->go),
         .kind = BUTTON_FILLED,
     };
+    go.tap = missing_lead(go.tap, "field.phone");
     chrome_bottom(canvas, &rest, &go, 1);
     struct box box = box_inset(rest, style->margin_px, style->gap_px);
     struct canvas measuring = *canvas;

@@ -1,5 +1,6 @@
 /* Taking the terminal out of use: what visitors are to read, ready or written here. */
 #include "base/str.h"
+#include "kiosk/app/missing.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/maintenance/entrance.h"
@@ -71,6 +72,7 @@ static void view_choice(const struct app *app, struct canvas *canvas)
                            .label = T(canvas, is_ready ? MSG_PAUSED_BEGIN : MSG_PAUSED_EMPTY),
                            .icon = "lock",
                            .kind = BUTTON_FILLED};
+    begin.tap = missing_lead(begin.tap, arena_printf(canvas->arena, "pause.%d", PAUSE_OWN + 1));
     chrome_column_submit(canvas, rest, "list.pause", T(canvas, MSG_PAUSED_ASK), body, &begin, 1);
 }
 

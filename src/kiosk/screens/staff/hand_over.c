@@ -1,6 +1,7 @@
 /* 交接班: whoever leaves gives what they have taken to somebody else, all at once; that one says
  * yes with badge and PIN (sign_in.c). */
 #include "core/store/vault.h"
+#include "kiosk/app/missing.h"
 #include "kiosk/screens/staff/work.h"
 
 #include <stdlib.h>
@@ -107,6 +108,7 @@ static void view(const struct app *app, struct canvas *canvas)
                         .label = T(canvas, MSG_STAFF_HAND_OVER),
                         .icon = "swap",
                         .kind = BUTTON_FILLED};
+    go.tap = missing_lead(go.tap, "colleague");
     struct box rest = chrome_begin(canvas);
     chrome_column_submit(canvas, rest, "list.colleagues", T(canvas, MSG_STAFF_HAND_OVER), body, &go,
                          1);

@@ -1,6 +1,7 @@
 /* One matter: what is wanted, whom to call, and what may be done with it now. What is done with
  * words for the visitor (its result, why it is refused or passed on) takes one of the ready ones.
  * Most often it is the result: one touch on that settles the matter. */
+#include "kiosk/app/missing.h"
 #include "kiosk/screens/staff/work.h"
 
 #include <stdio.h>
@@ -261,14 +262,13 @@ static struct choice last_choice(const struct canvas *canvas, const char *id, in
                                  const char *label)
 {
     const struct staff_state *staff = &canvas->app->visit.staff;
-    return (struct choice){.tap = {.id = arena_printf(canvas->arena, "%s.%d", id, (int)arg),
-                                   .action = {ACT_SUBMIT, arg, NULL},
-                                   .state = staff->words == 0  ? TAP_DISABLED
-                                            : staff->is_moving ? TAP_BUSY
-                                                               : TAP_NORMAL,
-                                   .is_submit = true},
-                           .kind = CHOICE_RADIO,
-                           .label = label};
+    struct tap tap = {.id = arena_printf(canvas->arena, "%s.%d", id, (int)arg),
+                      .action = {ACT_SUBMIT, arg, NULL},
+                      .state = staff->words == 0  ? TAP_DISABLED
+                               : staff->is_moving ? TAP_BUSY
+                                                  : TAP_NORMAL,
+                      .is_submit = true};
+    return (struct choice){.tap = missing_lead(tap, "words"), .kind = CHOICE_RADIO, .label = label};
 }
 
 /* To whom it is passed on. */
@@ -400,6 +400,7 @@ static size_t buttons_of(const struct canvas *canvas, struct button out[3])
                                  .label = move_words(canvas, staff->wants),
                                  .icon = "check",
                                  .kind = BUTTON_FILLED};
+        out[0].tap = missing_lead(out[0].tap, "words");
         return 1;
     }
     for (size_t i = 0; i < sizeof forward / sizeof forward[0] && n < 2; i++) {

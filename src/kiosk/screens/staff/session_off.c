@@ -1,5 +1,6 @@
 /* 活动取消: a session of the next days is called off with a ready sentence, or takes place after
  * all. */
+#include "kiosk/app/missing.h"
 #include "kiosk/screens/staff/work.h"
 
 #include "base/str.h"
@@ -169,6 +170,7 @@ static void view(const struct app *app, struct canvas *canvas)
                         .label = T(canvas, MSG_STAFF_OFF_DO),
                         .icon = "close",
                         .kind = BUTTON_FILLED};
+    go.tap = missing_lead(go.tap, "words");
     bool is_ours = session && (session->is_off || !session->is_withdrawn);
     struct box rest = chrome_begin(canvas);
     chrome_column_submit(canvas, rest, "list.sessions", T(canvas, MSG_STAFF_OFF), body,
