@@ -8,7 +8,7 @@
 /* Background, header, who helps; returns what is left below, or, when the content is to be low,
  * the part of it in reach. */
 struct box chrome_begin(const struct canvas *canvas);
-/* The bottom bar with 返回, 首页 and the buttons given; takes it (and in 大字 or 下移 the
+/* The bottom bar with 返回, 首页 and the buttons given; takes it (and in 下移 the
  * tools) off *rest. */
 void chrome_bottom(const struct canvas *canvas, struct box *rest, const struct button *mains,
                    size_t n);
@@ -91,6 +91,7 @@ struct column_tail {
 struct column_mends {
     uint64_t headings; /* bit i: the i-th heading moves on with what follows it */
     int evened_list;   /* this list, counted from 1, takes a second row to its last page */
+    int yielding_list; /* this list gives its last row to a page that would hold one item */
     bool keeps_lists;  /* a list that one column holds is treated as a group */
 };
 struct column_groups {
@@ -123,15 +124,16 @@ struct column {
     bool is_spread; /* one column has the width of two, and its grids twice as many columns */
     struct column_groups groups;
     struct column_mends mends, wanted_mends;
-    int headings, lists;      /* how many were put so far */
-    bool is_below_heading;    /* the last block was a heading */
-    int filled_y;             /* the end of the last block in this chunk */
-    int ends_y[2];            /* the same for the columns of the page that was finished last */
-    int leaving_y;            /* the same for this page's first column, once it is finished */
-    bool is_head, is_over;    /* not past column_content; something is higher than its room */
-    int matter_page;          /* the last with something on it that would be submitted */
-    bool is_informing;        /* the body says so: facts from here on only inform */
-    const char *id, *name;    /* of the list's node; id NULL: none */
+    int headings, lists;   /* how many were put so far */
+    int long_list;         /* the list that the last block ended, if it can spare a row; else 0 */
+    bool is_below_heading; /* the last block was a heading */
+    int filled_y;          /* the end of the last block in this chunk */
+    int ends_y[2];         /* the same for the columns of the page that was finished last */
+    int leaving_y;         /* the same for this page's first column, once it is finished */
+    bool is_head, is_over; /* not past column_content; something is higher than its room */
+    int matter_page;       /* the last with something on it that would be submitted */
+    bool is_informing;     /* the body says so: facts from here on only inform */
+    const char *id, *name; /* of the list's node; id NULL: none */
     const char *title, *line; /* shown above, where the content is low */
 };
 typedef void column_body(const struct canvas *canvas, struct column *column);

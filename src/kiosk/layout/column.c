@@ -105,7 +105,7 @@ struct box column_take(struct column *column, int height_px)
         note_piece(&column->groups, page, box.x);
     }
     column->is_below_heading = false;
-    column->wanted_mends.evened_list = 0;
+    column->wanted_mends.evened_list = column->wanted_mends.yielding_list = column->long_list = 0;
     bool is_kept = column->is_head && column->plan != COLUMN_FLOW;
     bool is_wanted = is_kept || page == column->wanted;
     column->ui.list = is_wanted && !column->is_measuring ? column->canvas->ui.list : NULL;
@@ -265,8 +265,10 @@ void column_figure(struct column *column, const struct readout *figure)
 
 void column_banner(struct column *column, const struct banner *banner)
 {
+    int page = column_page(column), long_list = column->long_list;
     column_space(column);
     column_put(column, widget_banner, banner);
+    column->wanted_mends.yielding_list = column_page(column) > page ? long_list : 0;
 }
 
 void column_points(struct column *column, const struct points *points)

@@ -292,9 +292,11 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
         return 0;
     }
     struct column_tail tail = place_tail(&chosen, spare, pages, body);
-    if (tail.page == 0 && chosen.run.wanted_mends.evened_list > 0 &&
-        column_box_is_broad(style, box)) {
-        layout.mends.evened_list = chosen.run.wanted_mends.evened_list;
+    struct column_mends wanted = chosen.run.wanted_mends;
+    if (tail.page == 0 && (wanted.evened_list > 0 || wanted.yielding_list > 0) &&
+        style->orientation == LANDSCAPE) {
+        layout.mends.evened_list = wanted.evened_list;
+        layout.mends.yielding_list = wanted.yielding_list;
         try_mends(&chosen, layout.mends, pages, body);
     }
     layout = chosen.layout;

@@ -44,6 +44,7 @@ static void put_series(struct column *column, const void *what)
 {
     const struct series_of *all = what;
     size_t n_before = 0;
+    int page = column_page(column), long_list = column->long_list;
     column_space(column);
     struct ui ui = column_measuring(column);
     for (size_t done = 0; done < all->n;) {
@@ -54,7 +55,9 @@ static void put_series(struct column *column, const void *what)
             column_break(column);
             continue;
         }
-        if (column->mends.evened_list == column->lists && done + n + 1 == all->n && n > 1) {
+        bool evens = column->mends.evened_list == column->lists && done + n + 1 == all->n;
+        bool yields = column->mends.yielding_list == column->lists && done + n == all->n;
+        if ((evens || yields) && n > 1) {
             n--;
             height = put_some(&ui, column_natural(column), all, done, n);
         }
@@ -65,6 +68,10 @@ static void put_series(struct column *column, const void *what)
         } else if (n == 1 && n_before * (size_t)column->columns > 2 && n_before > 1) {
             column->wanted_mends.evened_list = column->lists; /* unless something follows */
         }
+        if (all->n == 1 && column_page(column) > page) {
+            column->wanted_mends.yielding_list = long_list; /* unless something follows */
+        }
+        column->long_list = n > 1 && n * (size_t)column->columns > 2 ? column->lists : 0;
         n_before = n;
         if (column->ui.list != NULL) {
             put_some(&column->ui, box, all, done, n);

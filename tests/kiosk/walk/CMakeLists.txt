@@ -1,7 +1,7 @@
 # Walks through the whole terminal without a window, with the real fonts, and looks at every screen:
 # WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. Every panel is walked with every language,
 # type and theme; reach mode and the 32 inches in those that differ most; an old panel of 4:3 in one.
-add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lend.c walk_reach.c walk_riders.c
+add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lone.c walk_lend.c walk_reach.c walk_riders.c
   walk_ring.c walk_room.c walk_staff.c walk_studio.c walk_visit.c)
 target_link_libraries(walk PRIVATE flags screens_world m)
 set(walks

@@ -46,6 +46,8 @@ int walk_reach_top(const struct walk *walk);
 void walk_room(struct walk *walk);
 /* Reports a group that goes on in another column of its page. */
 void walk_groups(struct walk *walk);
+/* Reports a page of a wide window that holds a single item and need not. */
+void walk_lone(struct walk *walk);
 /* All of these. */
 void walk_see(struct walk *walk);
 /* Sees, and calls somebody from here and comes back. */

@@ -142,6 +142,7 @@ void walk_see(struct walk *walk)
     walk_reach(walk);
     walk_room(walk);
     walk_groups(walk);
+    walk_lone(walk);
 }
 
 /* What only somebody with keys gets of a result, and the question before a form is given up. */

@@ -322,6 +322,19 @@ static void put_lines(struct column *column, struct lines *lines)
     column_facts(column, kind, advice->facts, advice->n);
 }
 
+/* The consent has said this already, so a wide window spends no page on it. */
+static void put_sealed(const struct canvas *canvas, struct column *column)
+{
+    struct banner sealed = {TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
+                            consent_words_of(canvas).kept};
+    struct column trial = column_trial(column);
+    column_banner(&trial, &sealed);
+    if (canvas->app->style.orientation == PORTRAIT || column_page(&trial) == column_page(column) ||
+        column->air == AIR_WIDE) {
+        column_banner(column, &sealed);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -372,8 +385,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_lines(column, lines);
     put_after(canvas, column, kind);
     if (app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN) {
-        column_banner(column, &(struct banner){TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
-                                               consent_words_of(canvas).kept});
+        put_sealed(canvas, column);
     }
 }
 
