@@ -299,9 +299,12 @@ static void column_hints(const struct canvas *canvas, struct column *column)
                        ? MSG_BY_PHONE_CANCEL_HINT
                    : canvas->app->model.session.series->is_confidential ? MSG_SLIP_FOOTER_BOOKING
                                                                         : MSG_SESSION_CANCEL_HINT;
-    column_banner_if_room(
-        column,
-        &(struct banner){TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL), T(canvas, how)});
+    /* The slip's sentence begins as the heading does. */
+    struct banner hint = {TONE_BLUE, "info", T(canvas, MSG_REVIEW_STEP_CANCEL), T(canvas, how)};
+    if (how == MSG_SLIP_FOOTER_BOOKING) {
+        hint = (struct banner){TONE_BLUE, "info", T(canvas, how), NULL};
+    }
+    column_banner_if_room(column, &hint);
 }
 
 /* ---- what else can be had ---- */
