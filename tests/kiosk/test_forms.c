@@ -317,6 +317,39 @@ static void test_a_grey_button_leads_to_what_is_missing(struct world *world)
     CHECK(has(world, "purpose.family"));
 }
 
+static void check_mark(struct world *world, const char *button)
+{
+    size_t marks = count_marks(world);
+    touch(world, button);
+    CHECK_INT(count_marks(world), marks + 1);
+}
+
+static void test_grey_buttons_outside_forms(struct world *world)
+{
+    world->app.setup.height_px = 1920;
+    begin(world, SCREEN_TICKETS, "");
+    touch(world, "tickets.number");
+    check_mark(world, "tickets.go");
+    begin(world, SCREEN_TICKET_PHONE, "");
+    check_mark(world, "tickets.go");
+    type(world, "13900001111");
+    CHECK_INT(count_marks(world), 0);
+}
+
+static void test_large_type_has_one_row_at_the_foot(struct world *world)
+{
+    begin(world, SCREEN_FORM, "home-repair");
+    touch(world, "nav.large");
+    const struct draw_cmd *end = draw_find_id(app_frame(&world->app), "nav.end");
+    CHECK(end != NULL && end->box.y + end->box.h <= world->app.style.header_px);
+    CHECK(shows(world, "标准字") && has(world, "nav.call") && !has(world, "nav.theme"));
+    touch(world, "nav.tools nav.theme");
+    CHECK_INT(world->app.style.theme, THEME_CONTRAST);
+    CHECK(has(world, "nav.lang") && has(world, "nav.call") && has(world, "nav.end"));
+    touch(world, "nav.theme field.what.tap");
+    CHECK(has(world, "nav.large") && !has(world, "nav.theme"));
+}
+
 int main(void)
 {
     static struct world world;
@@ -333,6 +366,8 @@ int main(void)
     test_an_added_child_is_named(&world);
     test_only_the_booking_is_disguised(&world);
     test_a_grey_button_leads_to_what_is_missing(&world);
+    test_grey_buttons_outside_forms(&world);
+    test_large_type_has_one_row_at_the_foot(&world);
     world_close(&world);
     return check_done();
 }

@@ -112,12 +112,16 @@ void app_act(struct app *app, const struct action *action, struct effects *effec
 {
     const struct screen *screen = app_screen(app);
     app->is_stale = true;
+    /* A change of language or contrast can be undone at the same spot. */
+    if (action->kind != ACT_LANG && action->kind != ACT_THEME) {
+        app->visit.shows_tools = action->kind == ACT_TOOLS && !app->visit.shows_tools;
+    }
     if (act_on_voice(app, action, effects)) {
         return;
     }
     speak_prompt(app);
-    if (act_on_idle_help(app, action, effects) || scan_act(app, action) ||
-        typing_act(app, action, effects)) {
+    if (action->kind == ACT_TOOLS || act_on_idle_help(app, action, effects) ||
+        scan_act(app, action) || typing_act(app, action, effects)) {
         return;
     }
     if (screen->act && screen->act(app, action, effects)) {

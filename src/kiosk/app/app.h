@@ -380,7 +380,8 @@ struct visit {
     int volume;                         /* VOLUME_LEAST … VOLUME_MOST */
     char helper[CONTENT_ID_SIZE];       /* staff member who helps, "" none */
     char helper_name[MEMBER_NAME_SIZE]; /* of a member; others have theirs in content */
-    bool shows_more;                    /* home in large type: the tiles behind “more” */
+    bool shows_tools; /* upright in large type: language and contrast are in the header */
+    bool shows_more;  /* home in large type: the tiles behind “more” */
     struct trail trail;
     char focus[CONTENT_ID_SIZE]; /* the form field that keys go to */
     uint64_t missing;            /* the page and the control that missing.h marks, hashed */

@@ -186,31 +186,63 @@ const char *chrome_volume_words(const struct canvas *canvas)
               TN(canvas, VOLUME_MOST));
 }
 
-/* Language, size, contrast, voice, help, end: always in this order. Contrast goes with large type,
- * and stands where there is width for it: not beside the bar's button, which comes down with them.
+static struct tool language_tool(const struct canvas *canvas)
+{
+    return tool("nav.lang", ACT_LANG, T(canvas, MSG_LANG_SWITCH), "globe");
+}
+
+static struct tool contrast_tool(const struct canvas *canvas)
+{
+    bool is_light = canvas->app->style.theme == THEME_LIGHT;
+    return tool("nav.theme", ACT_THEME, T(canvas, is_light ? MSG_NAV_CONTRAST : MSG_NAV_COLOURS),
+                "contrast");
+}
+
+static struct tool more_tool(const struct canvas *canvas)
+{
+    const char *behind[] = {language_tool(canvas).label, contrast_tool(canvas).label};
+    struct tool more = tool("nav.tools", ACT_TOOLS, T(canvas, MSG_NAV_OTHERS), "globe");
+    more.tap.about = text_join(canvas->arena, canvas->lang, behind, 2);
+    return more;
+}
+
+/* Language, size, contrast, voice: always in this order. Contrast goes with large type, and is
+ * shown where there is width for it: not beside the bar's button, which comes down with them. An
+ * upright header in large type holds only three of these, so language and contrast are behind one.
  */
-size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
+static size_t aid_tools(const struct canvas *canvas, struct tool *tools)
 {
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE, is_light = style->theme == THEME_LIGHT;
+    bool is_folded = is_large && style->orientation == PORTRAIT && !chrome_has_low_tools(canvas);
     size_t n = 0;
     if (speak_shows_volume(canvas->app)) {
         n = volume_tools(canvas, tools);
+    } else if (is_folded && canvas->app->visit.shows_tools) {
+        tools[n++] = tool("nav.tools", ACT_TOOLS, T(canvas, MSG_PAD_CLOSE), "back");
+        tools[n++] = language_tool(canvas);
+        tools[n++] = contrast_tool(canvas);
+        return n;
     } else {
-        tools[n++] = tool("nav.lang", ACT_LANG, T(canvas, MSG_LANG_SWITCH), "globe");
+        tools[n++] = is_folded ? more_tool(canvas) : language_tool(canvas);
         tools[n++] = tool("nav.large", ACT_LARGE,
                           T(canvas, is_large ? MSG_NAV_NORMAL : MSG_NAV_LARGE), "size");
     }
     struct bar bar = chrome_has_low_tools(canvas) ? bar_of(canvas) : (struct bar){0};
     if (bar.text) {
         tools[n++] = (struct tool){.tap = bar_tap(&bar), .label = bar.button, .icon = bar.icon};
-    } else if (is_large || !is_light || style->orientation == LANDSCAPE) {
-        tools[n++] = tool("nav.theme", ACT_THEME,
-                          T(canvas, is_light ? MSG_NAV_CONTRAST : MSG_NAV_COLOURS), "contrast");
+    } else if (!is_folded && (is_large || !is_light || style->orientation == LANDSCAPE)) {
+        tools[n++] = contrast_tool(canvas);
     }
     if (canvas->app->setup.can_speak) {
         tools[n++] = speech_tool(canvas);
     }
+    return n;
+}
+
+size_t chrome_tools(const struct canvas *canvas, struct tool tools[TOOLS_MAX])
+{
+    size_t n = aid_tools(canvas, tools);
     if (call_is_offered(canvas->app)) {
         tools[n++] = tool("nav.call", ACT_CALL, T(canvas, MSG_NAV_CALL), "bell");
     }

@@ -46,6 +46,18 @@ static void view_reading_room(const struct canvas *canvas, struct box *rest)
     }
 }
 
+/* A header with little room leaves the station's name out. */
+static void put_brief(const struct canvas *canvas, struct page_header *header)
+{
+    const struct app *app = canvas->app;
+    if (speak_shows_volume(app) || app->setup.has_lost_time) {
+        header->brief_title = header->line;
+        return;
+    }
+    header->brief_title = text_clock(canvas->arena, app->setup.now);
+    header->brief_line = text_date(canvas->arena, canvas->lang, app->setup.now);
+}
+
 struct box chrome_begin(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
@@ -69,10 +81,14 @@ struct box chrome_begin(const struct canvas *canvas)
     };
     /* Whoever waits looks at this screen, whoever uses it. Home says it in the place of its
      * greeting. */
-    if (queue_call_words(canvas) && app_location(app)->screen != SCREEN_HOME) {
-        header.title = queue_call_words(canvas);
+    const char *called = queue_call_words(canvas);
+    if (called != NULL && app_location(app)->screen != SCREEN_HOME) {
+        header.title = called;
     } else {
         chrome_offline(canvas, &header);
+    }
+    if (header.n_tools > 0 && header.title != called) {
+        put_brief(canvas, &header);
     }
     chrome_alarm(canvas, &header);
     box_cut_top(&rest, page_header(&canvas->ui, rest, &header));
@@ -95,10 +111,11 @@ static void draw_bottom(const struct canvas *canvas, struct box *rest, struct pa
     }
     bottom->is_low = chrome_has_low_tools(canvas);
     box_cut_bottom(rest, page_bottom(&canvas->ui, *rest, bottom));
-    struct tool tools[TOOLS_MAX];
-    size_t n = chrome_tools(canvas, tools);
-    box_cut_bottom(rest, bottom->is_low ? page_tool_strip_low(&canvas->ui, *rest, tools, n)
-                                        : page_tool_strip(&canvas->ui, *rest, tools, n));
+    if (bottom->is_low) {
+        struct tool tools[TOOLS_MAX];
+        size_t n = chrome_tools(canvas, tools);
+        box_cut_bottom(rest, page_tool_strip(&canvas->ui, *rest, tools, n));
+    }
 }
 
 void chrome_bottom(const struct canvas *canvas, struct box *rest, const struct button *mains,

@@ -31,49 +31,52 @@ static struct look tool_look(const struct ui *ui, const struct tool *tool)
     return look;
 }
 
-/* Icon over its word, in the middle of box. */
-static void stack_paint(const struct ui *ui, struct box box, const char *icon, const char *word,
-                        enum type type, enum face face, const struct look *look)
+/* Upright in large type, the header's words grow less than the rest, so that one row holds them. */
+enum { TIGHT_PX = 21, TIGHT_LINES = 3 };
+static bool is_tight(const struct ui *ui)
 {
-    struct text_block label = {.utf8 = word,
-                               .type = type,
-                               .face = face,
-                               .line_height = LINES_TITLE,
-                               .align = ALIGN_CENTRE,
-                               .is_part = true,
-                               .max_lines = 1,
-                               .ink = look->ink,
-                               .back = look->fill};
+    return part_is_large(ui) && ui->style->orientation == PORTRAIT;
+}
+
+/* Icon over its word, in the middle of box. */
+static void stack_paint(const struct ui *ui, struct box box, const char *icon,
+                        struct text_block label, const struct look *look)
+{
+    label.line_height = LINES_TITLE;
+    label.align = ALIGN_CENTRE;
+    label.is_part = true;
+    label.max_lines = 1;
+    label.ink = look->ink;
+    label.back = look->fill;
     int px = part_px(ui, 44), gap = part_px(ui, 2);
-    int text = ui->style->type[type].title_line_px;
+    int text = ui->style->type[label.type].title_line_px;
     int y = box.y + (box.h - px - text - gap) / 2;
     part_icon(ui, (struct box){box.x, y, box.w, px}, px, icon, look->ink, look->icon_fill);
     widget_text(ui, (struct box){box.x, y + px + gap, box.w, text}, &label);
 }
 
-static void tool_paint(const struct ui *ui, struct box box, const struct tool *tool,
+/* px is 0 for the type's own size. */
+static struct text_block tool_label(const struct tool *tool, int px)
+{
+    return (struct text_block){.utf8 = tool->label,
+                               .type = TYPE_TAG,
+                               .px = px,
+                               .face = tool->kind == TOOL_END ? FACE_BOLD : FACE_REGULAR};
+}
+
+static void tool_paint(const struct ui *ui, struct box box, const struct tool *tool, int px,
                        const struct look *look)
 {
     part_surface(ui, box, ui->style->radius_field_px, &tool->tap, look);
-    stack_paint(ui, box, tool->icon, tool->label, TYPE_TAG,
-                tool->kind == TOOL_END ? FACE_BOLD : FACE_REGULAR, look);
+    stack_paint(ui, box, tool->icon, tool_label(tool, px), look);
     part_tap_node(ui, box, ROLE_BUTTON, &tool->tap, tool->label, NULL);
 }
 
-static int tool_width(const struct ui *ui, const struct tool *tool)
+static int tool_width(const struct ui *ui, const struct tool *tool, int px)
 {
-    struct text_block label = {.utf8 = tool->label,
-                               .type = TYPE_TAG,
-                               .face = tool->kind == TOOL_END ? FACE_BOLD : FACE_REGULAR};
+    struct text_block label = tool_label(tool, px);
     int width = widget_text_width(ui, &label) + 2 * part_px(ui, 10);
     return width > ui->style->tool_px ? width : ui->style->tool_px;
-}
-
-/* In large type the tools come down to the hand; a wide window is low, there the header holds them
- * within reach. */
-static bool has_strip(const struct ui *ui)
-{
-    return part_is_large(ui) && ui->style->orientation == PORTRAIT;
 }
 
 static int tool_gap(const struct ui *ui)
@@ -82,13 +85,13 @@ static int tool_gap(const struct ui *ui)
     return gap < ui->style->key_gap_px ? gap : ui->style->key_gap_px;
 }
 
-/* On one line, or, beside many tools, smaller on two. */
+/* On one line, or, beside many tools, smaller on several. */
 static void fit_title(const struct ui *ui, int width_px, struct text_block *title)
 {
     if (widget_text_width(ui, title) > width_px) {
         title->type = TYPE_TAG;
-        title->px = 26;
-        title->max_lines = 2;
+        title->px = is_tight(ui) ? TIGHT_PX : 26;
+        title->max_lines = is_tight(ui) ? TIGHT_LINES : 2;
     }
 }
 
@@ -176,6 +179,11 @@ static void header_texts(const struct ui *ui, struct box box, const struct page_
                                     .max_lines = 1,
                                     .ink = accent->head_soft,
                                     .back = accent->head}};
+    if (is_tight(ui) && part_has(header->brief_title)) {
+        texts.first.utf8 = header->brief_title;
+        texts.second.utf8 = part_has(header->offline) ? header->brief_title : header->brief_line;
+    }
+    texts.second.px = is_tight(ui) ? TIGHT_PX : 0;
     fit_title(ui, box.w, &texts.first);
     /* What is read aloud is said there, too. */
     if (widget_text_width(ui, &texts.second) > box.w) {
@@ -185,6 +193,10 @@ static void header_texts(const struct ui *ui, struct box box, const struct page_
         struct ui dry = widget_dry(ui);
         int height = header_offline(&dry, box, header, 0), gap = part_px(ui, 2);
         int line = widget_text(&dry, (struct box){0, 0, box.w, 0}, &texts.second);
+        if (is_tight(ui) && height + gap + line > box.h) {
+            texts.second.utf8 = NULL;
+            line = 0;
+        }
         int spare = box.h - height - gap - line, air = part_px(ui, 5);
         air = spare < 4 * air ? part_max(spare / 4, 0) : air;
         struct box at = {box.x, box.y + (spare - 2 * air) / 2, box.w, 0};
@@ -211,21 +223,17 @@ int page_header(const struct ui *ui, struct box box, const struct page_header *h
     struct box inner = bar;
     box_cut_left(&inner, st->margin_px);
     box_cut_right(&inner, part_px(ui, 24));
-    struct box tools = inner;
-    int gap = tool_gap(ui);
-    if (has_strip(ui)) {
-        tools.w = 0;
-    }
-    for (size_t i = has_strip(ui) ? 0 : header->n_tools; i-- > 0;) {
-        box_cut_right(&inner, tool_width(ui, &header->tools[i]) + gap);
+    int gap = tool_gap(ui), px = is_tight(ui) ? TIGHT_PX : 0;
+    for (size_t i = header->n_tools; i-- > 0;) {
+        box_cut_right(&inner, tool_width(ui, &header->tools[i], px) + gap);
     }
     header_texts(ui, inner, header);
     int x = inner.x + inner.w + gap;
-    for (size_t i = 0; tools.w > 0 && i < header->n_tools; i++) {
-        int width = tool_width(ui, &header->tools[i]);
+    for (size_t i = 0; i < header->n_tools; i++) {
+        int width = tool_width(ui, &header->tools[i], px);
         struct look look = tool_look(ui, &header->tools[i]);
         tool_paint(ui, (struct box){x, bar.y + (bar.h - st->tool_px) / 2, width, st->tool_px},
-                   &header->tools[i], &look);
+                   &header->tools[i], px, &look);
         x += width + gap;
     }
     return bar.h;
@@ -242,12 +250,12 @@ static int tool_band(const struct ui *ui, struct box band, int air_px, const str
     struct box inner = box_inset(band, part_px(ui, 28), air_px);
     int gap = st->key_gap_px, spare = inner.w - (int)(n - 1) * gap;
     for (size_t i = 0; i < n; i++) {
-        spare -= tool_width(ui, &tools[i]);
+        spare -= tool_width(ui, &tools[i], 0);
     }
     /* Each as wide as its word, and its share of what is left over. */
     for (size_t i = 0; i < n; i++) {
         int share = spare / (int)(n - i);
-        struct box at = box_cut_left(&inner, tool_width(ui, &tools[i]) + share);
+        struct box at = box_cut_left(&inner, tool_width(ui, &tools[i], 0) + share);
         spare -= share;
         box_cut_left(&inner, gap);
         struct look look = tool_look(ui, &tools[i]);
@@ -255,20 +263,12 @@ static int tool_band(const struct ui *ui, struct box band, int air_px, const str
             look.border = st->accent.on_head;
             look.border_px = st->edge_px;
         }
-        tool_paint(ui, at, &tools[i], &look);
+        tool_paint(ui, at, &tools[i], 0, &look);
     }
     return band.h;
 }
 
 int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tools, size_t n)
-{
-    if (!has_strip(ui) || n == 0) {
-        return 0;
-    }
-    return tool_band(ui, box_cut_bottom(&box, part_px(ui, 156)), part_px(ui, 18), tools, n);
-}
-
-int page_tool_strip_low(const struct ui *ui, struct box box, const struct tool *tools, size_t n)
 {
     int air = ui->style->key_gap_px;
     return tool_band(ui, box_cut_bottom(&box, ui->style->tool_px + 2 * air), air, tools, n);
@@ -420,7 +420,9 @@ static void nav_paint(const struct ui *ui, struct box box, const struct button *
     struct look look = part_look(ui, &button->tap, ui->style->accent.deep, ui->style->edge_px);
     look.ink = ui->style->accent.deep;
     part_surface(ui, box, ui->style->radius_card_px, &button->tap, &look);
-    stack_paint(ui, box, button->icon, button->label, nav_type, FACE_BOLD, &look);
+    stack_paint(ui, box, button->icon,
+                (struct text_block){.utf8 = button->label, .type = nav_type, .face = FACE_BOLD},
+                &look);
     part_tap_node(ui, box, ROLE_BUTTON, &button->tap, button->label, NULL);
 }
 
@@ -441,7 +443,7 @@ static void reach_paint(const struct ui *ui, struct box *inner, const struct but
     look.ink = part_is_pressed(ui, &reach->tap) ? st->accent.deep : st->ink2;
     look.icon_fill = 0;
     part_surface(ui, at, st->radius_card_px, &reach->tap, &look);
-    stack_paint(ui, at, reach->icon, reach->label, TYPE_TAG, FACE_REGULAR, &look);
+    stack_paint(ui, at, reach->icon, word, &look);
     part_tap_node(ui, at, ROLE_BUTTON, &reach->tap, reach->label, NULL);
 }
 

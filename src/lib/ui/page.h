@@ -16,6 +16,8 @@ struct tool {
 };
 struct page_header {
     const char *title, *line; /* the station; date and time */
+    /* Shown in their place upright in large type, where the tools leave little room; or NULL. */
+    const char *brief_title, *brief_line;
     /* In the title's place while there is no network, role alert; since when and what waits. */
     const char *offline, *offline_more;
     const char *offline_icon; /* NULL: a broken network's */
@@ -24,14 +26,10 @@ struct page_header {
     const struct tool *tools;
     size_t n_tools;
 };
-/* Style's header_px high. In large type and portrait it has no tools: they are in reach in
- * page_tool_strip. */
+/* Style's header_px high. */
 int page_header(const struct ui *ui, struct box box, const struct page_header *header);
-/* In large type and portrait the tools as a band at the foot of box, to stand above the bottom bar;
- * else nothing, 0. */
+/* The tools as a band at the foot of box, above the bottom bar, for a visitor who sits. */
 int page_tool_strip(const struct ui *ui, struct box box, const struct tool *tools, size_t n);
-/* The same in any type and no higher than they are, for who sits: little is in their reach. */
-int page_tool_strip_low(const struct ui *ui, struct box box, const struct tool *tools, size_t n);
 
 /* The accent's field under the header: an eyebrow, a title, a line, a badge. It reaches extra_px
  * further down, for cards that are drawn over it; the height returned includes that. */

@@ -186,6 +186,11 @@ static void style_set_sizes(struct style *style)
         at_least(size_px(style, header_size), style->type[TYPE_LEAD].title_line_px +
                                                   style->type[TYPE_SMALL].title_line_px +
                                                   style_px(style, is_filled ? 18 : 2));
+    /* Beside the tools of an upright one, a notice in large type takes three short lines. */
+    if (style->orientation == PORTRAIT && style->type_scale == SCALE_LARGE) {
+        int line_px = (style_mm(style, word_least[SCALE_LARGE]) * 5 + 2) / 4;
+        style->header_px = at_least(style->header_px, 3 * line_px + style_px(style, 10));
+    }
     style->steps_px = at_least(size_px(style, steps_size),
                                style->type[TYPE_SMALL].title_line_px + style_px(style, 44));
     style->bottom_px = size_px(style, bottom_size);

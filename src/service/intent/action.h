@@ -10,6 +10,7 @@ enum action_kind {
     ACT_LANG,
     ACT_LARGE,
     ACT_THEME,
+    ACT_TOOLS, /* opens or closes the tools that the header has no room for */
     ACT_REACH,
     ACT_SPEAK,
     ACT_SPEAK_AGAIN, /* the page once more */

@@ -52,9 +52,9 @@ static void put_key(const struct app *app, char *key, size_t size)
 static bool leads_on(const char *id)
 {
     static const char *const not_here[] = {
-        "nav.back",  "nav.home",     "nav.end",    "nav.lang",   "nav.large", "nav.theme",
-        "nav.reach", "nav.speak",    "nav.call",   "item.go",    "field.",    "key.",
-        "place.",    "session.book", "tickets.go", "menu.voice", "say.",      "seen."};
+        "nav.back",   "nav.home",   "nav.end", "nav.lang", "nav.large", "nav.theme", "nav.reach",
+        "nav.speak",  "nav.call",   "item.go", "field.",   "key.",      "place.",    "session.book",
+        "tickets.go", "menu.voice", "say.",    "seen.",    "nav.tools"};
     for (size_t i = 0; i < sizeof not_here / sizeof not_here[0]; i++) {
         if (str_starts(id, not_here[i])) {
             return false;
@@ -154,6 +154,11 @@ static void walk_station(struct walk *walk, const char *station, const char *roo
     world->app.setup.station = station;
     walk_start(walk);
     walk->n_seen = 0;
+    if (draw_find_id(app_frame(&world->app), "nav.tools") != NULL) {
+        walk_tap(walk, "#nav.tools");
+        walk_see(walk);
+        walk_tap(walk, "#nav.tools");
+    }
     explore(walk, 0);
     if (str_equal(station, "demo")) {
         walk_flows(walk);

@@ -357,9 +357,13 @@ static void look_for_ways_out(struct walk *walk, const struct draw_list *list)
     size_t n = screen == SCREEN_HOME || screen == SCREEN_PREVIEW ? 3
                : screen == SCREEN_RESULT                         ? 4
                                                                  : 5;
-    /* While it speaks the volume stands where language and size are. */
+    /* While it speaks the volume stands where language and size are. Upright in large type, one
+     * button switches between those two. */
+    size_t folded = app->visit.shows_tools ? 2 : 1;
     for (size_t i = 0; i < n; i++) {
-        if (!draw_find_id(list, needed[i]) && !(speak_shows_volume(app) && (i == 1 || i == 2))) {
+        bool is_folded = i == folded && draw_find_id(list, "nav.tools") != NULL;
+        if (!draw_find_id(list, needed[i]) && !is_folded &&
+            !(speak_shows_volume(app) && (i == 1 || i == 2))) {
             walk_tell(walk, "no way out", needed[i], all);
         }
     }

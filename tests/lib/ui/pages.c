@@ -37,7 +37,6 @@ static void sample_bottom(const struct ui *ui, struct box *body, const char *lab
         .mains = &main,
         .n_mains = 1};
     body->h -= page_bottom(ui, *body, &bottom);
-    body->h -= page_tool_strip(ui, *body, tools, 3);
 }
 
 static struct box sample_body(const struct ui *ui, int top)
@@ -170,7 +169,6 @@ static void home_bottom(const struct ui *ui, struct box *body)
                                  .mains = mains,
                                  .n_mains = 1};
     body->h -= page_bottom(ui, *body, &bottom);
-    body->h -= page_tool_strip(ui, *body, tools, 3);
 }
 
 void page_draw_home(const struct ui *ui)
