@@ -17,6 +17,7 @@
 #include "service/intent/field_limits.h"
 #include "support/check.h"
 
+enum { SCANNER_GAP_MS = 3 };
 enum { TYPING_GAP_MS = 100, PAGES_MAX = 8, NOON_S = 12 * HOUR_S, CLOSES_S = 17 * HOUR_S + 1800 };
 
 static bool has(struct world *world, const char *id)
@@ -336,6 +337,24 @@ static void test_grey_buttons_outside_forms(struct world *world)
     CHECK_INT(count_marks(world), 0);
 }
 
+/* The colleagues are grey until a reason is chosen, and any of them leads to the reasons. */
+static void test_grey_buttons_of_staff(struct world *world)
+{
+    world_hire(world, "zhao", "小赵", MEMBER_OFFICER);
+    world_hire(world, "li", "李姐", MEMBER_OFFICER);
+    begin(world, SCREEN_HOME, "");
+    world_type(world, world_badge, SCANNER_GAP_MS);
+    world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    type(world, world_pin);
+    touch(world, "staff.all matter.1 move.take");
+    world_wait(world, 1000);
+    touch(world, "move.transfer");
+    check_mark(world, "to.1");
+    size_t marks = count_marks(world);
+    touch(world, "words.1");
+    CHECK_INT(count_marks(world), marks - 1);
+}
+
 static void test_large_type_has_one_row_at_the_foot(struct world *world)
 {
     begin(world, SCREEN_FORM, "home-repair");
@@ -368,6 +387,7 @@ int main(void)
     test_a_grey_button_leads_to_what_is_missing(&world);
     test_grey_buttons_outside_forms(&world);
     test_large_type_has_one_row_at_the_foot(&world);
+    test_grey_buttons_of_staff(&world);
     world_close(&world);
     return check_done();
 }

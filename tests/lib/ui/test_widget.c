@@ -242,7 +242,7 @@ static void test_style(void)
     style_init(&wide, THEME_CONTRAST, AUDIENCE_RIDER, SCALE_NORMAL, &(struct panel){1920, 1080, 0});
     CHECK_INT(full.header_px, 136);
     CHECK_INT(wide.header_px, 120);
-    CHECK_INT(half.header_px, 68);
+    CHECK_INT(half.header_px, 77); /* three lines of the least large type */
     CHECK_INT(full.type[TYPE_BODY].px, 32);
     CHECK_INT(full.type[TYPE_BODY].line_px, 45);
     CHECK_INT(half.type[TYPE_BODY].px, 22);
