@@ -163,7 +163,8 @@ static void choose_name(struct walk *walk)
 {
     char id[64] = "";
     walk_see(walk);
-    if (!walk->is_direct && walk_tap(walk, "#name.list") && walk_is_new(walk, "a surname that is written")) {
+    if (!walk->is_direct && walk_tap(walk, "#name.list") &&
+        walk_is_new(walk, "a surname that is written")) {
         walk_tap(walk, "#name.write");
     }
     if (typing_is_on(&walk->world->app)) {

@@ -128,10 +128,11 @@ static void refuse_word(const struct content_row *row, const char *word)
 /* Returns the number of objects. */
 static size_t check_no_demo(struct bench *bench)
 {
-    static const char *const parts[] = {
-        "梧桐",  "Wutong",      "临河",   "Linhe",      "Riverside", "示范",     "000-0", "\"demo",
-        "-demo", "example.org", "二楼",   "消防志愿队", "应急队",    "安和",     "剧团小院",  "商街",
-        "墨香",  "墨韵",        "守护者", "便民服务队", "人民医院",  "一楼窗口", "Anhe"};
+    static const char *const parts[] = {"梧桐",     "Wutong",     "临河",   "Linhe",  "Riverside",
+                                        "示范",     "000-0",      "\"demo", "-demo",  "example.org",
+                                        "二楼",     "消防志愿队", "应急队", "安和",   "剧团小院",
+                                        "商街",     "墨香",       "墨韵",   "守护者", "便民服务队",
+                                        "人民医院", "一楼窗口",   "Anhe"};
     const struct content_row *rows = NULL;
     size_t n = read_rows(bench, &rows);
     for (size_t i = 0; i < n; i++) {
