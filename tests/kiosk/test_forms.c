@@ -17,7 +17,7 @@
 #include "service/intent/field_limits.h"
 #include "support/check.h"
 
-enum { SCANNER_GAP_MS = 3 };
+enum { SCANNER_GAP_MS = 1 };
 enum { TYPING_GAP_MS = 100, PAGES_MAX = 8, NOON_S = 12 * HOUR_S, CLOSES_S = 17 * HOUR_S + 1800 };
 
 static bool has(struct world *world, const char *id)
@@ -337,19 +337,24 @@ static void test_grey_buttons_outside_forms(struct world *world)
     CHECK_INT(count_marks(world), 0);
 }
 
-/* The colleagues are grey until a reason is chosen, and any of them leads to the reasons. */
+/* The colleagues are grey until a reason is chosen, and a touch on one leads to the reasons. */
 static void test_grey_buttons_of_staff(struct world *world)
 {
-    world_hire(world, "zhao", "小赵", MEMBER_OFFICER);
-    world_hire(world, "li", "李姐", MEMBER_OFFICER);
-    begin(world, SCREEN_HOME, "");
+    begin(world, SCREEN_FORM, "street-light");
+    touch(world, "place.street place.wutong-road place.station field.what.out contact.none submit");
+    world_hire(world, "officer", "李姐", MEMBER_OFFICER);
+    world_event(world, (struct event){.kind = EVENT_DATA});
+    app_wipe(&world->app, SCREEN_HOME, &world->effects);
+    world_wait(world, 1000);
     world_type(world, world_badge, SCANNER_GAP_MS);
     world_event(world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+    world_wait(world, 1000);
+    CHECK_STR(app_screen_name(&world->app), "sign_in");
     type(world, world_pin);
     touch(world, "staff.all matter.1 move.take");
     world_wait(world, 1000);
     touch(world, "move.transfer");
-    check_mark(world, "to.1");
+    check_mark(world, "to.0");
     size_t marks = count_marks(world);
     touch(world, "words.1");
     CHECK_INT(count_marks(world), marks - 1);
@@ -387,7 +392,10 @@ int main(void)
     test_a_grey_button_leads_to_what_is_missing(&world);
     test_grey_buttons_outside_forms(&world);
     test_large_type_has_one_row_at_the_foot(&world);
-    test_grey_buttons_of_staff(&world);
     world_close(&world);
+    static struct world fresh;
+    world_open(&fresh, "kiosk-config", &world_measure, 1080, 1920);
+    test_grey_buttons_of_staff(&fresh);
+    world_close(&fresh);
     return check_done();
 }
