@@ -47,11 +47,12 @@ static const char base[] =
     "pages: [{id: p, icon: doc, name: N, sections: [{heading: H, body: B}],\n"                     \
     "  card: {checked: " day ", bring: B, where: W, questions: [{label: L}]}}]\n"
 
-static const struct {
+struct mistake {
     const char *snippet;
     const char *expected; /* lines joined by newlines, without the last one's */
-} cases
-    [] =
+};
+static const struct mistake
+    cases[] =
         {
             {"", "s/x.yaml:1:1: the file is empty; expected some content, or the file deleted"},
             {"# only a remark\n",
