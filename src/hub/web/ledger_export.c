@@ -134,15 +134,17 @@ static void make_document(const struct turn *turn, const struct outline *page)
         }
     }
     date_write(day_of_instant(now), today);
-    turn->job->paper = (struct document){
-        .lang = turn->lang,
-        .title = arena_printf(arena, "%s %s", page->title, today),
-        .author = arena_strdup(arena, turn->member.name),
-        .made = text_fmt(arena, turn->lang, MSG_REQUESTS_EXPORTED, turn->member.name,
-                         arena_printf(arena, "%s %s", today, text_clock(arena, now))),
-        .made_at = now,
-        .first = sheet,
-        .last = sheet};
+    const char *made = text_fmt(arena, turn->lang, MSG_PAPER_MADE,
+                                arena_printf(arena, "%s %s", today, text_clock(arena, now)));
+    turn->job->paper =
+        (struct document){.lang = turn->lang,
+                          .title = arena_printf(arena, "%s %s", page->title, today),
+                          .author = arena_strdup(arena, turn->member.name),
+                          .made = arena_printf(arena, "%s · %s · %s", made, turn->member.name,
+                                               text_get(turn->lang, MSG_RESPONSE_DESTROY)),
+                          .made_at = now,
+                          .first = sheet,
+                          .last = sheet};
     turn->job->format = FORMAT_XLSX;
 }
 

@@ -111,7 +111,8 @@ class Register(Station):
         cells = read_cells(self.manager.get(link))
         for words in ("王秀蓝", "13800000031", "1950-01-10", "李建华", "纺机新村 3栋 2单元501"):
             self.assertIn(words, cells)
-        self.assertNotRegex(cells, "赵大勇|孙玉珍")
+        self.assertNotRegex(cells, "赵大勇|孙玉珍|表里没有")
+        self.assertIn("有个人信息，用完销毁。", cells)
         record, = self.hub.rows("SELECT staff, shown FROM report_access"
                                 " WHERE subject LIKE 'export/people/%'")
         self.assertEqual(record, {"staff": "zhang",
