@@ -96,8 +96,12 @@ static const char *wards_words(struct ledger_call *call, const struct ward *ward
     for (size_t i = 0; i < n; i++) {
         left += !is_safe(&wards[i]);
     }
-    return n == 0 ? LT(call, MSG_RESPONSE_NOBODY)
-                  : LF(call, MSG_RESPONSE_WARDS, LN(call, (int64_t)n), LN(call, left));
+    if (n == 0) {
+        return LT(call, MSG_RESPONSE_NOBODY);
+    }
+    return response_on(call) == NULL
+               ? LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)n))
+               : LF(call, MSG_RESPONSE_WARDS, LN(call, (int64_t)n), LN(call, left));
 }
 
 static struct person_details details_of(struct ledger_call *call, const struct person *person)
