@@ -252,7 +252,7 @@ class CounterTest(PageTest):
         self.sign_in(browser, self.li)
         browser.go("/tell")
         browser.wait_for(".tell")
-        self.assertNotIn("138", browser.text())
+        self.assertNotRegex(browser.text(), "138 ?1234")
         browser.click(".tell button")
         browser.wait_for(".tell .phone")
         self.assertIn("138 1234 5678", browser.text())

@@ -154,7 +154,10 @@ class Sessions(Station):
         self.assertEqual([row["state"] for row in
                           self.hub.rows("SELECT state FROM booking ORDER BY op")],
                          ["booked", "booked", "cancelled"])
-        self.assertIn("梧桐合唱排练（改在共享舞蹈室）", words(self.greeter.get("/counter/tell")))
+        to_tell = words(self.greeter.get("/counter/tell"))
+        self.assertIn("梧桐合唱排练（改在共享舞蹈室）", to_tell)
+        for booking in self.bookings:
+            self.assertIn("小票" + booking["ticket"], re.sub("[ -]", "", to_tell))
         ticket = self.greeter.get("/T/" + self.bookings[0]["ticket"])
         self.assertIn("地点改了，现在在共享舞蹈室", words(ticket))
         notice = words(self.greeter.get(LIST + "/notice/" + self.session))

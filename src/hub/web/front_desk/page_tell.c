@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/booking.h"
+#include "core/domain/number.h"
 #include "core/store/body.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -80,9 +81,11 @@ static void put_one(struct html *html, const struct session *session, const json
 {
     const char *ticket = row_text(who, "ticket");
     bool is_open = str_equal(session->opened, ticket);
-    html_write(html, "<li%a><div class=\"grow\"><b>%s</b><small>%s%s</small>",
+    char shown[NUMBER_SHOWN_SIZE];
+    number_show(ticket, shown);
+    html_write(html, "<li%a><div class=\"grow\"><b>%s</b><small>%s · %s%s</small>",
                html_attribute(html, "class", is_open ? "rung" : NULL),
-               matter_title(who, html->lang),
+               matter_title(who, html->lang), html_say(html, MSG_STAFF_SLIP_NUMBER, shown),
                page_say_news(html, row_int(who, "was_at"), row_int(who, "starts_at"),
                              row_int(who, "is_called_off") != 0),
                format_progress(html, who));
