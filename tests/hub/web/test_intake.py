@@ -232,6 +232,8 @@ class Intake(Station):
         values = {"what": "路灯", "f.a.how-urgent": "soon"}
         without_kiosk = client.get("/counter/new?station=riverside")
         with_kiosk = client.get("/counter/new?station=demo")
+        self.assertIn("还没有登记驿站机", text(without_kiosk))
+        self.assertNotIn("还没有登记驿站机", text(with_kiosk))
         page = send(client, without_kiosk, values)
         self.assertEqual(("还没有登记驿站机" in text(page), offered(page, "what")), (True, ["路灯"]))
         self.assertIn("记下了", text(send(client, with_kiosk, values)))

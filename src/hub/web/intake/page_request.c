@@ -1,5 +1,6 @@
 /* The pages on which staff file a request for a caller. */
 #include "base/str.h"
+#include "features/requests/jot.h"
 #include "features/wall/content.h"
 #include "hub/form/form.h"
 #include "hub/web/frame.h"
@@ -35,6 +36,16 @@ static void put_kinds(struct intake *intake)
     html_card_end(html);
 }
 
+/* A form that was sent has the same sentence among its errors. */
+static void put_kiosk_warning(struct intake *intake)
+{
+    char kiosk[KIOSK_ID_SIZE];
+    if (intake->call.errors == NULL &&
+        !jot_find_kiosk(intake->call.store, intake->call.station, kiosk)) {
+        html_notice(&intake->html, "warn", html_say(&intake->html, MSG_INTAKE_NO_KIOSK));
+    }
+}
+
 static void put_promises(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -63,6 +74,7 @@ static enum counter_next show(struct intake *intake)
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
+    put_kiosk_warning(intake);
     intake_put_danger_advice(intake);
     intake_put_questions(intake);
     intake_end_form(intake, &kind->contact, text_get(html->lang, MSG_COUNTER_JOT_DO));
