@@ -179,7 +179,8 @@ static void read_pages(struct visitor_at_kiosk *her)
 static bool answers_a_wall(const struct catalogue *all, const char *request)
 {
     for (size_t i = 0; i < catalogue_len(all, CONTENT_WALL); i++) {
-        if (str_equal(catalogue_walls(all)[i].answers, request)) {
+        const struct wall *wall = &catalogue_walls(all)[i];
+        if (str_equal(wall->answers, request) || str_equal(wall->follows, request)) {
             return true;
         }
     }
@@ -197,7 +198,7 @@ static void file_requests(struct visitor_at_kiosk *her)
         }
         if (answers_a_wall(catalogue_of(her), kind->id)) {
             visitor_begin(her);
-            visitor_remark(her, "the wall is empty; the wall's own errand fills in this form");
+            visitor_remark(her, "this leads to the wall first, which is empty");
             continue;
         }
         errands_request(her, kind);
