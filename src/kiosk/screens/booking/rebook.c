@@ -76,7 +76,11 @@ void rebook_put_ways(const struct canvas *canvas, struct column *column)
     const struct held held = held_of(app);
     struct button ways[2];
     int n = 0;
-    if (!may_change(app) || !held_has_dates(&held, app->setup.catalogue, app->setup.now)) {
+    /* The page of an activity that was called off has this way in its bottom bar. */
+    bool is_in_bar = str_equal(held.state, "called_off") &&
+                     catalogue_find_series(app->setup.catalogue, held.programme) != NULL;
+    if (is_in_bar || !may_change(app) ||
+        !held_has_dates(&held, app->setup.catalogue, app->setup.now)) {
         return;
     }
     ways[n++] =
@@ -222,7 +226,10 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     column_title(column,
                  T(canvas, asks_party(app) ? MSG_REBOOK_WHICH_PARTY : MSG_REBOOK_WHICH_DATE),
-                 TF(canvas, MSG_REBOOK_NOW, rebook_words(canvas)));
+                 TF(canvas,
+                    str_equal(ticket_of(canvas->app)->state, "called_off") ? MSG_TICKET_WAS_AT
+                                                                           : MSG_REBOOK_NOW,
+                    rebook_words(canvas)));
     column_content(column);
     if (app->visit.lookup.dates_n > 1) {
         column_banner(column,

@@ -527,13 +527,20 @@ void ticket_put_steps(const struct canvas *canvas, struct column *column)
     more_put_note(canvas, column, MSG_LIST_STEPS_MORE, ticket->events_more);
 }
 
+/* A booking that was called off is moved if it can be, so that its holder types nothing again. */
 struct button ticket_others_button(const struct canvas *canvas, const struct series *series)
 {
-    return (struct button){
-        .tap = {.id = "ticket.others", .action = {ACT_GO, SCREEN_SERIES, series->id}},
-        .label = T(canvas, MSG_TICKET_OTHERS),
-        .icon = "calendar",
-        .kind = BUTTON_FILLED};
+    const struct app *app = canvas->app;
+    const struct lookup_ticket *ticket = ticket_of(canvas);
+    bool is_moved = app_location(app)->screen == SCREEN_TICKET && is_called_off(ticket) &&
+                    ticket->is_changeable && !ticket->is_pending && !app->link.is_refused &&
+                    app->link.state != LINK_OFFLINE && ticket->starts_at > app->setup.now;
+    return (struct button){.tap = {.id = "ticket.others",
+                                   .action = {ACT_GO, is_moved ? SCREEN_REBOOK : SCREEN_SERIES,
+                                              is_moved ? NULL : series->id}},
+                           .label = T(canvas, MSG_TICKET_OTHERS),
+                           .icon = "calendar",
+                           .kind = BUTTON_FILLED};
 }
 
 /* ---- done again ---- */
