@@ -42,6 +42,23 @@ static bool is_in_stock(const struct app *app, const struct supply *supply)
     return thing_stock(app, &supply->article)->left >= supply->terms.each;
 }
 
+/* NULL if this station does not hand it out within a year. */
+static const char *next_season_words(const struct canvas *canvas, const struct supply *supply)
+{
+    enum { YEAR_DAYS = 366 };
+    day_number today = day_of_instant(canvas->app->setup.now);
+    if (!catalogue_is_for(supply->article.station, canvas->app->setup.station)) {
+        return NULL;
+    }
+    for (int ahead = 1; ahead <= YEAR_DAYS; ahead++) {
+        if (supply_is_in_season(&supply->terms, today + ahead)) {
+            instant at = canvas->app->setup.now + (instant)ahead * DAY_S;
+            return TF(canvas, MSG_SUPPLY_AGAIN, text_day(canvas->arena, canvas->lang, at));
+        }
+    }
+    return NULL;
+}
+
 static const char *stock_words(const struct canvas *canvas, const struct supply *supply)
 {
     int32_t left = thing_stock(canvas->app, &supply->article)->left;
@@ -145,8 +162,8 @@ static void body(const struct canvas *canvas, struct column *column)
          .value = canvas_text(canvas, supply->whom)},
     };
     if (!is_offered(canvas->app, supply)) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "calendar", T(canvas, MSG_SUPPLY_NOT_NOW), NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "calendar", T(canvas, MSG_SUPPLY_NOT_NOW),
+                                               next_season_words(canvas, supply)});
     } else if (!is_in_stock(canvas->app, supply)) {
         thing_put_none(canvas, column, &supply->article);
     } else {
