@@ -13,7 +13,7 @@ queues:
     repeat: {every: working-day}
     starts: 08:30
     ends: 17:00
-  - {id: bones, icon: bone, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 广场 3 号摊位, en: Stall 3 on the square}}
-  - {id: eyes, icon: eye, letter: C, during: fair-25, name: {zh: 查眼底, en: Eye check}, line: {zh: 广场 5 号摊位, en: Stall 5 on the square}}
-  - {id: herbs, icon: mortar, letter: D, during: fair-25, name: {zh: 中医问诊, en: Chinese medicine}, line: {zh: 广场 8 号摊位, en: Stall 8 on the square}}
-  - {id: knives, icon: knife, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife sharpening}, line: {zh: 广场 14 号摊位, en: Stall 14 on the square}}
+  - {id: bones, icon: bone, letter: B, during: fair-25, name: {zh: 测骨密度, en: Bone density}, line: {zh: 大集 3 号摊位, en: Stall 3 at the fair}}
+  - {id: eyes, icon: eye, letter: C, during: fair-25, name: {zh: 查眼底, en: Eye check}, line: {zh: 大集 5 号摊位, en: Stall 5 at the fair}}
+  - {id: herbs, icon: mortar, letter: D, during: fair-25, name: {zh: 中医问诊, en: Chinese medicine}, line: {zh: 大集 8 号摊位, en: Stall 8 at the fair}}
+  - {id: knives, icon: knife, letter: E, during: fair-25, name: {zh: 磨刀, en: Knife sharpening}, line: {zh: 大集 14 号摊位, en: Stall 14 at the fair}}

@@ -231,7 +231,7 @@ requests:
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 工作日上门，时间您来选, en: "On working days, at a time you choose"}
-    cost: {zh: 上门免费；洗澡、护理和药费另算, en: "The visit is free; baths, nursing and medicines cost extra"}
+    cost: {zh: 上门免费；没先说好的钱，一律不收, en: "The visit is free; you pay nothing that was not agreed beforehand"}
     who: {zh: 便民服务队、卫生服务站或安和养老, en: "Volunteers, the health centre or Anhe care centre"}
     not_done: {zh: 上门的人不收现金，也不卖东西, en: Our helpers take no cash and sell nothing}
     fields:
@@ -246,7 +246,7 @@ requests:
           - {id: bath, name: {zh: 洗澡：40 元，困难的免费, en: "Bath: ¥40, free if in need"}}
           - {id: nursing, name: {zh: 护理：先说好价钱, en: "Nursing: price agreed first"}}
           - {id: company, name: {zh: 陪伴, en: A friendly visit}}
-          - {id: doctor, name: {zh: 医生上门看看, en: A doctor}}
+          - {id: doctor, name: {zh: 医生上门：药费照医保, en: "A doctor: medicine as insured"}}
           - {id: chores, name: {zh: 打扫家务, en: Housework}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 想请我们做什么, en: "What do you need?"}}
@@ -300,7 +300,7 @@ requests:
   - id: small-help
     category: home
     icon: hand
-    name: {zh: 请人搭把手, en: Ask for a hand}
+    name: {zh: 请人帮个忙, en: Ask a favour}
     line: {zh: 再小的事，也给您回话, en: No job is too small to ask}
     subjects: [carrying, spare-key, light-bulb]
     whom: {zh: 所有居民, en: All residents}

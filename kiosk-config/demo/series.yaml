@@ -39,7 +39,7 @@ series:
     found_by: {zh: 体检 义诊 赶集 测骨密度 查眼底 中医 磨刀, en: check-ups checkups}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th of each month, 8:30–11:30"}
-    where: {zh: 社区广场；下雨改到大厅，当天 7 点前通知, en: "Community square; in the hall when it rains"}
+    where: {zh: 社区广场；下雨改到大厅, en: "Community square; in the hall when it rains"}
     cost: {zh: 免费, en: "Free"}
     who: {zh: 卫生服务站、来帮忙的单位和志愿者, en: "The health centre, partners, volunteers"}
     bring: {zh: 医保卡, en: Your health insurance card}
@@ -89,7 +89,7 @@ series:
     cost: {zh: 免费, en: Free}
     who: {zh: 值班员和大学生志愿者, en: Staff and student volunteers}
     bring: {zh: 作业、水杯, en: "Homework, water bottle"}
-    not_done: {zh: 这里不补课，作业请家长自己签字, en: "We do not tutor, or sign homework for parents"}
+    not_done: {zh: 到了找值班员签到；这里不补课，作业请家长自己签字, en: "Check in with the staff there. We do not tutor, or sign homework for parents"}
     repeat: {every: school-day}
     starts: 16:30
     ends: 18:00

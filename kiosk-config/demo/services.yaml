@@ -432,7 +432,7 @@ services:
     found_by: {zh: 体检 看病 义诊 测骨密度 查眼底 中医 磨刀, en: check-ups checkups doctor}
     whom: {zh: 所有人, en: Everyone}
     when: {zh: 每月 25 日 8:30–11:30, en: "The 25th, 8:30–11:30"}
-    where: {zh: 社区广场, en: Community square}
+    where: {zh: 社区广场；下雨改到大厅, en: "Community square; in the hall when it rains"}
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站和来帮忙的单位, en: The health centre and partners}
     bring: {zh: 医保卡, en: Your health insurance card}

@@ -201,7 +201,7 @@ requests:
       done: {name: {zh: 已关注, en: Following}, line: {zh: 这件事的进展都写在这里。, en: The news of this topic appears here.}}
 
   - id: small-wish
-    category: home
+    category: voice
     icon: lantern
     name: {zh: 许个微心愿, en: Make a small wish}
     line: {zh: 不写名字上墙，等邻居认领, en: On the wall without your name}
