@@ -8,7 +8,7 @@ requests:
     found_by: {zh: 找人 回电话, en: call back}
     whom: {zh: 居民，一个人住的老人更别客气, en: "Residents, especially if you live alone"}
     when: {zh: 随时都能说；夜里说的，早上 9 点前联系您, en: "Any time; if you ask at night, we get in touch by 9:00"}
-    who: {zh: 管您这一片的网格员, en: Your local community worker}
+    who: {zh: 您的网格员或值班员, en: Local worker or duty staff}
     fields:
       - {id: place, kind: place, place: building, class: staff, required: true, label: {zh: 您住哪栋楼, en: "Which building?"}}
       - id: time
@@ -231,7 +231,7 @@ requests:
     found_by: {zh: 护理 陪聊天 家政 保洁 打扫, en: baths}
     whom: {zh: 出门不方便的老人, en: Older people who cannot get out}
     when: {zh: 工作日上门，时间您来选, en: "On working days, at a time you choose"}
-    cost: {zh: 上门免费；没先说好的钱，一律不收, en: "The visit is free; you pay nothing that was not agreed beforehand"}
+    cost: {zh: 不收上门费；别的钱，先说好才收, en: "No call-out fee; you pay nothing that was not agreed beforehand"}
     who: {zh: 便民服务队、卫生服务站或安和养老, en: "Volunteers, the health centre or Anhe care centre"}
     not_done: {zh: 上门的人不收现金，也不卖东西, en: Our helpers take no cash and sell nothing}
     fields:
@@ -320,7 +320,7 @@ requests:
           - {id: key, name: {zh: 存一把钥匙, en: Keeping a key}}
           - {id: other, name: {zh: 别的, en: Something else}}
       - {id: words, kind: text, required: true, max: 60, asked_if: what.other, label: {zh: 是什么事, en: "What is it?"}}
-      - {id: when, kind: halfdays, max: 5, required: true, asked_unless: what.child, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, max: 5, required: true, asked_unless: what.child, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
       - {id: minded, kind: halfdays, max: 5, weekdays: [tue, wed, thu, fri, sat, sun], required: true, asked_if: what.child, label: {zh: 哪些半天要人看, en: When do you need it?}, hint: {zh: 一次最多 2 小时，几点再商量, en: Up to 2 hours; we agree the time}}
       - {id: house, kind: place, place: building, required: true, label: {zh: 您住哪栋楼, en: "Which building is yours?"}, hint: {zh: 门牌号联系时再问, en: We ask for your door later}}
     urgencies:
@@ -508,7 +508,7 @@ requests:
         required: true
         label: {zh: 想怎么聊, en: "How shall we talk?"}
         options: [{id: alone, name: {zh: 先单独聊, en: Alone first}}, {id: together, name: {zh: 一起聊, en: Together}}, {id: phone, name: {zh: 先电话或短信, en: By phone or text first}}]
-      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
       - id: words
         kind: text
         max: 60
@@ -615,7 +615,7 @@ requests:
     subjects: [smartphone, forms]
     found_by: {zh: 预约 面谈, en: book meet}
     whom: {zh: 所有人, en: Everyone}
-    when: {zh: 1 个工作日内和您约好, en: Arranged within 1 working day}
+    when: {zh: 1 个工作日内联系您, en: Contact within 1 working day}
     where: {zh: 联系时告诉您, en: We tell you when we get in touch}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
@@ -626,7 +626,7 @@ requests:
         required: true
         label: {zh: 想聊什么, en: "What is it about?"}
         options: [{id: form, name: {zh: 帮我填表, en: Filling in a form}}, {id: phone, name: {zh: 学用手机, en: Using my phone}}, {id: policy, name: {zh: 问政策, en: Benefits}}, {id: other, name: {zh: 见面再说, en: I'll say when we meet}}]
-      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}}
+      - {id: when, kind: halfdays, class: staff, min: 1, max: 5, working: true, required: true, label: {zh: 哪些半天方便, en: When suits you?}, hint: {zh: 哪天办，联系时再约定, en: We agree the day with you}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: required, name: surname}

@@ -132,7 +132,7 @@ series:
     name: {zh: 墨韵书法班, en: Calligraphy}
     line: {zh: 笔墨站里有，空手来就行, en: Brushes and ink provided}
     found_by: {zh: 上课 写字 毛笔, en: classes art brush}
-    whom: {zh: 所有人，8 岁以上, en: Ages 8 and over}
+    whom: {zh: 8 岁以上, en: Ages 8 and over}
     when: {zh: 每周六 9:30–11:00, en: "Saturdays 9:30–11:00"}
     where: {zh: 二楼共享教室, en: Classroom upstairs}
     cost: {zh: 免费, en: Free}

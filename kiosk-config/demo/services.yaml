@@ -436,7 +436,7 @@ services:
     cost: {zh: 免费, en: Free}
     who: {zh: 卫生服务站和来帮忙的单位, en: The health centre and partners}
     bring: {zh: 医保卡, en: Your health insurance card}
-    not_done: {zh: 只查只问，不开药，也不卖保健品, en: "Checks and advice only; no prescriptions, and nothing is sold"}
+    not_done: {zh: 大集上不开药，也不卖保健品, en: "No prescriptions, and nothing is sold"}
     target: series
     ref: fair-25
   - id: elder-univ-7

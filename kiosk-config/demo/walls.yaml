@@ -180,7 +180,7 @@ requests:
     contact: {phone: optional, name: none}
     wording:
       unrated: true
-      filed: {name: {zh: 收到了, en: Received}, line: {zh: 您的话只给社区看，议事时替您带到。, en: "Only staff see it, and they bring it to the meeting."}}
+      filed: {name: {zh: 收到了, en: Received}, line: {zh: 您的话只给社区看，不会上墙。, en: "Only staff see it; it does not go on the wall."}}
       taken: {name: {zh: 社区在看, en: Being read}}
       done: {name: {zh: 意见记下了, en: View noted}, line: {zh: 谢谢您。商量的结果，请看“意见征集”。, en: Thank you. The outcome will be under Have your say.}}
       refused: {name: {zh: 这次没用上, en: Not taken up}}

@@ -7,11 +7,12 @@
     " FROM booking b LEFT JOIN heard h ON h.ticket = b.ticket"                                     \
     " LEFT JOIN session_place p ON p.session = b.session WHERE b.ticket = ?1"
 /* The first staff item of each kind has what the slip says. */
-#define ON_SLIP(kind)                                                                              \
-    "(SELECT i.detail FROM staff_item i WHERE i.kind = '" kind "' AND i.ref = b.ticket"            \
+#define PRINTED_START                                                                              \
+    "(SELECT i.detail FROM staff_item i WHERE i.kind = 'changed' AND i.ref = b.ticket"             \
     " ORDER BY i.n LIMIT 1)"
-#define PRINTED_START ON_SLIP("changed")
-#define PRINTED_PLACE ON_SLIP(EVENT_RELOCATED)
+#define PRINTED_PLACE                                                                              \
+    "(SELECT i.detail FROM staff_item i WHERE i.kind = 'relocated' AND i.ref = b.ticket"           \
+    " ORDER BY i.n LIMIT 1)"
 
 struct heard heard_read(struct store *store, const char *ticket)
 {

@@ -24,7 +24,8 @@ static const char base[] =
 #define TILE(id, more) "  {id: " id ", icon: cup, name: N, target: " more "},\n"
 #define MENU(tiles) "menus: [{id: n, audience: rider, items: [\n" tiles "]}]\n"
 #define LAMP(id, more)                                                                             \
-    "  - {id: " id ", icon: lamp, category: cr, name: N, line: L, cost: C, " more "\n" URGENCY "}\n"
+    "  - {id: " id ", icon: lamp, category: cr, name: " id ", line: L, cost: C, " more             \
+    "\n" URGENCY "}\n"
 #define SHARED(at, id, icon)                                                                       \
     "s/x.yaml:" at ": warning: \"" id "\" in the same list also has the icon \"" icon "\"; "       \
     "expected a different icon, for visitors who cannot read"
