@@ -44,6 +44,7 @@ static void check_today(struct world *world, instant now, const char *there, con
     CHECK(has(world, there));
     CHECK(!has(world, not_there));
     CHECK(world_tap(world, "#menu.book"));
+    CHECK(world_tap(world, "#day.0"));
     CHECK(has(world, there));
     CHECK(!has(world, not_there));
 }
