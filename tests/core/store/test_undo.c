@@ -116,6 +116,9 @@ static const struct undo {
      {MISTAKE(RESPOND, A_RESPONSE("storm"), 0), UNDO(RESPOND, A_RESPONSE(""), 0)}},
 
     /* Things and riders. */
+    {{"", ""},
+     {BOTH(COUNT, A_COUNT("chair"), 0), BOTH(LEND, A_CHAIR, 3),
+      MISTAKE(LOAN_EXTEND, "'ticket':'$#1'", 0), UNDO(LOAN_UNDO, "'op':'$2'", 0)}},
     {{TICKET_RECORDS "+loan +thing_act", LOANS},
      {BOTH(COUNT, A_COUNT("chair"), 0), MISTAKE(LEND, A_CHAIR, 3),
       BOTH(LEND, "'item':'chairs','group':'chair','thing':'CHAIR002'", 3),
@@ -191,7 +194,7 @@ static const struct undo {
      {WATCHED, MISTAKE(CARE_ENTER, A_VISIT("hospital"), 10), BOTH(CARE_ENTER, A_VISIT("seen"), 10),
       UNDO(CARE_UNDO, ENTRY_OF(4), 0)}},
     /* The import adds one resident, corrects another, and changes a building. */
-    {{"+import_run +import_row resident.version",
+    {{"+import_run +import_row +resident_block resident.version",
       "SELECT id FROM import_run WHERE state <> 'undone';" SEALED},
      {BOTH(RESIDENT, A_RESIDENT, 30), BOTH(BUILDING, A_RESIDENT ",'floors':6", 0),
       MISTAKE(IMPORT_BEGIN, AN_IMPORT, 0), MISTAKE(RESIDENT, A_RESIDENT ",'import':'$2'", 30),
@@ -286,6 +289,7 @@ static const char undo_nothing[] =
     "book check_in miss file confirm rate take work done refuse transfer call call_answer "
     "call_close publish enroll retire kiosk_name grant promote erase change member member_end open tell delay "
     "hand_over session_off printed agree follow_up accept lapse card present lend count move "
+    "loan_extend "
     "forgive hand_out condition join edit edit_begin shown drafted collect queue queue_call sos "
     "alarm_take_by_link alarm_link_lapse "
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
