@@ -17,6 +17,7 @@ WIZARD = (
     {"name.0": "东片"},
     {"name.0": "阳光苑", "first.0": "1", "last.0": "4", "floors.0": "6", "rooms.0": "2"},
     {"take.rooms.meeting": "1"},
+    {},  # The manager reads what the programme promises.
 )
 
 
@@ -40,7 +41,8 @@ class StaffPC(Client):
         page = self.get("/counter")
         for answers in WIZARD:
             typed = {"f." + key: text for key, text in answers.items()}
-            form, = (form for form in page.forms if typed.keys() <= form.fields.keys())
+            form, = (form for form in page.forms
+                     if ("move", "next") in form.buttons and typed.keys() <= form.fields.keys())
             offered = {name: values[0] for name, values in form.fields.items()
                        if ".take." not in name}
             page = self.submit(form, {**offered, **typed, "move": "next"})
