@@ -51,6 +51,7 @@ static void put_piece(struct column *column, const struct tabular *table, int *p
     for (int row = 0; row < table->rows; row++) {
         heights[row] = tabular_row_px(&dry, table, row);
     }
+    column->lists++;
     for (int row = 1, end; row < table->rows; row = end) {
         int height = hair + heights[0] + heights[row];
         column_space(column);
@@ -60,11 +61,20 @@ static void put_piece(struct column *column, const struct tabular *table, int *p
         for (end = row + 1; end < table->rows && height + heights[end] <= column_room(column);) {
             height += heights[end++];
         }
+        bool yields =
+            column->mends.yielding_list == column->lists && end == table->rows && end - row > 1;
+        if (yields) {
+            height -= heights[--end];
+        }
         struct box box = column_take(column, height);
+        column->long_list = end - row > 1 ? column->lists : 0;
         draw_rect(column->ui.list, box, 0, dry.style->hair);
         put_row(column, box_cut_top(&box, heights[0]), table, 0, pages);
         for (int i = row; i < end; i++) {
             put_row(column, box_cut_top(&box, heights[i]), table, i, pages);
+        }
+        if (yields) {
+            column_break(column);
         }
     }
 }
