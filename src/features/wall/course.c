@@ -261,6 +261,8 @@ static void close_following(struct application *a, enum op_kind how, const char 
            "UPDATE request SET state = 'taken', due_at = 0 WHERE ticket = ?1 AND state = 'filed'",
            "s", a->body.ticket);
     move(a, a->body.ticket, how, note);
+    /* The envelope is stored after the effects, so that move could not give it a day of erasure. */
+    a->stays_open = false;
 }
 
 /* Older kiosks offer these requests in their lists, without a posting. A claim's own words and its

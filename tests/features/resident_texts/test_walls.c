@@ -219,6 +219,34 @@ static void test_a_follower_is_no_work_and_can_stop(struct scene *scene)
     end(scene);
 }
 
+/* From its filing to the erasure of its envelope; 0: no erasure is planned. */
+static int64_t days_kept(struct stage *s, const char *ticket)
+{
+    return db_int(s->store->db, -1,
+                  "SELECT coalesce((e.erase_at - r.filed_at) / 86400, 0) FROM envelope e"
+                  " JOIN request r ON r.op = e.op WHERE r.ticket = ?1",
+                  "s", ticket);
+}
+
+static void test_every_following_has_its_day_of_erasure(struct scene *scene)
+{
+    struct stage *s = &scene->s;
+    begin(scene, "topics");
+    const char *stays = answer(scene, "follow"), *stops = answer(scene, "follow");
+    CHECK_INT(days_kept(s, stays), 30);
+    CHECK_INT(days_kept(s, request(s, "follow", DONOR, "")), 30);
+    CHECK_INT(days_kept(s, scene->source), 0);
+
+    s->world.clock.wall += HOUR_S;
+    open_page(scene, stops, "");
+    phone_send(&scene->phone, phone_find_form(&scene->phone, "不再关注"), "");
+    CHECK_STR(world_state(s->store, stops), "withdrawn");
+    take_step(scene, "c");
+    CHECK_INT(days_kept(s, stops), 30);
+    CHECK_INT(days_kept(s, stays), 30);
+    end(scene);
+}
+
 static void test_a_donor_is_not_asked_how_it_went(struct scene *scene)
 {
     struct stage *s = &scene->s;
@@ -265,6 +293,7 @@ int main(void)
     test_nobody_apologises_for_a_lapse_or_a_long_wait(&scene);
     test_a_topic_is_followed(&scene);
     test_a_follower_is_no_work_and_can_stop(&scene);
+    test_every_following_has_its_day_of_erasure(&scene);
     test_a_donor_is_not_asked_how_it_went(&scene);
     test_a_claim_comes_without_a_wish(&scene);
     test_an_untimed_request_is_never_late(&scene);

@@ -16,6 +16,14 @@ static bool is_listed(const struct intake *intake, const struct request_kind *ki
            catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == NULL;
 }
 
+/* The form has no way to name a posting, and the hub refuses a following without one. */
+static bool is_following(const struct intake *intake, const struct request_kind *kind)
+{
+    const struct wall *wall =
+        catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id);
+    return wall != NULL && str_equal(wall->follows, kind->id);
+}
+
 static void put_kinds(struct intake *intake)
 {
     struct html *html = &intake->html;
@@ -148,7 +156,8 @@ enum counter_next intake_answer_request(struct turn *turn)
     }
     const char *path = arena_printf(turn->arena, "/new/request/%s", turn->rest);
     const struct request_kind *kind = catalogue_find_request(intake.catalogue, turn->rest);
-    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind)) {
+    if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind) ||
+        is_following(&intake, kind)) {
         return intake_answer_withdrawn(&intake, path);
     }
     intake.call.kind = kind;
