@@ -27,7 +27,8 @@ MAY_READ = {
     "a visitor": (),
     "the slip's holder": TOLD,
     "the holder of a merged slip": (),
-    "a warden": ("resident name",),  # Her own elders; test_counter_warden checks the others.
+    # Her own elders; test_counter_warden checks the others.
+    "a warden": ("resident name", "resident f.name"),
     "a party": ("job_pass words",),
     "a party with the resident's agreement": ("job_pass words", "job_finish note", "file f.name",
                                               "file phone", "file f.a.door.words"),

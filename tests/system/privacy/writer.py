@@ -85,6 +85,12 @@ def choose(form):
     return {**values, **dict(form.buttons[:1])}
 
 
+def list_other_answers(form):
+    """The answers that replace one question with another. choose() avoids them."""
+    conditions = {one["data-if"] for one in form.controls}
+    return [dict([one.split("=", 1)]) for one in sorted(conditions) if "!" + one in conditions]
+
+
 def list_forms(page):
     """The forms that may be sent. One with several moves counts once for each."""
     forms = []
@@ -127,12 +133,16 @@ class Writer:
             return make_png()
         if field == "f.born":
             return "1950-01-01"
+        # The register has plain fields for a stored room or number that is not all digits.
+        if field == "f.room":
+            return "101"
         if control.get("placeholder") in MOMENTS:
             needed = MOMENTS[control["placeholder"]] if "aria-required" in control else ""
             return control.get("value") or needed
         if control.get("inputmode") == "numeric" and (attempt > 0 or "input" not in form.fields):
             return "101" if field.endswith("room") else NUMBERS[max(attempt - 1, 0) % len(NUMBERS)]
-        is_phone = attempt > 0 or control.get("type") == "tel" or "inputmode" in control
+        is_phone = (attempt > 0 or control.get("type") == "tel" or "inputmode" in control
+                    or field in ("f.phone", "f.contact_phone"))
         text = markers.new(field, page.path, is_phone)
         if control.get("inputmode") != "numeric":
             self.fields[self.key(form), field].append(markers[text])
@@ -238,6 +248,9 @@ class Writer:
             if form is None:
                 return page
             self.finish(page, form)
+            for answer in list_other_answers(form):
+                page = self.reader.get(path)
+                self.send(page, next(filter(has_text, list_forms(page))), **answer)
         raise AssertionError("the forms of %s have no end" % path)
 
     def crawl(self, *paths):
