@@ -78,10 +78,11 @@ class IntakeInBrowser(Station):
         browser = self.browser
         self.open("/ledger/care/files")
         browser.follow("a[href*=care_files]")
-        browser.click("#tick-all")
-        browser.click("[name='k.weekly-visit']")
+        browser.click("thead .tick input")
+        browser.follow("[data-part='ticked.files']")
+        browser.click("label:has([name='f.kinds.weekly-visit'])")
         self.inspect("files")
-        browser.follow("main .primary")
+        browser.follow("[data-part='people.open_files']")
         self.assertEqual(self.count("care_rhythm"), 3)
 
     def a_repair_for_her(self):
@@ -111,7 +112,7 @@ class IntakeInBrowser(Station):
         browser = self.browser
         self.open("/new/book?resident=" + self.her)
         self.inspect("bookables")
-        browser.follow("a[href*='participants/calligraphy']")
+        browser.follow("a[href*='calligraphy']")
         browser.click("[name='f.session']")
         self.enter("f.name", NAME)
         self.inspect("booking")
@@ -119,7 +120,7 @@ class IntakeInBrowser(Station):
         self.inspect("booked")
         browser.go("/sessions")
         self.inspect("sessions")
-        browser.follow("a[href*=calligraphy]")
+        browser.follow("a[href*='participants/calligraphy']")
         self.assertIn(NAME, browser.text())
         self.inspect("participants")
         browser.ask("Emulation.setEmulatedMedia", media="print")

@@ -10,7 +10,7 @@
 static const char new_class[] =
     "{\"icon\":\"book\",\"name\":\"手机课\",\"line\":\"从头学\",\"cost\":\"免费\","
     "\"repeat\":{\"every\":\"day\"},\"starts\":\"16:00\",\"ends\":\"18:00\",\"capacity\":10,"
-    "\"party_max\":2,\"waiting_max\":3,\"opens_days\":7}";
+    "\"party_max\":2,\"waiting_max\":3,\"opens_days\":7,\"where\":\"大厅\"}";
 static const char new_form[] =
     "{\"icon\":\"doc\",\"name\":\"借梯子\",\"line\":\"当天答复\",\"cost\":\"免费\",\"urgencies\":["
     "{\"id\":\"usual\",\"name\":\"一般\",\"promise\":\"尽快\",\"within\":{\"unit\":\"hours\",\"n\":8}}]}";
