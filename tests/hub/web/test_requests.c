@@ -256,7 +256,7 @@ static void pile_up(struct stage *s, int64_t first, int64_t last)
            "WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n WHERE i < ?2)"
            " INSERT INTO request(op, ticket, kiosk, kind, grid, urgency, state, filed_at, due_at,"
            " closed_at) SELECT -i, 'P' || i, kiosk, kind, grid, urgency,"
-           " CASE i % 3 WHEN 0 THEN 'done' ELSE 'confirmed' END, filed_at - 86400 - i * 3600, 0,"
+           " CASE i % 3 WHEN 0 THEN 'done' ELSE 'confirmed' END, filed_at - 86400 - i * 3600, 1,"
            " filed_at - 86400 - i * 3600 FROM n, request WHERE ticket = ?3",
            "iis", first, last, s->home.ticket);
     CHECK_INT(db_status(store_db(s->hub)), OK);
