@@ -19,7 +19,7 @@ static int place_of(const struct app *app, const char *id)
     return -1;
 }
 
-/* A series that is over stands behind what begins alike and can still be had. */
+/* A series that is over is no longer found. */
 static void test_order(struct world *world)
 {
     struct app *app = &world->app;
@@ -43,7 +43,7 @@ static void test_order(struct world *world)
     catalogue.series = list;
     world_event(world, (struct event){.kind = EVENT_CONTENT, .catalogue = &catalogue});
     finder_refresh(app);
-    CHECK(place_of(app, "clay-time") > before);
+    CHECK_INT(place_of(app, "clay-time"), -1);
     world_event(world,
                 (struct event){.kind = EVENT_CONTENT, .catalogue = store_catalogue(world->reader)});
     free(list);

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
+#include "features/wall/content.h"
 #include "service/api/form_values.h"
 #include "service/api/request.h"
 #include "service/api/write.h"
@@ -12,7 +13,12 @@
 bool api_may_file(const struct catalogue *catalogue, const char *station,
                   const struct request_kind *kind)
 {
-    return !request_kind_is_discreet(catalogue, kind) && catalogue_is_for(kind->station, station);
+    if (request_kind_is_discreet(catalogue, kind) || !catalogue_is_for(kind->station, station)) {
+        return false;
+    }
+    /* A system cannot name the posting that a following needs. */
+    const struct wall *wall = catalogue_wall_answered_by(catalogue, station, kind->id);
+    return wall == NULL || !str_equal(wall->follows, kind->id);
 }
 
 /* The seed gives only the ticket's number. It is random, so that a call that has met a number in

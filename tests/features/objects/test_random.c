@@ -18,7 +18,7 @@
 #include "service/registry/features.h"
 #include "support/check.h"
 
-enum { REPAIRS_MAX = 16, ATTEMPTS_MAX = 20 };
+enum { REPAIRS_MAX = 16, ATTEMPTS_MAX = 200 };
 enum action { CREATE, COPY, EDIT, RETIRE, ACTIONS };
 
 struct trial {

@@ -14,7 +14,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "web"))
 from pages import PATIENCE_S, ROOT, wait_until  # noqa: E402
 from plain_client import Client, widen_content  # noqa: E402
 from test_intake import MessagingServer, Station, text  # noqa: E402
-from test_residents import open_files, press  # noqa: E402
+from test_residents import open_files  # noqa: E402
 
 import ending  # noqa: E402
 
@@ -22,6 +22,11 @@ REGISTER = "姓名,现住址,联系电话\n王秀兰,纺机新村3栋2单元501�
 MOBILE = "13900000001"
 SENSORS = "/counter/ledger/sensors"
 MARKUP = "<b>&/1"
+
+
+def press(client, page, part):
+    form = next(one for one in page.forms if one.fields.get("part") == [part])
+    return client.submit(form, {name: values[0] for name, values in form.fields.items()})
 
 
 class ReachTest(Station):

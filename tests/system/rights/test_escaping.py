@@ -26,7 +26,7 @@ from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
 # An unescaped bracket, an unescaped quote, or a mark that was escaped twice.
 BROKEN = re.compile(r'<z:|"&lt;z:|&amp;lt;z:')
 # Links to the same page in another language, to files and to the pictures of a preview.
-NOT_FOLLOWED = re.compile(r"lang=|\.(css|js|svg|png|pdf|xlsx|csv)\b|^/counter/preview/")
+NOT_FOLLOWED = re.compile(r"lang=|export=xlsx|\.(css|js|svg|png|pdf|xlsx|csv)\b|^/counter/preview/")
 ALIKE_MAX = 2
 PAGES_MAX = 1500
 # The marks of staff names, content, search words and imported cells, which ops.txt does not have.

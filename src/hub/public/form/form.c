@@ -254,12 +254,14 @@ static void put_consent(struct intake *intake)
     intake_end_group(intake, PHONE_FORM_CONSENT);
 }
 
-/* A visitor who need not say who they are gets a short form, with the contact folded away. */
+/* A visitor who need not say who they are gets a short form, with the contact folded away. It
+ * opens if a follow-up question was answered and so needs their consent. */
 static bool may_fold(const struct phone_form *form, const struct contact_policy *policy)
 {
     bool may = form->kind != NULL && policy->phone == PHONE_OPTIONAL && policy->name != NAME_FULL;
     for (size_t i = 0; may && i < form->kind->fields_len; i++) {
-        may = form->kind->fields[i].class != FIELD_CLASS_PERSONAL;
+        const struct field *field = &form->kind->fields[i];
+        may = field->class != FIELD_CLASS_PERSONAL || field->condition.kind != CONDITION_NONE;
     }
     return may && phone_form_value(form, PHONE_IN_PHONE)[0] == '\0' &&
            phone_form_value(form, PHONE_IN_NAME)[0] == '\0' &&

@@ -44,7 +44,8 @@ class ConsentTest(ReportTest):
         self.assertIn("请选“不给”或“可以”", self.report(**person).text)
         for answer in ("no", "yes"):
             self.assertEqual(self.report(**person, **{name: answer}).status, 303)
-        self.assertEqual([self.read(ticket) for ticket in self.filed()], [None, "declined", PHONE])
+        self.assertEqual([self.read(ticket) for ticket in self.filed()],
+                         ["not_asked", "declined", PHONE])
 
     def a_clerk_asks(self):
         self.assertNotIn("f.reader", Tab(self.staff, "/counter/new/request/legal").page)
