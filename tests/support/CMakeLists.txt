@@ -1,5 +1,5 @@
 # A hub and its kiosks in one process, with a clock that the test sets.
-add_library(store_fixture STATIC fixture.c hire.c link.c world.c)
+add_library(store_fixture STATIC fixture.c hire.c link.c steps.c world.c)
 target_include_directories(store_fixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store_fixture PRIVATE flags PUBLIC service)
 target_compile_definitions(store_fixture PRIVATE

@@ -35,7 +35,7 @@ bool lending_find_place(struct turn *turn, struct lending_place *out)
                                       catalogue != NULL ? choose_station(turn, catalogue) : NULL,
                                   .query = "",
                                   .now = env->wall(env->ctx)};
-    if (out->station == NULL) {
+    if (catalogue == NULL || out->station == NULL) {
         counter_refuse(turn, 404, MSG_COUNTER_BAD_ADDRESS);
         return false;
     }
