@@ -2,7 +2,9 @@
 #ifndef SUPPORT_STEPS_H
 #define SUPPORT_STEPS_H
 
+#include "base/str.h"
 #include "core/pages/ledger.h"
+#include "support/check.h"
 
 #define STEPS(...) ((const char *const[]){__VA_ARGS__, NULL})
 
