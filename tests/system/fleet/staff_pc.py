@@ -44,7 +44,7 @@ class StaffPC(Client):
             form, = (form for form in page.forms
                      if ("move", "next") in form.buttons and typed.keys() <= form.fields.keys())
             offered = {name: values[0] for name, values in form.fields.items()
-                       if ".take." not in name}
+                       if ".take." not in name or not answers}
             page = self.submit(form, {**offered, **typed, "move": "next"})
         assert "开通了" in page.body.decode(), page.body.decode()
 
