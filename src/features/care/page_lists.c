@@ -299,7 +299,7 @@ static bool is_in_scope(const struct ledger_call *call, const struct care_case *
            (scope->way[0] == '\0' || str_equal(scope->way, care_way_word(way)));
 }
 
-/* What is due in this way within so many days from today, unless the row of an alert has it. */
+/* Returns the care of this kind that is due within `days`, unless an alert already shows it. */
 static const struct care_due *due_within(const struct ledger_call *call,
                                          const struct care_case *one, enum care_way way, int days)
 {

@@ -309,7 +309,7 @@ static void add_person(struct ledger_call *call, const struct entry *entry, cons
                                      .is_personal = true});
 }
 
-/* Whoever lives behind that door gives the household. */
+/* The resident joins the household that already lives at this address. */
 static void meet_housemates(struct form *form)
 {
     struct ledger_call *call = form->call;
@@ -337,7 +337,7 @@ static void meet_housemates(struct form *form)
     }
 }
 
-/* What was typed goes into the entry that exists. A field that was left empty changes nothing. */
+/* Copies the typed details into the existing entry. An empty field changes nothing. */
 static void become(struct form *form, const struct entry *known)
 {
     struct person_details typed = form->details;

@@ -161,7 +161,7 @@ enum reason merged_why_not(struct application *a, const struct person *kept)
                                                                     : REASON_NOT_ALLOWED_NOW;
 }
 
-/* Whoever is not the duplicate is not the resident either. */
+/* People who were marked as different from the duplicate also differ from the kept resident. */
 static void move_apart(struct db *db, const char *from, const char *to)
 {
     db_run(db,

@@ -182,7 +182,7 @@ static void put_form(struct ledger_call *call, const struct form *form)
                   ledger_form_is_good(call) ? deed : NULL);
 }
 
-/* What was noted, else checked in, else booked. A terminal by itself knows only of its
+/* Uses the noted attendance, else the check-ins, else the bookings. A kiosk alone knows only its
  * own bookings, which would be too few. */
 static void count(struct ledger_call *call, struct form *form)
 {

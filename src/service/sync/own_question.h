@@ -11,7 +11,7 @@
 
 enum { OWN_BOOKINGS_MAX = 32 };
 
-/* What is sealed. The code is empty in the question `code`. */
+/* The encrypted part of a question. The code is empty in the question `code`. */
 struct own_secret {
     char phone[PHONE_DIGITS + 1], code[PHONE_CODE_SIZE];
 };

@@ -14,7 +14,7 @@ enum { MOVE_WHY_MAX = 28, MOVE_PLACE_MAX = 20 };
 
 enum timetable_sheet { SHEET_NONE, SHEET_MOVE, SHEET_PLACE, SHEET_OFF, SHEET_TELL, SHEETS };
 
-/* What was sent with a form that is shown again. */
+/* The submitted values of a form that is shown again. */
 struct move_form {
     day_number day;
     int32_t starts_s;

@@ -459,7 +459,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button book = {
         .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}},
         .label = book_label(canvas, info),
-        /* Who is afraid to do wrong knows that this sends nothing, or that it promises nothing. */
+        /* The line tells a hesitant visitor that this sends nothing, or promises nothing. */
         .line = T(canvas, info->mark == SESSION_NOTED ? MSG_SESSION_NOTED : MSG_SESSION_LATER),
         .icon = "check",
         .kind = BUTTON_FILLED,
