@@ -78,7 +78,7 @@ bool db_in_transaction(const struct db *db);
  * commit of late, or another one reads for long. A server looks after its own log. */
 bool db_log_is_long(struct db *db);
 /* Moves SQLite's whole log into the file and truncates it. It waits for nobody, and returns false
- * if another connection is using the log. Not for a connection with `leaves_log`. */
+ * if another connection is writing, or reads from the log. */
 bool db_empty_log(struct db *db);
 /* Statements fail as soon as another thread sets the flag. */
 void db_interrupt_on(struct db *db, atomic_bool *flag);

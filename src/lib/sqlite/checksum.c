@@ -25,8 +25,7 @@ struct checksum_vfs {
 
 /* This follows the base VFS's file in memory, and replaces some of that file's methods. */
 struct checked_file {
-    sqlite3_io_methods methods; /* first, so that the file's pMethods leads here */
-    const sqlite3_io_methods *base;
+    struct file_layer layer;     /* first, so that the file's pMethods leads here */
     sqlite3_int64 unsynced_from; /* the lowest offset written to the log since the last sync */
 };
 
@@ -52,16 +51,16 @@ static int write_page(sqlite3_file *file, const void *data, int len, sqlite3_int
 {
     unsigned char page[PAGE];
     if (len != PAGE || offset % PAGE != 0) {
-        return checked_of(file)->base->xWrite(file, data, len, offset);
+        return file_layer_of(file)->base->xWrite(file, data, len, offset);
     }
     memcpy(page, data, PAGE);
     stamp_page(page, offset);
-    return checked_of(file)->base->xWrite(file, page, PAGE, offset);
+    return file_layer_of(file)->base->xWrite(file, page, PAGE, offset);
 }
 
 static int read_whole_page(sqlite3_file *file, unsigned char *page, sqlite3_int64 offset)
 {
-    int code = checked_of(file)->base->xRead(file, page, PAGE, offset);
+    int code = file_layer_of(file)->base->xRead(file, page, PAGE, offset);
     if (code != SQLITE_OK) {
         return code;
     }
@@ -78,7 +77,7 @@ static int read_page(sqlite3_file *file, void *out, int len, sqlite3_int64 offse
     }
     /* SQLite peeks at the header without a lock, while another connection may be writing it. */
     if (offset < PAGE || within + len > PAGE) {
-        return checked_of(file)->base->xRead(file, out, len, offset);
+        return file_layer_of(file)->base->xRead(file, out, len, offset);
     }
     /* Newer versions of SQLite read parts of overflow pages directly. */
     int code = read_whole_page(file, page, offset - within);
@@ -110,16 +109,16 @@ static int read_log(sqlite3_file *file, void *out, int len, sqlite3_int64 offset
     const struct checked_file *checked = checked_of(file);
     unsigned char header[FRAME_HEADER], before[FRAME_SUMS];
     sqlite3_int64 frame = offset - FRAME_HEADER;
-    int code = checked->base->xRead(file, out, len, offset);
+    int code = checked->layer.base->xRead(file, out, len, offset);
     /* The checksums of this connection's open transaction are not final yet. */
     if (code != SQLITE_OK || len != PAGE || frame % FRAME != LOG_HEADER ||
         offset >= checked->unsynced_from) {
         return code;
     }
     sqlite3_int64 previous_end = frame == LOG_HEADER ? LOG_HEADER : frame - PAGE;
-    code = checked->base->xRead(file, before, sizeof before, previous_end - FRAME_SUMS);
+    code = checked->layer.base->xRead(file, before, sizeof before, previous_end - FRAME_SUMS);
     if (code == SQLITE_OK) {
-        code = checked->base->xRead(file, header, sizeof header, frame);
+        code = checked->layer.base->xRead(file, header, sizeof header, frame);
     }
     if (code != SQLITE_OK) {
         return code;
@@ -136,13 +135,13 @@ static int write_log(sqlite3_file *file, const void *data, int len, sqlite3_int6
 {
     struct checked_file *checked = checked_of(file);
     checked->unsynced_from = offset < checked->unsynced_from ? offset : checked->unsynced_from;
-    return checked->base->xWrite(file, data, len, offset);
+    return checked->layer.base->xWrite(file, data, len, offset);
 }
 
 static int sync_log(sqlite3_file *file, int flags)
 {
     checked_of(file)->unsynced_from = INT64_MAX;
-    return checked_of(file)->base->xSync(file, flags);
+    return file_layer_of(file)->base->xSync(file, flags);
 }
 
 /* ---- the VFS ---- */
@@ -161,20 +160,27 @@ static int open_file(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int
         return code;
     }
     struct checked_file *checked = (void *)((char *)file + base_size(base));
-    *checked = (struct checked_file){*file->pMethods, file->pMethods, INT64_MAX};
-    if (checked->methods.iVersion > 2) {
-        checked->methods.iVersion = 2; /* Mapped pages would bypass xRead. */
+    *checked = (struct checked_file){{*file->pMethods, file->pMethods}, INT64_MAX};
+    if (checked->layer.methods.iVersion > 2) {
+        checked->layer.methods.iVersion = 2; /* Mapped pages would bypass xRead. */
     }
     if ((flags & SQLITE_OPEN_WAL) != 0) {
-        checked->methods.xRead = read_log;
-        checked->methods.xWrite = write_log;
-        checked->methods.xSync = sync_log;
+        checked->layer.methods.xRead = read_log;
+        checked->layer.methods.xWrite = write_log;
+        checked->layer.methods.xSync = sync_log;
     } else {
-        checked->methods.xRead = read_page;
-        checked->methods.xWrite = write_page;
+        checked->layer.methods.xRead = read_page;
+        checked->layer.methods.xWrite = write_page;
     }
-    file->pMethods = &checked->methods;
+    file->pMethods = &checked->layer.methods;
     return SQLITE_OK;
+}
+
+struct file_layer checksum_copy_layer(const sqlite3_file *file)
+{
+    return file->pMethods->xRead == read_page
+               ? *file_layer_of(file)
+               : (struct file_layer){*file->pMethods, file->pMethods};
 }
 
 struct checksum_vfs *checksum_vfs_create(const char *base_name)

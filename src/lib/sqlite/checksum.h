@@ -1,15 +1,32 @@
 /* Page checksums, as a layer between SQLite and its files. The last bytes of each page, which the
  * file's header declares as reserved, hold a hash of the page and of its position. Any SQLite
  * program can read such a file, but a page that another program writes counts as damaged.
- * Only db.c uses this header. */
+ * Only this folder uses this header. */
 #ifndef LIB_SQLITE_CHECKSUM_H
 #define LIB_SQLITE_CHECKSUM_H
 
 #include <stdbool.h>
 
+#include <sqlite3.h>
+
 #include "base/status.h"
 
 enum { CHECKSUM_PAGE_SIZE = 4096, CHECKSUM_SIZE = 8 };
+
+/* A file's methods, of which some replace those of the VFS below. */
+struct file_layer {
+    sqlite3_io_methods methods; /* first, so that the file's pMethods leads here */
+    const sqlite3_io_methods *base;
+};
+
+static inline const struct file_layer *file_layer_of(const sqlite3_file *file)
+{
+    return (const struct file_layer *)file->pMethods;
+}
+
+/* Returns a layer that can take the place of a database file's methods, with or without checksums.
+ */
+struct file_layer checksum_copy_layer(const sqlite3_file *file);
 
 struct checksum_vfs;
 

@@ -10,12 +10,12 @@
 
 #include "base/arena.h"
 #include "lib/db/engine.h"
+#include "lib/sqlite/checkpoint.h"
 #include "lib/sqlite/checksum.h"
 
 #define LOG_MODULE "db"
 #include "base/log.h"
 
-enum { BUSY_TIMEOUT_MS = 5000 };
 enum { LOG_SIZE = 8 * 1024 * 1024 };
 
 struct sqlite {
@@ -157,6 +157,8 @@ static int configure(sqlite3 *handle, const struct db_options *options)
     }
     if (options->leaves_log) {
         script_on(handle, "PRAGMA wal_autocheckpoint=0", &code);
+    } else {
+        checkpoint_run_after_commits(handle);
     }
     script_on(handle, synchronous, &code);
     script_on(handle, "PRAGMA trusted_schema=OFF", &code);
@@ -380,11 +382,7 @@ static bool log_is_long(struct db *db)
 
 static bool empty_log(struct db *db)
 {
-    sqlite3_busy_timeout(db_handle(db), 0);
-    int code =
-        sqlite3_wal_checkpoint_v2(db_handle(db), "main", SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
-    sqlite3_busy_timeout(db_handle(db), BUSY_TIMEOUT_MS);
-    return code == SQLITE_OK;
+    return checkpoint_run(db_handle(db), "main", SQLITE_CHECKPOINT_TRUNCATE) == SQLITE_OK;
 }
 
 bool db_has_checksums(const struct db *db)

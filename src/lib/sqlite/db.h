@@ -11,10 +11,8 @@ struct db_options {
     const char *vfs; /* NULL: the system's */
     bool is_read_only;
     int synchronous; /* 2 FULL; anything less loses promises on a power cut */
-    /* Another connection moves the log into the file. Of those that write at the same time only one
-     * may, right behind its own commits: there nobody can begin the log anew meanwhile, which
-     * SQLite before 3.51.3 may not notice, and then loses pages (sqlite.org/wal.html#walresetbug).
-     */
+    /* This connection makes no checkpoints. A checkpoint holds the write lock (checkpoint.h), so
+     * the connection whose commits must not wait makes them, between its own commits. */
     bool leaves_log;
     /* A new file gets page checksums (checksum.h). A file that has them is always opened with them.
      */

@@ -5,6 +5,7 @@
 #include <sqlite3.h>
 
 #include "base/utf8.h"
+#include "lib/sqlite/checkpoint.h"
 #include "lib/sqlite/checksum.h"
 
 /* SQLite never writes the page that holds its lock bytes. */
@@ -39,7 +40,7 @@ enum status inspect_pages(struct db *db, char *why, size_t why_size)
         return OK;
     }
     /* A power cut during a checkpoint tears pages that the log still has whole. */
-    int code = sqlite3_wal_checkpoint_v2(handle, "main", SQLITE_CHECKPOINT_FULL, NULL, NULL);
+    int code = checkpoint_run(handle, "main", SQLITE_CHECKPOINT_FULL);
     int64_t page = find_bad_page(file);
     if (page == 0) {
         return OK;
