@@ -12,8 +12,8 @@ if("$ENV{TMPDIR}" STREQUAL "" AND IS_DIRECTORY /dev/shm)
   endif()
 endif()
 
-# Freed memory is kept from use for the next 16 MB, not 256: new pages cost more than the checks.
+# Freed memory is kept from use for the next 2 MB, not 256: cache misses cost more than the checks.
 # The check of C++'s one-definition rule finds nothing in C, and it slows every start.
-set(ENV{ASAN_OPTIONS} "quarantine_size_mb=16:detect_odr_violation=0:$ENV{ASAN_OPTIONS}")
+set(ENV{ASAN_OPTIONS} "quarantine_size_mb=2:detect_odr_violation=0:$ENV{ASAN_OPTIONS}")
 set(ENV{LSAN_OPTIONS}
-  "print_suppressions=0:suppressions=${CMAKE_CURRENT_LIST_DIR}/support/lsan.supp:$ENV{LSAN_OPTIONS}")
+  "print_suppressions=0:suppressions=\"${CMAKE_CURRENT_LIST_DIR}/support/lsan.supp\":$ENV{LSAN_OPTIONS}")

@@ -16,6 +16,15 @@ BEIJING = datetime.timezone(datetime.timedelta(hours=8))
 MORNING = datetime.datetime(2027, 1, 12, 10, tzinfo=BEIJING)
 
 
+def preloading(programs, clocks_file):
+    """Returns the environment that gives a program the clocks in this file. LD_PRELOAD cannot hold
+    a path with a space, so the library's folder goes into LD_LIBRARY_PATH."""
+    folders = [os.path.abspath(programs), os.environ.get("LD_LIBRARY_PATH")]
+    return {"LD_PRELOAD": os.path.basename(_LIBRARY), "YIZHAN_CLOCKS": str(clocks_file),
+            "LD_LIBRARY_PATH": ":".join(filter(None, folders)),
+            "ASAN_OPTIONS": "verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")}
+
+
 class Clocks:
     """The wall clock and the rising clocks of one machine, as seconds added to this one's.
 
@@ -38,8 +47,7 @@ class Clocks:
 
     @property
     def env(self):
-        return {"LD_PRELOAD": _LIBRARY, "YIZHAN_CLOCKS": self.path,
-                "ASAN_OPTIONS": "verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")}
+        return preloading(BIN, self.path)
 
     def pass_s(self, seconds, error_s=0.0):
         """So much time has gone by, and this machine's wall clock has counted it wrongly."""

@@ -58,9 +58,9 @@ def spawn(arguments, log, env=None, **options):
     """Starts a program whose words go to the end of the file `log`."""
     base = {"PATH": os.environ["PATH"], "HOME": os.environ.get("HOME", "/"), "TZ": "UTC",
             "LC_ALL": "C.UTF-8", "UBSAN_OPTIONS": "print_stacktrace=1",
-            "LSAN_OPTIONS": "print_suppressions=0:suppressions="
-                            + os.path.join(ROOT, "tests", "support", "lsan.supp")}
-    for name in ("ASAN_OPTIONS", "TMPDIR", "LD_PRELOAD", "YIZHAN_CLOCKS"):
+            "LSAN_OPTIONS": 'print_suppressions=0:suppressions="%s"'
+                            % os.path.join(ROOT, "tests", "support", "lsan.supp")}
+    for name in ("ASAN_OPTIONS", "TMPDIR", "LD_PRELOAD", "LD_LIBRARY_PATH", "YIZHAN_CLOCKS"):
         if name in os.environ:
             base[name] = os.environ[name]
     with open(log, "ab") as file:

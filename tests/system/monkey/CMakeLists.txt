@@ -15,5 +15,3 @@ yizhan_long_tests(monkey)
 yizhan_extra_tests(monkey_long)
 yizhan_long_programs(yizhan-monkey)
 yizhan_test_seconds(60 monkey_long)
-set_tests_properties(monkey monkey_long PROPERTIES ENVIRONMENT
-  "LSAN_OPTIONS=print_suppressions=0:suppressions=${PROJECT_SOURCE_DIR}/tests/support/lsan.supp")

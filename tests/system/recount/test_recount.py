@@ -26,6 +26,10 @@ from books import DAY, day_of, midnight, month_after
 from jobs import JobBooks
 from printed import Cell
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
+
+from clocks import preloading  # noqa: E402
+
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 STATION = "demo"
@@ -124,8 +128,7 @@ class Recount:
     def ctl(self, name, *arguments):
         clocks = self.folder / f"{name}.clocks"  # tests/support/clocks.c
         clocks.write_bytes(struct.pack("=qq", int((NOW - time.time()) * 1e9), 0))
-        env = dict(os.environ, LD_PRELOAD=self.programs / "soak-clocks.so", YIZHAN_CLOCKS=clocks,
-                   ASAN_OPTIONS="verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""))
+        env = dict(os.environ, **preloading(self.programs, clocks))
         return subprocess.run([self.programs / "yizhanctl", *arguments, "--db", self.folder / "hub.db"],
                               check=True, env=env, stdout=subprocess.PIPE, text=True).stdout
 
