@@ -11,8 +11,11 @@ if(NOT PROJECT_BINARY_DIR STREQUAL PROJECT_SOURCE_DIR)
 endif()
 
 option(YIZHAN_TESTS "build the tests" OFF)
+option(YIZHAN_DEMO "optimise less, so that the demo starts sooner" OFF)
 option(YIZHAN_SANITIZE "address and undefined behaviour sanitizers" OFF)
-option(YIZHAN_DEBUGGER "describe variables for a debugger in the Debug build" OFF)
+option(YIZHAN_DEBUGGER "describe variables for a debugger" OFF)
+# It is off for users, because a newer compiler may have new warnings.
+option(YIZHAN_WERROR "treat the compiler's warnings as errors" $ENV{CI})
 set(YIZHAN_OPTIMISED "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs are of those long tests that repeat what short ones did under sanitizers")
 set(YIZHAN_JOURNEYS "${CMAKE_BINARY_DIR}/bin" CACHE PATH
@@ -28,13 +31,24 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELEASE "${CMAKE_C_FLAGS_RELEASE}")
 string(REPLACE "-DNDEBUG" "" CMAKE_C_FLAGS_RELWITHDEBINFO "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
 # With -g1, backtraces keep their line numbers, and the build is a quarter faster than with -g.
-set(CMAKE_C_FLAGS_DEBUG "-O1 -g1")
+set(debug_level -g1)
 if(YIZHAN_DEBUGGER)
-  set(CMAKE_C_FLAGS_DEBUG "-O1 -g")
+  set(debug_level -g)
 endif()
-if(DEFINED ENV{CI})
-  string(REGEX REPLACE " -g( |$)" " -g1 " CMAKE_C_FLAGS_RELWITHDEBINFO
-    "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
+set(CMAKE_C_FLAGS_DEBUG "-O1 ${debug_level}")
+string(REGEX REPLACE " -g( |$)" " ${debug_level} " CMAKE_C_FLAGS_RELWITHDEBINFO
+  "${CMAKE_C_FLAGS_RELWITHDEBINFO}")
+
+# Nine tenths of the files are outside src/base and src/lib, but the programs spend little of their
+# time there. The builds that a newcomer waits for optimise those files less.
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  set(less_optimised -O0)
+  if(YIZHAN_SANITIZE AND CMAKE_C_COMPILER_ID STREQUAL GNU)
+    # The same checks, as calls instead of inline code.
+    list(APPEND less_optimised --param=asan-instrumentation-with-call-threshold=0)
+  endif()
+elseif(YIZHAN_DEMO)
+  set(less_optimised -O1)
 endif()
 
 find_package(PkgConfig REQUIRED)
@@ -54,9 +68,9 @@ foreach(pair
   list(GET pair 1 module)
   pkg_check_modules(${name} REQUIRED IMPORTED_TARGET ${module})
 endforeach()
-if(SQLITE_VERSION VERSION_LESS 3.38)
+if(SQLITE_VERSION VERSION_LESS 3.39)
   message(FATAL_ERROR "This system is too old: it has SQLite ${SQLITE_VERSION}, and Yizhan needs "
-    "3.38, as in Debian 12 or Ubuntu 24.04.")
+    "3.39, as in Debian 12 or Ubuntu 24.04.")
 endif()
 pkg_check_modules(PANGO REQUIRED IMPORTED_TARGET pangocairo pangofc cairo-pdf fontconfig)
 find_library(UNIBREAK_LIBRARY unibreak REQUIRED)
@@ -79,12 +93,14 @@ endif()
 
 file(CONFIGURE OUTPUT generated/base/version_number.h CONTENT "#define VERSION_NUMBER \"${version}\"\n")
 
+if(YIZHAN_WERROR)
+  add_compile_options(-Werror)
+endif()
 add_library(flags INTERFACE)
 target_include_directories(flags INTERFACE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(flags INTERFACE _POSIX_C_SOURCE=200809L)
 target_compile_options(flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
-  -Wmissing-prototypes -Wstrict-prototypes -Wvla -Wformat=2 -Wundef -Werror
-  -fno-omit-frame-pointer)
+  -Wmissing-prototypes -Wstrict-prototypes -Wvla -Wformat=2 -Wundef -fno-omit-frame-pointer -pipe)
 if(YIZHAN_SANITIZE)
   target_compile_options(flags INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all)
   target_link_options(flags INTERFACE -fsanitize=address,undefined)
@@ -146,6 +162,9 @@ endfunction()
 
 foreach(folder base lib core features service kiosk hub ctl)
   add_subdirectory(src/${folder})
+endforeach()
+foreach(library core features service kiosk hub ctl)
+  target_compile_options(${library} PRIVATE ${less_optimised})
 endforeach()
 
 # The lint reads the sources without building them, so it needs every header that a build writes.

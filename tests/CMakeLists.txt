@@ -2,6 +2,8 @@
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
   ${CMAKE_CURRENT_SOURCE_DIR}/environment.cmake)
 
+add_compile_options(${less_optimised})
+
 # assets/manual/develop.md describes the three sets of tests. A test is quick unless it is named here.
 # For the label `tools`, the launcher installs browsers and servers, and builds optimised programs.
 function(yizhan_long_tests)

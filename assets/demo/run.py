@@ -42,7 +42,7 @@ class Demo:
         self.options = options
         self.cleanup = cleanup
         self.supervisor = Supervisor(cleanup)
-        self.station = Station(BUILD / "run", BUILD / "bin", self.supervisor)
+        self.station = Station(BUILD / "run", BUILD / "demo/bin", self.supervisor)
         self.services: dict[Process, str] = {}  # each with the error to report if it ends
 
     def run(self) -> None:

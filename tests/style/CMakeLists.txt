@@ -20,5 +20,8 @@ endif()
 # The lint itself is `./yizhan lint`; this shows that it finds what is planted.
 add_test(NAME lint_findings COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
 yizhan_long_tests(lint_findings)
-yizhan_test_seconds(10 style_format style_libraries)
-yizhan_long_tests(style_format)
+
+# These take a second or more. `./yizhan lint` runs them, and so does `./yizhan test --all`.
+set(slow braces circles cycles format layers libraries notes request_terms)
+list(TRANSFORM slow PREPEND style_)
+set_tests_properties(${slow} PROPERTIES LABELS "lint;long;extra")

@@ -82,27 +82,16 @@ struct env fixture_env(struct test_clock *clock)
                         .hash = env_hash_blake2b};
 }
 
-/* Running every migration takes longer than most tests. So a process runs them for its first new
- * database, and each later one begins as a copy of that file. */
-static void make_empty_database(const char *path)
+void fixture_copy_empty_database(const char *path)
 {
-    static struct arena arena;
-    static char *bytes;
-    static size_t len;
-    if (bytes != NULL) {
+    struct arena arena = {0};
+    char *bytes = NULL;
+    size_t len = 0;
+    if (access(path, F_OK) != 0) {
+        assert(file_read(&arena, YIZHAN_EMPTY_DATABASE, EMPTY_DATABASE_MAX, &bytes, &len) == OK);
         assert(file_replace(path, bytes, len, 0644) == OK);
-        return;
     }
-    char why[256] = "";
-    struct db *db = NULL;
-    assert(db_open(&(struct db_options){.path = path}, &db, why, sizeof why) == OK);
-    db_set_batch(db, true);
-    db_script(db, "BEGIN IMMEDIATE");
-    schema_migrate(db);
-    db_script(db, "COMMIT");
-    assert(db_status(db) == OK);
-    db_close(db);
-    assert(file_read(&arena, path, EMPTY_DATABASE_MAX, &bytes, &len) == OK);
+    arena_fini(&arena);
 }
 
 static bool insists_on_sqlite;
@@ -150,8 +139,8 @@ struct store *fixture_open(const char *folder, const char *name, enum store_role
     if (is_on_real_disk && role == STORE_HUB) {
         fixture_choose_engine(path);
     }
-    if (is_on_real_disk && access(path, F_OK) != 0) {
-        make_empty_database(path);
+    if (is_on_real_disk) {
+        fixture_copy_empty_database(path);
     }
     struct store_options options = {
         .mechanisms = mechanisms, .path = path, .role = role, .env = env};

@@ -25,6 +25,8 @@ void fixture_remove(const char *folder);
 void fixture_set_back(const char *path);
 /* ctx is the clock; random is a plain counter-based generator. */
 struct env fixture_env(struct test_clock *clock);
+/* Puts a database with all tables and no rows at this path, unless a file is there. */
+void fixture_copy_empty_database(const char *path);
 /* With YIZHAN_TEST_POSTGRES set (postgres_server.py), a path that is not there yet becomes the URL
  * file of a new database. fixture_open does this for every hub. */
 void fixture_choose_engine(const char *path);

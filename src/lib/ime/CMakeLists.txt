@@ -43,7 +43,7 @@ set_target_properties(pinyin_module PROPERTIES PREFIX "" OUTPUT_NAME pinyin CXX_
   LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 target_include_directories(pinyin_module PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_include_directories(pinyin_module SYSTEM PRIVATE ${IME_INCLUDE} ${FCITX_INCLUDE})
-target_compile_options(pinyin_module PRIVATE -O2 -Wall -Wextra -Wconversion -Werror)
+target_compile_options(pinyin_module PRIVATE -O2 -Wall -Wextra -Wconversion)
 # libime's libraries cannot be unloaded, so neither is the module. Its data is freed after a visit.
 target_link_options(pinyin_module PRIVATE -Wl,-z,nodelete)
 target_link_libraries(pinyin_module PRIVATE ${IME_PINYIN} ${IME_CORE} ${FCITX_UTILS})

@@ -1,7 +1,7 @@
 # The terminal without a window: scripts played on real screens and a real store.
 add_library(screens_world STATIC dump.c player.c player_keys.c player_people.c world.c world_alarm.c world_hands.c world_picture.c world_staff.c)
 target_include_directories(screens_world PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(screens_world PRIVATE flags PkgConfig::JANSSON PUBLIC kiosk)
+target_link_libraries(screens_world PRIVATE flags store_fixture PkgConfig::JANSSON PUBLIC kiosk)
 
 add_executable(run_screens run_screens.c)
 target_link_libraries(run_screens PRIVATE flags screens_world)

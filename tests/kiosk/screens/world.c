@@ -20,6 +20,7 @@
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/screens.h"
 #include "lib/sqlite/db.h"
+#include "support/fixture.h"
 
 static void must(enum status status, const char *what)
 {
@@ -68,6 +69,7 @@ static void open_store(struct world *world, enum store_access access, struct sto
 {
     char path[FOLDER_SIZE + 16], why[256] = "";
     (void)snprintf(path, sizeof path, "%s/yizhan.db", world->dir);
+    fixture_copy_empty_database(path);
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = path,
                                     .role = STORE_HUB,

@@ -16,3 +16,4 @@ yizhan_test(test_slip_print SOURCES test_slip_print.c LINKS printer render)
 target_compile_definitions(test_slip_print PRIVATE
   ICONS_PATH="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin"
   SLIP_PICTURES="${CMAKE_CURRENT_BINARY_DIR}")
+yizhan_test_seconds(20 test_printer)
