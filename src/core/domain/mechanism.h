@@ -4,6 +4,7 @@
 #ifndef CORE_DOMAIN_MECHANISM_H
 #define CORE_DOMAIN_MECHANISM_H
 
+#include "base/status.h"
 #include "core/domain/op.h"
 
 struct application;
@@ -48,6 +49,9 @@ struct mechanism {
     const struct sheet_kind *const *sheets;
     /* Kiosk: the hub's verdict on one of its ops came; what hangs on that op follows. */
     void (*follow)(struct store *store, int64_t op, const struct verdict *verdict);
+    /* Kiosk: a snapshot was just merged, and its rows are still in the table `stage`. This may make
+     * ops for facts that a restored hub has lost. */
+    enum status (*after_snapshot)(struct store *store);
     /* Kiosk: one of its own ops was just made, with this verdict of its own; in the same
      * transaction. */
     void (*made)(struct store *store, const struct op *op, enum op_kind kind,

@@ -59,6 +59,7 @@
  *                                         en: the same in English)
  *   session_on   session by             (… it does after all)
  *   card      card                  (a rider's card, by the hash of its code: core/crypto/card.h)
+ *   card_end  card                  (a kiosk tells a restored hub that this card has ended)
  *   present   what [grid]           (somebody is there: rider. Whose card it is stands in the
  *                                         envelope for a day)
  *   lend      ticket item group [thing]   (features/lending/thing.h; thing: the code of one that
@@ -255,7 +256,8 @@
     X(RECLASSIFY, "reclassify")                                                                    \
     X(MERGE, "merge")                                                                              \
     X(LOAN_EXTEND, "loan_extend")                                                                  \
-    X(LOAN_UNDO, "loan_undo")
+    X(LOAN_UNDO, "loan_undo")                                                                      \
+    X(CARD_END, "card_end")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

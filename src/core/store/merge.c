@@ -234,6 +234,16 @@ static void drop_unseen(struct store *store)
     }
 }
 
+static enum status run_after_snapshot(struct store *store)
+{
+    enum status status = OK;
+    for (const struct mechanism *const *one = store->mechanisms; status == OK && *one != NULL;
+         one++) {
+        status = (*one)->after_snapshot != NULL ? (*one)->after_snapshot(store) : OK;
+    }
+    return status;
+}
+
 static void set_cursor(struct store *store, const struct feed_cursor *cursor)
 {
     char seq[32];
@@ -267,10 +277,15 @@ enum status replica_merge(struct store *store, const json_t *verdicts, bool is_c
         }
         merge_staged(store);
         vault_merge(store, is_snapshot);
+        status = is_snapshot ? run_after_snapshot(store) : OK;
         db_run(store->db, "DELETE FROM stage", "");
         set_cursor(store, cursor);
     }
-    status = store_commit(store);
+    if (status == OK) {
+        status = store_commit(store);
+    } else {
+        store_rollback(store);
+    }
     catalogue_forget(store);
     return status;
 }

@@ -230,6 +230,21 @@ static void merge_number(struct store *store, const char *key, const char *text,
     }
 }
 
+/* A restored hub may have lost numbers and calls. Each kiosk sends its own again, and forgets the
+ * others: staff could never call a number that the hub does not know. */
+static void drop_numbers(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM queue_number WHERE id NOT IN (SELECT id FROM op)"
+           " AND lower(hex(id)) NOT IN (SELECT key FROM stage WHERE tbl = 'queue')",
+           "");
+    db_run(store->db,
+           "UPDATE queue_number SET called_at = 0 WHERE lower(hex(id)) NOT IN"
+           " (SELECT body ->> 'op' FROM op WHERE kind = 'queue_call' AND code <> 'refused')",
+           "");
+}
+
 static bool is_over(struct store *store, const char *key, instant before)
 {
     struct op_id id;
@@ -249,7 +264,7 @@ static const struct op_row ops[] = {
     {0},
 };
 static const struct replica_row rows[] = {
-    {"queue", PHASE_LAST, put_number, merge_number, NULL, is_over, forget},
+    {"queue", PHASE_LAST, put_number, merge_number, drop_numbers, is_over, forget},
     {0},
 };
 static const struct derived_row derived[] = {

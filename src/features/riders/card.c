@@ -1,6 +1,7 @@
 /* 骑手卡: cards for riders, by the op that made them. */
 #include "features/riders/card.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -87,6 +88,22 @@ static void card_effect(struct application *a)
     /* The phone number is kept as long as the card is in force. */
     a->over_at = a->judged_at + (is_ended ? 0 : CARD_DAYS * (int64_t)DAY_S);
     feed_mark(a->store, "card", id);
+}
+
+static void end_judge(struct application *a)
+{
+    char id[ID_SIZE];
+    bool is_valid = take_id(a, id);
+    verdict_set(a, is_valid ? VERDICT_ACCEPTED : VERDICT_REFUSED,
+                is_valid ? REASON_NONE : REASON_BAD_BODY);
+}
+
+static void end_effect(struct application *a)
+{
+    char id[ID_SIZE];
+    if (take_id(a, id)) {
+        end_card(a->store, id, a->judged_at);
+    }
 }
 
 /* Terminal: the hub has answered. One that it refused never was. */
@@ -222,20 +239,48 @@ static void merge_row(struct store *store, const char *id, const char *text,
     }
 }
 
-/* With an op it was made here, and no hub has heard of it. */
+/* With an op it was made here, and no hub has heard of it. An ended card stays, because the hub
+ * may hear of the card again before it hears of the end. */
 static void drop_rows(struct store *store, const char *own)
 {
     (void)own;
     db_run(store->db,
-           "DELETE FROM card WHERE op IS NULL"
+           "DELETE FROM card WHERE op IS NULL AND ended_at IS NULL"
            " AND id NOT IN (SELECT key FROM stage WHERE tbl = 'card')",
            "");
+}
+
+/* The op that replaced a card can be lost with the hub's data and its own kiosk's together. The
+ * old card may be in a finder's hands, so every kiosk that knows of the end tells the hub. */
+static enum status report_lost_ends(struct store *store)
+{
+    struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
+    struct verdict verdict;
+    char id[ID_SIZE] = "", body[ID_SIZE + 16];
+    enum status status = OK;
+    if (!store_hub_takes(store, op_kind_word(OP_CARD_END))) {
+        return OK;
+    }
+    while (
+        status == OK &&
+        read_id(db_query(store->db,
+                         "SELECT c.id FROM card c"
+                         " LEFT JOIN stage s ON s.tbl = 'card' AND s.key = c.id AND s.deleted = 0"
+                         " WHERE c.id > ?1 AND c.op IS NULL AND c.ended_at IS NOT NULL"
+                         " AND s.body ->> 'ended_at' IS NULL ORDER BY c.id LIMIT 1",
+                         "s", id),
+                id)) {
+        (void)snprintf(body, sizeof body, "{\"card\":\"%s\"}", id);
+        status = store_submit(store, OP_CARD_END, body, NULL, &context, NULL, &verdict);
+    }
+    return status;
 }
 
 /* ---- the mechanism ---- */
 
 static const struct op_row ops[] = {
     {OP_CARD, BY_KIOSK, "card", card_judge, card_effect},
+    {OP_CARD_END, BY_KIOSK, "card", end_judge, end_effect},
     {0},
 };
 /* Never over: who finds an old card is to be told that it counts no more. */
@@ -244,5 +289,8 @@ static const struct replica_row rows[] = {
     {0},
 };
 static const struct derived_row derived[] = {{"card", "id, op, made_at, ended_at, former"}, {0}};
-const struct mechanism mechanism_card = {
-    .ops = ops, .rows = rows, .derived = derived, .follow = follow_verdict};
+const struct mechanism mechanism_card = {.ops = ops,
+                                         .rows = rows,
+                                         .derived = derived,
+                                         .follow = follow_verdict,
+                                         .after_snapshot = report_lost_ends};

@@ -152,6 +152,44 @@ static void test_restored_hub(void)
     world_stop(&world);
 }
 
+/* The op that replaced the card is lost at the hub and at its own kiosk. The backup is older or
+ * younger than the first card. */
+static void test_lost_replacement(bool is_first_in_backup)
+{
+    struct world world;
+    char first[CARD_ID_SIZE], second[CARD_ID_SIZE], bystander[CARD_ID_SIZE];
+    world_start(&world, 3);
+    make(&world.kiosks[0], 8, bystander);
+    world_settle(&world);
+    if (!is_first_in_backup) {
+        world_copy(&world, "hub");
+    }
+    make(&world.kiosks[2], 7, first);
+    world_settle(&world);
+    if (is_first_in_backup) {
+        world_copy(&world, "hub");
+    }
+    world_copy(&world, "k1");
+    world.clock.wall += 60;
+    make(&world.kiosks[1], 7, second);
+    world_settle(&world);
+    link_hub_stop(&world.hub);
+    link_kiosk_stop(&world.kiosks[1]);
+    world_put_back(&world, "hub");
+    world_put_back(&world, "k1");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    link_kiosk_start(&world.kiosks[1], world.folder, "k1.db", &world.clock, NULL);
+    CHECK_INT(standing(&world, 1, first), CARD_IN_FORCE);
+    world_settle(&world);
+    for (int i = -1; i < 3; i++) {
+        CHECK_INT(standing(&world, i, first), CARD_REPLACED);
+        CHECK_INT(standing(&world, i, second), CARD_UNKNOWN);
+        CHECK_INT(standing(&world, i, bystander), CARD_IN_FORCE);
+    }
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM op WHERE kind = 'card_end'"), 1);
+    world_stop(&world);
+}
+
 /* What became of the last request, for who holds a card that counts. */
 static void test_last_request(void)
 {
@@ -296,6 +334,8 @@ int main(void)
     test_late();
     test_clock_put_back();
     test_restored_hub();
+    test_lost_replacement(true);
+    test_lost_replacement(false);
     test_last_request();
     test_many_reports();
     test_bad_cards();

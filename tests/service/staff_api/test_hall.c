@@ -99,6 +99,43 @@ static void test_numbers_without_a_network(void)
     world_stop(&world);
 }
 
+/* The second kiosk's number and its call are lost with that kiosk's data and the hub's. */
+static void test_numbers_after_a_restore(void)
+{
+    struct world world;
+    struct clerk clerk;
+    const struct intent take = {.kind = OP_QUEUE, .queue.id = "desk"};
+    start(&world, &clerk);
+    struct intent_answer first = decide(&world, &take);
+    world_copy(&world, "hub");
+    world_copy(&world, "k1");
+    world.clock.wall++;
+    struct intent call = of_staff(&clerk, OP_QUEUE_CALL, "", &first.op);
+    submit(&world, 1, &call);
+    struct intent_answer lost = submit(&world, 1, &take);
+    world.clock.wall++;
+    struct intent_answer called = decide(&world, &take);
+    call = of_staff(&clerk, OP_QUEUE_CALL, "", &called.op);
+    decide(&world, &call);
+    CHECK_INT(queue_ahead(world.kiosks[0].store, &lost.op), 0);
+    link_hub_stop(&world.hub);
+    link_kiosk_stop(&world.kiosks[1]);
+    world_put_back(&world, "hub");
+    world_put_back(&world, "k1");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    link_kiosk_start(&world.kiosks[1], world.folder, "k1.db", &world.clock, NULL);
+    world_settle(&world);
+    struct store *stores[] = {world.hub.store, world.kiosks[0].store, world.kiosks[1].store};
+    for (size_t i = 0; i < 3; i++) {
+        struct queue_state state;
+        queue_read(stores[i], "desk", world.clock.wall, &state);
+        CHECK_INT(state.waiting, 1);
+        CHECK_INT(state.next.number, first.verdict.rank);
+        CHECK_INT(state.called.number, called.verdict.rank);
+    }
+    world_stop(&world);
+}
+
 static void test_two_clerks_call_one_number(void)
 {
     struct world world;
@@ -229,6 +266,7 @@ static void test_only_who_was_named_collects(void)
 int main(void)
 {
     test_numbers_without_a_network();
+    test_numbers_after_a_restore();
     test_two_clerks_call_one_number();
     test_every_session_can_be_called_off();
     test_only_who_was_named_collects();

@@ -53,7 +53,7 @@ yizhan_extra_tests(sim_histories_2 sim_histories_3 sim_histories_4)
 
 # Seeds that once had a violation. A seed plays another history when the simulator learns a new
 # action, so each cause also has a direct test, such as test_last_word.c and test_resending.c.
-foreach(seed 314193 862046 862463)
+foreach(seed 314193 862046 862463 5364295)
   add_test(NAME sim_seed_${seed} COMMAND ${YIZHAN_OPTIMISED}/yizhan-sim --hours 2 --seed ${seed})
   yizhan_extra_tests(sim_seed_${seed})
 endforeach()

@@ -178,7 +178,7 @@ static bool is_modelled(const char *kind)
         "member",           "miss",          "publish", "enroll",      "retire",      "grant",
         "give_back",        "erase",         "promote", "change",      "lapse",       "alarm_ahead",
         "alarm_link_lapse", "posting_lapse", "release", "channel_add", "staff_phone", "read",
-        "job_stop"};
+        "job_stop",         "card_end"};
     for (size_t i = 0; i < sizeof by_machines / sizeof by_machines[0]; i++) {
         if (strcmp(kind, by_machines[i]) == 0) {
             return false;

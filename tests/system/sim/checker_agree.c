@@ -181,28 +181,6 @@ static void compare(struct world *world, const struct kiosk_node *kiosk, const c
     db_clear(kiosk_db);
 }
 
-/* The op that replaced a card can be lost with a kiosk's disk and the hub's backup together. The
- * kiosks then keep the old card ended on purpose, although the hub no longer knows why. */
-static bool is_card_op_lost(const struct world *world)
-{
-    for (size_t i = 0; i < world->model.told_len; i++) {
-        const struct told *told = &world->model.told[i];
-        if (told->kind == OP_CARD && told->is_excused && told->code == VERDICT_ACCEPTED &&
-            !db_int(store_db(world->hub.ctl), 0, "SELECT 1 FROM op WHERE id = ?1", "b",
-                    told->id.bytes, sizeof told->id.bytes)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static const struct subject *subject_for(const struct world *world, const struct subject *subject)
-{
-    static const char made[] = "SELECT id || ' ' || made_at FROM card WHERE ?1 <> '' ORDER BY 1";
-    static const struct subject cards_made = {"cards", made, made, false};
-    return str_equal(subject->what, "cards") && is_card_op_lost(world) ? &cards_made : subject;
-}
-
 static void check_contact_keys(struct world *world, const struct kiosk_node *kiosk)
 {
     struct db *db = store_db(kiosk->app);
@@ -319,7 +297,7 @@ void checker_agree(struct world *world)
         vault_open(kiosk->app, &world->staff[0].keys);
         for (size_t s = 0; s < sizeof subjects / sizeof subjects[0]; s++) {
             if (!kiosk->was_set_back || !subjects[s].is_own) {
-                compare(world, kiosk, id, subject_for(world, &subjects[s]));
+                compare(world, kiosk, id, &subjects[s]);
             }
         }
         check_contact_keys(world, kiosk);

@@ -67,7 +67,8 @@ void riders_check(struct world *world, struct db *db)
     expect_none(world, db,
                 "SELECT c.id, 'by nobody' FROM card c WHERE c.ended_at IS NOT NULL AND NOT EXISTS"
                 " (SELECT 1 FROM op o WHERE o.kind = 'card' AND o.code = 'accepted'"
-                "  AND o.data ->> 'next' = c.id)",
+                "  AND o.data ->> 'next' = c.id) AND NOT EXISTS"
+                " (SELECT 1 FROM op o WHERE o.kind = 'card_end' AND o.body ->> 'card' = c.id)",
                 "a card ended");
     expect_none(world, db,
                 "SELECT o.data ->> 'next', 'goes on' FROM op o JOIN card c"
