@@ -134,12 +134,13 @@ static void test_commit_while_the_log_is_emptied(const char *path, bool has_chec
     watch.waiting_writer = writer;
     CHECK(!db_empty_log(keeper));
     let_writer_commit();
+    db_script(writer, "INSERT INTO promise VALUES(2)");
     write_pages(writer, 100);
     CHECK(db_empty_log(keeper));
 
     CHECK_INT(log_size(path), 0);
     CHECK_INT(db_status(writer), OK);
-    CHECK_INT(db_int(reader, 0, "SELECT count(*) FROM promise", ""), 1);
+    CHECK_INT(db_int(reader, 0, "SELECT count(*) FROM promise", ""), 2);
     CHECK_INT(db_int(reader, 0, "SELECT integrity_check = 'ok' FROM pragma_integrity_check", ""),
               1);
     CHECK(watch.writes > 150);
