@@ -36,7 +36,7 @@ class CheckoutTest(unittest.TestCase):
     PROGRAMS = {}  # by name: a script's text
 
     def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="yz-")))
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="我的 ")))
         shutil.copy(ROOT / "yizhan", self.folder)
         for name in ("src/kiosk/remote", "assets/demo"):
             shutil.copytree(ROOT / name, self.folder / name)

@@ -92,6 +92,15 @@ else
 fi
 """
 
+TESTS = """
+enable_testing()
+add_custom_target(quick-tests)
+add_custom_target(long-programs ALL DEPENDS ${CMAKE_BINARY_DIR}/bin/yizhan-sim)
+add_test(NAME quick COMMAND test -e ${CMAKE_SOURCE_DIR}/mended)
+add_test(NAME browser COMMAND true)
+set_tests_properties(browser PROPERTIES LABELS "long;tools")
+"""
+
 SIM = """#!/usr/bin/env bash
 echo "sim $*"
 exit 3
@@ -205,6 +214,26 @@ class LauncherTest(CheckoutTest):
         self.assertEqual(status, 1)
         self.assertIn("no network here", err)
         self.assertIn("apt-get update failed", err)
+
+    def test_a_rerun_installs_only_what_the_failed_test_needs(self):
+        (self.folder / "CMakeLists.txt").write_text(CMAKE + TESTS)
+        (self.folder / "events").write_text("busy\nbusy\n")
+        for fetched in ("novnc/core/rfb.js", "axe/node_modules/axe-core/axe.min.js"):
+            if not (self.folder / "build" / fetched).exists():
+                (self.folder / "build" / fetched).parent.mkdir(parents=True)
+                (self.folder / "build" / fetched).touch()
+        path = self.path_without_packages()
+        status, out, _ = self.call("test", PATH=path)
+        self.assertNotEqual(status, 0)
+        self.assertIn("1 tests failed out of 1", out)
+        (self.folder / "mended").touch()
+        status, out, err = self.call("test", "--rerun-failed", PATH=path)
+        self.assertEqual(status, 0, err)
+        self.assertIn("0 tests failed out of 1", out)
+        self.assertIn("installing gcc", err)
+        self.assertNotIn("chromium", err)
+        self.assertFalse((self.folder / "build/test/bin").exists())
+        self.assertIn("chromium", self.call("test", "-R", "browser", PATH=path)[2])
 
     def knock(self, port, path):
         """The status with which a WebSocket is answered there."""
