@@ -21,7 +21,8 @@ endif()
 add_test(NAME lint_findings COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
 yizhan_long_tests(lint_findings)
 
-# These take a second or more. `./yizhan lint` runs them, and so does `./yizhan test --all`.
-set(slow braces circles cycles format layers libraries notes request_terms)
+# These read every source file. `./yizhan lint` runs them, and so does `./yizhan test --all`.
+set(slow braces calls chinese circles cycles format globals includes layers libraries markup notes
+  programmes request_terms wording)
 list(TRANSFORM slow PREPEND style_)
 set_tests_properties(${slow} PROPERTIES LABELS "lint;long;extra")
