@@ -129,6 +129,21 @@ static void adopt_network_settings(struct arena *arena)
     }
 }
 
+/* The outcome is not known yet, but the reply shows whether the key may ask for it. */
+static void try_question(struct test *test, const struct messaging_account *account,
+                         const char *call_id)
+{
+    struct messaging_message question = test->message;
+    question.call_id = call_id;
+    enum messaging_pickup reply = transport_send(&test->ctl->env, account, &question).pickup;
+    channel_note_reply(test->ctl->store, test->channel.id, question.way, reply);
+    if (reply == MESSAGING_FORBIDDEN) {
+        struct advice advice =
+            advice_for_queries(ctl_lang_of_locale(), account->kind, question.way, &test->arena);
+        printf("%s\n%s\n", advice.problem, advice.remedy);
+    }
+}
+
 static int send_and_report(struct test *test, const struct hub_keys *keys)
 {
     const struct env *env = &test->ctl->env;
@@ -158,6 +173,9 @@ static int send_and_report(struct test *test, const struct hub_keys *keys)
     }
     if (result.outcome == MESSAGING_SENT) {
         ctl_say("%s accepted the test message; check that it has arrived\n", test->channel.id);
+        if (result.call_id[0] != '\0') {
+            try_question(test, &account, result.call_id);
+        }
         return EXIT_SUCCESS;
     }
     struct advice advice = advice_for(ctl_lang_of_locale(), result.code);

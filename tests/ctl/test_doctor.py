@@ -106,13 +106,14 @@ class Doctor(stage.StageTest):
 
         self.stage.env["SSL_CERT_FILE"] = certificate
         hub.ctl("channel", "add", "--id", "group", "--kind", "webhook", "--url", url)
-        self.assertRegex(self.expect(taken), r"(?s)expires at 2027-01-17.*channel test group")
+        nobody = "No channel leads to a person"  # A webhook does not.
+        self.assertRegex(self.expect(taken, nobody), r"(?s)expires at 2027-01-17.*test group")
         hub.ctl("channel", "test", "group", check=False)
         server.status = 502
         self.expect("HTTP 502", taken, "HTTP 502", "group is failing")
         server.status = 200
         hub.ctl("channel", "test", "group")
-        self.assertIn("group delivered", self.expect(taken))
+        self.assertIn("group was accepted", self.expect(taken, nobody))
 
 
 if __name__ == "__main__":

@@ -46,7 +46,7 @@ class HealthTest(TableTest):
         self.hub.start()
         self.ballast = Path(self.hub.db).with_name("ballast")
         self.server = self.enterContext(MessagingServer(now=self.stage.clocks.now))
-        self.robot = self.server.add("wecom")
+        self.robot, self.phones = self.server.add("wecom"), self.server.add("aliyun")
         # A manager of one station can be added only once there is content.
         self.add_manager(self.hub, station=None)
         self.backups = []
@@ -57,6 +57,7 @@ class HealthTest(TableTest):
                 "failing": 'broken" data-link="channels', "keyless": 'good" data-link="hub',
                 "writes_fail": 'broken" data-link="hub', "screen_off": 'broken" data-link="kiosks',
                 "screen_failed": 'broken" data-link="kiosks'}
+        link["broken"] = 'broken" data-link="phones'
         if case.trouble in link and case.check != "heartbeat":
             self.assertIn(link[case.trouble], self.read_page("/counter/alarm_chain"))
 
@@ -167,6 +168,18 @@ class HealthTest(TableTest):
         self.robot.usual = answer
         self.hub.ctl("channel", "test", "chat", check=False)
 
+    def add_phones(self):
+        phones = self.phones
+        self.hub.ctl("channel", "add", "--id", "phones", "--kind", "aliyun", "--url", phones.url,
+                     "--secret", phones.secret, "--key-id", phones.key_id,
+                     "--sign-name", phones.sign_name, "--templates", "staff_alarm_call=T1")
+
+    def let_phones_ask(self, may):
+        right = {"dyvms:QueryCallDetailByCallId"}
+        self.phones.rights = self.phones.rights | right if may else self.phones.rights - right
+        self.phones.phone_limits = []
+        self.hub.ctl("channel", "test", "phones", "--phone", "13900000001")
+
     def raise_alarm(self):
         self.file("-", 0, "sos")
         self.stage.clocks.pass_s(301)
@@ -190,6 +203,16 @@ class HealthTest(TableTest):
                  lambda: (ctl(*add, "chat"), ctl("channel", "test", "chat"))),
             Case("channel", "failing", "problem", lambda: self.let_channel_answer(Http(404)), "",
                  lambda: self.let_channel_answer(ACCEPT)),
+            # With a provider for calls, the example's rota has no number that can be dialled.
+            Case("alarm_chain", "broken", "problem", self.add_phones, "See Alarm check",
+                 lambda: ctl("channel", "remove", "phones")),
+            Case("channel", "unconfirmed", "warning",
+                 lambda: (self.add_phones(), self.let_phones_ask(False)),
+                 "dyvms:QueryCallDetailByCallId", lambda: self.let_phones_ask(True)),
+            Case("alarm_chain", "doubtful", "warning", lambda: ctl("channel", "remove", "phones"),
+                 "See Alarm check", lambda: ctl("channel", "remove", "chat")),
+            Case("channel", "untried", "warning", lambda: ctl(*add, "chat"), "channel test chat",
+                 lambda: ctl("channel", "test", "chat")),
             Case("technician", "none", "warning", as_it_is, "add --technician",
                  lambda: ctl(*add, "tech", "--technician")),
             Case("channel", "untried", "warning", as_it_is, "channel test tech",

@@ -28,7 +28,7 @@ static struct app *healthy(void)
 }
 
 static void check_part(const struct app *app, enum machine_part part, enum finding finding,
-                       enum health health)
+                       enum fitness health)
 {
     CHECK_INT(machine_find(app, part), finding);
     CHECK_INT(finding_health(machine_find(app, part)), health);
@@ -85,7 +85,7 @@ static void test_printer(void)
     static const struct {
         enum printer_state state;
         enum finding finding;
-        enum health health;
+        enum fitness health;
     } all[] = {
         {PRINTER_OK, FINDING_PRINTER_OK, HEALTH_GOOD},
         {PRINTER_NEAR_END, FINDING_PRINTER_NEAR_END, HEALTH_LOOK},

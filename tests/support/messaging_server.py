@@ -1,8 +1,9 @@
 """Stands in for WeCom, DingTalk, Feishu, Aliyun, Tencent Cloud and a Standard Webhooks receiver.
 
 It follows the makers' documents and shares no code with the hub. It checks signatures, clocks,
-sizes, rate limits and the limits for one phone, and refuses as documented. No live service was
-compared with it.
+sizes, rate limits and the limits for one phone, and refuses as documented. The providers also
+check the key's rights, and report late how a call or text ended. No live service was compared with
+it.
 
     with MessagingServer(now=stage.clocks.now) as server:
         robot = server.add("dingtalk")           # has .url, .secret, .key_id and so on
@@ -12,10 +13,8 @@ compared with it.
 
 Run as a program, it checks its signatures against the published examples.
 """
-import base64
 import calendar
 import hashlib
-import hmac
 import json
 import re
 import sys
@@ -23,7 +22,10 @@ import threading
 import time
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qsl, quote, urlsplit
+from urllib.parse import parse_qsl, urlsplit
+
+from messaging_signatures import (b64, check_examples, sign_aliyun, sign_dingtalk, sign_feishu,
+                                  sign_tencent, sign_webhook, tencent_scope)
 
 KINDS = ("wecom", "dingtalk", "feishu", "webhook", "aliyun", "tencent")
 # How many messages are allowed in how many seconds, and the code for one too many.
@@ -38,87 +40,26 @@ PHONE_LIMITS = {
                 ("call", 86400, 5, "LimitExceeded.DeliveryFrequencyLimit"),
                 ("call", NIGHT, 1, "LimitExceeded.DeliveryFrequencyLimit"),
                 ("text", 86400, 2, "LimitExceeded.PhoneNumberDailyLimit")]}
-HEARD, NOT_PICKED_UP = "200000", "200003"  # states of a call at Aliyun
-CALL_SECONDS = 30  # until its record can be asked for
+# The states of a call at Aliyun. Its list is incomplete: its own example has "502".
+CALL_STATES = {"heard": ("200000", "200001"),
+               "missed": ("200002", "200003", "200005", "200007", "200010"),
+               "dead": ("200004", "200011"),
+               "failed": ("200006", "200104", "200117", "200118", "200119", "200121", "400", "476",
+                          "482", "500", "999999", "502"),
+               "under way": ("200101", "200102", "200103")}
+HEARD, NOT_PICKED_UP, CUT_OFF = "200000", "200003", "200011"
+DELIVERED, UNDELIVERED, WAITING = "delivered", "undelivered", "waiting"  # states of a text
+CALL_SECONDS = 30
+RECORD_SECONDS = CALL_SECONDS + 180  # Aliyun advises asking 3 to 5 minutes after a call has ended.
+RECEIPT_SECONDS = 10  # until the carrier reports on a text
+RIGHTS = {"aliyun": {"dysms:SendSms", "dysms:QuerySendDetails", "dyvms:SingleCallByTts",
+                     "dyvms:QueryCallDetailByCallId"},
+          "tencent": {"sms:SendSms", "sms:PullSmsSendStatusByPhoneNumber", "vms:SendTtsVoice"}}
+NO_RIGHT = {"aliyun": "isp.RAM_PERMISSION_DENY", "tencent": "AuthFailure.UnauthorizedOperation"}
 DINGTALK_BLOCK_SECONDS = 600
 LONGEST_HANG_SECONDS = 60
 VARIABLE = r"\$?\{(\w+)\}"  # ${name} at Aliyun, and {1} at Tencent
 FEISHU_MENTION = r'<at user_id="all">[^<]*</at> ?'
-
-
-# ---- signatures ----
-
-def mac(key, text):
-    return hmac.digest(key if isinstance(key, bytes) else key.encode(),
-                       text if isinstance(text, bytes) else text.encode(), "sha256")
-
-
-def b64(data):
-    return base64.b64encode(data).decode()
-
-
-def sign_dingtalk(secret, timestamp):
-    return b64(mac(secret, f"{timestamp}\n{secret}"))
-
-
-def sign_feishu(secret, timestamp):
-    return b64(mac(f"{timestamp}\n{secret}", ""))
-
-
-def sign_webhook(secret, message_id, timestamp, body):
-    key = base64.b64decode(secret.removeprefix("whsec_"))
-    return "v1," + b64(mac(key, f"{message_id}.{timestamp}.".encode() + body))
-
-
-def canonical_hash(query, headers, body):
-    names = sorted(headers)
-    parts = ["POST", "/",
-             "&".join(f"{quote(k, safe='')}={quote(v, safe='')}" for k, v in sorted(query.items())),
-             "".join(f"{name}:{headers[name]}\n" for name in names), ";".join(names),
-             hashlib.sha256(body).hexdigest()]
-    return hashlib.sha256("\n".join(parts).encode()).hexdigest()
-
-
-def sign_aliyun(secret, query, headers, body):
-    return mac(secret, "ACS3-HMAC-SHA256\n" + canonical_hash(query, headers, body)).hex()
-
-
-def tencent_scope(service, timestamp):
-    return time.strftime("%Y-%m-%d", time.gmtime(int(timestamp))) + f"/{service}/tc3_request"
-
-
-def sign_tencent(secret, service, timestamp, headers, body):
-    scope = tencent_scope(service, timestamp)
-    key = "TC3" + secret
-    for part in scope.split("/"):
-        key = mac(key, part)
-    digest = canonical_hash({}, headers, body)
-    return mac(key, f"TC3-HMAC-SHA256\n{timestamp}\n{scope}\n{digest}").hex()
-
-
-def check_examples():
-    """The first two are computed from the makers' rules, and the others are published by them."""
-    assert (sign_dingtalk("this is secret", 1599360473000)
-            == "hXZTWifRGHclNuZSKxoXc//sh51SWfVfRIhcdeKs63I=")
-    assert sign_feishu("demo", 1599360473) == "l1N0gAcBjdwBvGm1xMjOF0XSyaLRpR7tuO5dHfhAYc8="
-    assert (sign_webhook("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_p5jXN8AQM9LWM0D4loKWxJek",
-                         1614265330, b'{"test": 2432232314}')
-            == "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=")
-    assert sign_aliyun(
-        "YourAccessKeySecret",
-        {"RegionId": "cn-shanghai",
-         "ImageId": "win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"},
-        {"host": "ecs.cn-shanghai.aliyuncs.com", "x-acs-action": "RunInstances",
-         "x-acs-content-sha256": hashlib.sha256(b"").hexdigest(),
-         "x-acs-date": "2023-10-26T10:22:32Z",
-         "x-acs-signature-nonce": "3156853299f313e23d1673dc12e1703d",
-         "x-acs-version": "2014-05-26"},
-        b"") == "06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0"
-    assert sign_tencent(
-        "Gu5t9xGARNpq86cd98joQYCN3*******", "cvm", 1551113065,
-        {"content-type": "application/json; charset=utf-8", "host": "cvm.tencentcloudapi.com"},
-        rb'{"Limit": 1, "Filters": [{"Values": ["\u672a\u547d\u540d"], "Name": "instance-name"}]}',
-    ) == "2230eefd229f582d8b1b891af7107b91597240707d778ab3738f756258d7652c"
 
 
 # ---- answers that a test can script ----
@@ -158,6 +99,7 @@ class Message:
     template: str = ""
     variables: object = None  # a dict at Aliyun, and a list at Tencent
     words: str = ""     # what the phone gets, if the template was registered
+    state: str = ""     # how a call or text ends
     mentions_all: bool = False  # robots
     at: float = 0       # time.monotonic() at its arrival
     clock: float = 0    # the server's now() at its arrival, in seconds
@@ -184,6 +126,10 @@ def demand(holds, code, rule):
         raise Fault(code, rule)
 
 
+def day_in_china(seconds):
+    return time.strftime("%Y%m%d", time.gmtime(seconds + 8 * 3600))
+
+
 class Account:
     """One robot, webhook or provider's account."""
 
@@ -202,11 +148,15 @@ class Account:
         self.templates = {}  # While none is registered, any id is taken.
         self.phone_limits = PHONE_LIMITS.get(kind, [])
         self.call_states = {}  # by phone; a call to any other is HEARD
+        self.text_states = {}  # by phone; a text to any other is DELIVERED
+        self.record_seconds, self.receipt_seconds = RECORD_SECONDS, RECEIPT_SECONDS
+        self.rights = set(RIGHTS.get(kind, ()))  # of the key
         self.usual = ACCEPT  # the answer when the script is empty
         vars(self).update(settings)
         self.tries, self.messages = [], []  # all well-formed requests; those that were delivered
         self.limited = []  # the tries that were refused because of a limit for their phone
-        self._calls = {}  # by CallId
+        self.questions = []  # about the outcomes of calls and texts, also the refused ones
+        self._accepted = {}  # calls and texts, by the id that the provider gave them
         self._script, self._nonces, self._blocked_until = [], set(), 0
 
     def script(self, *answers):
@@ -322,6 +272,11 @@ class Account:
         demand(headers["x-acs-version"] == "2017-05-25", "InvalidVersion", "wrong version")
         if headers["x-acs-action"] == "QueryCallDetailByCallId":
             return Message("question", id=query["CallId"], data=query)
+        if headers["x-acs-action"] == "QuerySendDetails":
+            time.strptime(query["SendDate"], "%Y%m%d")
+            demand(1 <= int(query["PageSize"]) <= 50 and int(query["CurrentPage"]) >= 1,
+                   "isv.INVALID_PARAMETERS", "a parameter is out of range")
+            return Message("question", id=query["BizId"], phone=query["PhoneNumber"], data=query)
         if headers["x-acs-action"] == "SendSms":
             message = Message("text", phone=query["PhoneNumbers"], template=query["TemplateCode"],
                               variables=json.loads(query["TemplateParam"]))
@@ -349,7 +304,8 @@ class Account:
 
     def _read_tencent(self, request):
         headers, body = request.headers, request.json()
-        service = {("SendSms", "2021-01-11"): "sms", ("SendTtsVoice", "2020-09-02"): "vms"}[
+        service = {("SendSms", "2021-01-11"): "sms", ("SendTtsVoice", "2020-09-02"): "vms",
+                   ("PullSmsSendStatusByPhoneNumber", "2021-01-11"): "sms"}[
             headers["x-tc-action"], headers["x-tc-version"]]
         timestamp = headers["x-tc-timestamp"]
         signed = {name: headers[name] for name in ("content-type", "host")}
@@ -360,6 +316,14 @@ class Account:
                f"Signature={sign_tencent(self.secret, service, timestamp, signed, request.body)}",
                "AuthFailure.SignatureFailure", "wrong signature")
         demand(headers["x-tc-region"] == self.region, "UnsupportedRegion", "wrong region")
+        if headers["x-tc-action"] == "PullSmsSendStatusByPhoneNumber":
+            demand(body["SmsSdkAppId"] == self.app_id, "InvalidParameterValue.SdkAppIdNotExist",
+                   "wrong application")
+            demand(body["Offset"] == 0 and 1 <= body["Limit"] <= 100
+                   and self._is_recent(body["BeginTime"], 7 * 86400)
+                   and re.fullmatch(r"\+861\d{10}", body["PhoneNumber"]),
+                   "InvalidParameterValue", "a parameter is out of range")
+            return Message("question", phone=body["PhoneNumber"][3:], data=body)
         variables = body["TemplateParamSet"]
         if service == "sms":
             (phone,), app_matches = body["PhoneNumberSet"], body["SmsSdkAppId"] == self.app_id
@@ -406,16 +370,46 @@ class Account:
                 return code
         return None
 
-    def _tell_record(self, question):
-        """Aliyun finds a call only when it has ended, and under its own day and product."""
-        def day(seconds):
-            return (seconds + 8 * 3600) // 86400
-        call, body = self._calls.get(question.id), {"Code": "OK", "RequestId": "1"}
-        if (call and self.server.seconds() >= call.clock + CALL_SECONDS
+    def _check_right(self, request):
+        """Returns the refusal if the key lacks the right for the request's action, or None."""
+        action = request.headers.get("x-acs-action") or request.headers.get("x-tc-action")
+        lacks = any(right.endswith(f":{action}")
+                    for right in RIGHTS.get(self.kind, set()) - self.rights)
+        return self._http(NO_RIGHT[self.kind], "") if lacks else None
+
+    def _report_call(self, question):
+        """Aliyun finds a call only some time after it has ended, under its own day and product."""
+        call = self._accepted.get(question.id)
+        if not (call and self.server.seconds() >= call.clock + self.record_seconds
                 and question.data["ProdId"] == "11000000300006"
-                and day(int(question.data["QueryDate"]) / 1000) == day(call.clock)):
-            body["Data"] = json.dumps({"callee": call.phone,
-                                       "state": self.call_states.get(call.phone, HEARD)})
+                and day_in_china(int(question.data["QueryDate"]) / 1000)
+                == day_in_china(call.clock)):
+            return {}
+        return {"Data": json.dumps({"callee": call.phone, "state": call.state,
+                                    "duration": 20 if call.state in CALL_STATES["heard"] else 0})}
+
+    def _list_texts(self, phone):
+        """The id, the time and the present state of each text to the phone."""
+        now = self.server.seconds()
+        return [(serial, text.clock,
+                 text.state if now >= text.clock + self.receipt_seconds else WAITING)
+                for serial, text in self._accepted.items()
+                if (text.way, text.phone) == ("text", phone)]
+
+    def _reply(self, question):
+        texts, body = self._list_texts(question.phone), {"Code": "OK", "RequestId": "1"}
+        if self.kind == "tencent":
+            body = {"Response": {"RequestId": "1", "PullSmsSendStatusSet": [
+                {"SerialNo": serial, "ReportStatus": "SUCCESS" if state == DELIVERED else "FAIL"}
+                for serial, clock, state in texts
+                if state != WAITING and clock >= question.data["BeginTime"]]}}
+        elif question.phone:
+            body["SmsSendDetailDTOs"] = {"SmsSendDetailDTO": [
+                {"SendStatus": {WAITING: 1, UNDELIVERED: 2, DELIVERED: 3}[state]}
+                for serial, clock, state in texts
+                if (serial, day_in_china(clock)) == (question.id, question.data["SendDate"])]}
+        else:
+            body |= self._report_call(question)
         return Http(200, json.dumps(body).encode(), {"Content-Type": "application/json"})
 
     def _body(self, code, way):
@@ -429,7 +423,8 @@ class Account:
                     "BizId" if way == "text" else "CallId": f"1^{len(self.messages)}"}
         # Tencent reports what concerns one number in that number's status.
         if way == "text" and (code is None or "PhoneNumber" in code):
-            return {"Response": {"SendStatusSet": [{"Code": code or "Ok", "SerialNo": "1"}]}}
+            return {"Response": {"SendStatusSet": [{"Code": code or "Ok",
+                                                    "SerialNo": f"1^{len(self.messages)}"}]}}
         if code is None:
             return {"Response": {"SendStatus": {"CallId": "1"}, "RequestId": "1"}}
         return {"Response": {"Error": {"Code": code, "Message": "refused"}, "RequestId": "1"}}
@@ -445,7 +440,8 @@ class Account:
         try:
             message = getattr(self, "_read_" + self.kind)(request)
             if message.way == "question":
-                return self._tell_record(message)
+                self.questions.append(message)
+                return self._check_right(request) or self._reply(message)
             self._fill_template(message)
             message.at, message.clock = time.monotonic(), self.server.seconds()
             self.tries.append(message)
@@ -456,6 +452,9 @@ class Account:
         except (KeyError, ValueError, TypeError, AttributeError) as error:
             self.server.faults.append(f"{self.kind}: malformed request: {error!r}")
             return Http(400)
+        refusal = self._check_right(request)
+        if refusal:
+            return refusal
         limit = self._find_limit(message)
         if limit:
             self.limited.append(message)
@@ -465,8 +464,10 @@ class Account:
             return self._http(answer.code, message.way, answer.status)
         if not isinstance(answer, Http):
             self.messages.append(message)
-            if message.way == "call":
-                self._calls[f"1^{len(self.messages)}"] = message
+            states, usual = ((self.call_states, HEARD) if message.way == "call"
+                             else (self.text_states, DELIVERED))
+            message.state = states.get(message.phone, usual)
+            self._accepted[f"1^{len(self.messages)}"] = message
         return self._http(None, message.way) if answer == ACCEPT else answer
 
 

@@ -16,6 +16,7 @@ struct charge_row;
 struct content_row;
 struct derived_row;
 struct due_kind;
+struct health;
 struct ledger;
 struct ledger_call;
 struct message_review;
@@ -79,6 +80,8 @@ struct mechanism {
     /* Hub: a channel or a staff phone number was added or removed, or a channel began or stopped
      * failing. */
     void (*channels_changed)(struct store *store, instant now);
+    /* Hub: adds findings to the health checks (features/health/health.h). It only reads. */
+    void (*check_health)(struct health *health);
     /* Hub: sets the verdict if a load may not put this content in force. */
     void (*judge_load)(struct application *a, const struct catalogue *next);
     /* Appends JSON members to the answer that staff get about one request. `kind` may be NULL. */

@@ -110,7 +110,7 @@ static const char *sum_up_links(const struct chain_question *question, struct al
         enum chain_state state = chain->links[i].state;
         chain->state = state > chain->state ? state : chain->state;
         chain->broken += state == CHAIN_BROKEN;
-        doubtful += state == CHAIN_WEAK || state == CHAIN_UNTRIED;
+        doubtful += state > CHAIN_GOOD && state < CHAIN_BROKEN;
     }
     return chain->broken > 0
                ? CHAIN_FILL(question, MSG_CHAIN_SUM_BROKEN, CHAIN_COUNT(question, chain->broken))
@@ -138,29 +138,48 @@ static void answer(const struct chain_question *question, const struct rehearsal
                                      CHAIN_COUNT(question, minutes), first->who, chain->detail)
                         : CHAIN_FILL(question, MSG_CHAIN_ANSWER_INSTEAD, first->who, chain->detail);
     } else {
-        chain->answer = CHAIN_FILL(question,
-                                   chain->state == CHAIN_GOOD      ? MSG_CHAIN_ANSWER_GOOD
-                                   : chain->state == CHAIN_UNTRIED ? MSG_CHAIN_ANSWER_UNTRIED
-                                                                   : MSG_CHAIN_ANSWER_BUT,
-                                   first->who);
+        chain->answer =
+            CHAIN_FILL(question,
+                       chain->state == CHAIN_GOOD          ? MSG_CHAIN_ANSWER_GOOD
+                       : chain->state == CHAIN_UNCONFIRMED ? MSG_CHAIN_ANSWER_UNCONFIRMED
+                       : chain->state == CHAIN_UNTRIED     ? MSG_CHAIN_ANSWER_UNTRIED
+                                                           : MSG_CHAIN_ANSWER_BUT,
+                       first->who);
     }
     if (rank(played) > 0 && chain->state < CHAIN_WEAK) {
         chain->state = CHAIN_WEAK;
     }
 }
 
+static struct alarm_chain judge_links(const struct chain_question *question,
+                                      const struct night *night)
+{
+    return (struct alarm_chain){.links = {[CHAIN_ROTA] = link_judge_rota(question, night),
+                                          [CHAIN_PHONES] = link_judge_phones(question, night),
+                                          [CHAIN_CHANNELS] = link_judge_channels(question, night),
+                                          [CHAIN_LIMITS] = link_judge_limits(question, night),
+                                          [CHAIN_SENSORS] = link_judge_sensors(question),
+                                          [CHAIN_DRILL] = link_judge_drill(question)}};
+}
+
+static day_number find_evening(const struct chain_question *question)
+{
+    return day_of_instant(question->now - NEXT_NIGHT_FROM_S);
+}
+
+struct alarm_chain chain_judge_own_links(const struct chain_question *question)
+{
+    struct night night = rehearse_night(question, find_evening(question));
+    return judge_links(question, &night);
+}
+
 struct alarm_chain alarm_chain_judge(const struct chain_question *question)
 {
-    day_number evening = day_of_instant(question->now - NEXT_NIGHT_FROM_S);
+    day_number evening = find_evening(question);
     struct night night = rehearse_night(question, evening);
-    struct alarm_chain chain = {.links = {[CHAIN_ROTA] = link_judge_rota(question, &night),
-                                          [CHAIN_PHONES] = link_judge_phones(question, &night),
-                                          [CHAIN_CHANNELS] = link_judge_channels(question, &night),
-                                          [CHAIN_LIMITS] = link_judge_limits(question, &night),
-                                          [CHAIN_KIOSKS] = link_judge_kiosks(question),
-                                          [CHAIN_SENSORS] = link_judge_sensors(question),
-                                          [CHAIN_HUB] = link_judge_hub(question),
-                                          [CHAIN_DRILL] = link_judge_drill(question)}};
+    struct alarm_chain chain = judge_links(question, &night);
+    chain.links[CHAIN_KIOSKS] = link_judge_kiosks(question);
+    chain.links[CHAIN_HUB] = link_judge_hub(question);
     const struct rehearsal *worst = find_worst(&night);
     instant usual = instant_of_day(evening, CHAIN_USUALLY_PLAYED_S);
     struct rehearsal played =

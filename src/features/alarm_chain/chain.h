@@ -25,8 +25,9 @@ enum chain_link_kind { CHAIN_LINK_LIST(CHAIN_LINK_ENUM) CHAIN_LINKS };
 
 /* A later state is worse. */
 enum chain_state {
-    CHAIN_UNUSED, /* The station has nothing of this kind. */
-    CHAIN_GOOD,   /* It has been seen to work. */
+    CHAIN_UNUSED,      /* The station has nothing of this kind. */
+    CHAIN_GOOD,        /* It has been seen to work. */
+    CHAIN_UNCONFIRMED, /* The provider accepts its messages, but their outcome is unknown. */
     CHAIN_UNTRIED,
     CHAIN_WEAK, /* It works, but less well than an alarm needs. */
     CHAIN_BROKEN,
@@ -57,9 +58,10 @@ struct chain_link {
 struct chain_step {
     instant at;
     const char *who, *role;
-    enum chain_state state; /* good, untried or broken */
+    enum chain_state state; /* good, unconfirmed, untried or broken */
     bool is_post;           /* It is the group chat. */
     bool is_on_duty, is_neighbour, has_left;
+    bool is_used_up, is_limited; /* as in phone_facts.h */
     /* At most one of these two names the number. */
     const char *member, *phone;
 };

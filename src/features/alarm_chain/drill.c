@@ -30,8 +30,8 @@ static bool has_sent(struct store *store, const char *id)
 {
     return db_int(store->db, 0,
                   "SELECT 1 FROM notification WHERE topic = ?1 AND ref = ?2"
-                  " AND (state IN('sent', 'unknown') OR code = ?3) LIMIT 1",
-                  "sss", DRILL_TOPIC, id, NOTIFICATION_UNANSWERED) != 0;
+                  " AND (state IN('sent', 'unknown') OR call_id <> '') LIMIT 1",
+                  "ss", DRILL_TOPIC, id) != 0;
 }
 
 static bool is_sending(struct store *store, const char *id)

@@ -44,6 +44,12 @@ static void survey_way(struct survey *survey, const struct channel *channel, enu
                                 REMEDY_CHANNEL,
                                 channel->id,
                                 CHAIN_SAY(question, MSG_CHAIN_DO_TRY)};
+    } else if (health->cannot_ask && survey->worst.state < CHAIN_UNCONFIRMED) {
+        struct advice advice =
+            advice_for_queries(question->lang, channel->kind, way, question->arena);
+        survey->worst = (struct chain_link){
+            CHAIN_UNCONFIRMED, advice.problem, advice.remedy,
+            REMEDY_CHANNEL,    channel->id,    CHAIN_SAY(question, MSG_CHAIN_DO_MEND)};
     }
     survey->oldest_at = health->sent_at < survey->oldest_at ? health->sent_at : survey->oldest_at;
 }

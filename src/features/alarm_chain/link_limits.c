@@ -41,17 +41,27 @@ static const char *say_remedy(const struct chain_question *question,
                                text_join(question->arena, question->lang, needed, n));
 }
 
-static const char *find_used_up(const struct chain_question *question, const struct night *night)
+/* The first person whose calls are used up, and the first whose last call met a provider's limit.
+ */
+struct shortage {
+    const char *used_up, *limited;
+};
+
+static struct shortage find_shortage(const struct chain_question *question,
+                                     const struct night *night)
 {
+    struct shortage found = {NULL, NULL};
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         for (const struct chain_step *step = shift->steps; step < shift->steps + shift->n; step++) {
-            if (!step->is_post && !step->is_neighbour && step->state == CHAIN_BROKEN &&
-                phone_facts_read(question, step).is_used_up) {
-                return step->who;
+            if (!step->is_post && !step->is_neighbour) {
+                found.used_up =
+                    found.used_up == NULL && step->is_used_up ? step->who : found.used_up;
+                found.limited =
+                    found.limited == NULL && step->is_limited ? step->who : found.limited;
             }
         }
     }
-    return NULL;
+    return found;
 }
 
 struct chain_link link_judge_limits(const struct chain_question *question,
@@ -73,17 +83,19 @@ struct chain_link link_judge_limits(const struct chain_question *question,
         most = calls > most ? calls : most;
     }
     link.ref = best->id;
-    const char *used_up = find_used_up(question, night);
-    if (used_up == NULL && most == LADDER_FIRST_ROUNDS) {
+    struct shortage shortage = find_shortage(question, night);
+    const char *used_up = shortage.used_up;
+    if (used_up == NULL && shortage.limited == NULL && most == LADDER_FIRST_ROUNDS) {
         link.state = CHAIN_GOOD;
         link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_GOOD, CHAIN_COUNT(question, most));
         link.detail = CHAIN_SAY(question, MSG_CHAIN_LIMITS_RESERVE);
         return link;
     }
     link.state = used_up != NULL || most < 2 ? CHAIN_BROKEN : CHAIN_WEAK;
-    link.finding = used_up != NULL
-                       ? CHAIN_FILL(question, MSG_CHAIN_LIMITS_USED_UP, used_up)
-                       : CHAIN_FILL(question, MSG_CHAIN_LIMITS_LOW, CHAIN_COUNT(question, most));
+    link.finding = used_up != NULL ? CHAIN_FILL(question, MSG_CHAIN_LIMITS_USED_UP, used_up)
+                   : most < LADDER_FIRST_ROUNDS
+                       ? CHAIN_FILL(question, MSG_CHAIN_LIMITS_LOW, CHAIN_COUNT(question, most))
+                       : CHAIN_FILL(question, MSG_CHAIN_LIMITS_REFUSED, shortage.limited);
     link.detail = say_remedy(question, &best->limits);
     link.action = CHAIN_SAY(question, MSG_CHAIN_DO_RAISE);
     return link;

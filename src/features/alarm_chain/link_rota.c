@@ -7,6 +7,7 @@
 #include "features/alarm_chain/rehearsal.h"
 #include "features/alarm_chain/rota.h"
 #include "features/escalation/recipients.h"
+#include "features/notifications/advice.h"
 
 enum { NAMES_MAX = 4 };
 
@@ -148,12 +149,49 @@ static bool find_no_manager(const struct chain_question *question, struct chain_
     return true;
 }
 
+static struct chain_link judge_failed(const struct chain_question *question,
+                                      const struct chain_step *step, const char *code)
+{
+    struct advice advice = advice_for(question->lang, code);
+    struct chain_link link = {
+        CHAIN_BROKEN,
+        CHAIN_FILL(question, MSG_CHAIN_PHONES_REFUSED, step->who),
+        arena_printf(question->arena, "%s · %s", advice.problem, advice.remedy),
+        REMEDY_DRILL,
+        "",
+        CHAIN_SAY(question, MSG_CHAIN_DO_DRILL)};
+    if (phone_facts_is_wrong_number(code)) {
+        link.remedy = step->member[0] != '\0' ? REMEDY_PHONE : REMEDY_ROTA;
+        link.ref = step->member;
+        link.action = CHAIN_SAY(question, MSG_CHAIN_DO_NUMBER);
+    }
+    return link;
+}
+
+/* The numbers that are untried, or those that are unconfirmed. */
+struct doubt {
+    struct names names;
+    instant at; /* the first shift in which a drill would call one of them */
+};
+
+static struct chain_link judge_doubt(const struct chain_question *question,
+                                     const struct doubt *doubt, enum chain_state state,
+                                     enum msg finding, enum msg detail)
+{
+    return (struct chain_link){state,
+                               CHAIN_FILL(question, finding, join(question, &doubt->names)),
+                               CHAIN_FILL(question, detail, CHAIN_WHEN(question, doubt->at)),
+                               REMEDY_DRILL,
+                               "",
+                               CHAIN_SAY(question, MSG_CHAIN_DO_DRILL)};
+}
+
 /* The neighbours answer for their own numbers. */
 static struct chain_link judge_numbers(const struct chain_question *question,
                                        const struct night *night)
 {
-    struct names tried = {0}, untried = {0};
-    instant untried_at = 0; /* the first shift in which a drill would call such a number */
+    struct names tried = {0};
+    struct doubt untried = {0}, unconfirmed = {0};
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
         for (const struct chain_step *step = shift->steps; step < shift->steps + shift->n; step++) {
             if (step->is_post || step->is_neighbour || step->has_left ||
@@ -162,29 +200,26 @@ static struct chain_link judge_numbers(const struct chain_question *question,
             }
             struct phone_facts last = phone_facts_read(question, step);
             if (last.problem != NULL) {
-                return (struct chain_link){
-                    CHAIN_BROKEN, CHAIN_FILL(question, MSG_CHAIN_PHONES_REFUSED, step->who),
-                    last.problem, step->member[0] != '\0' ? REMEDY_PHONE : REMEDY_ROTA,
-                    step->member, CHAIN_SAY(question, MSG_CHAIN_DO_NUMBER)};
+                return judge_failed(question, step, last.problem);
             }
             if (last.is_proven) {
                 add_name(&tried, step->who);
                 continue;
             }
-            untried_at = untried.n == 0 ? shift->at : untried_at;
-            add_name(&untried, step->phone[0] != '\0'
-                                   ? arena_printf(question->arena, "%s %s", step->who, step->phone)
-                                   : step->who);
+            struct doubt *doubt = last.is_accepted ? &unconfirmed : &untried;
+            doubt->at = doubt->names.n == 0 ? shift->at : doubt->at;
+            add_name(&doubt->names, step->phone[0] != '\0' ? arena_printf(question->arena, "%s %s",
+                                                                          step->who, step->phone)
+                                                           : step->who);
         }
     }
-    if (untried.n > 0) {
-        return (struct chain_link){
-            CHAIN_UNTRIED,
-            CHAIN_FILL(question, MSG_CHAIN_PHONES_UNTRIED, join(question, &untried)),
-            CHAIN_FILL(question, MSG_CHAIN_PHONES_UNTRIED_DETAIL, CHAIN_WHEN(question, untried_at)),
-            REMEDY_DRILL,
-            "",
-            CHAIN_SAY(question, MSG_CHAIN_DO_DRILL)};
+    if (untried.names.n > 0) {
+        return judge_doubt(question, &untried, CHAIN_UNTRIED, MSG_CHAIN_PHONES_UNTRIED,
+                           MSG_CHAIN_PHONES_UNTRIED_DETAIL);
+    }
+    if (unconfirmed.names.n > 0) {
+        return judge_doubt(question, &unconfirmed, CHAIN_UNCONFIRMED, MSG_CHAIN_PHONES_UNCONFIRMED,
+                           MSG_CHAIN_PHONES_UNCONFIRMED_DETAIL);
     }
     return (struct chain_link){CHAIN_GOOD,
                                CHAIN_SAY(question, MSG_CHAIN_PHONES_GOOD),

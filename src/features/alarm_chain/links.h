@@ -42,4 +42,11 @@ struct chain_link link_judge_sensors(const struct chain_question *question);
 struct chain_link link_judge_hub(const struct chain_question *question);
 struct chain_link link_judge_drill(const struct chain_question *question);
 
+/* The links "kiosks" and "hub" repeat health checks, so this leaves them unused. It fills in only
+ * the links. */
+struct alarm_chain chain_judge_own_links(const struct chain_question *question);
+/* Adds each station's links to the health checks, so that status, doctor, the metrics and the start
+ * page give the answer that the alarm check gives. */
+void chain_check_health(struct health *health);
+
 #endif

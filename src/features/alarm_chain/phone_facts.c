@@ -1,10 +1,12 @@
 #include "features/alarm_chain/phone_facts.h"
 
 #include "base/str.h"
+#include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/notification.h"
 #include "features/notifications/templates.h"
+#include "lib/messaging/answer.h"
 
 bool phone_facts_has_template(const struct chain_question *question, const char *channel,
                               enum messaging_way way)
@@ -28,16 +30,12 @@ size_t phone_facts_list_callers(const struct chain_question *question, struct ch
     return n;
 }
 
-static bool is_wrong_number(const char *code)
+bool phone_facts_is_wrong_number(const char *code)
 {
-    static const char *const codes[] = {"not_dialable", "isv.MOBILE_NUMBER_ILLEGAL",
-                                        "InvalidParameterValue.CalledNumberVerifyFail"};
-    for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++) {
-        if (str_equal(code, codes[i])) {
-            return true;
-        }
-    }
-    return false;
+    return messaging_code_is_in(
+        "not_dialable bad_phone isv.MOBILE_NUMBER_ILLEGAL "
+        "InvalidParameterValue.CalledNumberVerifyFail " NOTIFICATION_DEAD_NUMBER,
+        code);
 }
 
 /* `row` is a message to that phone, which may have been called in other roles too. */
@@ -72,33 +70,104 @@ static bool is_used_up(const struct chain_question *question, int64_t row, insta
     return n > 0;
 }
 
+/* ---- the recent calls ---- */
+
+/* The columns of one call. */
+enum { ID, STATE, CODE, CREATED_AT, TRIES, STATE_AT, RECIPIENT, TAKEN_BY, TAKEN_AT };
+
+/* Whether the call's alarm or drill was taken soon after it by the phone's owner. A phone without
+ * an owner counts for a member of the station who was not called in her own name. */
+static bool is_taken(const struct chain_question *question, const struct chain_step *step,
+                     struct query *call)
+{
+    enum { SOON_S = 15 * MINUTE_S };
+    const char *taker = query_text(call, TAKEN_BY), *owner = step->member;
+    instant at = query_int(call, TAKEN_AT);
+    if (taker[0] == '\0' || at < query_int(call, CREATED_AT) ||
+        at > query_int(call, STATE_AT) + SOON_S) {
+        return false;
+    }
+    for (size_t i = 0; owner[0] == '\0' && i < question->catalogue->duties_len; i++) {
+        const struct duty *duty = &question->catalogue->duties[i];
+        owner = str_equal(duty->id, query_text(call, RECIPIENT)) ? duty->member : "";
+    }
+    if (owner[0] != '\0') {
+        return str_equal(owner, taker);
+    }
+    struct member member;
+    return member_find(question->store, taker, &member) &&
+           db_int(question->store->db, 0,
+                  "SELECT 1 FROM notification n WHERE n.id = ?1 AND ?2 IN('', n.station)"
+                  " AND NOT EXISTS (SELECT 1 FROM notification c WHERE c.topic = n.topic"
+                  "  AND c.ref = n.ref AND c.member = ?3 AND c.way = 'call' AND c.state = 'sent')",
+                  "iss", query_int(call, ID), member.station, taker) != 0;
+}
+
+/* A refusal of the whole account is the channel's trouble, and ends when the channel is mended. A
+ * refusal with an unknown code that outlasted its tries may be either, so it counts here. */
+static bool is_refused(struct query *call)
+{
+    const char *code = query_text(call, CODE);
+    return phone_facts_is_wrong_number(code) || messaging_code_is_rejection(code) ||
+           (query_int(call, TRIES) > 1 && !advice_is_known(code));
+}
+
+/* The calls are read from the newest to the oldest, until one of them decides. */
+struct reading {
+    struct phone_facts facts;
+    bool has_tried; /* A newer call was given to the provider. */
+    bool has_rung;  /* A newer call reached the phone's carrier, so older failures have passed. */
+};
+
+static void read_call(const struct chain_question *question, const struct chain_step *step,
+                      struct query *call, struct reading *reading)
+{
+    struct phone_facts *facts = &reading->facts;
+    const char *code = query_text(call, CODE), *state = query_text(call, STATE);
+    bool is_problem = false;
+    if (str_equal(state, notification_state_name(NOTIFICATION_SENT))) {
+        facts->is_proven = str_equal(code, NOTIFICATION_ANSWERED) || is_taken(question, step, call);
+        facts->is_accepted = facts->is_accepted || !reading->has_rung;
+    } else if (str_equal(code, NOTIFICATION_UNANSWERED)) {
+        reading->has_rung = true;
+    } else if (notification_code_is_missed(code)) {
+        is_problem = !reading->has_rung;
+    } else if (notification_code_is_limit(code)) {
+        facts->is_limited |= !reading->has_tried && query_int(call, TRIES) > 0 &&
+                             query_int(call, CREATED_AT) > question->now - DAY_S;
+    } else if (code[0] != '\0') {
+        is_problem = !reading->has_rung && !facts->is_accepted && is_refused(call);
+    }
+    reading->has_tried = reading->has_tried || query_int(call, TRIES) > 0;
+    facts->problem = is_problem ? arena_strdup(question->arena, code) : NULL;
+}
+
 struct phone_facts phone_facts_read(const struct chain_question *question,
                                     const struct chain_step *step)
 {
     struct store *store = question->store;
-    struct phone_facts facts = {0};
+    struct reading reading = {0};
     /* Calls to a member's former number say nothing of the present one. */
     instant since = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i",
                            staff_phone_op(store, step->member));
     int64_t recent_row = 0;
-    struct query *query =
-        db_scan(store->db,
-                "SELECT id, state, code, created_at, tries FROM notification WHERE way = 'call'"
-                " AND member = ?1 AND public_phone = ?2 AND created_at >= ?3"
-                " ORDER BY created_at DESC, id DESC",
-                "ssi", step->member, step->phone,
-                since > question->now - CHAIN_PROOF_S ? since : question->now - CHAIN_PROOF_S);
-    while (!facts.is_proven && facts.problem == NULL && query_next(query)) {
-        if (recent_row == 0 && query_int(query, 4) > 0 && query_int(query, 3) > step->at - DAY_S) {
-            recent_row = query_int(query, 0);
+    struct query *query = db_scan(
+        store->db,
+        "SELECT n.id, n.state, n.code, n.created_at, n.tries, n.state_at,"
+        " n.recipient, coalesce(a.taken_by, d.taken_by, ''), coalesce(a.taken_at, d.ended_at, 0)"
+        " FROM notification n LEFT JOIN alarm a ON a.id = n.ref LEFT JOIN drill d ON d.id = n.ref"
+        " WHERE n.way = 'call' AND n.member = ?1 AND n.public_phone = ?2 AND n.created_at >= ?3"
+        " ORDER BY n.created_at DESC, n.id DESC",
+        "ssi", step->member, step->phone,
+        since > question->now - CHAIN_PROOF_S ? since : question->now - CHAIN_PROOF_S);
+    while (!reading.facts.is_proven && reading.facts.problem == NULL && query_next(query)) {
+        if (recent_row == 0 && query_int(query, TRIES) > 0 &&
+            query_int(query, CREATED_AT) > step->at - DAY_S) {
+            recent_row = query_int(query, ID);
         }
-        facts.is_proven =
-            str_equal(query_text(query, 1), notification_state_name(NOTIFICATION_SENT));
-        if (is_wrong_number(query_text(query, 2))) {
-            facts.problem = advice_for(question->lang, query_text(query, 2)).problem;
-        }
+        read_call(question, step, query, &reading);
     }
     query_end(query);
-    facts.is_used_up = recent_row != 0 && is_used_up(question, recent_row, step->at);
-    return facts;
+    reading.facts.is_used_up = recent_row != 0 && is_used_up(question, recent_row, step->at);
+    return reading.facts;
 }

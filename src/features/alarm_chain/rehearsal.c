@@ -126,9 +126,12 @@ static bool play_call(struct stage *stage, const struct notification_entry *call
         .phone = phone};
     struct phone_facts facts = phone_facts_read(question, &step);
     find_role(stage, &step);
+    step.is_used_up = facts.is_used_up;
+    step.is_limited = facts.is_limited;
     bool rings = can_send && facts.problem == NULL && !facts.is_used_up;
     step.state = !rings || step.has_left ? CHAIN_BROKEN
                  : facts.is_proven       ? CHAIN_GOOD
+                 : facts.is_accepted     ? CHAIN_UNCONFIRMED
                                          : CHAIN_UNTRIED;
     if (!has_step(stage, false, step.member, step.phone)) {
         add_step(stage, step);

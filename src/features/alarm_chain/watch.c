@@ -164,5 +164,8 @@ static void hear(struct application *a)
 }
 
 static const struct due_kind due[] = {{CHAIN_DUE, run}, {DRILL_DUE, drill_run}, {0}};
-const struct mechanism mechanism_alarm_chain = {
-    .due = due, .heard = hear, .notified = note_outcome, .channels_changed = note_channels};
+const struct mechanism mechanism_alarm_chain = {.due = due,
+                                                .heard = hear,
+                                                .notified = note_outcome,
+                                                .channels_changed = note_channels,
+                                                .check_health = chain_check_health};

@@ -279,7 +279,8 @@ static bool is_result(const char *word)
 
 static void tell_judge(struct application *a)
 {
-    if (!is_result(a->body.note)) {
+    bool is_hubs = str_equal(a->body.note, TOLD_UNDELIVERED) && str_equal(a->body.by, "hub");
+    if (!is_result(a->body.note) && !is_hubs) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
     } else if (is_hub(a->store) && !ticket_is_known(a->store, a->body.ticket)) {
         verdict_set(a, VERDICT_REFUSED, REASON_UNKNOWN_TICKET);
@@ -310,6 +311,8 @@ static void tell_effect(struct application *a)
                has_answered ? "told" : a->body.note);
         if (has_answered || str_equal(a->body.note, "told")) {
             heard_note(a);
+        } else if (str_equal(a->body.note, TOLD_UNDELIVERED)) {
+            heard_take_back(a);
         }
     }
 }

@@ -20,6 +20,10 @@
     X(COMING, "coming")                                                                            \
     X(DECLINED, "declined")
 
+/* Only the hub gives this result. It takes back its own "told", whose text has not arrived. The
+ * body's `seen_at` is when the resident was told before that, or 0. */
+#define TOLD_UNDELIVERED "undelivered"
+
 struct guest_row {
     char ticket[TICKET_SIZE];
     char programme[CONTENT_ID_SIZE];

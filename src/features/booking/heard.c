@@ -106,3 +106,14 @@ void heard_note(struct application *a)
            state.is_off ? heard_read(a->store, ticket).starts_at : state.starts_at,
            (int64_t)state.is_off, (int64_t)state.has_other_place);
 }
+
+void heard_take_back(struct application *a)
+{
+    if (a->store->is_rebuilding) {
+        return;
+    }
+    db_run(a->store->db, "DELETE FROM heard WHERE ticket = ?1", "s", a->body.ticket);
+    if (row_int(a->body.json, "seen_at") > 0) {
+        heard_note(a);
+    }
+}

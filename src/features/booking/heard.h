@@ -27,5 +27,8 @@ bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts
 /* In the effect of OP_TELL: the holder was reached. They have heard what was true when staff read
  * the list, which is at the body's `seen_at` or else at the time of the op. */
 void heard_note(struct application *application);
+/* In the effect of OP_TELL: the last telling did not reach the holder. They know only what was true
+ * at the body's `seen_at`, or what their slip says if that is 0. */
+void heard_take_back(struct application *application);
 
 #endif

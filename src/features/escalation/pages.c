@@ -20,10 +20,10 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
     const char *why = advice_for(call->lang, entry->code).problem;
     const char *outcome =
         text_word(call->lang, "alarm_told", notification_state_name(entry->state));
-    if (str_equal(entry->code, NOTIFICATION_ANSWERED)) {
-        outcome = LT(call, MSG_CALL_TOLD_ANSWERED);
-    } else if (str_equal(entry->code, NOTIFICATION_UNANSWERED) ||
-               str_equal(entry->code, NOTIFICATION_SAME_PHONE)) {
+    const char *ending = advice_say_outcome(call->lang, entry);
+    if (ending != NULL) {
+        outcome = ending;
+    } else if (str_equal(entry->code, NOTIFICATION_SAME_PHONE)) {
         outcome = why;
     } else if (notification_code_is_limit(entry->code)) {
         /* It was never sent, even if a later round or the taking has withdrawn it since. */
@@ -37,7 +37,7 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
 }
 
 /* One line for all rounds: the first message that was accepted, or else the latest attempt. If a
- * later one was stopped by a limit or was not answered, the line says that too. */
+ * later one was stopped by a limit, was missed or is confirmed, the line says that too. */
 static void put_route(struct ledger_call *call, const struct notification_entry *entries, size_t n)
 {
     const struct notification_entry *shown = &entries[0], *latest = shown;
@@ -59,8 +59,10 @@ static void put_route(struct ledger_call *call, const struct notification_entry 
     if (sent > 1) {
         outcome = LF(call, MSG_ESCALATION_TIMES, outcome, LN(call, sent));
     }
-    if (latest != shown && (notification_code_is_limit(latest->code) ||
-                            str_equal(latest->code, NOTIFICATION_UNANSWERED))) {
+    if (latest != shown &&
+        (notification_code_is_limit(latest->code) || notification_code_is_missed(latest->code) ||
+         (advice_is_unconfirmed(shown) && latest->state == NOTIFICATION_SENT &&
+          !advice_is_unconfirmed(latest)))) {
         outcome = LF(call, MSG_CALL_TOLD_LATEST, outcome, say_outcome(call, latest));
     }
     ledger_fact(

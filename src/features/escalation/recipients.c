@@ -41,9 +41,8 @@ static bool has_had_enough(const struct recipients *recipients, const char *endi
     struct query *query = db_query(
         context->store->db,
         "SELECT key, created_at FROM notification WHERE topic = ?1 AND ref = ?2 AND way <> 'post'"
-        " AND (state IN('sending', 'sent', 'unknown') OR code IN(?3, ?4)) ORDER BY id",
-        "ssss", recipients->incident->topic, recipients->incident->ref, NOTIFICATION_UNANSWERED,
-        NOTIFICATION_SAME_PHONE);
+        " AND (state IN('sending', 'sent', 'unknown') OR call_id <> '' OR code = ?3) ORDER BY id",
+        "sss", recipients->incident->topic, recipients->incident->ref, NOTIFICATION_SAME_PHONE);
     int64_t given = 0;
     instant last_at = 0;
     while (query_next(query)) {

@@ -20,6 +20,20 @@ enum health_level health_judge_sending(instant sent_at, instant failing_since, i
                                                                 : HEALTH_GOOD;
 }
 
+static void say_unconfirmed(struct health *health, const struct channel *channel,
+                            struct health_finding *finding)
+{
+    enum messaging_way way = channel->calls.cannot_ask ? MESSAGING_CALL : MESSAGING_TEXT;
+    finding->level = HEALTH_WARNING;
+    finding->trouble = "unconfirmed";
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        struct advice advice = advice_for_queries(lang, channel->kind, way, health->arena);
+        finding->says.in[lang] =
+            text_fmt(health->arena, lang, MSG_CALL_TOLD_OF_CHANNEL, channel->id, advice.problem);
+        finding->remedy.in[lang] = advice.remedy;
+    }
+}
+
 static void check_channel(struct health *health, const struct channel *channel, bool is_technicians)
 {
     const char *id = channel->id;
@@ -41,6 +55,8 @@ static void check_channel(struct health *health, const struct channel *channel, 
             health, channel->sent_at == 0 ? MSG_DOCTOR_CHANNEL_UNTRIED : MSG_HEALTH_CHANNEL_IDLE,
             id);
         finding.remedy = HEALTH_FILL(health, MSG_DOCTOR_CHANNEL_UNTRIED_DO, id);
+    } else if (channel->calls.cannot_ask || channel->texts.cannot_ask) {
+        say_unconfirmed(health, channel, &finding);
     } else {
         finding.says = HEALTH_FILL(health, MSG_DOCTOR_CHANNEL_GOOD, id);
     }

@@ -155,6 +155,11 @@ void health_judge(struct health *health, unsigned parts)
     if ((parts & HEALTH_OF_STATIONS) != 0) {
         health_check_stations(health);
     }
+    for (size_t m = 0; (parts & HEALTH_OF_FEATURES) != 0 && store->mechanisms[m] != NULL; m++) {
+        if (store->mechanisms[m]->check_health != NULL) {
+            store->mechanisms[m]->check_health(health);
+        }
+    }
     /* A query that fails finds nothing, which must not look like health. */
     if (db_errors(store->db) != errors && health_find(health, HEALTH_DATABASE, NULL) == NULL) {
         health_add(health, (struct health_finding){HEALTH_DATABASE, HEALTH_PROBLEM, "unreadable",

@@ -37,6 +37,7 @@
     X(PUBLIC_URL, "public_url")                                                                    \
     X(CONTENT, "content")                                                                          \
     X(CHANNEL, "channel")                                                                          \
+    X(ALARM_CHAIN, "alarm_chain")                                                                  \
     X(TECHNICIAN, "technician")                                                                    \
     X(HEARTBEAT, "heartbeat")                                                                      \
     X(ALARM, "alarm")                                                                              \
@@ -83,6 +84,9 @@ enum health_check { HEALTH_CHECK_LIST(HEALTH_CHECK_ENUM) HEALTH_CHECKS };
     X(CHANNEL, "none")                                                                             \
     X(CHANNEL, "failing")                                                                          \
     X(CHANNEL, "untried")                                                                          \
+    X(CHANNEL, "unconfirmed")                                                                      \
+    X(ALARM_CHAIN, "broken")                                                                       \
+    X(ALARM_CHAIN, "doubtful")                                                                     \
     X(TECHNICIAN, "none")                                                                          \
     X(HEARTBEAT, "failing")                                                                        \
     X(ALARM, "untaken")                                                                            \
@@ -109,7 +113,7 @@ struct health_finding {
     enum health_level level;
     const char *trouble; /* a word that says what is wrong; "" if nothing is */
     struct health_words says, remedy;
-    const char *subject; /* a kiosk, a channel or a station; "" for the hub itself */
+    const char *subject; /* a kiosk, a channel, a station or STATION/LINK; "" for the hub itself */
     const char *station; /* "": it concerns all stations */
     enum health_audience audience;
     instant patience_s;       /* how long it may last before a message; 0: a usual short while */
@@ -126,7 +130,8 @@ enum health_part {
     HEALTH_OF_HUB = 1,
     HEALTH_OF_CHANNELS = 2,
     HEALTH_OF_STATIONS = 4, /* alarms and kiosks */
-    HEALTH_OF_ALL = 7,
+    HEALTH_OF_FEATURES = 8, /* the hooks `check_health`, such as that of the alarm chain */
+    HEALTH_OF_ALL = 15,
 };
 
 struct health {
@@ -134,9 +139,10 @@ struct health {
     const char *db;      /* NULL: the store's */
     struct arena *arena; /* for the findings */
     instant now;
-    const char *station; /* NULL or "": all */
-    bool has_strays;     /* Also report other kiosks whose station is not in the content. */
-    bool is_outside;     /* The asker is not the hub, which may therefore be stopped. */
+    const char *station;   /* NULL or "": all */
+    bool has_strays;       /* Also report other kiosks whose station is not in the content. */
+    const enum lang *lang; /* The asker's only language, which saves work; NULL: both. */
+    bool is_outside;       /* The asker is not the hub, which may therefore be stopped. */
 
     struct health_finding *findings;
     size_t n, room;

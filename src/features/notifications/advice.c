@@ -1,5 +1,6 @@
 #include "features/notifications/advice.h"
 
+#include "base/str.h"
 #include "core/i18n/text.h"
 #include "features/notifications/rows.h"
 #include "lib/messaging/messaging.h"
@@ -47,6 +48,10 @@ static const struct {
     CAUSE(RESERVED, NOTIFICATION_RESERVED),
     CAUSE(SAME_PHONE, NOTIFICATION_SAME_PHONE),
     CAUSE(UNANSWERED, NOTIFICATION_UNANSWERED),
+    CAUSE(DEAD_NUMBER, NOTIFICATION_DEAD_NUMBER),
+    CAUSE(NOT_CONNECTED, NOTIFICATION_NOT_CONNECTED),
+    CAUSE(UNDELIVERED, NOTIFICATION_UNDELIVERED),
+    CAUSE(CANNOT_ASK, NOTIFICATION_CANNOT_ASK),
     CAUSE(THROTTLED, "45009 410100 130101 11232 9499.too_many http_429 Throttling* "
                      "RequestLimitExceeded*"),
     CAUSE(SERVICE, "-1 http_5* http_408 isp.SYSTEM_ERROR InternalError* ServiceUnavailable"),
@@ -73,4 +78,35 @@ struct advice advice_for(enum lang lang, const char *code)
     }
     return (struct advice){text_get(lang, MSG_CHANNEL_PROBLEM_OTHER),
                            text_get(lang, MSG_CHANNEL_REMEDY_OTHER)};
+}
+
+bool advice_is_known(const char *code)
+{
+    return advice_for(LANG_EN, code).problem != text_get(LANG_EN, MSG_CHANNEL_PROBLEM_OTHER);
+}
+
+struct advice advice_for_queries(enum lang lang, enum messaging_kind kind, enum messaging_way way,
+                                 struct arena *arena)
+{
+    const char *right = messaging_query_right(kind, way);
+    return (struct advice){text_get(lang, way == MESSAGING_CALL ? MSG_CALL_TOLD_CANNOT_ASK_CALLS
+                                                                : MSG_CALL_TOLD_CANNOT_ASK_TEXTS),
+                           text_fmt(arena, lang, MSG_CALL_TOLD_GRANT, right != NULL ? right : "")};
+}
+
+bool advice_is_unconfirmed(const struct notification_entry *entry)
+{
+    return entry->way != MESSAGING_POST && entry->state == NOTIFICATION_SENT &&
+           !str_equal(entry->code, NOTIFICATION_ANSWERED) &&
+           !str_equal(entry->code, NOTIFICATION_DELIVERED);
+}
+
+const char *advice_say_outcome(enum lang lang, const struct notification_entry *entry)
+{
+    return advice_is_unconfirmed(entry) ? text_get(lang, MSG_CALL_TOLD_UNCONFIRMED)
+           : str_equal(entry->code, NOTIFICATION_ANSWERED) ? text_get(lang, MSG_CALL_TOLD_ANSWERED)
+           : str_equal(entry->code, NOTIFICATION_DELIVERED)
+               ? text_get(lang, MSG_CALL_TOLD_DELIVERED)
+           : notification_code_is_missed(entry->code) ? advice_for(lang, entry->code).problem
+                                                      : NULL;
 }

@@ -37,15 +37,19 @@ bool channel_may_manage(const struct member *member, const char *station)
 
 /* ---- reading ---- */
 
-#define CHANNEL_COLUMNS                                                                            \
-    "SELECT c.id, c.station, c.added_by, c.kind, c.op, c.daily_cap, c.added_at,"                   \
-    " coalesce(t.paused_until, v.paused_until),"                                                   \
-    " coalesce(t.alarms_paused_until, v.alarms_paused_until),"                                     \
-    " t.sent_at, t.failing_since, t.failures, t.outcome, t.code,"                                  \
-    " v.sent_at, v.failing_since, v.failures, v.outcome, v.code, c.limits, c.party FROM channel c" \
-    " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"                   \
-    " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " ROWS_HEALTH_OF("c.id")
-enum { AT_TEXTS = 9, AT_CALLS = 14, AT_LIMITS = 19, AT_PARTY = 20 };
+#define CANNOT_ASK(way)                                                                            \
+    " (SELECT count(*) FROM meta WHERE key = '" ROWS_META_CANNOT_ASK "' || c.id || '/" way "')"
+#define CHANNEL_COLUMNS                                                                                                 \
+    "SELECT c.id, c.station, c.added_by, c.kind, c.op, c.daily_cap, c.added_at,"                                        \
+    " coalesce(t.paused_until, v.paused_until),"                                                                        \
+    " coalesce(t.alarms_paused_until, v.alarms_paused_until),"                                                          \
+    " t.sent_at, t.failing_since, t.failures, t.outcome, t.code,"                                                       \
+    " v.sent_at, v.failing_since, v.failures, v.outcome, v.code, c.limits, c.party," CANNOT_ASK("text") "," CANNOT_ASK( \
+        "call") " FROM channel c"                                                                                       \
+                " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"                            \
+                " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " ROWS_HEALTH_OF(                  \
+                    "c.id")
+enum { AT_TEXTS = 9, AT_CALLS = 14, AT_LIMITS = 19, AT_PARTY = 20, AT_CANNOT_ASK = 21 };
 
 static struct channel_health read_health(struct query *query, int at)
 {
@@ -88,6 +92,8 @@ static bool read_channel(struct query *query, struct channel *out)
     str_copy(out->station, sizeof out->station, query_text(query, 1));
     str_copy(out->added_by, sizeof out->added_by, query_text(query, 2));
     str_copy(out->party, sizeof out->party, query_text(query, AT_PARTY));
+    out->texts.cannot_ask = query_int(query, AT_CANNOT_ASK) != 0;
+    out->calls.cannot_ask = query_int(query, AT_CANNOT_ASK + 1) != 0;
     sum_up_health(out);
     bool is_known = messaging_kind_find(query_text(query, 3), &out->kind);
     out->limits = phone_limits_usual(out->kind);

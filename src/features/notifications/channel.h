@@ -34,6 +34,7 @@ struct channel_health {
     instant failing_since; /* 0: it is not known to fail */
     int failures;          /* in a row */
     struct messaging_result last_failure;
+    bool cannot_ask; /* The key lacked the right for the last question about an outcome. */
 };
 
 struct channel {
@@ -83,6 +84,10 @@ bool channel_may_manage(const struct member *member, const char *station);
 /* Notes a service's answer in the channel's health. Inside a batch it joins it. */
 void channel_note_result(struct store *store, const char *id, enum messaging_way way,
                          const struct messaging_result *result, instant now);
+
+/* Notes whether the reply to a question shows that the key may ask. Inside a batch it joins it. */
+void channel_note_reply(struct store *store, const char *id, enum messaging_way way,
+                        enum messaging_pickup reply);
 
 /* Counts a text or call that went past the outbox towards its phone's limits. */
 void channel_count_message(struct store *store, const struct hub_keys *keys,

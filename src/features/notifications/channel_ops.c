@@ -5,6 +5,7 @@
 #include "core/staff/right.h"
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"
+#include "features/notifications/pickup.h"
 #include "features/notifications/rows.h"
 #include "features/notifications/sealed.h"
 #include "features/notifications/trial.h"
@@ -230,6 +231,7 @@ static void heard(struct application *a)
     if (a->kind == OP_CHANNEL_ADD || a->kind == OP_CHANNEL_REMOVE) {
         db_run(a->store->db, "DELETE FROM channel_health WHERE channel " ROWS_HEALTH_OF("?1"), "s",
                channel_of(a));
+        pickup_forget_rights(a->store, channel_of(a));
         drop_orphans(a->store, channel_of(a), now);
         if (channel_find(a->store, channel_of(a), &channel) && channel.kind == MESSAGING_WEBHOOK) {
             webhook_wake(a->store, channel.id, now); /* The new address may work. */

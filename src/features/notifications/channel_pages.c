@@ -163,7 +163,8 @@ static void add_tests(struct ledger_call *call, const struct channel *channel)
     if (shown > 0 && tests[n - 1].state <= NOTIFICATION_SENDING) {
         ledger_tool(call, "channel.result", "redo", MSG_CHANNEL_TEST_RESULT,
                     path_of(call, channel, ""));
-    } else if (shown > 0 && tests[n - 1].code[0] != '\0' &&
+    } else if (shown > 0 && tests[n - 1].state != NOTIFICATION_SENT &&
+               tests[n - 1].code[0] != '\0' &&
                channel_health_of(channel, tests[n - 1].way)->failing_since == 0) {
         struct advice advice = advice_for(call->lang, tests[n - 1].code);
         ledger_note(call, OUTLINE_CAUTION, LP(call, "%s (%s)", advice.problem, tests[n - 1].code),
@@ -266,6 +267,12 @@ static void add_provider_health(struct ledger_call *call, const struct channel *
 {
     add_problem(call, &channel->calls, LT(call, MSG_CHANNEL_CALLS_FAILING));
     add_problem(call, &channel->texts, LT(call, MSG_CHANNEL_TEXTS_FAILING));
+    for (enum messaging_way way = MESSAGING_TEXT; way <= MESSAGING_CALL; way++) {
+        if (channel_health_of(channel, way)->cannot_ask) {
+            struct advice advice = advice_for_queries(call->lang, channel->kind, way, call->arena);
+            ledger_note(call, OUTLINE_CAUTION, advice.problem, advice.remedy);
+        }
+    }
     if (trial_template(call->store, channel->id, MESSAGING_TEXT) == NULL &&
         trial_template(call->store, channel->id, MESSAGING_CALL) == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_NO_TEMPLATES), NULL);

@@ -7,7 +7,6 @@
 #include "core/crypto/alarm_link.h"
 #include "core/crypto/phone_code.h"
 #include "core/domain/phone.h"
-#include "core/staff/access.h"
 #include "features/notifications/code_text.h"
 #include "features/notifications/estate_mark.h"
 #include "features/notifications/pace.h"
@@ -116,20 +115,9 @@ static bool reroute_or_fail(struct claim *claim, const struct row *row, const ch
     return !rows_reroute(claim->store, row->id, claim->now) && fail(claim, row, code);
 }
 
-/* The record is a `read` op, like that of a staff page which shows names. */
 static bool record_use(struct claim *claim, const struct row *row)
 {
-    struct access access = {.kind = OP_READ};
-    struct buf body = {0};
-    buf_puts(&body, "{\"by\":\"hub\"");
-    put_text(&body, "station", row->station);
-    put_text(&body, "path",
-             arena_printf(claim->arena, "messages/about/%s/%s", row->topic, row->ref));
-    buf_putc(&body, '}');
-    bool is_recorded = str_copy(access.body, sizeof access.body, body.data) &&
-                       access_record(claim->store, &access) == OK;
-    buf_fini(&body);
-    return is_recorded;
+    return sealed_record_use(claim->store, row->station, row->topic, row->ref, claim->arena);
 }
 
 /* Each of these functions returns false if it has ended or postponed the row. */

@@ -23,8 +23,16 @@
 /* Codes in the log that are the hub's own. */
 #define NOTIFICATION_RESERVED "reserved"     /* The rest of the phone's limit is for new alarms. */
 #define NOTIFICATION_SAME_PHONE "same_phone" /* WITHDRAWN: its number got it in another role. */
-#define NOTIFICATION_ANSWERED "answered"     /* of a call that stays SENT */
-#define NOTIFICATION_UNANSWERED "unanswered" /* of a call that was SENT, and is FAILED now */
+/* A call or text that the provider has accepted is SENT. It stays so with one of these codes, or
+ * with none as long as its outcome is unknown. */
+#define NOTIFICATION_ANSWERED "answered"
+#define NOTIFICATION_DELIVERED "delivered"
+#define NOTIFICATION_CANNOT_ASK "cannot_ask" /* The outcome stays unknown. */
+/* With one of these it has FAILED after all. */
+#define NOTIFICATION_UNANSWERED "unanswered"
+#define NOTIFICATION_DEAD_NUMBER "dead_number"
+#define NOTIFICATION_NOT_CONNECTED "not_connected"
+#define NOTIFICATION_UNDELIVERED "undelivered"
 
 /* The numbers are stored. Only an ALARM's first call or text to a phone may use the part of that
  * phone's limits that is kept for new alarms (lib/messaging/phone_limit.h). */
@@ -134,6 +142,8 @@ size_t notification_list_station(struct store *store, const char *station, int64
 int64_t notification_count_queued(struct store *store, const char *channel);
 /* Whether the code says that a limit for one phone, or the reserve, stopped a message. */
 bool notification_code_is_limit(const char *code);
+/* Whether the code says that an accepted call or text has failed after all. */
+bool notification_code_is_missed(const char *code);
 /* "queued", "sending" and so on; "post", "text" or "call". */
 const char *notification_state_name(enum notification_state state);
 const char *notification_way_name(enum messaging_way way);
@@ -151,11 +161,11 @@ struct delivery {
 };
 
 /* Marks what may go out now as SENDING, alarms first, and records the use of residents' numbers.
- * It also makes the questions about earlier calls. Nothing may be sent before the batch is
- * committed. */
+ * It also makes the questions about earlier calls and texts. Nothing may be sent before the batch
+ * is committed. */
 size_t notification_claim(struct store *store, const struct hub_keys *keys, struct arena *arena,
                           instant now, struct delivery *out, size_t max);
-/* Does nothing unless the row is SENDING, or the result says whether its call was answered. */
+/* Does nothing unless the row is SENDING, or the result replies to a question about it. */
 void notification_settle(struct store *store, int64_t row, const struct messaging_result *result,
                          instant now);
 /* When a claim would next have work, which may be in the past. 0: not before something changes. */

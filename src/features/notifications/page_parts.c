@@ -111,12 +111,11 @@ void message_pages_add_entry(struct ledger_call *call, const struct notification
     const char *line =
         LP(call, "%s · %s", text_moment(call->arena, call->lang, entry->created_at, call->now),
            describe_recipient(call, entry));
-    const char *tag = text_word(call->lang, "message_state", notification_state_name(entry->state));
-    if (str_equal(entry->code, NOTIFICATION_ANSWERED)) {
-        tag = LT(call, MSG_CALL_TOLD_ANSWERED);
-    } else if (str_equal(entry->code, NOTIFICATION_UNANSWERED)) {
-        tag = advice_for(call->lang, entry->code).problem;
-    } else if (entry->code[0] != '\0') {
+    const char *outcome = advice_say_outcome(call->lang, entry);
+    const char *tag = outcome != NULL ? outcome
+                                      : text_word(call->lang, "message_state",
+                                                  notification_state_name(entry->state));
+    if (entry->code[0] != '\0' && (outcome == NULL || advice_is_unconfirmed(entry))) {
         line = LP(call, "%s · %s", line, advice_for(call->lang, entry->code).problem);
     }
     ledger_add(
@@ -126,7 +125,8 @@ void message_pages_add_entry(struct ledger_call *call, const struct notification
                                     .label = describe_subject(call, entry),
                                     .line = line,
                                     .tag = tag,
-                                    .tone = entry->state == NOTIFICATION_SENT      ? OUTLINE_GOOD
+                                    .tone = advice_is_unconfirmed(entry)           ? OUTLINE_INFO
+                                            : entry->state == NOTIFICATION_SENT    ? OUTLINE_GOOD
                                             : entry->state == NOTIFICATION_FAILED  ? OUTLINE_WRONG
                                             : entry->state == NOTIFICATION_UNKNOWN ? OUTLINE_CAUTION
                                                                                    : OUTLINE_INFO});

@@ -43,6 +43,12 @@
     X(LOAN_DUE_SHORT_CALL, "loan_due_short_call", "what when")                                     \
     X(SESSION_RELOCATED_SHORT_CALL, "session_relocated_short_call", "what when")
 
+/* The texts about changes that a resident must learn of. The provider is asked whether they
+ * arrived. A confidential change is sent as neutral_news. */
+#define RESIDENT_CHANGE_TEXTS                                                                      \
+    "visit_agreed visit_off place_given place_offered place_lapsed session_moved session_off "     \
+    "session_held session_relocated dates_changed neutral_news"
+
 #define RESIDENT_TEXT_LIST(X) RESIDENT_TEMPLATES_WITH(X, , "")
 #define RESIDENT_TEMPLATE_LIST(X)                                                                  \
     RESIDENT_TEXT_LIST(X)                                                                          \

@@ -7,6 +7,9 @@
 #include "features/notifications/templates.h"
 #include "features/notifications/webhook.h"
 
+#define LOG_MODULE "outbox"
+#include "base/log.h"
+
 static const char *const state_names[] = {"queued",  "sending", "sent",
                                           "unknown", "failed",  "withdrawn"};
 static const char *const way_names[] = {"post", "text", "call"};
@@ -37,6 +40,14 @@ bool rows_begin(struct store *store, bool *is_own)
 {
     *is_own = !store->is_in_batch;
     return !*is_own || store_begin(store) == OK;
+}
+
+void rows_end(struct store *store, bool is_own)
+{
+    enum status status = batch_end(store, is_own, db_status(store->db));
+    if (status != OK) {
+        LOG_ERR("a service's answer cannot be recorded: %s", status_text(status));
+    }
 }
 
 /* ---- choosing channels ---- */
@@ -332,6 +343,14 @@ void rows_tidy(struct store *store, const struct due_row *due, instant now)
 bool notification_code_is_limit(const char *code)
 {
     return messaging_code_is_in(ROWS_PHONE_LIMIT_CODES " " NOTIFICATION_RESERVED, code);
+}
+
+bool notification_code_is_missed(const char *code)
+{
+    return messaging_code_is_in(NOTIFICATION_UNANSWERED " " NOTIFICATION_DEAD_NUMBER
+                                                        " " NOTIFICATION_NOT_CONNECTED
+                                                        " " NOTIFICATION_UNDELIVERED,
+                                code);
 }
 
 /* A row that one provider has refused is not held up if it goes straight to another. */

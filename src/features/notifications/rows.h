@@ -12,6 +12,10 @@
 #define ROWS_CALLS_ENDING "/call"
 #define ROWS_HEALTH_OF(id) "IN(" id ", " id " || '" ROWS_CALLS_ENDING "')"
 
+/* In the table meta, this begins the key "cannot_ask/CHANNEL/WAY", which exists while the provider
+ * refuses the channel's questions. */
+#define ROWS_META_CANNOT_ASK "cannot_ask/"
+
 #define ROWS_PHONE_LIMIT_CODES                                                                     \
     "isv.BUSINESS_LIMIT_CONTROL LimitExceeded.PhoneNumber* LimitExceeded.DeliveryFrequencyLimit phone_limit"
 
@@ -39,5 +43,7 @@ void rows_tidy(struct store *store, const struct due_row *due, instant now);
 
 /* Begins a batch unless one is open. Returns false if the database cannot be written. */
 bool rows_begin(struct store *store, bool *is_own);
+/* Commits the batch if rows_begin began it, and logs a failure. */
+void rows_end(struct store *store, bool is_own);
 
 #endif

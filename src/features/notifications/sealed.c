@@ -5,6 +5,8 @@
 
 #include <jansson.h>
 
+#include "base/str.h"
+#include "core/staff/access.h"
 #include "core/staff/envelope.h"
 
 static void wipe_strings(json_t *value)
@@ -122,4 +124,19 @@ void sealed_erase(struct application *a, int64_t op)
 {
     db_run(a->store->db, "UPDATE envelope SET erase_at = ?2 WHERE op = ?1 AND box IS NOT NULL",
            "ii", op, a->judged_at);
+}
+
+bool sealed_record_use(struct store *store, const char *station, const char *topic, const char *ref,
+                       struct arena *arena)
+{
+    struct access access = {.kind = OP_READ};
+    struct buf body = {0};
+    buf_puts(&body, "{\"by\":\"hub\"");
+    put_text(&body, "station", station);
+    put_text(&body, "path", arena_printf(arena, "messages/about/%s/%s", topic, ref));
+    buf_putc(&body, '}');
+    bool is_recorded =
+        str_copy(access.body, sizeof access.body, body.data) && access_record(store, &access) == OK;
+    buf_fini(&body);
+    return is_recorded;
 }

@@ -16,6 +16,10 @@ enum sealed_state {
 enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,
                               const char *const *names, size_t n, struct arena *arena,
                               const char **values);
+/* Records that a message about this record used a resident's data. The record is a `read` op, like
+ * that of a staff page which shows names. */
+bool sealed_record_use(struct store *store, const char *station, const char *topic, const char *ref,
+                       struct arena *arena);
 /* The id of the estate in the first place among a request's encrypted answers, or "". */
 const char *sealed_read_estate(struct store *store, const struct hub_keys *keys, int64_t op,
                                struct arena *arena);

@@ -40,14 +40,6 @@ static int back_off_s(bool is_alarm, int failures)
     return is_alarm ? alarm[step] : other[step];
 }
 
-static void finish_batch(struct store *store, bool is_own)
-{
-    enum status status = batch_end(store, is_own, db_status(store->db));
-    if (status != OK) {
-        LOG_ERR("a service's answer cannot be recorded: %s", status_text(status));
-    }
-}
-
 /* ---- the channel ---- */
 
 static void apply_success(struct channel *channel, struct channel_health *health, instant now)
@@ -141,7 +133,7 @@ void channel_note_result(struct store *store, const char *id, enum messaging_way
                  way == MESSAGING_CALL ? " (calls)" : "");
         rows_announce_channels(store, now);
     }
-    finish_batch(store, is_own);
+    rows_end(store, is_own);
 }
 
 /* ---- the message ---- */
@@ -318,7 +310,7 @@ void notification_settle(struct store *store, int64_t row, const struct messagin
     } else if (result->pickup != MESSAGING_PICKUP_UNKNOWN) {
         pickup_settle(store, row, result->pickup, now);
     }
-    if (is_found && is_sent && notification_is_pressing(first.priority)) {
+    if (is_found && is_sent) {
         pickup_plan(store, row, result->call_id, now);
     }
     while (is_found && read_attempt(store, find_carried(store, first.channel, row), &attempt)) {
@@ -328,7 +320,7 @@ void notification_settle(struct store *store, int64_t row, const struct messagin
             settle_failure(store, &attempt, result, now);
         }
     }
-    finish_batch(store, is_own);
+    rows_end(store, is_own);
 }
 
 /* ---- after a stop ---- */
@@ -352,7 +344,7 @@ void notification_recover(struct store *store, instant now)
     while (read_attempt(store, first_sending(store), &attempt)) {
         settle_failure(store, &attempt, &cut, now);
     }
-    finish_batch(store, is_own);
+    rows_end(store, is_own);
 }
 
 enum status notification_note_restore(struct store *store, instant now)

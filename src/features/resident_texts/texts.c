@@ -1,10 +1,14 @@
 /* Texts and calls to residents. Whatever touches a ticket makes a job for its slip due. The job
  * queues the slip's news, ticks off what was delivered, and sets itself for the next reminder. */
+#include <inttypes.h>
+
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
+#include "features/booking/guest.h"
+#include "features/booking/heard.h"
 #include "features/duplicates/merged.h"
 #include "features/notifications/notification.h"
 #include "features/notifications/review.h"
@@ -63,7 +67,8 @@ static void queue(struct store *store, const char *slip, const struct news *news
     }
 }
 
-/* A call does not count, because the provider does not say whether anybody answered it. */
+/* An accepted text counts until the provider reports that it failed. The op keeps when the resident
+ * was told before, so that it can be taken back. A call does not count. */
 static void tick_off(struct store *store, const struct news *news, instant now)
 {
     if (news_replaces_call(news->kind) && !news->lacks_place &&
@@ -75,10 +80,50 @@ static void tick_off(struct store *store, const struct news *news, instant now)
         struct buf body = {0};
         buf_puts(&body, "{\"by\":\"hub\",\"note\":\"told\"");
         put_text(&body, "ticket", news->ticket);
-        buf_putc(&body, '}');
+        buf_printf(&body, ",\"heard_at\":%" PRId64 "}", heard_read(store, news->ticket).at);
         due_submit(store, OP_TELL, news->ticket, news->happened_at, body.data, now);
         buf_fini(&body);
     }
+}
+
+/* Puts the ticket back on the list of people to tell if the last thing that it was told is the
+ * failed text about the change at `changed_at`. */
+static void take_back(struct store *store, const char *ticket, instant changed_at,
+                      struct arena *arena, instant now)
+{
+    struct op_id id;
+    op_id_of_due(store->env, op_kind_word(OP_TELL), ticket, changed_at, &id);
+    instant before = db_int(store->db, -1,
+                            "SELECT CAST(o.body ->> 'heard_at' AS INTEGER) FROM op o"
+                            " JOIN heard h ON h.ticket = ?2 AND h.at = o.judged_at"
+                            " JOIN told t ON t.ticket = ?2 AND t.by = 'hub' AND t.result = 'told'"
+                            " WHERE o.id = ?1",
+                            "bs", id.bytes, sizeof id.bytes, ticket);
+    if (before >= 0) {
+        struct buf body = {0};
+        buf_puts(&body, "{\"by\":\"hub\",\"note\":\"" TOLD_UNDELIVERED "\"");
+        put_text(&body, "ticket", ticket);
+        buf_printf(&body, ",\"seen_at\":%" PRId64 "}",
+                   before < changed_at ? before : changed_at - 1);
+        due_submit(store, OP_TELL, arena_printf(arena, "%s/" TOLD_UNDELIVERED, ticket), changed_at,
+                   body.data, now);
+        buf_fini(&body);
+    }
+}
+
+static void take_back_undelivered(struct store *store, const char *slip, instant now)
+{
+    struct arena arena = {0};
+    struct query *query = db_query(
+        store->db,
+        "SELECT t.number, n.happened_at FROM notification n JOIN ticket t ON t.op = n.envelope_op"
+        " WHERE n.topic = ?1 AND n.ref = ?2 AND n.code = ?3 ORDER BY n.id",
+        "sss", NEWS_TOPIC, slip, NOTIFICATION_UNDELIVERED);
+    while (query_next(query)) {
+        take_back(store, arena_strdup(&arena, query_text(query, 0)), query_int(query, 1), &arena,
+                  now);
+    }
+    arena_fini(&arena);
 }
 
 /* Queues the news that happened after `since`, and sets the job for what is still to come. */
@@ -107,6 +152,7 @@ static void attend_slip(struct store *store, const char *slip, instant since, in
 static void run_slip(struct store *store, const struct due_row *due, instant now)
 {
     delete_job(store, due);
+    take_back_undelivered(store, due->key, now);
     if (has_provider(store)) {
         attend_slip(store, due->key, 0, now);
     }

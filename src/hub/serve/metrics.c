@@ -249,7 +249,8 @@ const char *metrics_text(struct arena *arena, struct store *reader, struct op_co
     put_channels(&out, arena, reader);
     put_figures(&out, &figures);
     put_kiosks(&out, arena, reader);
-    struct health health = {.store = reader, .arena = arena, .now = now};
+    struct health health = {
+        .store = reader, .arena = arena, .now = now, .lang = &(enum lang){LANG_EN}};
     health_judge(&health, HEALTH_OF_ALL);
     put_health(&out, &health);
     const char *text = arena_strndup(arena, out.data, out.len);

@@ -77,7 +77,8 @@ static void judge(struct reader_job *job, struct store *reader)
     const struct env *env = monitor->setup.env;
     monitor->health =
         (struct health){.store = reader, .arena = &monitor->arena, .now = env->wall(env->ctx)};
-    health_judge(&monitor->health, HEALTH_OF_ALL);
+    /* The alarm chain sends its own messages. */
+    health_judge(&monitor->health, HEALTH_OF_ALL & ~(unsigned)HEALTH_OF_FEATURES);
     monitor->health.store = NULL;
     monitor->reporting = (struct shell_job){.request = {.change = report, .change_ctx = monitor},
                                             .done = end_report};

@@ -96,6 +96,12 @@ static struct messaging_result look_up_refusal(enum messaging_kind kind, const c
     return result;
 }
 
+bool messaging_code_is_rejection(const char *code)
+{
+    return look_up_refusal(MESSAGING_ALIYUN, code).outcome == MESSAGING_REJECTED ||
+           look_up_refusal(MESSAGING_TENCENT, code).outcome == MESSAGING_REJECTED;
+}
+
 /* ---- Each of these returns false if the value is not what the service documents. ---- */
 
 static bool read_number(enum messaging_kind kind, const json_t *value, struct messaging_result *out)
@@ -150,50 +156,120 @@ static bool read_feishu(const json_t *root, struct messaging_result *out)
     return is_read;
 }
 
-/* The record of a call is a JSON object inside a string. It is missing until the call has ended. */
-static enum messaging_pickup read_aliyun_record(const char *text)
+static const char *text_of(const json_t *object, const char *key)
 {
-    static const char heard[] = "200000 200001"; /* to its end, or a part of it */
-    /* Busy, not picked up, a wrong number, declined, not played, out of reach, off, suspended, and
-     * three limits of the carrier. */
-    static const char missed[] = "200002 200003 200004 200005 200006 200007 200010 200011 "
-                                 "200118 200119 200121";
-    json_t *record = text != NULL ? json_loads(text, 0, NULL) : NULL;
-    const char *state = json_string_value(json_object_get(record, "state"));
-    enum messaging_pickup pickup = state == NULL                         ? MESSAGING_PICKUP_UNKNOWN
-                                   : messaging_code_is_in(heard, state)  ? MESSAGING_ANSWERED
-                                   : messaging_code_is_in(missed, state) ? MESSAGING_UNANSWERED
-                                                                         : MESSAGING_PICKUP_UNKNOWN;
+    const char *text = json_string_value(json_object_get(object, key));
+    return text != NULL ? text : "";
+}
+
+/* The record of a call is a JSON object inside a string. It is missing until the call has ended.
+ * Aliyun's list of states is incomplete, so any other call that lasted no time has failed. */
+static enum messaging_pickup read_aliyun_call(const json_t *root)
+{
+    static const struct {
+        const char *states;
+        enum messaging_pickup pickup;
+    } known[] = {
+        {"200000 200001", MESSAGING_ANSWERED}, /* to its end, or a part of it */
+        {"200002 200003 200005 200007 200010", MESSAGING_UNANSWERED},
+        {"200004 200011", MESSAGING_DEAD_NUMBER},
+        {"200006 200104 200117 200118 200119 200121 400 476 482 500 999999",
+         MESSAGING_NOT_CONNECTED},
+        {"200101 200102 200103", MESSAGING_PENDING},
+    };
+    json_t *record = json_loads(text_of(root, "Data"), 0, NULL);
+    const char *state = text_of(record, "state");
+    bool has_lasted = json_number_value(json_object_get(record, "duration")) > 0;
+    enum messaging_pickup pickup =
+        state[0] == '\0' || has_lasted ? MESSAGING_PENDING : MESSAGING_NOT_CONNECTED;
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
+        pickup = messaging_code_is_in(known[i].states, state) ? known[i].pickup : pickup;
+    }
     json_decref(record);
     return pickup;
 }
 
-static bool read_aliyun(enum messaging_way way, const json_t *root, struct messaging_result *out)
+static enum messaging_pickup read_aliyun_text(const json_t *root)
 {
-    bool is_read = read_name(MESSAGING_ALIYUN, json_object_get(root, "Code"), "OK", out);
-    if (is_read && out->outcome == MESSAGING_SENT && way == MESSAGING_CALL) {
-        const char *id = json_string_value(json_object_get(root, "CallId"));
-        if (id != NULL && strlen(id) < sizeof out->call_id) {
-            str_copy(out->call_id, sizeof out->call_id, id);
-        }
-        out->pickup = read_aliyun_record(json_string_value(json_object_get(root, "Data")));
-    }
-    return is_read;
+    enum { FAILED = 2, DELIVERED = 3 };
+    const json_t *records =
+        json_object_get(json_object_get(root, "SmsSendDetailDTOs"), "SmsSendDetailDTO");
+    json_int_t status =
+        json_integer_value(json_object_get(json_array_get(records, 0), "SendStatus"));
+    return status == DELIVERED ? MESSAGING_DELIVERED
+           : status == FAILED  ? MESSAGING_UNDELIVERED
+                               : MESSAGING_PENDING;
 }
 
-static bool read_tencent(enum messaging_way way, const json_t *response,
-                         struct messaging_result *out)
+/* Tencent lists the reports of all recent texts to the phone. */
+static enum messaging_pickup read_tencent_text(const json_t *reports, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        const json_t *report = json_array_get(reports, i);
+        const char *status = text_of(report, "ReportStatus");
+        if (str_equal(text_of(report, "SerialNo"), id)) {
+            return str_equal(status, "SUCCESS") ? MESSAGING_DELIVERED
+                   : str_equal(status, "FAIL")  ? MESSAGING_UNDELIVERED
+                                                : MESSAGING_PENDING;
+        }
+    }
+    return MESSAGING_PENDING;
+}
+
+static void keep_id(const char *id, struct messaging_result *out)
+{
+    if (out->outcome == MESSAGING_SENT && strlen(id) < sizeof out->call_id) {
+        str_copy(out->call_id, sizeof out->call_id, id);
+    }
+}
+
+static bool is_question(const struct messaging_answer *answer)
+{
+    return answer->call_id != NULL && answer->call_id[0] != '\0';
+}
+
+static bool read_aliyun(enum messaging_way way, const struct messaging_answer *answer,
+                        const json_t *root, struct messaging_result *out)
+{
+    if (!read_name(MESSAGING_ALIYUN, json_object_get(root, "Code"), "OK", out)) {
+        return false;
+    }
+    if (!is_question(answer)) {
+        keep_id(text_of(root, way == MESSAGING_CALL ? "CallId" : "BizId"), out);
+    } else if (out->outcome == MESSAGING_SENT) {
+        out->pickup = way == MESSAGING_CALL ? read_aliyun_call(root) : read_aliyun_text(root);
+    }
+    return true;
+}
+
+static bool read_tencent(enum messaging_way way, const struct messaging_answer *answer,
+                         const json_t *response, struct messaging_result *out)
 {
     const json_t *error = json_object_get(response, "Error");
     if (error != NULL && !json_is_null(error)) {
         return read_name(MESSAGING_TENCENT, json_object_get(error, "Code"), NULL, out);
     }
+    *out = messaging_result_make(MESSAGING_SENT, "");
+    if (is_question(answer)) {
+        out->pickup =
+            read_tencent_text(json_object_get(response, "PullSmsSendStatusSet"), answer->call_id);
+        return json_is_object(response);
+    }
     if (way == MESSAGING_CALL) {
-        *out = messaging_result_make(MESSAGING_SENT, "");
         return json_is_string(json_object_get(json_object_get(response, "SendStatus"), "CallId"));
     }
     const json_t *status = json_array_get(json_object_get(response, "SendStatusSet"), 0);
-    return read_name(MESSAGING_TENCENT, json_object_get(status, "Code"), "Ok", out);
+    bool is_read = read_name(MESSAGING_TENCENT, json_object_get(status, "Code"), "Ok", out);
+    keep_id(text_of(status, "SerialNo"), out);
+    return is_read;
+}
+
+static bool is_missing_right(const char *code)
+{
+    return messaging_code_is_in(
+        "isp.RAM_PERMISSION_DENY Forbidden* NoPermission* AuthFailure.UnauthorizedOperation "
+        "UnauthorizedOperation UnauthorizedOperation.RequestPermissionDeny",
+        code);
 }
 
 static bool read_body(enum messaging_kind kind, enum messaging_way way,
@@ -206,11 +282,14 @@ static bool read_body(enum messaging_kind kind, enum messaging_way way,
     } else if (kind == MESSAGING_FEISHU) {
         is_read = read_feishu(root, out);
     } else if (kind == MESSAGING_ALIYUN) {
-        is_read = read_aliyun(way, root, out);
+        is_read = read_aliyun(way, answer, root, out);
     } else if (kind == MESSAGING_TENCENT) {
-        is_read = read_tencent(way, json_object_get(root, "Response"), out);
+        is_read = read_tencent(way, answer, json_object_get(root, "Response"), out);
     }
     json_decref(root);
+    if (is_read && is_question(answer) && is_missing_right(out->code)) {
+        out->pickup = MESSAGING_FORBIDDEN;
+    }
     return is_read;
 }
 

@@ -55,6 +55,17 @@ bool messaging_kind_is_robot(enum messaging_kind kind)
     return kind != MESSAGING_WEBHOOK && !messaging_kind_is_provider(kind);
 }
 
+const char *messaging_query_right(enum messaging_kind kind, enum messaging_way way)
+{
+    static const char *const rights[MESSAGING_KIND_COUNT][MESSAGING_CALL + 1] = {
+        [MESSAGING_ALIYUN] = {[MESSAGING_TEXT] = "dysms:QuerySendDetails",
+                              [MESSAGING_CALL] = "dyvms:QueryCallDetailByCallId"},
+        [MESSAGING_TENCENT] = {[MESSAGING_TEXT] = "sms:PullSmsSendStatusByPhoneNumber"},
+    };
+    assert(kind < MESSAGING_KIND_COUNT);
+    return rights[kind][way];
+}
+
 bool messaging_caller_is_valid(const char *caller)
 {
     enum { DIGITS_MIN = 5, DIGITS_MAX = 20 };

@@ -55,8 +55,9 @@ struct messaging_message {
     const char *phone, *template_id; /* texts and calls */
     const struct messaging_variable *variables;
     size_t variables_len;
-    /* If it is set, nobody is rung: the provider is asked whether this call, which was made at
-     * `created_at`, was answered. `asked` counts the earlier questions about it. */
+    /* If it is set, nothing is sent: the provider is asked how the call or text with this id ended.
+     * It was accepted at `created_at`, and `asked` counts the earlier questions about it. A
+     * question about a text needs `phone` too. */
     const char *call_id;
     int asked;
 };
@@ -74,7 +75,18 @@ enum messaging_outcome {
 enum { MESSAGING_OUTCOME_COUNT = MESSAGING_GONE + 1, MESSAGING_CODE_SIZE = 80 };
 enum { MESSAGING_CALL_ID_SIZE = 64 };
 
-enum messaging_pickup { MESSAGING_PICKUP_UNKNOWN, MESSAGING_ANSWERED, MESSAGING_UNANSWERED };
+/* The reply to a question about a call or a text. */
+enum messaging_pickup {
+    MESSAGING_PICKUP_UNKNOWN, /* There was no question, or no reply. */
+    MESSAGING_PENDING,        /* The provider has no outcome yet. */
+    MESSAGING_FORBIDDEN,      /* The key lacks the right to ask. */
+    MESSAGING_ANSWERED,
+    MESSAGING_UNANSWERED,    /* The phone was busy, off or not picked up. */
+    MESSAGING_DEAD_NUMBER,   /* The number is invalid or cut off. */
+    MESSAGING_NOT_CONNECTED, /* The call failed for any other reason. */
+    MESSAGING_DELIVERED,
+    MESSAGING_UNDELIVERED,
+};
 
 struct messaging_result {
     enum messaging_outcome outcome;
@@ -82,7 +94,7 @@ struct messaging_result {
     /* The service's own code, "http_503", "timeout" and so on; "" if it was sent. It never holds a
      * secret, a URL or a phone number. */
     char code[MESSAGING_CODE_SIZE];
-    char call_id[MESSAGING_CALL_ID_SIZE]; /* of a call about which the provider can be asked */
+    char call_id[MESSAGING_CALL_ID_SIZE]; /* of a call or text, if the provider can be asked */
     enum messaging_pickup pickup;         /* the reply to that question */
 };
 
@@ -93,6 +105,9 @@ bool messaging_kind_find(const char *name, enum messaging_kind *out);
 bool messaging_kind_is_provider(enum messaging_kind kind);
 /* Whether the kind posts into a group chat. */
 bool messaging_kind_is_robot(enum messaging_kind kind);
+/* The right that a key needs to ask how a call or text ended; NULL if the provider cannot be asked.
+ */
+const char *messaging_query_right(enum messaging_kind kind, enum messaging_way way);
 /* "sent", "retry" and so on. */
 const char *messaging_outcome_name(enum messaging_outcome outcome);
 

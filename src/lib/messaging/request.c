@@ -202,15 +202,23 @@ static const char *host_header(struct builder *builder)
     return arena_printf(builder->arena, "host:%.*s", (int)parts.host_len, parts.host);
 }
 
-/* Aliyun's documents name two products for a call from a template, and it finds no record under the
- * wrong one. The questions therefore take turns: voice notices, then spoken codes. */
+/* Aliyun finds a record only under its own day, and a message that was accepted just after midnight
+ * may be filed under the day before. Its documents also name two products for a call from a
+ * template: voice notices and spoken codes. The questions therefore take turns. */
 static const char *aliyun_question(struct builder *builder)
 {
     const struct messaging_message *message = &builder->message;
-    return arena_printf(builder->arena, "CallId=%s&ProdId=%s&QueryDate=%" PRId64,
-                        url_encode(builder->arena, message->call_id, ""),
-                        message->asked % 2 == 0 ? "11000000300006" : "11010000138001",
-                        1000 * message->created_at);
+    const char *id = url_encode(builder->arena, message->call_id, "");
+    instant at = message->created_at - (instant)MINUTE_S * (message->asked / 2 % 2);
+    if (message->way == MESSAGING_CALL) {
+        return arena_printf(builder->arena, "CallId=%s&ProdId=%s&QueryDate=%" PRId64, id,
+                            message->asked % 2 == 0 ? "11000000300006" : "11010000138001",
+                            1000 * at);
+    }
+    const char *day = signature_utc(builder->arena, at + STATION_OFFSET_S); /* YYYY-MM-DDT… */
+    return arena_printf(builder->arena,
+                        "BizId=%s&CurrentPage=1&PageSize=1&PhoneNumber=%s&SendDate=%.4s%.2s%.2s",
+                        id, message->phone, day, day + 5, day + 8);
 }
 
 /* The parameters are written in the sorted order that the signature needs. */
@@ -242,9 +250,10 @@ static bool build_aliyun(struct builder *builder)
     bool is_question = builder->message.call_id[0] != '\0';
     const char *query = is_question ? aliyun_question(builder) : aliyun_query(builder);
     add_header(builder, host_header(builder));
-    add_header(builder, is_question ? "x-acs-action:QueryCallDetailByCallId"
-                        : builder->message.way == MESSAGING_TEXT ? "x-acs-action:SendSms"
-                                                                 : "x-acs-action:SingleCallByTts");
+    const char *action = builder->message.way == MESSAGING_TEXT
+                             ? (is_question ? "QuerySendDetails" : "SendSms")
+                             : (is_question ? "QueryCallDetailByCallId" : "SingleCallByTts");
+    add_header(builder, arena_printf(arena, "x-acs-action:%s", action));
     add_header(builder,
                arena_printf(arena, "x-acs-content-sha256:%s", signature_digest(arena, "")));
     add_header(builder, arena_printf(arena, "x-acs-date:%s", signature_utc(arena, attempt->now)));
@@ -271,6 +280,14 @@ static const char *tencent_body(struct builder *builder)
     const struct messaging_message *message = &builder->message;
     /* E.164 leaves out the zero before an area code. */
     const char *phone = message->phone + (message->phone[0] == '0' ? 1 : 0);
+    if (message->call_id[0] != '\0') {
+        /* Tencent allows the two clocks to differ by five minutes. */
+        return arena_printf(arena,
+                            "{\"PhoneNumber\":\"+86%s\",\"SmsSdkAppId\":%s,\"BeginTime\":%" PRId64
+                            ",\"Offset\":0,\"Limit\":100}",
+                            phone, quote(arena, account->app_id),
+                            message->created_at - 6 * (instant)MINUTE_S);
+    }
     const char *common =
         arena_printf(arena, "\"TemplateId\":%s,\"TemplateParamSet\":%s,\"SessionContext\":%s",
                      quote(arena, message->template_id), quote_variables(builder, false),
@@ -306,7 +323,10 @@ static bool build_tencent(struct builder *builder)
                                      .body = out->body};
     const char *sign = signature_tencent(arena, &request, is_text ? "sms" : "vms", now);
     add_header(builder, arena_printf(arena, "Authorization:%s", sign));
-    add_header(builder, is_text ? "X-TC-Action:SendSms" : "X-TC-Action:SendTtsVoice");
+    add_header(builder, builder->message.call_id[0] != '\0'
+                            ? "X-TC-Action:PullSmsSendStatusByPhoneNumber"
+                        : is_text ? "X-TC-Action:SendSms"
+                                  : "X-TC-Action:SendTtsVoice");
     add_header(builder, is_text ? "X-TC-Version:2021-01-11" : "X-TC-Version:2020-09-02");
     add_header(builder, arena_printf(arena, "X-TC-Region:%s", region));
     add_header(builder, arena_printf(arena, "X-TC-Timestamp:%" PRId64, now));
@@ -318,11 +338,14 @@ static bool prepare_for_provider(struct builder *builder)
     if (!is_token(builder->account.key_id) || builder->account.secret[0] == '\0') {
         return refuse(builder, MESSAGING_BROKEN, "bad_secret");
     }
-    if (builder->message.call_id[0] != '\0') {
-        return builder->account.kind == MESSAGING_ALIYUN ||
-               refuse(builder, MESSAGING_REJECTED, "wrong_way");
+    bool is_question = builder->message.call_id[0] != '\0';
+    if (is_question && messaging_query_right(builder->account.kind, builder->message.way) == NULL) {
+        return refuse(builder, MESSAGING_REJECTED, "wrong_way");
     }
-    if (builder->message.template_id[0] == '\0') {
+    if (is_question && builder->message.way == MESSAGING_CALL) {
+        return true;
+    }
+    if (!is_question && builder->message.template_id[0] == '\0') {
         return refuse(builder, MESSAGING_REJECTED, "no_template");
     }
     builder->message.phone = national_digits(builder->arena, builder->message.phone);

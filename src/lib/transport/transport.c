@@ -20,7 +20,8 @@ struct transfer {
     int64_t tag;
     enum messaging_kind kind;
     enum messaging_way way;
-    CURL *easy; /* NULL once it has ended, and then result is set */
+    char call_id[MESSAGING_CALL_ID_SIZE]; /* of a question */
+    CURL *easy;                           /* NULL once it has ended, and then result is set */
     struct curl_slist *headers;
     struct buf body, answer;
     bool is_connected; /* from then on, the service may have got the request */
@@ -85,7 +86,8 @@ static struct messaging_result read_result(const struct link_curl *lib,
         struct messaging_answer answer = {.status = (int)status,
                                           .retry_after_s = retry_after_s,
                                           .body = transfer->answer.data,
-                                          .body_len = transfer->answer.len};
+                                          .body_len = transfer->answer.len,
+                                          .call_id = transfer->call_id};
         return messaging_answer_read(transfer->kind, transfer->way, &answer);
     }
     return messaging_result_make(transfer->is_connected ? MESSAGING_UNKNOWN : MESSAGING_RETRY,
@@ -266,6 +268,8 @@ void transport_start(struct transport *transport, int64_t tag,
     struct transfer *transfer = xalloc(sizeof *transfer);
     *transfer = (struct transfer){
         .next = transport->transfers, .tag = tag, .kind = account->kind, .way = message->way};
+    str_copy(transfer->call_id, sizeof transfer->call_id,
+             message->call_id != NULL ? message->call_id : "");
     transport->transfers = transfer;
     transport->transfers_len++;
 

@@ -1,9 +1,11 @@
 /* The links of the alarm chain, its answer, and the messages about a broken link. */
 #include <string.h>
 
+#include "base/str.h"
 #include "features/alarm_chain/chain.h"
 #include "features/alarm_chain/drill.h"
 #include "features/escalation/stage.h"
+#include "features/health/health.h"
 #include "support/check.h"
 
 struct test {
@@ -39,6 +41,7 @@ static void start(struct test *test, const char *settings, enum messaging_kind p
     test->arena = (struct arena){0};
     stage_start(&test->stage, settings);
     test->stage.hears_chain = true;
+    test->stage.asleep = provider == MESSAGING_ALIYUN ? "" : NULL;
     stage_add_channel(&test->stage, "chat", MESSAGING_WECOM, "demo");
     stage_add_channel(&test->stage, "phones", provider, "demo");
     stage_set_phone(&test->stage, "head", HEAD_MOBILE);
@@ -67,8 +70,8 @@ static void pass_online(struct stage *stage, int minutes)
     }
 }
 
-/* Lets a drill call everybody, and has Liu take it. */
-static void hold_drill(struct stage *stage, const char *nonce)
+/* Lets a drill call everybody. */
+static void hold_drill_for(struct stage *stage, const char *nonce, const char *taker)
 {
     struct store *hub = stage->world.hub.store;
     struct drill drill;
@@ -80,9 +83,122 @@ static void hold_drill(struct stage *stage, const char *nonce)
     stage_pass(stage, 7 * MINUTE_S);
     CHECK(drill_find_open(hub, "demo", &drill));
     CHECK_INT(store_begin(hub), OK);
-    CHECK_INT(drill_take(hub, drill.id, "liu", stage->world.clock.wall), DRILL_ALLOWED);
+    CHECK_INT(drill_take(hub, drill.id, taker, stage->world.clock.wall), DRILL_ALLOWED);
     CHECK_INT(store_commit(hub), OK);
     stage_sync(stage);
+}
+
+static void hold_drill(struct stage *stage, const char *nonce)
+{
+    hold_drill_for(stage, nonce, "liu");
+}
+
+/* The level that status, doctor, the metrics and the start page give the link "phones". */
+static enum health_level judge_as_health(struct test *test)
+{
+    struct health health = {.store = test->stage.world.hub.store,
+                            .arena = &test->arena,
+                            .now = test->stage.world.clock.wall};
+    health_judge(&health, HEALTH_OF_ALL);
+    CHECK(health_find(&health, HEALTH_DATABASE, NULL) == NULL);
+    for (size_t i = 0; i < health.n; i++) {
+        if (str_equal(health.findings[i].subject, "demo/phones")) {
+            return health.findings[i].level;
+        }
+    }
+    return HEALTH_GOOD;
+}
+
+/* Liu takes each drill, and the manager's call ends as the row says. */
+static void test_a_call_counts_only_if_it_was_heard(void)
+{
+    static const struct {
+        enum messaging_pickup reply;
+        const char *refusal;
+        enum chain_state state;
+        enum health_level level;
+    } cases[] = {{MESSAGING_UNANSWERED, NULL, CHAIN_UNTRIED, HEALTH_WARNING},
+                 {MESSAGING_PENDING, NULL, CHAIN_UNCONFIRMED, HEALTH_WARNING},
+                 {MESSAGING_FORBIDDEN, NULL, CHAIN_UNCONFIRMED, HEALTH_WARNING},
+                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
+                 {MESSAGING_DEAD_NUMBER, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_PENDING, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
+                 {MESSAGING_NOT_CONNECTED, NULL, CHAIN_BROKEN, HEALTH_PROBLEM},
+                 {MESSAGING_ANSWERED, NULL, CHAIN_GOOD, HEALTH_GOOD},
+                 {MESSAGING_ANSWERED, "isv.BLACK_KEY_CONTROL_LIMIT", CHAIN_BROKEN, HEALTH_PROBLEM}};
+    struct test test;
+    start(&test, NULL, MESSAGING_ALIYUN);
+    test.stage.asleep = HEAD_MOBILE;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct messaging_result refusal = {.outcome = MESSAGING_REJECTED};
+        str_copy(refusal.code, sizeof refusal.code,
+                 cases[i].refusal != NULL ? cases[i].refusal : "");
+        test.stage.reply = cases[i].reply;
+        test.stage.failing = cases[i].refusal != NULL ? "call" : NULL;
+        test.stage.refusal = &refusal;
+        stage_leap(&test.stage, (int)i, 23);
+        hold_drill(&test.stage, text_number(&test.arena, (int64_t)i));
+        stage_pass(&test.stage, 5 * MINUTE_S);
+        CHECK_INT(judge(&test, CHAIN_PHONES), cases[i].state);
+        CHECK_INT(judge_as_health(&test), cases[i].level);
+        /* The hub gives up on a call without an outcome, so nothing is left for the next row. */
+        for (int k = 0; k < 2 && cases[i].reply == MESSAGING_PENDING; k++) {
+            stage_leap(&test.stage, (int)i + 1, 1 + k);
+            test.stage.questions = 0;
+            stage_pass(&test.stage, 2 * MINUTE_S);
+            CHECK((test.stage.questions > 0) == (k == 0));
+        }
+    }
+    stop(&test);
+}
+
+/* Tencent never tells how a call ended. */
+static void test_a_taking_confirms_the_takers_number(void)
+{
+    struct test test;
+    struct verdict verdict;
+    char id[ALARM_ID_SIZE];
+    struct channel_setup raised = {.id = "phones",
+                                   .limits = "calls_night=0,calls_10_minutes=0,calls_day=0"};
+    start(&test, NULL, MESSAGING_TENCENT);
+    CHECK_INT(channel_set_templates(test.stage.world.hub.store, &raised, &verdict), OK);
+    stage_leap(&test.stage, 0, 23);
+    hold_drill_for(&test.stage, "a", "head");
+    CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_UNCONFIRMED);
+    CHECK_INT(test.chain.broken, 0);
+    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Liu") != NULL);
+    CHECK(strstr(test.chain.links[CHAIN_PHONES].finding, "Boss") == NULL);
+    stage_pass(&test.stage, 2 * MINUTE_S);
+    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_sync(&test.stage);
+    stage_pass(&test.stage, 4 * MINUTE_S);
+    stage_move(&test.stage, &test.stage.liu, OP_ALARM_TAKE, id);
+    stage_sync(&test.stage);
+    CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_GOOD);
+    stop(&test);
+}
+
+/* An early record may be incomplete, so the hub asks again when Aliyun advises it. */
+static void test_an_early_failure_is_checked_again(void)
+{
+    struct test test;
+    char id[ALARM_ID_SIZE];
+    start(&test, NULL, MESSAGING_ALIYUN);
+    stage_leap(&test.stage, 0, 23);
+    test.stage.asleep = LIU_MOBILE;
+    test.stage.reply = MESSAGING_NOT_CONNECTED;
+    stage_make(&test.stage, NULL, OP_SOS, "{}", id);
+    stage_sync(&test.stage);
+    stage_pass(&test.stage, MINUTE_S);
+    CHECK(strstr(stage_take_routes(&test.stage), "call " HEAD_MOBILE) != NULL);
+    CHECK_INT(judge(&test, CHAIN_PHONES), CHAIN_BROKEN);
+    stage_move(&test.stage, &test.stage.head, OP_ALARM_TAKE, id);
+    stage_sync(&test.stage);
+    test.stage.reply = MESSAGING_ANSWERED;
+    stage_pass(&test.stage, 3 * MINUTE_S);
+    CHECK(judge(&test, CHAIN_PHONES) < CHAIN_BROKEN);
+    stop(&test);
 }
 
 static void test_only_a_tried_link_is_green(void)
@@ -293,6 +409,9 @@ static void test_a_kiosk_falls_silent_at_night(const char *settings, const char 
 
 int main(void)
 {
+    test_a_call_counts_only_if_it_was_heard();
+    test_a_taking_confirms_the_takers_number();
+    test_an_early_failure_is_checked_again();
     test_only_a_tried_link_is_green();
     test_the_played_ladder_is_the_real_one();
     test_a_duty_of_somebody_who_has_left();

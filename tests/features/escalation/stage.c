@@ -139,8 +139,10 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
     size_t start = stage->routes.len;
     if (message->call_id != NULL) {
         bool is_asleep = str_equal(message->call_id, stage->asleep);
-        struct messaging_result reply = {.pickup =
-                                             is_asleep ? MESSAGING_UNANSWERED : MESSAGING_ANSWERED};
+        enum messaging_pickup missed =
+            stage->reply != MESSAGING_PICKUP_UNKNOWN ? stage->reply : MESSAGING_UNANSWERED;
+        struct messaging_result reply = {.pickup = is_asleep ? missed : MESSAGING_ANSWERED};
+        stage->questions++;
         notification_settle(stage->world.hub.store, delivery->row, &reply, stage->world.clock.wall);
         return;
     }

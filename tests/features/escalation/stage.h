@@ -30,7 +30,9 @@ struct stage {
     bool is_unreachable;    /* Such a message gets no connection instead. */
     const struct messaging_result *refusal; /* If it is set, such a message gets this instead. */
     const char *asleep; /* If it is set, calls are asked about, and this phone does not answer. */
-    bool hears_chain;   /* Otherwise the news of a broken alarm chain is accepted without a note. */
+    enum messaging_pickup reply; /* If it is set, this is the reply about that phone instead. */
+    int questions;
+    bool hears_chain; /* Otherwise the news of a broken alarm chain is accepted without a note. */
 };
 
 /* `settings` are more keys of the station's escalation, each after a comma; NULL: it has none. */

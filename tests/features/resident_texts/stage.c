@@ -184,16 +184,21 @@ const char *send_as(struct stage *s, enum messaging_outcome outcome)
         notification_claim(s->store, &s->world.hub.keys, &s->arena, now, out, DELIVERIES_MAX);
     for (size_t i = 0; i < n; i++) {
         const struct messaging_message *message = &out[i].message;
-        said =
-            arena_printf(&s->arena, "%s%s%s %s %s", said, i > 0 ? "\n" : "",
-                         notification_way_name(message->way), message->phone, message->template_id);
+        struct messaging_result result = {.outcome = outcome};
+        if (message->call_id != NULL) {
+            result.pickup = s->reply;
+        } else if (s->reply != MESSAGING_PICKUP_UNKNOWN) {
+            result.call_id[0] = '1';
+        }
+        said = arena_printf(&s->arena, "%s%s%s %s %s", said, i > 0 ? "\n" : "",
+                            notification_way_name(message->way), message->phone,
+                            message->call_id != NULL ? "?" : message->template_id);
         for (size_t k = 0; k < message->variables_len; k++) {
             CHECK(utf8_count(message->variables[k].value) <=
                   (message->way == MESSAGING_CALL ? 20 : 12));
             said = arena_printf(&s->arena, "%s %s", said, message->variables[k].value);
         }
-        notification_settle(s->store, out[i].row, &(struct messaging_result){.outcome = outcome},
-                            now);
+        notification_settle(s->store, out[i].row, &result, now);
     }
     world_hub_time(&s->world);
     return said;

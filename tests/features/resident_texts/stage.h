@@ -18,6 +18,7 @@ struct stage {
     struct arena arena;
     int64_t revision;
     uint32_t tickets;
+    enum messaging_pickup reply; /* If it is set, the provider can be asked, and replies this. */
 };
 
 void publish(struct stage *s, const char *starts);

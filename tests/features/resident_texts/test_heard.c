@@ -159,6 +159,46 @@ static void test_a_kiosk_lists_a_later_session_that_is_booked(struct stage *s)
     CHECK_STR(all[n - 1].id, "yoga.2026-12-04");
 }
 
+/* Sends the text that is due, and gets this reply about it a minute later. */
+static void text_and_learn(struct stage *s, enum messaging_pickup reply)
+{
+    s->reply = reply;
+    CHECK(str_starts(send_now(s), "text " MOBILE));
+    CHECK_INT(to_phone(s), 0);
+    CHECK_STR(send_at(s, s->world.clock.wall + MINUTE_S), "text " MOBILE " ?");
+}
+
+static void test_an_undelivered_text_tells_nobody(struct stage *s)
+{
+    const char *ticket = book(s, YOGA, MOBILE, "");
+    plan(s, "15:00", "大厅", "");
+    text_and_learn(s, MESSAGING_UNDELIVERED);
+    CHECK_INT(the_one(s).was_at, at(3, 10));
+    CHECK_STR(the_one(s).result, "undelivered");
+    CHECK_STR(send_at(s, at(0, 10)), "");
+    act(s, OP_TELL, ticket, TOLD);
+
+    /* The slip is right again, but she still believes what staff have told her. */
+    plan(s, "10:00", "大厅", "");
+    text_and_learn(s, MESSAGING_UNDELIVERED);
+    CHECK_INT(the_one(s).was_at, at(3, 15));
+
+    plan(s, "11:00", "大厅", "");
+    text_and_learn(s, MESSAGING_DELIVERED);
+    plan(s, "12:00", "大厅", "");
+    text_and_learn(s, MESSAGING_FORBIDDEN);
+    CHECK_STR(send_at(s, at(0, 11)), "");
+    CHECK_INT(to_phone(s), 0);
+
+    /* Staff have reached her before the failure is reported. */
+    set_session(s, OP_SESSION_OFF, YOGA);
+    text_and_learn(s, MESSAGING_PENDING);
+    act(s, OP_TELL, ticket, TOLD);
+    s->reply = MESSAGING_UNDELIVERED;
+    CHECK_STR(send_at(s, at(0, 12)), "text " MOBILE " ?");
+    CHECK_INT(to_phone(s), 0);
+}
+
 int main(void)
 {
     const struct {
@@ -169,6 +209,7 @@ int main(void)
                  {test_a_place_after_a_move, 0},
                  {test_the_session_passes, 0},
                  {test_another_place, TEXTS},
+                 {test_an_undelivered_text_tells_nobody, TEXTS},
                  {test_the_place_changes_while_it_is_off, 0},
                  {test_a_kiosk_that_shows_the_usual_place, 0},
                  {test_an_upgrade_keeps_what_was_told, 0},

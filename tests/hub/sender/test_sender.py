@@ -13,7 +13,8 @@ sys.path += [str(TESTS / "system/e2e"), str(TESTS / "support")]
 import ending  # noqa: E402
 from idle import wait_quiet  # noqa: E402
 from messaging_server import (  # noqa: E402
-    ACCEPT, DROP, GARBAGE, HANG, KINDS, NOT_PICKED_UP, Http, MessagingServer, Refuse)
+    ACCEPT, CUT_OFF, DROP, GARBAGE, HANG, KINDS, NOT_PICKED_UP, UNDELIVERED, Http, MessagingServer,
+    Refuse)
 from paths import BIN  # noqa: E402
 from stage import PATIENCE_S, StageTest, wait_until  # noqa: E402
 
@@ -125,7 +126,7 @@ class SenderTest(StageTest):
                          ["驿站在23:01有紧急情况，求助。"] + ["驿站有紧急情况，求助。"] * 2)
 
     def test_urgent_calls_leave_two_of_five_for_alarms(self):
-        provider = self.add("aliyun")
+        provider = self.add("aliyun", record_seconds=30)
         provider.call_states["13800138000"] = NOT_PICKED_UP
         for ref in "first", "second", "third":
             self.queue(ref, "urgent", "call")
@@ -145,6 +146,42 @@ class SenderTest(StageTest):
         self.assertEqual((len(provider.messages), provider.limited), (5, []))
         self.queue("gas", "alarm", "call")
         self.expect("gas", aliyun="queued isv.BUSINESS_LIMIT_CONTROL")
+
+    def expect_in_time(self, ref, seconds, **expected):
+        """Lets the seconds pass in the steps that the hub needs between two questions."""
+        for _ in range(0, seconds, 45):
+            self.pass_time(45)
+            now = self.server.seconds()
+            wait_until(lambda: not self.hub.rows(
+                "SELECT 1 FROM notification WHERE ask_at BETWEEN 1 AND ?", int(now)), "a question")
+        self.expect(ref, **expected)
+
+    def test_a_call_s_record_comes_minutes_later(self):
+        provider = self.add("aliyun")
+        for state, code in ("502", "not_connected"), (CUT_OFF, "dead_number"):
+            provider.call_states["13800138000"] = state
+            self.queue(code, "alarm", "call")
+            self.expect(code, aliyun="sent")
+            self.expect_in_time(code, 180, aliyun="sent")
+            self.expect_in_time(code, 135, aliyun="failed " + code)
+        self.assertEqual(len(provider.tries), 2)
+
+    def test_the_providers_are_asked_about_texts(self):
+        for kind, right in (("aliyun", "dysms:QuerySendDetails"),
+                            ("tencent", "sms:PullSmsSendStatusByPhoneNumber")):
+            provider = self.add(kind, phone_limits=[])
+            for ref, outcome in (("a", "sent delivered"), ("b", "failed undelivered"),
+                                 ("c", "sent cannot_ask")):
+                provider.text_states = {"13800138000": UNDELIVERED} if ref == "b" else {}
+                provider.rights -= {right} if ref == "c" else set()
+                self.queue(kind + ref, "alarm", "text")
+                self.expect(kind + ref, **{kind: "sent"})
+                self.expect_in_time(kind + ref, 45, **{kind: outcome})
+            self.assertEqual(self.hub.rows("SELECT id FROM notification WHERE ask_at > 0"), [])
+            self.assertEqual((len(provider.tries), len(provider.questions)), (3, 3))
+            self.assertIn("Give the key the right " + right, self.hub.ctl("status"))
+            self.assertEqual(self.metric(f'channel_failing{{channel="{kind}",kind="{kind}"}}'), 0)
+            self.hub.ctl("channel", "remove", kind)
 
     def test_tencent_calls_once_in_a_night(self):
         self.pass_time(13 * 3600)

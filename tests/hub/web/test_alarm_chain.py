@@ -8,7 +8,7 @@ import sys
 from pages import TESTS, Form, PageTest
 
 import ending
-from stage import PATIENCE_S, ROOT
+from stage import PATIENCE_S, ROOT, wait_until
 
 sys.path.append(str(TESTS / "support"))
 from messaging_server import MessagingServer  # noqa: E402
@@ -97,6 +97,16 @@ class AlarmChainTest(PageTest):
         self.assertIn("不能做这一步", phone.ask(link, {"member": "nobody"})[1])
         self.assertIn("演练通过", phone.ask(link, {"member": "li"})[1])
         self.wait_post("li接了")
+        browser.wait_for("#answer.unconfirmed")  # The manager was called too, and did not take it.
+        self.assertIn("平台收下了，还没确认打通：wang", browser.text())
+        self.check_page(browser, "alarm-chain-unconfirmed")
+
+        def has_asked():
+            self.stage.clocks.pass_s(30)
+            phone.ask("/v1/hello", {})
+            return not self.hub.rows("SELECT 1 FROM notification WHERE way = 'call' AND code = ''")
+        wait_until(has_asked, "the calls' records")
+        browser.go("/alarm_chain")
         browser.wait_for("#answer.good")
         self.assertIn("今晚有人求助，叫得到陈姐", browser.text())
         self.assertEqual((self.hub.report("op"), self.hub.report("alarm")), (ops, []))

@@ -125,12 +125,45 @@ static void test_statuses(struct arena *arena)
     CHECK_INT(result.retry_after_s, MESSAGING_PAUSE_MAX_S);
 }
 
+#define CALL(state, duration)                                                                      \
+    "{\"Code\":\"OK\",\"Data\":\"{\\\"state\\\":\\\"" state "\\\",\\\"duration\\\":" duration "}\"}"
+
+static void test_replies_about_calls(void)
+{
+    static const struct {
+        const char *body;
+        enum messaging_pickup pickup;
+    } cases[] = {{CALL("200001", "3"), MESSAGING_ANSWERED},
+                 {CALL("200010", "0"), MESSAGING_UNANSWERED},
+                 {CALL("200004", "0"), MESSAGING_DEAD_NUMBER},
+                 {CALL("200011", "0"), MESSAGING_DEAD_NUMBER},
+                 {CALL("200006", "2"), MESSAGING_NOT_CONNECTED},
+                 {CALL("502", "0"), MESSAGING_NOT_CONNECTED},
+                 {CALL("502", "9"), MESSAGING_PENDING},
+                 {CALL("200102", "0"), MESSAGING_PENDING},
+                 {"{\"Code\":\"OK\"}", MESSAGING_PENDING},
+                 {"{\"Code\":\"OK\",\"Data\":\"[\"}", MESSAGING_PENDING},
+                 {"{\"Code\":\"Forbidden.RAM\"}", MESSAGING_FORBIDDEN},
+                 {"{\"Code\":\"Throttling.User\"}", MESSAGING_PICKUP_UNKNOWN},
+                 {"<html>", MESSAGING_PICKUP_UNKNOWN}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct messaging_answer answer = {.status =
+                                              cases[i].pickup == MESSAGING_FORBIDDEN ? 403 : 200,
+                                          .body = cases[i].body,
+                                          .body_len = strlen(cases[i].body),
+                                          .call_id = "1^2"};
+        CHECK_INT(messaging_answer_read(MESSAGING_ALIYUN, MESSAGING_CALL, &answer).pickup,
+                  cases[i].pickup);
+    }
+}
+
 int main(void)
 {
     struct arena arena = {0};
     test_refusals(&arena);
     test_garbage_is_never_success(&arena);
     test_statuses(&arena);
+    test_replies_about_calls();
     arena_fini(&arena);
     return check_done();
 }

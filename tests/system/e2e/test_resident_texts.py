@@ -11,7 +11,7 @@ from sealed import find_in_clear
 from stage import PATIENCE_S, wait_until
 
 sys.path.append(os.path.join(ROOT, "tests", "support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import UNDELIVERED, MessagingServer  # noqa: E402
 
 TEMPLATES = ("request_taken", "request_done", "session_off")
 
@@ -55,6 +55,7 @@ class ResidentTextsTest(MemberTest):
         self.wait_text("request_done")
 
         session = self.book_for_tomorrow()
+        self.texts.text_states[PHONE], self.texts.receipt_seconds = UNDELIVERED, 600
         self.sign_in(self.kiosk, *self.badge)
         for touch in ("staff.off", "off." + session, "words.1", "submit"):
             self.kiosk.tap(touch)
@@ -65,6 +66,15 @@ class ResidentTextsTest(MemberTest):
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *self.badge)
         self.assertIn("没有要通知的人", self.kiosk.tap("staff.tell").text())
+        self.kiosk.end_visit()
+
+        def has_failed():
+            self.stage.clocks.pass_s(200)
+            self.hub.enrol()  # wakes the hub
+            return self.hub.rows("SELECT 1 FROM told WHERE result = 'undelivered'")
+        wait_until(has_failed, "the carrier's report")
+        self.sign_in(self.kiosk, *self.badge)
+        self.assertIn("短信没送到", self.kiosk.tap("staff.tell").text())
 
         self.assertEqual([(text.way, text.phone, text.template) for text in self.texts.messages],
                          [("text", PHONE, name) for name in TEMPLATES])

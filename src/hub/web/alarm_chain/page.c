@@ -11,6 +11,7 @@ static const struct look {
     const char *name, *colour, *icon;
 } looks[] = {[CHAIN_UNUSED] = {"unused", "muted", NULL},
              [CHAIN_GOOD] = {"good", "green", "check"},
+             [CHAIN_UNCONFIRMED] = {"unconfirmed", "yellow", "mark-yellow"},
              [CHAIN_UNTRIED] = {"untried", "yellow", "mark-yellow"},
              [CHAIN_WEAK] = {"weak", "yellow", "mark-yellow"},
              [CHAIN_BROKEN] = {"broken", "red", "mark-red"}};

@@ -8,8 +8,11 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
                             .arena = html->arena,
                             .now = html->now,
                             .station = turn->member.station,
-                            .has_strays = turn->member.role == MEMBER_HEAD};
-    health_judge(&health, parts);
+                            .has_strays = turn->member.role == MEMBER_HEAD,
+                            .lang = &html->lang};
+    /* Only managers are shown the features' findings. */
+    health_judge(&health,
+                 turn->member.role == MEMBER_HEAD ? parts : parts & ~(unsigned)HEALTH_OF_FEATURES);
     return health;
 }
 

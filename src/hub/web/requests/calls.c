@@ -1,7 +1,7 @@
 /* The cards about ringing the resident afterwards, and about the messages that went out. */
 #include "base/str.h"
 #include "features/escalation/reach_update.h"
-#include "features/notifications/notification.h"
+#include "features/notifications/advice.h"
 #include "features/requests/notes.h"
 #include "features/resident_texts/news.h"
 #include "hub/web/requests/parts.h"
@@ -94,10 +94,12 @@ static void put_message(struct html *html, const struct notification_entry *entr
                            ? html_say(html, MSG_REQUESTS_RESIDENT)
                            : reach_name_recipient(html->store, entry, html->lang, html->arena);
     const char *about = text_word(html->lang, "requests_told", entry->template_name);
-    const char *tone = entry->state == NOTIFICATION_SENT                          ? "green"
-                       : entry->state == NOTIFICATION_FAILED || entry->is_stalled ? "red"
-                                                                                  : NULL;
+    const char *outcome = advice_say_outcome(html->lang, entry);
+    const char *tone = entry->state == NOTIFICATION_SENT && !advice_is_unconfirmed(entry) ? "green"
+                       : entry->state == NOTIFICATION_FAILED || entry->is_stalled         ? "red"
+                                                                                          : NULL;
     const char *state = entry->is_stalled ? html_say(html, MSG_REQUESTS_STALLED)
+                        : outcome != NULL ? outcome
                                           : html_say_word(html, "alarm_told",
                                                           notification_state_name(entry->state));
     html_write(html,

@@ -10,9 +10,9 @@
  * its way; after three days without a hub somebody has to come. */
 enum { AWAY_MS = 24 * 3600 * 1000, MOVES_S = 10 * MINUTE_S, OLD_S = 3 * DAY_S };
 
-enum health finding_health(enum finding finding)
+enum fitness finding_health(enum finding finding)
 {
-    static const enum health of[FINDING_COUNT] = {
+    static const enum fitness of[FINDING_COUNT] = {
 #define FINDING_HEALTH(name, health, words) [FINDING_##name] = HEALTH_##health,
         FINDING_LIST(FINDING_HEALTH)
 #undef FINDING_HEALTH

@@ -19,7 +19,7 @@ enum machine_part {
 };
 
 /* OPEN: only a person can tell, by trying it out. NOTHING: there is nothing to judge. */
-enum health { HEALTH_GOOD, HEALTH_NOTHING, HEALTH_OPEN, HEALTH_LOOK, HEALTH_BROKEN };
+enum fitness { HEALTH_GOOD, HEALTH_NOTHING, HEALTH_OPEN, HEALTH_LOOK, HEALTH_BROKEN };
 
 /* What was found, how good that is, and whether there is something to be done about it. Its words
  * are MSG_MACHINE_…, and with HELPS also MSG_MACHINE_…_DO. */
@@ -87,6 +87,6 @@ enum finding {
 /* Whether this terminal has, or should have, the part. */
 bool machine_has(const struct app *app, enum machine_part part);
 enum finding machine_find(const struct app *app, enum machine_part part);
-enum health finding_health(enum finding finding);
+enum fitness finding_health(enum finding finding);
 
 #endif

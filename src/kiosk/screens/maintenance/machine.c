@@ -119,7 +119,7 @@ static const char *finding_remedy(const struct canvas *canvas, enum finding find
 /* ---- lines ---- */
 
 /* A word, a colour and a shape. */
-static void put_health(const struct canvas *canvas, enum health health, struct row *row)
+static void put_health(const struct canvas *canvas, enum fitness health, struct row *row)
 {
     static const struct {
         const char *mark;
@@ -164,7 +164,7 @@ static const char *summary(const struct canvas *canvas)
 {
     const char *names[PART_COUNT];
     size_t n = 0;
-    for (enum health health = HEALTH_BROKEN; health >= HEALTH_LOOK; health--) {
+    for (enum fitness health = HEALTH_BROKEN; health >= HEALTH_LOOK; health--) {
         for (int part = 0; part < PART_COUNT; part++) {
             if (machine_has(canvas->app, (enum machine_part)part) &&
                 finding_health(machine_find(canvas->app, (enum machine_part)part)) == health) {

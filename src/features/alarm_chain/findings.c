@@ -1,0 +1,85 @@
+/* The alarm chain as health checks. */
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "features/alarm_chain/links.h"
+#include "features/notifications/channel.h"
+
+/* The check of that channel may have said the same already. */
+static bool is_repeated(const struct health *health, const struct chain_link *link,
+                        enum health_level level)
+{
+    for (size_t i = 0; i < health->n; i++) {
+        const struct health_finding *one = &health->findings[i];
+        if (one->check == HEALTH_CHANNEL && one->level == level && link->ref[0] != '\0' &&
+            str_equal(one->subject, link->ref) && link->state != CHAIN_WEAK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_link(struct health *health, const struct station *station,
+                     const struct alarm_chain chains[LANG_COUNT], enum chain_link_kind kind)
+{
+    const char *name = alarm_chain_link_name(kind);
+    bool is_broken = chains->links[kind].state == CHAIN_BROKEN;
+    struct health_finding finding = {.check = HEALTH_ALARM_CHAIN,
+                                     .level = is_broken ? HEALTH_PROBLEM : HEALTH_WARNING,
+                                     .trouble = is_broken ? "broken" : "doubtful",
+                                     .subject =
+                                         arena_printf(health->arena, "%s/%s", station->id, name),
+                                     .station = station->id};
+    if (kind == CHAIN_CHANNELS && is_repeated(health, &chains->links[kind], finding.level)) {
+        return;
+    }
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const struct chain_link *link = &chains[lang].links[kind];
+        finding.says.in[lang] =
+            text_fmt(health->arena, lang, MSG_CHAIN_HEALTH_LINK, text_in(station->name, lang),
+                     text_word(lang, "chain_link", name), link->finding);
+        finding.remedy.in[lang] = text_fmt(health->arena, lang, MSG_CHAIN_HEALTH_DO,
+                                           link->detail[0] != '\0' ? link->detail : link->action);
+    }
+    health_add(health, finding);
+}
+
+static void check_station(struct health *health, const struct catalogue *catalogue,
+                          const struct station *station)
+{
+    struct alarm_chain chains[LANG_COUNT];
+    struct channel *channels = NULL;
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        struct chain_question question = {health->store,
+                                          health->arena,
+                                          catalogue,
+                                          station->id,
+                                          health->lang != NULL ? *health->lang : lang,
+                                          health->now};
+        chains[lang] =
+            health->lang != NULL && lang > 0 ? chains[0] : chain_judge_own_links(&question);
+    }
+    if (channel_list(health->store, station->id, health->arena, &channels) == 0) {
+        /* A station may choose to do without channels, which is a warning for a whole hub too. */
+        chains->links[CHAIN_CHANNELS].state = CHAIN_WEAK;
+        add_link(health, station, chains, CHAIN_CHANNELS);
+        return;
+    }
+    for (enum chain_link_kind kind = 0; kind < CHAIN_LINKS; kind++) {
+        if (chains->links[kind].state > CHAIN_GOOD) {
+            add_link(health, station, chains, kind);
+        }
+    }
+}
+
+void chain_check_health(struct health *health)
+{
+    const struct catalogue *catalogue = store_catalogue(health->store);
+    if (catalogue == NULL || health_find(health, HEALTH_CHANNEL, "none") != NULL) {
+        return;
+    }
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        if (catalogue_is_for(health->station, catalogue->stations[i].id)) {
+            check_station(health, catalogue, &catalogue->stations[i]);
+        }
+    }
+}
