@@ -2,6 +2,9 @@
 #include "features/notifications/pages.h"
 
 #include "base/str.h"
+#include "core/domain/number.h"
+#include "core/domain/request_sql.h"
+#include "core/store/internal.h"
 #include "features/notifications/advice.h"
 
 enum { LOG_ROWS = 50 };
@@ -87,6 +90,36 @@ static void offer(struct ledger_call *call)
     }
 }
 
+/* The list of people to tell holds only bookings. A resident who has not learnt of a visit's time,
+ * or that it is off, is therefore shown here for a day, unless a later text about it has gone out.
+ */
+static void remind_of_visits(struct ledger_call *call)
+{
+    struct advice advice = advice_for(call->lang, NOTIFICATION_UNDELIVERED);
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT DISTINCT n.topic, n.ref FROM notification n JOIN request r ON r.op = n.envelope_op"
+        " WHERE n.created_at > ?1 AND n.station = ?2 AND n.code = ?3 AND " REQUEST_IS_OPEN
+        " AND n.template IN('visit_agreed', 'visit_off') AND NOT EXISTS"
+        " (SELECT 1 FROM notification c WHERE c.topic = n.topic AND c.ref = n.ref AND c.id > n.id"
+        "  AND c.template IN('visit_agreed', 'visit_off') AND c.state = 'sent') ORDER BY n.ref",
+        "iss", call->now - DAY_S, call->station, NOTIFICATION_UNDELIVERED);
+    while (query_next(query)) {
+        char number[NUMBER_SHOWN_SIZE];
+        const char *ticket = query_text(query, 1);
+        number_show(ticket, number);
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "undelivered.%s", ticket),
+                             .icon = "sms",
+                             .tone = OUTLINE_CAUTION,
+                             .label = LP(call, "%s · %s", advice.problem,
+                                         LF(call, MSG_STAFF_SLIP_NUMBER, number)),
+                             .line = advice.remedy,
+                             .go = LP(call, "messages/about/%s/%s", query_text(query, 0), ticket)});
+    }
+}
+
 /* Failing channels share one row, because a network that is down makes all of them fail. */
 static void remind(struct ledger_call *call)
 {
@@ -101,6 +134,9 @@ static void remind(struct ledger_call *call)
     }
     if (n > 0 && call->member->role == MEMBER_HEAD) {
         phone_pages_add_unknown_duties(call, MESSAGES_PHONES);
+    }
+    if (n > 0) {
+        remind_of_visits(call);
     }
     if (first == NULL) {
         return;

@@ -3,7 +3,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/pages/ledger.h"
 #include "core/staff/envelope.h"
+#include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/submit.h"
@@ -209,6 +211,29 @@ static const char *agree_visit(struct stage *s, const char *phone, const char *c
                      (long long)at(1, 14), (long long)at(1, 16)));
     CHECK(strstr(send_now(s), "visit_agreed") != NULL);
     return ticket;
+}
+
+static bool is_reminded(struct stage *s)
+{
+    struct member wang;
+    struct buf out = {0};
+    CHECK(member_find(s->store, "wang", &wang));
+    struct ledger_asker asker = {s->store, &s->world.hub.keys, &wang, s->world.clock.wall, LANG_EN};
+    ledger_put_reminders(&asker, "demo", &out);
+    bool is_shown = strstr(out.data, "Not delivered") != NULL;
+    buf_fini(&out);
+    return is_shown;
+}
+
+static void test_staff_learn_of_an_undelivered_visit(struct stage *s)
+{
+    s->reply = MESSAGING_UNDELIVERED;
+    const char *ticket = agree_visit(s, MOBILE, "");
+    CHECK(!is_reminded(s));
+    CHECK_STR(send_at(s, s->world.clock.wall + MINUTE_S), "text " MOBILE " ?");
+    CHECK(is_reminded(s));
+    act(s, OP_DONE, ticket, ",\"note\":\"ok\"");
+    CHECK(!is_reminded(s));
 }
 
 static void delay(struct stage *s, const char *ticket, int days)
@@ -524,6 +549,7 @@ int main(void)
                  {test_a_cancelled_visit_waits_for_the_limit, TEXTS},
                  {test_passing_on_is_not_told_twice_in_a_row, TEXTS},
                  {test_nobody_comes, TEXTS},
+                 {test_staff_learn_of_an_undelivered_visit, TEXTS},
                  {test_with_the_templates_of_an_earlier_release, TEXTS},
                  {test_an_offered_place_lapses, TEXTS},
                  {test_delivered_texts_are_ticked_off, TEXTS},
