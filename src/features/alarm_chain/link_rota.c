@@ -155,8 +155,8 @@ static struct chain_link judge_failed(const struct chain_question *question,
     struct advice advice = advice_for(question->lang, code);
     struct chain_link link = {
         CHAIN_BROKEN,
-        CHAIN_FILL(question, MSG_CHAIN_PHONES_REFUSED, step->who),
-        arena_printf(question->arena, "%s · %s", advice.problem, advice.remedy),
+        CHAIN_FILL(question, MSG_CHAIN_PHONES_REFUSED, step->who, advice.problem),
+        advice.remedy,
         REMEDY_DRILL,
         "",
         CHAIN_SAY(question, MSG_CHAIN_DO_DRILL)};
