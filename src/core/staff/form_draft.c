@@ -36,8 +36,10 @@ void form_draft_put(struct store *store, const struct form_draft *draft)
         db_run(store->db,
                "INSERT INTO form_draft(member, form, box, saved_at) VALUES(?1, ?2, ?3, ?4)", "ssbi",
                draft->member, draft->form, draft->box, draft->box_len, draft->saved_at);
+        erase_expired(store, draft->saved_at);
+    } else {
+        schedule_erasure(store);
     }
-    erase_expired(store, draft->saved_at);
 }
 
 size_t form_draft_list(struct store *store, const char *member, const char *form, instant now,

@@ -16,8 +16,8 @@ enum {
 struct form_draft {
     const char *member, *form;
     const unsigned char *box;
-    size_t box_len; /* 0: the form has no draft */
-    instant saved_at;
+    size_t box_len;   /* 0: the form has no draft */
+    instant saved_at; /* It is not needed to erase a draft. */
 };
 
 /* Stores the draft, or erases it if it has no box. Call it within a batch. */
