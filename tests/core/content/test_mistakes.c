@@ -52,7 +52,7 @@ static const struct {
     const char *snippet;
     const char *expected; /* lines joined by newlines, without the last one's */
 } cases[] = {
-    {"", "s/x.yaml:1:1: the file is empty; expected some content, or the file deleted"},
+    {"", "s/x.yaml:1:1: warning: the file is empty; expected some content, or the file deleted"},
     {"# only a remark\n",
      "s/x.yaml:1:1: warning: this file has only comments; expected some content"},
     {"services: [\n",

@@ -86,7 +86,6 @@ REFUSED = {
         lambda text: "# 原来的\n".encode() + text.encode("gbk"),
     "this line is damaged": lambda text: text.encode("utf-16") + b"\0",
     "an office document": lambda text: b"{\\rtf1\\ansi " + text.encode("gbk"),
-    "the file is empty": lambda text: "\ufeff\r\n".encode(),
     "a tab; expected spaces": lambda text: indent(lambda n: "\t" * (n // 2))(text).encode(),
 }
 
@@ -145,6 +144,26 @@ class SavedTest(unittest.TestCase):
             with self.subTest(words):
                 self.save(make)
                 self.assertEqual([words in line for line in self.errors()], [True] * len(SAMPLES))
+
+    def test_an_empty_file_is_refused_only_if_published_content_would_go(self):
+        spare = [self.content / "spare.yaml", self.hill / "spare.yaml"]
+        for path in spare:
+            path.write_bytes("\ufeff\r\n".encode())
+        self.assertEqual(self.load().count("warning: the file is empty"), 2)
+        self.assertIn(SAME, self.load())
+        self.ctl("export", "c", "--db", "hub.db")
+        for path in spare:
+            path.unlink(missing_ok=True)
+
+        notices = self.hill / "notices.yaml"
+        notices.write_bytes(b"")
+        spare[0].write_bytes(b"")
+        self.assertIn("notices.yaml:1:1: warning: the file is empty", self.ctl("check", "c"))
+        for command in ("check", "c"), ("load", "c"), ("load", "c/hill"):
+            said = self.ctl(*command, "--db", "hub.db", status=1)
+            self.assertEqual(re.findall(r"(\w+)\.yaml.*would remove published", said), ["notices"])
+        notices.unlink()
+        self.assertNotIn(SAME, self.load())
 
     def test_few_characters_are_not_taken_for_other_ones(self):
         """一 in GB 2312 is a Cyrillic letter in UTF-8; é in UTF-8 is 茅 in GB 2312."""

@@ -76,9 +76,8 @@ static void fill_rows(struct arena *arena, const struct object **objects, size_t
     *rows_len = n;
 }
 
-/* A file without a sign was cut off or never saved, and would take away all that it had; one of
- * remarks alone was emptied on purpose. */
-static void read_file(struct reading *reading, const struct content_file *file)
+/* Returns false if the file is empty. One with only comments was emptied on purpose. */
+static bool read_file(struct reading *reading, const struct content_file *file)
 {
     struct checker *checker = reading->checker;
     checker->file = file->path;
@@ -92,7 +91,65 @@ static void read_file(struct reading *reading, const struct content_file *file)
     } else if (checker->errors == errors && strchr(text, '#') != NULL) {
         check_warn(checker, (struct place){1, 1}, MSG_FILE_REMARKS_ONLY);
     } else if (checker->errors == errors) {
-        tell_mistake(checker, (struct place){1, 1}, text_get(checker->lang, MSG_FILE_EMPTY));
+        return false;
+    }
+    return true;
+}
+
+/* A request that becomes one for staff, or the reverse, is still there. */
+static bool is_same_object(const struct content_row *one, const struct content_row *other)
+{
+    const char *request = kind_word(CONTENT_REQUEST), *jot = kind_word(CONTENT_JOT);
+    return str_equal(one->id, other->id) &&
+           str_equal(str_equal(one->kind, jot) ? request : one->kind,
+                     str_equal(other->kind, jot) ? request : other->kind);
+}
+
+static bool has_object(const struct content_row *rows, size_t n, const struct content_row *wanted)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (is_same_object(&rows[i], wanted)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the id of a published object of this station's folder that the rows lack, or NULL. A
+ * load leaves a station alone if the rows do not have it. */
+static const char *find_removed(const struct content_source *source, const char *station,
+                                const struct content_row *rows, size_t n)
+{
+    const struct content_row own = {.kind = kind_word(CONTENT_STATION), .id = station};
+    const char *found = NULL;
+    if (station[0] != '\0' && !has_object(rows, n, &own)) {
+        return NULL;
+    }
+    for (size_t i = 0; found == NULL && i < source->in_force_len; i++) {
+        const struct content_row *row = &source->in_force[i];
+        if (str_equal(row->kind, kind_word(CONTENT_PICTURE)) || str_equal(row->kind, own.kind) ||
+            has_object(rows, n, row)) {
+            continue;
+        }
+        json_t *object = json_loads(row->json, 0, NULL);
+        const char *of = json_string_value(json_object_get(object, "station"));
+        found = str_equal(of != NULL ? of : "", station) ? row->id : NULL;
+        json_decref(object);
+    }
+    return found;
+}
+
+/* An empty file may have been cut off or never saved. Nothing records which file an object came
+ * from, so any loss in its folder is blamed on it. `rows` is NULL if there are other errors. */
+static void tell_empty(struct checker *checker, const struct content_source *source,
+                       const struct content_file *file, const struct content_row *rows, size_t n)
+{
+    const char *removed = rows != NULL ? find_removed(source, file->station, rows, n) : NULL;
+    checker->file = file->path;
+    if (removed != NULL) {
+        check_say(checker, (struct place){1, 1}, MSG_FILE_EMPTY_REMOVES, removed);
+    } else {
+        check_warn(checker, (struct place){1, 1}, MSG_FILE_EMPTY);
     }
 }
 
@@ -120,14 +177,29 @@ static enum status make_rows(struct checker *checker, const struct content_row *
     return checker->errors == 0 ? OK : ERR_PARSE;
 }
 
-static enum status read_all(struct checker *checker, const struct content_file *files, size_t n,
+static enum status read_all(struct checker *checker, const struct content_source *source,
+                            const struct content_file *files, size_t n,
                             const struct content_row **rows, size_t *rows_len)
 {
     struct reading reading = {.checker = checker};
+    bool *is_empty = arena_array(checker->arena, n + 1, sizeof *is_empty);
+    const struct content_row *made = NULL;
+    size_t made_len = 0;
     for (size_t i = 0; i < n; i++) {
-        read_file(&reading, &files[i]);
+        is_empty[i] = !read_file(&reading, &files[i]);
     }
-    return make_rows(checker, rows, rows_len);
+    (void)make_rows(checker, &made, &made_len);
+    for (size_t i = 0; i < n; i++) {
+        if (is_empty[i]) {
+            tell_empty(checker, source, &files[i], made, made_len);
+        }
+    }
+    if (checker->errors > 0) {
+        return ERR_PARSE;
+    }
+    *rows = made;
+    *rows_len = made_len;
+    return OK;
 }
 
 static struct checker make_checker(const struct content_source *source, struct arena *arena)
@@ -167,7 +239,8 @@ enum status content_read_source(const struct content_source *source, struct aren
     struct checker checker = make_checker(source, arena);
     checker.objects_tail = &checker.objects;
     if (source->dir == NULL) {
-        enum status status = read_all(&checker, source->files, source->files_len, rows, rows_len);
+        enum status status =
+            read_all(&checker, source, source->files, source->files_len, rows, rows_len);
         check_report(&checker, report);
         return status;
     }
@@ -180,7 +253,7 @@ enum status content_read_source(const struct content_source *source, struct aren
         tell_mistake(&checker, (struct place){1, 1}, text_get(checker.lang, MSG_FILE_NO_SHARED));
     }
     enum status status = folder.len > 0 || folder.status == OK
-                             ? read_all(&checker, folder.files, folder.len, rows, rows_len)
+                             ? read_all(&checker, source, folder.files, folder.len, rows, rows_len)
                              : folder.status;
     check_report(&checker, report);
     report->has_in_force = has_in_force;

@@ -86,7 +86,8 @@ struct content_source {
     size_t files_len;
     day_number today;
     enum lang lang;
-    /* Of these, what counts for all stations stands in where dir has none of that. */
+    /* Of these, what counts for all stations stands in where dir has none of that. An empty file is
+     * an error if its folder has lost one of them. */
     const struct content_row *in_force;
     size_t in_force_len;
     struct content_fonts fonts;
