@@ -1,7 +1,9 @@
 #include "features/requests/words.h"
 
 #include "base/str.h"
+#include "core/domain/passed.h"
 #include "core/i18n/text.h"
+#include "core/store/body.h"
 #include "core/store/internal.h"
 #include "features/booking/guest.h"
 #include "features/requests/agreed.h"
@@ -61,15 +63,27 @@ const struct typed_row request_words_rows[] = {
     {0},
 };
 
+/* ---- a note for another system ---- */
+
+#define FOR_SYSTEM "for_system"
+
+void request_words_address(enum op_kind kind, const char *to, struct buf *body)
+{
+    if (kind == OP_TRANSFER && passed_measure_system(to) > 0) {
+        put_int(body, FOR_SYSTEM, 1);
+    }
+}
+
 /* ---- reading ---- */
 
 /* A kiosk's turns are the hub's, so only the hub can tell. */
-static bool is_author(struct store *store, const struct member *member, int64_t turn)
+static bool is_by_or_for(struct store *store, const struct member *member, int64_t turn)
 {
     return is_hub(store) &&
            db_int(store->db, 0,
-                  "SELECT 1 FROM op WHERE n = ?1 / 1024 AND turn = ?1 AND body ->> 'by' = ?2", "is",
-                  turn, member->id) != 0;
+                  "SELECT 1 FROM op WHERE n = ?1 / 1024 AND turn = ?1 AND (body ->> 'by' = ?2"
+                  " OR (body ->> 'to' = ?2 AND body ->> '" FOR_SYSTEM "' IS NOT NULL))",
+                  "is", turn, member->id) != 0;
 }
 
 struct request_words request_words_read(struct store *store, const struct hub_keys *keys,
@@ -80,7 +94,7 @@ struct request_words request_words_read(struct store *store, const struct hub_ke
     struct request_words words = {.text = {TYPED_NONE, ""}};
     words.is_typed = !str_equal(event.note, TYPED_ERASED_MARK) &&
                      typed_is_event_note(store, event.kind, event.note);
-    words.is_own = words.is_typed && is_author(store, member, event.turn);
+    words.is_own = words.is_typed && is_by_or_for(store, member, event.turn);
     words.is_hidden = words.is_typed && !member_may(member->role, RIGHT_OPEN_REQUEST, request) &&
                       (!words.is_own || request->is_confidential);
     if (!words.is_hidden) {

@@ -11,6 +11,7 @@
 #include "core/store/body.h"
 #include "core/store/submit.h"
 #include "core/store/typed.h"
+#include "features/requests/words.h"
 #include "hub/form/form.h"
 #include "hub/web/added_children.h"
 #include "hub/web/counter_private.h"
@@ -120,6 +121,10 @@ void signed_move(struct turn *turn, const struct draft *draft, const char *call)
     add_member(said, "op", call);
     add_member(said, "note", draft->note);
     add_member(said, "to", draft->to);
+    /* A page that an earlier release made has neither the notice nor this field. */
+    if (take_number(turn, "system_notice", 1) == 1) {
+        request_words_address(turn->job->kind, draft->to, said);
+    }
     add_times(turn, said);
     if (ready_is_referral(turn->job->kind, draft->note) ||
         (turn->job->kind == OP_REFUSE && take_number(turn, "referred", 1) == 1)) {

@@ -82,7 +82,8 @@ static bool is_internal(const char *step)
            str_starts(step, op_kind_word(OP_CALL_BACK));
 }
 
-/* Words that others typed are personal, so they are there only with `is_personal`. */
+/* Words that others typed are personal, so they are there only with `is_personal`, unless they are
+ * addressed to this system. */
 static json_t *make_history(const struct api_call *call, struct request_reader reader,
                             const char *ticket, bool is_personal)
 {

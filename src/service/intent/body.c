@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/body_writer.h"
 #include "core/i18n/ready.h"
+#include "features/requests/words.h"
 
 static void put_book(const struct intent *intent, const char *pool, struct buf *out)
 {
@@ -93,6 +94,8 @@ static void put_work(const struct intent *intent, struct buf *out)
     }
     if (intent->work.to[0]) {
         body_add_text(out, "to", intent->work.to);
+        /* A kiosk offers no system, and the help of yizhanctl says who reads the note. */
+        request_words_address(intent->kind, intent->work.to, out);
     }
     if (intent->work.until != 0) {
         body_put_name(out, "number");

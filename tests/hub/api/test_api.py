@@ -20,6 +20,8 @@ import ending  # noqa: E402
 from paths import BIN  # noqa: E402
 from stage import PATIENCE_S, StageTest, end, free_port, spawn, wait_until  # noqa: E402
 from database import on_sqlite  # noqa: E402
+from plain_client import Client  # noqa: E402
+from sealed import find_in_clear  # noqa: E402
 
 EXAMPLE = str(ROOT / "assets/examples/city_platform.py")
 ALL_RIGHTS = "read,personal,file,move,sessions,figures"
@@ -73,6 +75,17 @@ def fill_in(kind, station):
     contact = {part: value for part, value in (("name", "周"), ("phone", "13800001234"))
                if kind["contact"][part] != "none" and kind["contact"]["phone"] == "required"}
     return {"station": station["id"], "kind": kind["id"], "answers": answers, "contact": contact}
+
+
+def read_order(path):
+    wait_until(path.exists, "the order that staff passed on")
+    return json.loads(path.read_bytes())
+
+
+def list_notes(request):
+    """True stands for a note that is withheld."""
+    notes = (step.get("note", step.get("note_is_personal")) for step in request["history"])
+    return [note for note in notes if note]
 
 
 class ApiTest(StageTest):
@@ -238,18 +251,61 @@ class ApiTest(StageTest):
         self.assertEqual(self.call(401, "/requests")["error"]["code"], "revoked_key")
         self.check_answers()
 
-    def test_the_example_brings_a_request_back_settled(self):
-        self.begin()
+    def start_example(self, *options):
+        """The example has not changed since release 78d5200c."""
         port, orders = free_port(), pathlib.Path(self.stage.folder, "orders")
         said = self.hub.ctl("channel", "add", "--id", "city", "--kind", "webhook",
                             "--url", f"http://127.0.0.1:{port}/")
         secret, = (word for word in said.split() if word.startswith("whsec_"))
         env = {"YIZHAN_API_KEY": self.key, "YIZHAN_WEBHOOK_SECRET": secret, "no_proxy": "*"}
         example = [sys.executable, "-B", EXAMPLE, "--hub", self.hub.url]
-        server = spawn([*example, "serve", orders, "--port", str(port), "--kind", "property"],
+        server = spawn([*example, "serve", orders, "--port", str(port), *options],
                        os.path.join(self.stage.folder, "example.log"), env)
         self.addCleanup(end, server)
         wait_until((orders / "cursor").exists, "the example's first call")
+        return example, env, port, orders
+
+    def test_a_clerks_note_reaches_only_the_system_that_it_is_for(self):
+        self.begin(counter=True)
+        self.visit(0)
+        filer, other = self.key, self.add_key("热线", "--all-stations", "--rights", "read,move")
+        lamp = {**A_LAMP, "contact": {"name": "周", "phone": "13800001234"}}
+        told, untold = (self.call(201, "/requests", lamp)["request"]["number"] for _ in range(2))
+        self.key = self.add_key("路灯所", "--station", "demo", "--rights", "read,move")
+        orders = self.start_example()[-1]
+        clerk = Client(self.hub.port)
+        clerk.sign_in(self.hub.ctl("staff", "add", "--id", "sun", "--name", "孙姐", "--role", "head",
+                                   "--station", "demo"))
+        # The second form is one that an earlier release has made.
+        for number, more in (told, {}), (untold, {"system_notice": ""}):
+            page = clerk.get("/counter/matter/%s/transfer" % number.replace("-", ""))
+            self.assertRegex(page.body.decode(), "如果转给[^<]*路灯所[^<]*也看得到这段话")
+            page = clerk.fill(page, "to", to="路灯所 (API)", why="0", note="桥头第三根灯杆",
+                              text="已经催过两次", **more)
+            clerk.fill(page, "text", move="reply", text="明天给您回话")
+        self.assertEqual(list_notes(read_order(orders / f"{told}.1.json"))[0], "桥头第三根灯杆")
+        self.assertIs(list_notes(read_order(orders / f"{untold}.1.json"))[0], True)
+
+        def read_notes(key):
+            self.key = key
+            return list_notes(self.call(200, "/requests/{number}", number=told))
+
+        own = self.key
+        self.assertEqual([read_notes(key) for key in (other, filer, own)],
+                         [[True, True], [True, True], ["桥头第三根灯杆", True]])
+        self.move(200, told, move="done", note="换好了")
+        self.assertEqual([path for path, _ in find_in_clear(self.stage.folder, "第三根灯杆")],
+                         [str(orders / f"{told}.1.json")])
+        person = ("person", told, "--by", "sun")
+        mark, = (line.split()[0] for line in self.hub.ctl(*person).splitlines()
+                 if told.replace("-", "") in line)
+        self.hub.ctl(*person, "--erase", mark)
+        self.assertEqual(read_notes(own), [])
+        self.check_answers()
+
+    def test_the_example_brings_a_request_back_settled(self):
+        self.begin()
+        example, env, port, orders = self.start_example("--kind", "property")
         forger = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE_S)
         forger.request("POST", "/", "{}", {"webhook-id": "1", "webhook-timestamp": "x",
                                            "webhook-signature": "v1,AAAA"})
@@ -274,7 +330,7 @@ class ApiTest(StageTest):
         self.hub.ctl("request", repair, "transfer", "--by", "li", "--to", "城运平台 (API)",
                      "--note", "转城运")
         shown = self.call(200, "/requests/{number}", number=repair)["number"]
-        wait_until((orders / f"{shown}.1.json").exists, "the order that staff passed on")
+        self.assertEqual(list_notes(read_order(orders / f"{shown}.1.json")), ["转城运"])
         self.assertEqual(len(list(orders.glob("*.json"))), 2)
 
         self.assertEqual([one["kind"] for one in self.call(200, "/requests")["requests"]],

@@ -4,6 +4,7 @@
  *   why      the number of a ready sentence
  *   note     the member's own words for the resident
  *   text     an internal note; with the move "reply", the reply
+ *   system_notice   the form said that a system reads `note`
  *   to, result, number, day, time, referred      as the move needs them
  *
  * job_forms.c has the fields of a job. */

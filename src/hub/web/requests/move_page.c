@@ -44,18 +44,45 @@ static void end_choices(struct html *html)
 }
 
 /* Other systems settle requests through the API, which tells them nothing confidential. */
-static void put_systems(const struct request_view *view, const char *owner, const char *chosen)
+static size_t list_systems(const struct request_view *view, const char ***out)
+{
+    struct html *html = view->html;
+    size_t all = view->summary.is_discreet
+                     ? 0
+                     : api_key_list_handlers(html->store, view->summary.station, html->arena, out);
+    size_t n = 0;
+    for (size_t i = 0; i < all; i++) {
+        if (!str_equal((*out)[i], row_text(view->details, "owner"))) {
+            (*out)[n++] = (*out)[i];
+        }
+    }
+    return n;
+}
+
+static void put_systems(const struct request_view *view, const char *chosen)
+{
+    const char **systems = NULL;
+    for (size_t i = 0, n = list_systems(view, &systems); i < n; i++) {
+        put_choice(view->html, "to", systems[i], str_equal(systems[i], chosen), systems[i]);
+    }
+}
+
+/* It is shown whoever is chosen, because the member may type first and choose afterwards. */
+static void put_system_notice(const struct request_view *view)
 {
     struct html *html = view->html;
     const char **systems = NULL;
-    size_t n = view->summary.is_discreet ? 0
-                                         : api_key_list_handlers(html->store, view->summary.station,
-                                                                 html->arena, &systems);
-    for (size_t i = 0; i < n; i++) {
-        if (!str_equal(systems[i], owner)) {
-            put_choice(html, "to", systems[i], str_equal(systems[i], chosen), systems[i]);
-        }
+    size_t n = list_systems(view, &systems);
+    if (n == 0) {
+        return;
     }
+    for (size_t i = 0; i < n; i++) {
+        systems[i] = arena_strndup(html->arena, systems[i], passed_measure_system(systems[i]));
+    }
+    html_hidden(html, "system_notice", "1");
+    html_notice(html, "warn",
+                text_fmt(html->arena, html->lang, MSG_REQUESTS_SYSTEM_READS,
+                         text_join(html->arena, html->lang, systems, n)));
 }
 
 /* Those who could have the request, with the officers of its grid marked. */
@@ -80,7 +107,7 @@ static void put_colleagues(const struct request_view *view, const struct web_dra
                            : one->name);
         }
     }
-    put_systems(view, owner, chosen);
+    put_systems(view, chosen);
     put_choice(html, "to", "", false, text_get(html->lang, MSG_COUNTER_TO_ANYBODY));
     end_choices(html);
 }
@@ -158,6 +185,7 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
         request_put_parties(view, draft);
         html_write(html, "<div class=\"stack for-colleague\">");
         put_sentences(view, kind, draft);
+        put_system_notice(view);
         html_write(html, "</div>");
     } else {
         if (kind == OP_DELAY) {
