@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/screens/former_ids.h"
 #include "lib/printer/printer.h"
 
 enum { WAIT_LIMIT_MAX_MS = 10 * 60 * 1000 };
@@ -28,21 +29,43 @@ static const char *link_word(enum link_state state)
     return words[state];
 }
 
-static void put_node(const struct draw_cmd *cmd, struct buf *out)
+/* With `former_id`, this is the node's second entry. That has no name, so that a search by name
+ * still finds one node. */
+static void put_node(const struct draw_cmd *cmd, const char *former_id, struct buf *out)
 {
     const struct draw_node *node = &cmd->node;
     buf_printf(out, "{\"role\":\"%s\",\"name\":", role_name(node->role));
-    buf_put_json(out, node->name);
+    buf_put_json(out, former_id == NULL ? node->name : "");
     buf_puts(out, ",\"value\":");
     buf_put_json(out, node->value);
     buf_printf(out, ",\"rect\":[%d,%d,%d,%d],\"enabled\":%s,\"id\":", cmd->seen.x, cmd->seen.y,
                cmd->seen.w, cmd->seen.h, node->enabled == NODE_ENABLED ? "true" : "false");
+    if (former_id != NULL) {
+        buf_put_json(out, former_id);
+        buf_puts(out, ",\"same_as\":");
+    }
     buf_put_json(out, node->id);
     if (node->has_scroll) {
         buf_printf(out, ",\"scroll\":[%d,%d,%d]", node->scroll[0], node->scroll[1],
                    node->scroll[2]);
     }
     buf_putc(out, '}');
+}
+
+static void put_former_nodes(const struct app *app, const struct draw_list *shown, struct buf *out)
+{
+    struct arena arena = {0};
+    struct former_ids former = former_ids_begin(app, &arena);
+    const struct draw_cmd *cmd = NULL;
+    while ((cmd = draw_next_node(shown, cmd)) != NULL) {
+        const char *id = former_ids_find(&former, cmd->node.id);
+        if (id != NULL) {
+            buf_putc(out, ',');
+            put_node(cmd, id, out);
+        }
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
 }
 
 void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t frame,
@@ -67,8 +90,9 @@ void inspect_put_tree(struct app *app, const struct draw_list *shown, int64_t fr
             buf_putc(out, ',');
         }
         is_first = false;
-        put_node(cmd, out);
+        put_node(cmd, NULL, out);
     }
+    put_former_nodes(app, shown, out);
     buf_puts(out, "]}\n");
     if (app_is_settled(app)) {
         glance_tell(app);

@@ -1,0 +1,143 @@
+#include "kiosk/screens/former_ids.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/steps.h"
+#include "kiosk/app/screen.h"
+
+/* The first row that fits counts. A final "*" in `now` matches the rest of an id, and a final "*"
+ * in `former` repeats that rest. A final "#" is the control's position among the matching ones,
+ * from
+ * 1. "input.NAME" is the box into which the field NAME is typed; it has the id of the button that
+ * used to lead there. */
+static const struct renaming {
+    const char *path; /* how the page's path begins */
+    const char *now, *former;
+} renamings[] = {
+    {"care/assess/", "ability.*", "ability.#"},
+    {"care/assess/", "needs.*", "need.#"},
+    {"care/enter/", "field.words", "care.words"},
+    {"care/enter/", "note_1.*", "note.1.#"},
+    {"care/enter/", "note_2.*", "note.2.#"},
+    {"care/enter/", "note_3.*", "note.3.#"},
+    {"care/enter/", "note_4.*", "note.4.#"},
+    {"care/enter/", "note_5.*", "note.5.#"},
+    {"care/enter/", "note_6.*", "note.6.#"},
+    {"care/enter/", "result.seen", "care.save"},
+
+    {"events/", "day.2*", "day.#"},
+    {"events/", "field.came", "event.came"},
+    {"events/", "field.minutes", "event.minutes"},
+    {"events/", "field.teams", "event.teams"},
+    {"events/", "input.came", "event.count"},
+    {"events/", "teams-done", "event.chosen"},
+    {"events/", "teams.*", "team.*"},
+    {"events/", "what.series.*", "series.*"},
+    {"events/", "what.*", "occasion.*"},
+
+    {"matching/enter/", "field.*", "entry.*"},
+    {"matching/enter/", "input.*", "entry.*"},
+    {"matching/enter/", "grid-done", "entry.chosen"},
+    {"matching/enter/", "kind-done", "entry.chosen"},
+    {"matching/enter/", "time-done", "entry.chosen"},
+    {"matching/enter/", "grid.*", "choose.*"},
+    {"matching/enter/", "kind.*", "choose.*"},
+    {"matching/enter/", "time.*", "choose.*"},
+    {"matching/enter/", "partner.-", "choose.none"},
+    {"matching/enter/", "partner.*", "choose.*"},
+    {"matching/list", "grid-none", "only.all"},
+    {"matching/list", "kind-none", "only.all"},
+    {"matching/list", "time-none", "only.all"},
+    {"matching/list", "grid.*", "only.*"},
+    {"matching/list", "kind.*", "only.*"},
+    {"matching/list", "time.*", "only.*"},
+
+    {"roster/enter/new", "member.-", "pick.name"},
+    {"roster/enter/new", "member.*", "pick.member.*"},
+    {"roster/enter/", "member.-", "pick.none"},
+    {"roster/enter/", "member.*", "pick.*"},
+    {"roster/enter/", "background.*", "pick.*"},
+    {"roster/enter/", "estate.*", "pick.*"},
+    {"roster/enter/", "grid.*", "pick.*"},
+    {"roster/enter/", "post.*", "pick.*"},
+    {"roster/enter/", "way.*", "pick.*"},
+    {"roster/enter/", "building.*", "place.*"},
+    {"roster/enter/", "unit.*", "place.*"},
+    {"roster/enter/", "field.background", "change.background"},
+    {"roster/enter/", "field.member", "change.member"},
+    {"roster/enter/", "field.name", "change.name"},
+    {"roster/enter/", "field.way", "change.way"},
+
+    {"supplement/new/", "field.amount", "supplement.amount"},
+    {"supplement/new/", "field.day", "supplement.day"},
+    {"supplement/new/", "field.grid", "supplement.grid"},
+    {"supplement/new/", "field.half", "supplement.half"},
+    {"supplement/new/", "half.yes", "supplement.half"},
+    {"supplement/new/", "grid._", "grid.none"},
+    {"supplement/new/", "grid.*", "grid.#"},
+    {"supplement/new/", "input.amount", "supplement.enter"},
+
+    {"volunteers", "day.2*", "day.#"},
+    {"volunteers", "filter.find", "volunteers.find"},
+    {"volunteers", "kind.resident", "volunteer.resident"},
+    {"volunteers", "kind.student", "volunteer.student"},
+    {"volunteers", "what.*", "occasion.*"},
+
+    {"walls/", "input.words", "posting.rewrite"},
+};
+
+struct former_ids former_ids_begin(const struct app *app, struct arena *arena)
+{
+    struct former_ids former = {.arena = arena, .path = "", .field = ""};
+    if (app_location(app)->screen == SCREEN_LEDGER) {
+        struct ledger_page page = ledger_clerk_page(&app->visit.staff.clerk.ledger, arena);
+        former.path = page.path;
+        former.field = steps_take(arena_strdup(arena, page.path)).field;
+        former.outline = page.outline;
+    }
+    return former;
+}
+
+/* Returns the rest of the id that the pattern's "*" matches, or NULL if the pattern does not fit.
+ */
+static const char *match(const char *pattern, const char *id)
+{
+    size_t len = strcspn(pattern, "*");
+    bool fits = pattern[len] == '*' ? strncmp(pattern, id, len) == 0 : str_equal(pattern, id);
+    return fits ? id + len : NULL;
+}
+
+/* It counts in the whole page, because the screen may show only a part of it. */
+static size_t find_position(const struct outline *outline, const char *pattern, const char *id)
+{
+    size_t position = 0;
+    for (size_t i = 0; i < outline->n; i++) {
+        const char *other = outline->parts[i].id != NULL ? outline->parts[i].id : "";
+        position += match(pattern, other) != NULL;
+        if (str_equal(other, id)) {
+            break;
+        }
+    }
+    return position;
+}
+
+const char *former_ids_find(const struct former_ids *former, const char *id)
+{
+    if (str_equal(id, "field.text") || str_equal(id, "field.number")) {
+        id = arena_printf(former->arena, "input.%s", former->field);
+    }
+    for (size_t i = 0; i < sizeof renamings / sizeof renamings[0]; i++) {
+        const struct renaming *one = &renamings[i];
+        const char *rest = str_starts(former->path, one->path) ? match(one->now, id) : NULL;
+        if (rest == NULL) {
+            continue;
+        }
+        int len = (int)strcspn(one->former, "*#");
+        return one->former[len] == '#'
+                   ? arena_printf(former->arena, "%.*s%zu", len, one->former,
+                                  find_position(&former->outline, one->now, id))
+                   : arena_printf(former->arena, "%.*s%s", len, one->former, rest);
+    }
+    return NULL;
+}

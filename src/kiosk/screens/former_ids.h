@@ -1,0 +1,22 @@
+/* The inspection ids that controls had in earlier releases. The ledgers' forms got new ids in
+ * release 110ee341, and people's programs rely on both. */
+#ifndef KIOSK_SCREENS_FORMER_IDS_H
+#define KIOSK_SCREENS_FORMER_IDS_H
+
+#include "base/arena.h"
+#include "core/pages/outline.h"
+#include "kiosk/app/app.h"
+
+struct former_ids {
+    struct arena *arena;
+    const char *path;  /* of the ledger's page that is shown, or "" */
+    const char *field; /* the field that this page asks for, or "" */
+    struct outline outline;
+};
+
+/* Reads the page that is shown into the arena, which the caller wipes. */
+struct former_ids former_ids_begin(const struct app *app, struct arena *arena);
+/* Returns the former id of the node that now has `id`, or NULL. */
+const char *former_ids_find(const struct former_ids *former, const char *id);
+
+#endif
