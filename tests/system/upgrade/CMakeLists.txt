@@ -1,5 +1,5 @@
 # What earlier releases left behind, used by today's programs. Each NAME.tar.xz is one release.
-foreach(release 6ec1134 9652cf89 78d5200c)
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release}.tar.xz)
   file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}.tar.xz
     DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
@@ -31,11 +31,25 @@ kept_test(kept_features_9652cf89 test_features.py 9652cf89)
 yizhan_long_tests(test_upgrade kept_programs kept_programs_9652cf89 kept_features_9652cf89)
 yizhan_test_seconds(30 test_upgrade kept_programs kept_programs_9652cf89 kept_features_9652cf89)
 
-foreach(subject programs features held)
-  set(name kept_${subject}_78d5200c)
-  kept_test(${name} test_${subject}.py 78d5200c)
-  kept_test(${name}_postgres test_${subject}.py 78d5200c-postgres
-    python3 -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
-  yizhan_long_tests(${name} ${name}_postgres)
-  yizhan_test_seconds(15 ${name} ${name}_postgres)
-endforeach()
+function(kept_tests_on_both_engines release)
+  foreach(subject ${ARGN})
+    set(name kept_${subject}_${release})
+    kept_test(${name} test_${subject}.py ${release})
+    kept_test(${name}_postgres test_${subject}.py ${release}-postgres
+      python3 -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
+    yizhan_long_tests(${name} ${name}_postgres)
+    yizhan_test_seconds(15 ${name} ${name}_postgres)
+  endforeach()
+endfunction()
+
+kept_tests_on_both_engines(78d5200c programs features held)
+kept_tests_on_both_engines(110ee341 programs features held later)
+yizhan_extra_tests(kept_programs_110ee341_postgres kept_features_110ee341
+  kept_features_110ee341_postgres kept_held_110ee341 kept_held_110ee341_postgres)
+
+add_test(NAME released_names COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_names.py)
+set_tests_properties(released_names PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+add_test(NAME former_ids COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py
+  ${YIZHAN_JOURNEYS} ${CMAKE_CURRENT_SOURCE_DIR}/former_ids.script)
+yizhan_long_tests(released_names former_ids)

@@ -26,6 +26,8 @@ with open(os.path.join(KEPT, "facts.json"), encoding="utf-8") as facts_file:
     FACTS = json.load(facts_file)
 DUMP = os.path.join(KEPT, "hub.dump")
 IS_ON_POSTGRES = os.path.exists(DUMP)
+# These releases stored typed texts and a kiosk's register unencrypted.
+HAS_PLAIN_TEXTS = FACTS["commit"] in ("6ec1134", "9652cf89", "78d5200c")
 
 
 @functools.cache

@@ -68,14 +68,14 @@ def make_content(folder, printer):
     return content
 
 
-def live_weeks(folder, content):
+def live_weeks(folder, content, commit):
     """The six weeks of the second release. Three headers have moved since."""
     moved = pathlib.Path(folder, "moved", "mechanisms")
     moved.mkdir(parents=True)
     (moved / "unpublished.h").symlink_to(CHECKOUT + "/src/features/publishing/unpublished.h")
     with mock.patch.dict(os.environ,
                          CPATH=f"{moved.parent}:{CHECKOUT}/src/lib:{CHECKOUT}/tests/system"):
-        second.live_weeks(folder, content, "make_78d5200c.c.in")
+        second.live_weeks(folder, content, f"make_{commit}.c.in")
 
 
 def draw(colour, kind):
@@ -88,9 +88,11 @@ def tile(replaced):
 
 
 class Recording:
+    commit = COMMIT
+
     def __init__(self, hub, server):
         self.hub, self.server, self.clocks = hub, server, hub.stage.clocks
-        self.facts = {"commit": COMMIT, "photos": {}, "api_calls": {}}
+        self.facts = {"commit": self.commit, "photos": {}, "api_calls": {}}
         self.facts["manager"] = second.MemberTest.badge_of(hub.ctl(
             "staff", "add", "--id", "sun", "--name", "孙站长", "--role", "head", "--station", "demo",
             "--phone", MANAGER_PHONE))
@@ -132,8 +134,11 @@ class Recording:
         path.write_text("姓名,现住址\n周桂芳,纺机新村3栋2单元501室\n", "utf-8")
         self.hub.ctl("import", str(path), "--station", "demo", "--yes")
         self.resident = self.first("SELECT subject FROM import_row")
-        submit(self.manager, self.manager.get("/counter/care_files"), "p." + self.resident,
-               {"p." + self.resident: "1", "to": "sun", "k.weekly-visit": "1"})
+        self.open_care_file(self.resident)
+
+    def open_care_file(self, person):
+        submit(self.manager, self.manager.get("/counter/care_files"), "p." + person,
+               {"p." + person: "1", "to": "sun", "k.weekly-visit": "1"})
 
     def attach_sensors(self):
         """The other station loses its kiosks, so that a task of its sensor has to wait."""
@@ -284,15 +289,20 @@ class Recording:
         update.write_bytes(sign_update.pack_update("2", "bookworm-arm64", {"x": b"no package"}))
         self.hub.ctl("update", "add", str(update), "--first", self.facts["kiosk"])
 
-    def stay_signed_in(self):
-        """The manager links a phone, and leaves a half-filled form in her browser."""
-        page = submit(self.manager, self.manager.get("/counter/link"), 'action="/counter/link"')
+    def link_phone(self, page, pin):
+        """Opens the address in that page's code on a phone, and returns the phone's cookies."""
         phone = Form(self.hub.url)  # Unlike a Client, it takes two cookies from one answer.
         link = re.search(r'data-address="[^"]*(/counter/[^"]*)"', text(page))[1]
-        Tab(phone, link).submit('name="pin"', pin=self.facts["manager"][1])
+        Tab(phone, link).submit('name="pin"', pin=pin)
         cookies = {cookie.name: cookie.value for handler in phone.opener.handlers
                    for cookie in getattr(handler, "cookiejar", ())}
         assert "yizhan_phone" in cookies, cookies
+        return cookies
+
+    def stay_signed_in(self):
+        """The manager links a phone, and leaves a half-filled form in her browser."""
+        page = submit(self.manager, self.manager.get("/counter/link"), 'action="/counter/link"')
+        cookies = self.link_phone(page, self.facts["manager"][1])
         submit(self.manager, self.manager.get("/counter/new/request/errand-shop"), "f.a.goods",
                {"f.a.goods.o.salt": "1"}, "/counter/draft")
         self.facts.update(phone_cookies=cookies, browser_cookies=self.manager.cookies)
@@ -357,26 +367,27 @@ def work_on_postgres(recording, kiosk):
     recording.stay_signed_in()
 
 
-def main():
+def record(recording_class=Recording, on_sqlite=work_on_sqlite, on_postgres=work_on_postgres):
+    commit = recording_class.commit
     with stage.Stage(second.MORNING) as on, Printer() as printer, \
             serve_channels(on.clocks) as server:
         content = make_content(on.folder, printer)
-        live_weeks(on.folder, content)
+        live_weeks(on.folder, content, commit)
         hub = stage.Hub(on, content=content, options=HUB_OPTIONS)
         on.hubs.append(hub)
-        recording = Recording(hub.start(), server)
-        person, kiosk = work_on_sqlite(recording, printer)
+        recording = recording_class(hub.start(), server)
+        person, kiosk = on_sqlite(recording, printer)
         views = second.list_views(hub)
-        recording.keep(COMMIT, views, person, kiosk)
+        recording.keep(commit, views, person, kiosk)
         postgres = postgres_server.Server()
         try:
             hub.ctl("migrate", "--to", postgres_server.create_database(postgres.url))
-            work_on_postgres(recording, kiosk)
-            recording.keep(COMMIT + "-postgres", views, person, kiosk)
+            on_postgres(recording, kiosk)
+            recording.keep(commit + "-postgres", views, person, kiosk)
         finally:
             postgres.close()
-        second.pack(on.folder, COMMIT, COMMIT + "-postgres")
+        second.pack(on.folder, commit, commit + "-postgres")
 
 
 if __name__ == "__main__":
-    main()
+    record()

@@ -16,7 +16,8 @@ from sealed import find_in_clear
 from stage import wait_until
 
 # A hub never writes these tables.
-KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip"}
+KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "vault_key", "vault_reader",
+                "vault_row"}
 # This table has rows only in the middle of a transfer.
 TRANSFER_TABLE = "stage"
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]

@@ -9,7 +9,7 @@ import pathlib
 import re
 import urllib.error
 
-from kept import FACTS, KeptTest
+from kept import FACTS, HAS_PLAIN_TEXTS, KeptTest
 
 import ending  # kept knows where these are
 from messaging_server import sign_webhook
@@ -118,7 +118,7 @@ class RegisterTest(KeptTest):
             return [path.name for path in pathlib.Path(kiosk.data).rglob("*")
                     if path.is_file() and b'"household":' in path.read_bytes()]
 
-        self.assertTrue(find_files_with_households())
+        self.assertEqual(bool(find_files_with_households()), HAS_PLAIN_TEXTS)
         kiosk.start()
         self.assertEqual(find_files_with_households(), [])
         self.sign_in(kiosk, *FACTS["manager"])

@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import unittest
 
-from kept import DUMP, FACTS, IS_ON_POSTGRES, KEPT, KeptTest
+from kept import DUMP, FACTS, HAS_PLAIN_TEXTS, IS_ON_POSTGRES, KEPT, KeptTest
 
 import ending  # kept knows where these are
 import stage
@@ -71,6 +71,7 @@ class ProgramsTest(KeptTest):
                                                        "station:\n  counter_page: true\n", 1))
         hub.ctl("load", hub.content)
 
+    @unittest.skipUnless(HAS_PLAIN_TEXTS, "test_later.py reads encrypted texts")
     def test_replies_are_readable(self):
         """The release stored them unencrypted. Pages are searched only for texts of more than one
         character, which are not there by chance."""

@@ -82,6 +82,7 @@ int rename(const char *from, const char *to)
 static const char first_release[] = "6ec1134";
 static const char second_release[] = "9652cf89";
 static const char third_release[] = "78d5200c";
+static const char fourth_release[] = "110ee341";
 
 struct place {
     char folder[FOLDER_SIZE];
@@ -164,7 +165,8 @@ static void check_upgraded(const struct place *place, const int64_t before[3])
     }
     CHECK_INT(
         number_in(place->path, "SELECT count(*) FROM ticket"),
-        number_in(place->path, "SELECT count(*) FROM op WHERE kind IN('book','file','lend')"));
+        number_in(place->path,
+                  "SELECT count(*) FROM op WHERE kind IN('book','file','lend','warden_report')"));
     snprintf(part, sizeof part, "%s.part", place->copy);
     CHECK(access(part, F_OK) != 0);
 }
@@ -331,6 +333,8 @@ int main(int argc, char **argv)
     CHECK(test_killed(second_release, STORE_KIOSK, stride) > 0);
     CHECK(test_killed(third_release, STORE_HUB, stride) > 0);
     CHECK(test_killed(third_release, STORE_KIOSK, stride) > 0);
+    CHECK(test_killed(fourth_release, STORE_HUB, stride) > 0);
+    CHECK(test_killed(fourth_release, STORE_KIOSK, stride) > 0);
     test_copy_has_its_time();
     test_no_room();
     test_hub_runs();

@@ -21,6 +21,7 @@ static const struct later_key keys[] = {
     /* Release 78d5200c ends here. */
     {"change", "where"},
     {"change", "room"},
+    /* Release 110ee341 ends here. */
 };
 
 size_t later_keys_count(void)
