@@ -3,7 +3,6 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/staff/form_draft.h"
 #include "core/store/revision.h"
 #include "hub/web/browser.h"
 #include "support/check.h"
@@ -149,12 +148,7 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     answer(&tab, "f.take.series.choir=1&f.take.series.calligraphy=1", "/setup/promises");
     close_browser(&tab);
     CHECK_INT(count_stations(bench), 0);
-    const struct form_draft colleagues = {"li", "new/request", (const unsigned char *)"x", 1,
-                                          TEST_NOW};
-    form_draft_put(bench->store, &colleagues);
     answer(head, "", "/content?station=");
-    CHECK_INT(world_int(bench->store, "SELECT count(*) FROM form_draft WHERE member = 'li'"), 1);
-    CHECK_INT(world_int(bench->store, "SELECT count(*) FROM form_draft WHERE member <> 'li'"), 0);
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
     CHECK(says(head, "Enrol a kiosk") && says(head, "Have alarms sent to your phones"));
     struct arena arena = {0};
@@ -181,6 +175,8 @@ static void test_repeats_make_one_station(struct bench *bench)
         answer(&tab, "f.take.series.choir=1", head->address);
         close_browser(&tab);
         if (stations == 1) {
+            /* Only the drafts of the manager who finished are gone. */
+            CHECK_INT(world_int(bench->store, "SELECT count(DISTINCT member) FROM form_draft"), 1);
             answer(&other, "", head->address);
         }
         CHECK_INT(revision_in_force(bench->store), revision);
