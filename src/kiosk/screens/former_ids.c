@@ -99,13 +99,10 @@ struct former_ids former_ids_begin(const struct app *app, struct arena *arena)
     return former;
 }
 
-/* Returns the rest of the id that the pattern's "*" matches, or NULL if the pattern does not fit.
- */
-static const char *match(const char *pattern, const char *id)
+static bool matches(const char *pattern, const char *id)
 {
     size_t len = strcspn(pattern, "*");
-    bool fits = pattern[len] == '*' ? strncmp(pattern, id, len) == 0 : str_equal(pattern, id);
-    return fits ? id + len : NULL;
+    return pattern[len] == '*' ? strncmp(pattern, id, len) == 0 : str_equal(pattern, id);
 }
 
 /* It counts in the whole page, because the screen may show only a part of it. */
@@ -114,7 +111,7 @@ static size_t find_position(const struct outline *outline, const char *pattern, 
     size_t position = 0;
     for (size_t i = 0; i < outline->n; i++) {
         const char *other = outline->parts[i].id != NULL ? outline->parts[i].id : "";
-        position += match(pattern, other) != NULL;
+        position += matches(pattern, other);
         if (str_equal(other, id)) {
             break;
         }
@@ -129,10 +126,10 @@ const char *former_ids_find(const struct former_ids *former, const char *id)
     }
     for (size_t i = 0; i < sizeof renamings / sizeof renamings[0]; i++) {
         const struct renaming *one = &renamings[i];
-        const char *rest = str_starts(former->path, one->path) ? match(one->now, id) : NULL;
-        if (rest == NULL) {
+        if (!str_starts(former->path, one->path) || !matches(one->now, id)) {
             continue;
         }
+        const char *rest = id + strcspn(one->now, "*");
         int len = (int)strcspn(one->former, "*#");
         return one->former[len] == '#'
                    ? arena_printf(former->arena, "%.*s%zu", len, one->former,

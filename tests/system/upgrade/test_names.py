@@ -42,12 +42,12 @@ def list_working_columns():
 
 
 def list_working_webhooks():
-    """Most types are put together from a topic and an event."""
+    """The types about an alarm, a request or a care alert are put together from two words."""
     words = names.list_literals(*(ROOT / "src/features" / folder
                                   for folder in ("escalation", "health", "notifications")),
                                 ROOT / "src/core/domain")
     return [(scope, word) for scope, word in names.list_webhooks(ROOT)
-            if word in words or set(word.split(".")) <= words]
+            if re.sub(r"^(alarm|request|care)\.", "", word) in words]
 
 
 def list_working_api():
