@@ -34,6 +34,7 @@ MAY_SCAN = [
     ("alarm_lost.c", "NOT EXISTS (SELECT 1 FROM op", "with a snapshot; rare"),
     ("alarm_lost.c", "WHERE link_at > ?1", "with a snapshot; rare"),
     ("alarm_lost.c", "WHERE dropped_at > ?1", "with a snapshot; rare"),
+    ("queue.c", "SET called_at = 0", "with a snapshot; rare"),
     ("tidy.c", "FROM feed WHERE seq > ?1", "once a day"),
     ("ops.c", "owner = ?1", "retiring a kiosk is rare"),
     ("ops.c", "returned = returned +", "retiring a kiosk is rare"),
