@@ -47,8 +47,7 @@ struct shortage {
     const char *used_up, *limited;
 };
 
-static struct shortage find_shortage(const struct chain_question *question,
-                                     const struct night *night)
+static struct shortage find_shortage(const struct night *night)
 {
     struct shortage found = {NULL, NULL};
     for (const struct rehearsal *shift = night->shifts; shift < night->shifts + night->n; shift++) {
@@ -83,7 +82,7 @@ struct chain_link link_judge_limits(const struct chain_question *question,
         most = calls > most ? calls : most;
     }
     link.ref = best->id;
-    struct shortage shortage = find_shortage(question, night);
+    struct shortage shortage = find_shortage(night);
     const char *used_up = shortage.used_up;
     if (used_up == NULL && shortage.limited == NULL && most == LADDER_FIRST_ROUNDS) {
         link.state = CHAIN_GOOD;
