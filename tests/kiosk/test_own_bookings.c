@@ -1,8 +1,10 @@
-/* A visitor without her slip cancels with her phone number and a code. The screens' questions go
- * through a real sync session to the hub, which shares its limits with the pages for phones. */
+/* A visitor proves her phone number with a code, to cancel without her slip, to look up her
+ * tickets, or to confirm a rider's card. The screens' questions go through a real sync session to
+ * the hub, which shares its limits with the pages for phones. */
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/envelope.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"
 #include "hub/public/frame/limits.h"
@@ -22,7 +24,7 @@
     "\"starts\":\"10:00\",\"ends\":\"11:00\",\"opens_days\":14,\"party_max\":1,"                   \
     "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}"
 
-enum { KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000 };
+enum { KEY_GAP_MS = 120, WRONG_TRIES = 6, TEXTS_AT_ONCE = 5, MINUTE_MS = 60000, PAGES_MAX = 4 };
 
 static const char content_dir[] = "tests/kiosk/screens/content";
 
@@ -63,23 +65,34 @@ static bool says(struct stage *s, enum msg msg)
     return strstr(page(s), arena_strndup(&s->arena, text, strcspn(text, "{"))) != NULL;
 }
 
+static const char *ask_hub(struct stage *s, struct test_kiosk *kiosk, const char *question)
+{
+    CHECK(sync_client_ask(kiosk->client, question));
+    CHECK(link_exchange(kiosk, &s->hub, false));
+    return s->answer = arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
+}
+
+static void carry(struct stage *s, int64_t id, const char *question)
+{
+    if (id != 0) {
+        world_event(&s->world, (struct event){.kind = EVENT_ANSWERED,
+                                              .ask_id = id,
+                                              .text = ask_hub(s, &s->line, question)});
+    }
+}
+
 /* Taps, and carries the question that this raises to the hub and its answer back. */
 static void tap(struct stage *s, const char *id)
 {
     const struct lookup *lookup = &s->world.app.visit.lookup;
     world_wait(&s->world, 1000);
     CHECK(world_tap(&s->world, id));
-    if (lookup->own.ask_id == 0) {
-        return;
+    if (lookup->own.ask_id != 0) {
+        CHECK(!app_is_settled(&s->world.app));
+        CHECK(strstr(lookup->question, lookup->own.typed.phone) == NULL);
     }
-    CHECK(!app_is_settled(&s->world.app));
-    CHECK(strstr(lookup->question, lookup->own.typed.phone) == NULL);
-    CHECK(sync_client_ask(s->line.client, lookup->question));
-    CHECK(link_exchange(&s->line, &s->hub, false));
-    s->answer = arena_strdup(&s->arena, sync_client_ask_answer(s->line.client));
-    world_event(
-        &s->world,
-        (struct event){.kind = EVENT_ANSWERED, .ask_id = lookup->own.ask_id, .text = s->answer});
+    carry(s, lookup->own.ask_id, lookup->question);
+    carry(s, s->world.app.visit.rider.ask_id, s->world.app.visit.rider.question);
 }
 
 static void enter(struct stage *s, const char *digits)
@@ -145,8 +158,16 @@ static void add_channel(struct stage *s, const char *id, const char *template_na
     CHECK(link_settle(&s->line, &s->hub));
 }
 
+static void set_station(struct stage *s, const char *members)
+{
+    world_publish_changed(&s->world, content_dir, "station", "demo", members);
+    CHECK(link_settle(&s->line, &s->hub));
+    come(s);
+}
+
 static void test_it_is_offered_only_where_it_works(struct stage *s)
 {
+    set_station(s, "{}");
     add_channel(s, "news", "request_done");
     come(s);
     CHECK(says(s, MSG_TICKETS_PHONE) && !says(s, MSG_OWN_ROW));
@@ -163,6 +184,9 @@ static void test_it_is_offered_only_where_it_works(struct stage *s)
 
 static void test_she_cancels(struct stage *s)
 {
+    world_publish_changed(
+        &s->world, content_dir, "series", "quiet",
+        "{\"name\":\"Counselling\",\"confidential\":true,\"shown\":\"Meeting\"," SERIES);
     const char *ticket = book(s, "photo-class.2026-11-25", MINE);
     (void)book(s, "quiet.2026-11-27", MINE);
     const char *code = ask_for_code(s, MINE);
@@ -263,13 +287,220 @@ static void test_the_summary_leads_there(struct stage *s)
     CHECK_STR(world_written(&s->world, "field.phone"), MINE);
 }
 
+/* ---- the look-up by number ---- */
+
+/* Kiosks of every release ask this question. */
+static bool is_listed(struct stage *s, struct test_kiosk *kiosk, const char *number)
+{
+    unsigned char contact[HASH_SIZE];
+    char hex[2 * HASH_SIZE + 1];
+    CHECK_INT(envelope_contact(s->world.store, &contact_cost_least, number, contact), OK);
+    hex_encode(contact, sizeof contact, hex);
+    ask_hub(s, kiosk, arena_printf(&s->arena, "{\"ask\":\"phone\",\"contact\":\"%s\"}", hex));
+    return strstr(s->answer, "photo-class") != NULL;
+}
+
+static void test_a_station_protects_its_tickets_everywhere(struct stage *s)
+{
+    static const char number[] = "13800376028";
+    static const char *const settings[] = {"{\"no_phone_lookup\":true}",
+                                           "{\"confirm_phones\":true}"};
+    struct test_kiosk elsewhere = {0};
+    char token[96];
+    world_publish_changed(
+        &s->world, content_dir, "station", "east",
+        "{\"name\":\"E\",\"phone\":\"1\",\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}");
+    link_token_of(&s->hub, "east", token);
+    link_kiosk_start(&elsewhere, s->folder, "east.db", &s->clock, token);
+    CHECK(link_settle(&elsewhere, &s->hub));
+    (void)book(s, "photo-class.2026-11-25", number);
+    CHECK(is_listed(s, &s->line, number) && is_listed(s, &elsewhere, number));
+    for (size_t i = 0; i < 2; i++) {
+        set_station(s, settings[i]);
+        CHECK_INT(says(s, MSG_TICKETS_PHONE), i == 1);
+        CHECK(strstr(page(s), "#tickets.call") != NULL);
+        CHECK(!is_listed(s, &s->line, number));
+        CHECK_STR(s->answer, "{\"refused\":\"not_offered\"}");
+        CHECK(!is_listed(s, &elsewhere, number));
+        CHECK_STR(s->answer, "{\"tickets\":[],\"called_off\":[]}");
+    }
+    link_kiosk_stop(&elsewhere);
+
+    tap(s, "#tickets.phone");
+    enter(s, number);
+    const char *code = receive_text(s, number, MESSAGING_SENT);
+    enter(s, code[0] == '0' ? "111111" : "000000");
+    CHECK(says(s, MSG_OWN_WRONG) && strstr(s->answer, "photo-class") == NULL);
+    enter(s, code);
+    CHECK_STR(screen(s), "ticket_list");
+    CHECK_INT(s->world.app.visit.lookup.found_n, 1);
+    CHECK(strstr(page(s), "#tickets.call") != NULL);
+    tap(s, "#tickets.own"); /* She need not type the code again. */
+    CHECK_STR(screen(s), "own_list");
+    CHECK_INT(s->world.app.visit.lookup.own.dates_n, 1);
+    set_station(s, "{}");
+}
+
+static void test_no_channel_means_no_lookup(struct stage *s)
+{
+    set_station(s, "{\"confirm_phones\":true}");
+    CHECK(!says(s, MSG_TICKETS_PHONE) && !is_listed(s, &s->line, MINE));
+    CHECK_STR(s->answer, "{\"refused\":\"not_offered\"}");
+    tap(s, "#tickets.call");
+    CHECK_STR(screen(s), "call");
+}
+
+/* ---- riders' cards ---- */
+
+/* Returns the code that is printed on a new card. */
+static const char *make_card(struct stage *s, const char *number)
+{
+    static struct intent intent;
+    struct intent_answer answer;
+    intent = (struct intent){.kind = OP_CARD};
+    CHECK(str_copy(intent.person.phone, sizeof intent.person.phone, number));
+    CHECK(str_copy(intent.person.json, sizeof intent.person.json,
+                   arena_printf(&s->arena, "{\"phone\":\"%s\"}", number)));
+    intent_submit(&s->world.maker, &intent, &answer);
+    CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
+    return arena_strdup(&s->arena, answer.qr);
+}
+
+/* `number` may be "", and `card` NULL. */
+static void file(struct stage *s, const char *number, const char *card)
+{
+    static struct intent intent;
+    struct intent_answer answer;
+    struct code code;
+    char id[CARD_ID_SIZE];
+    intent = (struct intent){.kind = OP_FILE,
+                             .file = {.request = "repair", .urgency = "usual"},
+                             .person.erase_days = 30};
+    CHECK(str_copy(intent.person.phone, sizeof intent.person.phone, number));
+    CHECK(str_copy(intent.person.json, sizeof intent.person.json,
+                   arena_printf(&s->arena, "{\"phone\":\"%s\"}", number)));
+    if (card != NULL && code_parse(card, &code)) {
+        card_id(&code, id);
+        intent_add_card(&intent.person, id);
+    }
+    intent_submit(&s->world.maker, &intent, &answer);
+    CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
+}
+
+static void scan(struct stage *s, const char *text)
+{
+    world_wait(&s->world, 1000);
+    world_type(&s->world, text, 3);
+    world_event(&s->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+}
+
+/* Opens the card's list, and returns its length. */
+static int count_reports(struct stage *s, const char *card)
+{
+    const struct rider *rider = &s->world.app.visit.rider;
+    come(s);
+    scan(s, card);
+    carry(s, rider->ask_id, rider->question);
+    CHECK_STR(screen(s), "reports");
+    CHECK(rider->has_answer);
+    return (int)rider->reports_n;
+}
+
+static void test_a_card_lists_only_its_own(struct stage *s)
+{
+    static const char number[] = "13800376031";
+    (void)count_reports(s, make_card(s, NOBODY));
+    const char *nothing = s->answer;
+    file(s, number, NULL);
+    const char *hers = make_card(s, number);
+    file(s, "", hers);
+    file(s, number, hers);
+    file(s, NOBODY, hers); /* The next visitor finds her card still in use. */
+    CHECK_INT(count_reports(s, hers), 2);
+    CHECK_INT(count_reports(s, make_card(s, number)), 0);
+    CHECK_STR(s->answer, nothing);
+    CHECK_INT(count_reports(s, make_card(s, NOBODY)), 0);
+}
+
+static void confirm_by_code(struct stage *s, const char *number)
+{
+    tap(s, "#reports.former");
+    enter(s, number);
+    const char *code = receive_text(s, number, MESSAGING_SENT);
+    enter(s, code[0] == '0' ? "111111" : "000000");
+    CHECK(says(s, MSG_OWN_WRONG));
+    enter(s, code);
+}
+
+static void test_a_code_confirms_a_card(struct stage *s)
+{
+    static const char number[] = "13800376032";
+    const char *lost = make_card(s, number);
+    file(s, "", lost);
+    file(s, number, lost);
+    file(s, number, NULL);
+    const char *strangers = make_card(s, number);
+    CHECK_INT(count_reports(s, strangers), 0);
+    confirm_by_code(s, "13800376033");
+    CHECK(says(s, MSG_CARDS_OTHER_NUMBER));
+    CHECK_INT(count_reports(s, strangers), 0);
+
+    CHECK_INT(count_reports(s, make_card(s, number)), 0);
+    confirm_by_code(s, number);
+    CHECK(says(s, MSG_REPORTS_CONFIRMED) && !says(s, MSG_REPORTS_FORMER));
+    CHECK_INT(s->world.app.visit.rider.reports_n, 2);
+    CHECK_INT(count_reports(s, make_card(s, number)), 0);
+}
+
+static void find(struct stage *s, const char *id)
+{
+    for (int turned = 0; turned < PAGES_MAX && strstr(page(s), id) == NULL; turned++) {
+        tap(s, "#nav.next");
+    }
+    tap(s, id);
+}
+
+static void answer_staff_page(struct stage *s, const char *card, const char *number)
+{
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
+    scan(s, world_badge);
+    world_type(&s->world, world_pin, KEY_GAP_MS);
+    world_wait(&s->world, 1000);
+    find(s, "#staff.ledgers");
+    find(s, "#ledger.cards");
+    scan(s, card);
+    if (number[0] != '\0') {
+        world_wait(&s->world, 1000);
+        world_type(&s->world, number, KEY_GAP_MS);
+        tap(s, "#write.done");
+    }
+}
+
+static void test_staff_confirm_a_card(struct stage *s)
+{
+    static const char number[] = "13800376034";
+    world_hire(&s->world, "li", "Li", MEMBER_GREETER);
+    const char *lost = make_card(s, number);
+    file(s, "", lost);
+    const char *card = make_card(s, number);
+    CHECK_INT(count_reports(s, card), 0);
+    tap(s, "#reports.former");
+    CHECK_STR(screen(s), "call");
+    answer_staff_page(s, lost, "");
+    CHECK(says(s, MSG_CARDS_NOT_VALID));
+    answer_staff_page(s, card, NOBODY);
+    CHECK(says(s, MSG_CARDS_OTHER_NUMBER));
+    answer_staff_page(s, card, number);
+    CHECK(says(s, MSG_CARDS_HOW));
+    tap(s, "#card.confirm");
+    CHECK(says(s, MSG_CARDS_CONFIRMED));
+    CHECK_INT(count_reports(s, card), 1);
+}
+
 static void begin(struct stage *s)
 {
     char token[96];
     world_open(&s->world, content_dir, &world_measure, 1080, 1920);
-    world_publish_changed(
-        &s->world, content_dir, "series", "quiet",
-        "{\"name\":\"Counselling\",\"confidential\":true,\"shown\":\"Meeting\"," SERIES);
     s->hub = (struct test_hub){.store = s->world.store,
                                .keys = s->world.hub_keys,
                                .hub = s->world.hub,
@@ -290,7 +521,12 @@ int main(void)
     static struct stage s;
     text_init();
     begin(&s);
+    test_a_card_lists_only_its_own(&s);
+    test_staff_confirm_a_card(&s);
+    test_no_channel_means_no_lookup(&s);
     test_it_is_offered_only_where_it_works(&s);
+    test_a_code_confirms_a_card(&s);
+    test_a_station_protects_its_tickets_everywhere(&s);
     test_she_cancels(&s);
     test_a_confidential_booking_leaves_no_trace(&s);
     test_wrong_codes_are_limited(&s);

@@ -257,7 +257,8 @@
     X(MERGE, "merge")                                                                              \
     X(LOAN_EXTEND, "loan_extend")                                                                  \
     X(LOAN_UNDO, "loan_undo")                                                                      \
-    X(CARD_END, "card_end")
+    X(CARD_END, "card_end")                                                                        \
+    X(CARD_CONFIRM, "card_confirm")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/phone_lookup.h"
 #include "core/domain/request_sql.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
@@ -452,14 +453,39 @@ void query_title_json(struct store *store, const char *programme, bool is_reques
     arena_fini(&arena);
 }
 
-/* Of rows whether it is a request, programme, instant, and the minute it was moved from or "". */
-static void put_found(struct store *store, struct query *query, struct buf *out)
+bool query_has_open_lookup(struct store *store, const char *station)
+{
+    return phone_lookup_find(store_catalogue_locked(store), station) == PHONE_LOOKUP_OPEN;
+}
+
+/* A ticket belongs to its programme's station, and to the one where it was made. */
+static bool needs_code(struct store *store, bool is_request, const char *programme,
+                       const char *made_at)
+{
+    struct arena arena = {0};
+    const struct request_kind *kind =
+        is_request ? retired_find_request(store, programme, &arena) : NULL;
+    const struct series *series =
+        is_request ? NULL : retired_find_bookable(store, programme, &arena);
+    const char *station = kind != NULL ? kind->station : series != NULL ? series->station : "";
+    bool is_needed =
+        !query_has_open_lookup(store, station) || !query_has_open_lookup(store, made_at);
+    arena_fini(&arena);
+    return is_needed;
+}
+
+/* Of rows whether it is a request, programme, instant, the minute it was moved from or "", and
+ * the station where it was made. */
+static void put_found(struct store *store, struct query *query, enum contact_proof proof,
+                      struct buf *out)
 {
     const char *separator = "";
     buf_putc(out, '[');
     while (query_next(query)) {
         bool is_request = query_int(query, 0) != 0;
-        if (retired_is_discreet(store, is_request, query_text(query, 1))) {
+        if (retired_is_discreet(store, is_request, query_text(query, 1)) ||
+            (proof != CONTACT_CONFIRMED &&
+             needs_code(store, is_request, query_text(query, 1), query_text(query, 4)))) {
             continue;
         }
         buf_printf(out, "%s{\"kind\":\"%s\"", separator, is_request ? "request" : "booking");
@@ -478,38 +504,40 @@ static void put_found(struct store *store, struct query *query, struct buf *out)
     buf_putc(out, ']');
 }
 
-void query_contact_tickets_json(struct store *store, const unsigned char contact[HASH_SIZE],
-                                instant now, struct buf *out)
+void query_contact_json(struct store *store, const unsigned char contact[HASH_SIZE],
+                        enum contact_proof proof, instant now, struct buf *out)
 {
+    buf_puts(out, "{\"tickets\":");
     put_found(
         store,
         db_query(
             store->db,
             "SELECT 0, b.programme, b.starts_at, coalesce((SELECT m.note FROM ticket_event m"
-            "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), '')"
-            " FROM envelope e JOIN booking b ON b.op = e.op"
+            "  WHERE m.ticket = b.ticket AND m.kind = 'moved' ORDER BY m.turn LIMIT 1), ''),"
+            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
+            " FROM envelope e JOIN booking b ON b.op = e.op JOIN op o ON o.n = b.op"
             " WHERE e.contact = ?1 AND b.state IN('booked','waiting','provisional') AND b.ends_at > ?2"
             /* Of a slip its next date, and those that were moved. */
             " AND (EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket AND m.kind = 'moved')"
             "  OR NOT EXISTS (SELECT 1 FROM ticket t JOIN ticket u ON u.lead = t.lead"
             "  JOIN booking c ON c.op = u.op WHERE t.number = b.ticket AND c.ends_at > ?2"
             "  AND c.starts_at < b.starts_at AND c.state IN('booked','waiting','provisional')))"
-            " UNION ALL SELECT 1, r.kind, r.due_at, '' FROM envelope e JOIN request r ON r.op = e.op"
+            " UNION ALL SELECT 1, r.kind, r.due_at, '',"
+            " coalesce((SELECT station FROM kiosk WHERE id = r.kiosk), '')"
+            " FROM envelope e JOIN request r ON r.op = e.op"
             " WHERE e.contact = ?1 AND " REQUEST_IS_CURRENT " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),
-        out);
-}
-
-void query_contact_called_off_json(struct store *store, const unsigned char contact[HASH_SIZE],
-                                   instant now, struct buf *out)
-{
+        proof, out);
+    buf_puts(out, ",\"called_off\":");
     put_found(
         store,
         db_query(
             store->db,
-            "SELECT 0, b.programme, b.starts_at, '' FROM envelope v JOIN booking b"
-            " ON b.op = v.op WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_IS_CALLED_OFF
-            " ORDER BY 3",
+            "SELECT 0, b.programme, b.starts_at, '',"
+            " coalesce((SELECT station FROM kiosk WHERE id = b.kiosk), o.body ->> 'station', '')"
+            " FROM envelope v JOIN booking b ON b.op = v.op JOIN op o ON o.n = b.op"
+            " WHERE v.contact = ?1 AND b.ends_at > ?2 AND " BOOKING_IS_CALLED_OFF " ORDER BY 3",
             "bi", contact, (size_t)HASH_SIZE, now),
-        out);
+        proof, out);
+    buf_putc(out, '}');
 }

@@ -1,12 +1,14 @@
 #include "features/lending/hand_out.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/lending/content.h"
 #include "features/lending/thing.h"
 #include "features/riders/card.h"
+#include "features/riders/confirmation.h"
 
 enum { EACH_MAX = 99 };
 
@@ -55,7 +57,10 @@ static struct supply_facts gather(struct application *a, const struct supply *su
         supply_period(&supply->terms, supply->terms.per, day_of_instant(a->judged_at));
     struct holder holder;
     card_find_holder(a->store, a->envelope->contact, &holder);
+    bool is_confirmed = card_is_confirmed(a->store, a->envelope->contact);
     for (size_t i = 0; i < holder.n; i++) {
+        /* The share is one person's, but its number collects the goods, so a stranger gets none. */
+        bool is_own = is_confirmed || memcmp(holder.keys[i], a->envelope->contact, HASH_SIZE) == 0;
         struct query *query = db_query(
             a->store->db,
             "SELECT h.at, h.number FROM envelope e JOIN hand_out h ON h.op = e.op"
@@ -64,7 +69,7 @@ static struct supply_facts gather(struct application *a, const struct supply *su
             instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
             facts.taken++;
-            if (day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
+            if (is_own && day_of_instant(query_int(query, 0)) == day_of_instant(a->judged_at)) {
                 facts.number = (int32_t)query_int(query, 1);
             }
         }

@@ -81,6 +81,7 @@ static const struct {
 } ledgers[] = {
     {"corrections", NAV_ARRIVALS},
     {"loans", NAV_LENDING},
+    {"cards", NAV_LENDING}, /* of riders */
     {"people", NAV_RESIDENTS},
     {"imports", NAV_RESIDENTS},
     {"care", NAV_CARE},

@@ -248,7 +248,8 @@ struct rider {
     char phone[PHONE_SIZE];       /* as typed so far, for a new card or a hand-out */
     int64_t ask_id; /* of the question about their requests; 0: no answer is awaited */
     char question[CARD_ID_SIZE + 32];
-    bool has_answer; /* the hub has answered it */
+    bool has_answer;                /* the hub has answered it */
+    bool is_confirmed, can_confirm; /* its phone number; an older hub says neither */
     struct rider_report {
         char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[LOOKUP_WORD_SIZE];
         struct lookup_title title;

@@ -571,10 +571,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     app->is_stale = true;
     json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
     if (lookup->by == LOOKUP_BY_PHONE) {
-        json_t *tickets = json_object_get(answer, "tickets");
-        lookup->state = json_is_array(tickets) ? LOOKUP_FOUND : LOOKUP_FAILED;
-        lookup_take_found(lookup, json_object_get(answer, "called_off"), true);
-        lookup_take_found(lookup, tickets, false);
+        lookup->state = lookup_take_found(lookup, answer) ? LOOKUP_FOUND : LOOKUP_FAILED;
         wipe_memory(lookup->phone, sizeof lookup->phone);
         if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
             app_go(app, SCREEN_TICKET_LIST, "");

@@ -125,6 +125,7 @@ struct own_lookup {
         OWN_CANNOT_SEND,
         OWN_TOO_OFTEN,
         OWN_WRONG,
+        OWN_OTHER_NUMBER,
         OWN_TOO_SOON
     } trouble;
     int wait_s; /* with OWN_TOO_OFTEN */
@@ -174,7 +175,8 @@ void lookup_take_title(const struct json_t *object, struct lookup_title *title);
  */
 void lookup_take_dates(struct app *app, const struct json_t *dates);
 void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
-void lookup_take_found(struct lookup *lookup, const struct json_t *tickets, bool is_called_off);
+/* Takes the hub's answer about a phone number. False: it has no list. */
+bool lookup_take_found(struct lookup *lookup, const struct json_t *answer);
 
 /* lookup_bare.c */
 /* Whether the ticket that is looked at was found by the code on its slip. */

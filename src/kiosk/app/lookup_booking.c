@@ -63,7 +63,7 @@ void lookup_take_advice(struct lookup *lookup, const json_t *answer)
     str_copy(advice->phone, sizeof advice->phone, row_text(answer, "phone"));
 }
 
-void lookup_take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
+static void take_found(struct lookup *lookup, const json_t *tickets, bool is_called_off)
 {
     size_t i;
     json_t *row;
@@ -83,6 +83,15 @@ void lookup_take_found(struct lookup *lookup, const json_t *tickets, bool is_cal
         found->was_at = json_integer_value(json_object_get(row, "was_at"));
         found->is_called_off = is_called_off;
     }
+}
+
+bool lookup_take_found(struct lookup *lookup, const json_t *answer)
+{
+    const json_t *tickets = json_object_get(answer, "tickets");
+    lookup->found_n = lookup->found_more = 0;
+    take_found(lookup, json_object_get(answer, "called_off"), true);
+    take_found(lookup, tickets, false);
+    return json_is_array(tickets);
 }
 
 void lookup_put_question(const struct app *app, const unsigned char contact[HASH_SIZE],

@@ -20,6 +20,14 @@ void own_lookup_load(struct app *app)
     }
 }
 
+enum own_ask own_lookup_purpose(const struct app *app)
+{
+    const char *ref = app_location(app)->ref;
+    return str_equal(ref, own_ask_word(OWN_ASK_TICKETS)) ? OWN_ASK_TICKETS
+           : str_equal(ref, own_ask_word(OWN_ASK_CARD))  ? OWN_ASK_CARD
+                                                         : OWN_ASK_BOOKINGS;
+}
+
 void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
@@ -32,11 +40,11 @@ void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
         own->trouble = OWN_TOO_SOON;
         return;
     }
-    if (ask != OWN_ASK_BOOKINGS) {
+    if (ask == OWN_ASK_CODE || ask == OWN_ASK_ANOTHER_CODE) {
         wipe_memory(own->typed.code, sizeof own->typed.code);
     }
     own->trouble = OWN_NO_ANSWER;
-    if (own_question_put(app->setup.store, ask, &own->typed, &question) &&
+    if (own_question_put(app->setup.store, ask, &own->typed, app->visit.rider.card, &question) &&
         str_copy(lookup->question, sizeof lookup->question, question.data)) {
         own->trouble = OWN_FINE;
         own->asked = ask;
@@ -66,10 +74,22 @@ static void take_dates(struct own_lookup *own, const json_t *answer)
 
 static enum own_trouble trouble_of(const char *refused)
 {
-    return str_equal(refused, "cannot_send")  ? OWN_CANNOT_SEND
-           : str_equal(refused, "too_often")  ? OWN_TOO_OFTEN
-           : str_equal(refused, "wrong_code") ? OWN_WRONG
-                                              : OWN_NO_ANSWER;
+    return str_equal(refused, "cannot_send")    ? OWN_CANNOT_SEND
+           : str_equal(refused, "too_often")    ? OWN_TOO_OFTEN
+           : str_equal(refused, "wrong_code")   ? OWN_WRONG
+           : str_equal(refused, "other_number") ? OWN_OTHER_NUMBER
+                                                : OWN_NO_ANSWER;
+}
+
+/* The way back from the result leads past the number and the code. */
+static void show_result(struct app *app, enum screen_id screen)
+{
+    app_forget(app, SCREEN_OWN_CODE);
+    app_forget(app, SCREEN_OWN_PHONE);
+    app_forget(app, SCREEN_TICKET_LIST);
+    app_forget(app, SCREEN_TICKET_PHONE);
+    app_forget(app, screen);
+    app_go(app, screen, "");
 }
 
 static void take_answer(struct app *app, const json_t *answer)
@@ -78,16 +98,17 @@ static void take_answer(struct app *app, const json_t *answer)
     if (json_is_true(json_object_get(answer, "sent"))) {
         own->sent_ms = app->setup.at_ms;
         if (own->asked == OWN_ASK_CODE) {
-            app_go(app, SCREEN_OWN_CODE, "");
+            app_go(app, SCREEN_OWN_CODE, own_ask_word(own_lookup_purpose(app)));
         }
     } else if (json_is_array(json_object_get(answer, "bookings"))) {
         take_dates(own, answer);
         wipe_memory(&own->typed, sizeof own->typed);
-        app_forget(app, SCREEN_OWN_CODE);
-        app_forget(app, SCREEN_OWN_PHONE);
-        app_forget(app, SCREEN_TICKET_LIST);
-        app_forget(app, SCREEN_TICKET_PHONE);
-        app_go(app, SCREEN_OWN_LIST, "");
+        show_result(app, SCREEN_OWN_LIST);
+    } else if (json_is_true(json_object_get(answer, "confirmed"))) {
+        wipe_memory(&own->typed, sizeof own->typed);
+        show_result(app, SCREEN_REPORTS);
+    } else if (own->asked == OWN_ASK_TICKETS && lookup_take_found(&app->visit.lookup, answer)) {
+        show_result(app, SCREEN_TICKET_LIST); /* The code stays, and opens the bookings too. */
     } else {
         own->trouble = trouble_of(row_text(answer, "refused"));
         own->wait_s = (int)row_int(answer, "wait_s");

@@ -13,6 +13,7 @@
 #include "features/lending/content.h"
 #include "features/lending/label.h"
 #include "features/riders/card.h"
+#include "features/riders/confirmation.h"
 #include "features/riders/content.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/network.h"
@@ -80,6 +81,8 @@ static void take_reports(struct rider *rider, const char *text)
     json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
     const json_t *reports = json_object_get(answer, "reports");
     rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
+    rider->is_confirmed = json_is_true(json_object_get(answer, "confirmed"));
+    rider->can_confirm = json_is_false(json_object_get(answer, "confirmed"));
     rider->reports_n = 0;
     rider->reports_more = row_int(answer, "more");
     rider->accepted = row_int(answer, "accepted");
@@ -99,8 +102,8 @@ void rider_ask_reports(struct app *app, struct effects *effects)
     if (!rider->has_card) {
         return;
     }
-    if (app->link.state == LINK_NONE && app->setup.store) {
-        rider_put_reports(app->setup.store, rider->card, &out);
+    if (app->link.state == LINK_NONE && app->setup.store && app->setup.hub_keys) {
+        rider_put_reports(app->setup.store, app->setup.hub_keys, rider->card, app->setup.now, &out);
         take_reports(rider, out.data);
         buf_fini(&out);
     } else if (app->link.state == LINK_ONLINE) {
@@ -186,11 +189,26 @@ void rider_sign(const struct app *app, int32_t erase_days, struct intent_person 
     if (!app->visit.rider.has_card) {
         return;
     }
-    (void)str_copy(person->card, sizeof person->card, app->visit.rider.card);
-    if (person->json[0] == '\0') {
-        (void)str_copy(person->json, sizeof person->json, "{}");
-    }
+    intent_add_card(person, app->visit.rider.card);
     person->erase_days = erase_days;
+}
+
+static bool is_confirming_card(const struct app *app)
+{
+    const char *path = app->visit.staff.clerk.ledger.shown;
+    return app_location(app)->screen == SCREEN_LEDGER && str_starts(path, CARD_CONFIRMATION_PATH);
+}
+
+/* The card answers the staff page's question, and does not sign the member out. */
+static void enter_card(struct app *app, const struct code *code, struct effects *effects)
+{
+    struct ledger_clerk *ledger = &app->visit.staff.clerk.ledger;
+    _Static_assert(sizeof ledger->entered >= CODE_SHOWN_SIZE, "the input holds a card's code");
+    if (ledger->input == LEDGER_TEXT) {
+        code_show(code, ledger->entered);
+        app_screen(app)->key(app, EVENT_KEY_ENTER, effects);
+        app->is_stale = true;
+    }
 }
 
 static void take_card(struct app *app, const struct code *code)
@@ -469,6 +487,8 @@ bool scan_take(struct app *app, const char *text, struct effects *effects)
         lookup_scan_by_staff(app, number, token, effects);
     } else if (is_ticket) {
         lookup_scan(app, number, token, effects);
+    } else if (code.kind == CODE_CARD && is_confirming_card(app)) {
+        enter_card(app, &code, effects);
     } else if (code.kind == CODE_CARD) {
         take_card(app, &code);
     } else {

@@ -41,7 +41,7 @@ void rider_sign(const struct app *app, int32_t erase_days, struct intent_person 
 void rider_submitted(struct app *app, const struct event *event, struct effects *effects);
 /* The hub's answer came; false: it is not for this. */
 bool rider_answered(struct app *app, const struct event *event);
-/* Asks the hub what became of the requests of the card's holder. The card alone proves little, so
+/* Asks the hub what became of the requests made with the card. The card alone proves little, so
  * the answer says no more than a ticket's page would. */
 void rider_ask_reports(struct app *app, struct effects *effects);
 

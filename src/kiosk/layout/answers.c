@@ -150,7 +150,9 @@ void answers_send(struct app *app, enum answers_sent how, struct effects *effect
     if (intent_compose(&app->visit.draft, app->setup.catalogue, day_of_instant(app->setup.now),
                        &app->visit.note.ogg, &intent) &&
         show(app, &intent)) {
-        if (how == SENT_WITH_CARD) {
+        /* The card lists a request with a phone number only if that is the card's own, so the next
+         * visitor's request never appears on it. */
+        if (how == SENT_WITH_CARD || (intent.kind == OP_FILE && intent.person.phone[0] != '\0')) {
             rider_sign(app, intent.person.erase_days, &intent.person);
         }
         app_send(app, &intent, effects);

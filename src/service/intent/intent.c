@@ -1,6 +1,7 @@
 #include "service/intent/intent.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -134,6 +135,19 @@ enum status intent_contact(const struct op_maker *maker, const char *phone,
                            unsigned char out[HASH_SIZE])
 {
     return envelope_contact(maker->store, maker->cost, phone, out);
+}
+
+void intent_add_card(struct intent_person *person, const char *card)
+{
+    size_t len = strlen(person->json);
+    (void)str_copy(person->card, sizeof person->card, card);
+    if (len == 0) {
+        (void)str_copy(person->json, sizeof person->json, "{}");
+    } else if (person->phone[0] != '\0' &&
+               len + sizeof ",\"card\":\"\"" + CARD_ID_SIZE <= sizeof person->json) {
+        (void)snprintf(person->json + len - 1, sizeof person->json - len + 1, "%s\"card\":\"%s\"}",
+                       len > strlen("{}") ? "," : "", person->card);
+    }
 }
 
 /* Takes the object's last brace off to put the note behind what is there. */

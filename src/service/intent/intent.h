@@ -60,6 +60,11 @@ struct intent_person {
     int32_t erase_days;
 };
 
+/* Marks the errand as done with this card. Without a phone number, the card's id becomes the
+ * contact key. With one, it becomes the envelope's member "card", so call this after setting both.
+ */
+void intent_add_card(struct intent_person *person, const char *card);
+
 /* What a visitor or a member of staff wants. Plain bytes, so that wiping it is one call. */
 struct intent {
     int64_t id; /* the caller's, to match the answer */

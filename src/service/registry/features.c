@@ -94,6 +94,7 @@
     X(resident_texts)                                                                              \
     X(desk_loan)                                                                                   \
     X(overdue)                                                                                     \
+    X(card_confirmation)                                                                           \
     X(station_pages)                                                                               \
     X(missed_words)                                                                                \
     X(concern_words)                                                                               \

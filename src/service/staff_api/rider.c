@@ -2,13 +2,17 @@
 
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/riders/card.h"
+#include "features/riders/confirmation.h"
 #include "lib/db/db.h"
 
 struct report {
@@ -38,8 +42,54 @@ static void insert(struct told *told, const struct report *report)
     }
 }
 
-static void gather(struct store *store, const unsigned char key[HASH_SIZE], struct told *told)
+/* The card that asks, and the other keys of its phone number. */
+struct asker {
+    const struct hub_keys *keys;
+    const char *card;
+    struct holder holder;
+    bool is_confirmed;
+};
+
+static bool may_list(const struct asker *asker, const void *card)
 {
+    bool is_own = memcmp(asker->card, card, HASH_SIZE) == 0;
+    for (size_t i = 0; asker->is_confirmed && i < asker->holder.n; i++) {
+        is_own = is_own || memcmp(asker->holder.keys[i], card, HASH_SIZE) == 0;
+    }
+    return is_own;
+}
+
+/* A request with a phone number names its card inside the envelope (intent_add_card). */
+static bool names_listed_card(struct store *store, const struct asker *asker, int64_t op)
+{
+    struct arena arena = {0};
+    json_t *person = NULL;
+    struct query *query = db_query(
+        store_db(store), "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
+    if (query_next(query)) {
+        size_t box_len = 0, len = 0;
+        char *plain = NULL;
+        const unsigned char *box = query_blob(query, 0, &box_len);
+        if (personal_open(asker->keys, &arena, box, box_len, &plain, &len) == OK) {
+            person = json_loadb(plain, len, 0, NULL);
+        }
+        query_end(query);
+    }
+    const char *card = row_text(person, "card");
+    bool is_listed = strlen(card) == HASH_SIZE && may_list(asker, card);
+    json_decref(person);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return is_listed;
+}
+
+static void gather(struct store *store, const struct asker *asker,
+                   const unsigned char key[HASH_SIZE], struct told *told)
+{
+    bool is_phone = !card_is_key(key);
+    if (!is_phone && !may_list(asker, key)) {
+        return;
+    }
     struct query *query = db_query(
         store_db(store),
         "SELECT r.kind, r.state, coalesce((SELECT max(v.turn) FROM ticket_event v"
@@ -47,11 +97,14 @@ static void gather(struct store *store, const unsigned char key[HASH_SIZE], stru
         " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
         "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
         " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
-        " r.is_referred"
+        " r.is_referred, min(e.op)"
         " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
         " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
         "b", key, (size_t)HASH_SIZE);
     while (query_next(query)) {
+        if (is_phone && !names_listed_card(store, asker, query_int(query, 7))) {
+            continue;
+        }
         struct report report = {.turn = query_int(query, 2),
                                 .at = query_int(query, 4),
                                 .is_referred = query_int(query, 6) != 0};
@@ -77,20 +130,23 @@ static void put_members(struct store *store, const struct report *report, struct
     }
 }
 
-void rider_put_reports(struct store *store, const char *card, struct buf *out)
+void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
+                       instant now, struct buf *out)
 {
     struct told told = {0};
-    struct holder holder = {0};
-    if (strlen(card) == HASH_SIZE &&
-        db_int(store_db(store), 0, "SELECT 1 FROM card WHERE id = ?1 AND ended_at IS NULL", "s",
-               card) != 0) {
-        card_find_holder(store, (const unsigned char *)card, &holder);
+    struct asker asker = {.keys = keys, .card = card};
+    if (strlen(card) != HASH_SIZE || card_find(store, card, now) != CARD_IN_FORCE) {
+        buf_puts(out, "{}");
+        return;
     }
-    for (size_t i = 0; i < holder.n; i++) {
-        gather(store, holder.keys[i], &told);
+    card_find_holder(store, (const unsigned char *)card, &asker.holder);
+    asker.is_confirmed = card_is_confirmed(store, (const unsigned char *)card);
+    for (size_t i = 0; i < asker.holder.n; i++) {
+        gather(store, &asker, asker.holder.keys[i], &told);
     }
-    buf_puts(out, "{");
+    buf_printf(out, "{\"confirmed\":%s", asker.is_confirmed ? "true" : "false");
     if (told.n > 0) {
+        buf_putc(out, ',');
         put_members(store, &told.reports[0], out);
         put_int(out, "accepted", told.accepted);
         put_int(out, "more", told.more);

@@ -3,17 +3,21 @@
 #define SERVICE_STAFF_API_RIDER_H
 
 #include "base/buf.h"
+#include "core/crypto/keys.h"
 #include "core/store/store.h"
 
 enum { RIDER_REPORTS_MAX = 6 };
 
-/* Hub: appends the requests of the card's holder, for as long as envelopes tell whose they are:
- * {"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,"accepted":…}, or {}
- * when there is none. The request that changed last comes first, and its title, programme and state
+/* Hub: appends the requests that were made with the card, for as long as their envelopes exist:
+ * {"confirmed":…,"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,
+ * "accepted":…}. With `confirmed` (features/riders/confirmation.h) those of its predecessors are
+ * included. It is the only member if there is no request, and a card that is not in force gets {}.
+ * The request that changed last comes first, and its title, programme and state
  * are repeated at the top level for older kiosks. `more` counts those that are left out, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * A referred request also has "is_referred":1.
  * card: its id (core/crypto/card.h), may be hostile. */
-void rider_put_reports(struct store *store, const char *card, struct buf *out);
+void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
+                       instant now, struct buf *out);
 
 #endif

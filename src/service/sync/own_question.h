@@ -1,5 +1,5 @@
-/* The questions `code` and `bookings` (assets/manual/protocol.md), by which a visitor at a kiosk
- * finds the bookings of her phone number. The number and the code travel sealed to the hub. */
+/* The questions by which a visitor at a kiosk gets a texted code and proves her phone number with
+ * it (assets/manual/protocol.md). The number and the code travel sealed to the hub. */
 #ifndef SERVICE_SYNC_OWN_QUESTION_H
 #define SERVICE_SYNC_OWN_QUESTION_H
 
@@ -19,18 +19,25 @@ struct own_secret {
 enum own_ask {
     OWN_ASK_CODE,
     OWN_ASK_ANOTHER_CODE, /* although one is still valid */
+    /* The others carry the code. */
     OWN_ASK_BOOKINGS,
+    OWN_ASK_TICKETS, /* the kinds and dates of what is open */
+    OWN_ASK_CARD,    /* confirms the number of a rider's card */
+    OWN_ASK_COUNT
 };
 
-/* Appends the question. False: the kiosk does not have the hub's key. */
+/* Returns the question's name on the wire. */
+const char *own_ask_word(enum own_ask ask);
+/* Appends the question. Only OWN_ASK_CARD uses `card`, the card's id. False: the kiosk does not
+ * have the hub's key. */
 bool own_question_put(struct store *store, enum own_ask ask, const struct own_secret *secret,
-                      struct buf *out);
+                      const char *card, struct buf *out);
 
 enum own_use {
     OWN_USE_TEXT,       /* counts a text to the number, from the kiosk */
     OWN_USE_TRY,        /* asks whether a code may be tried, and counts nothing */
     OWN_USE_WRONG_CODE, /* counts one */
-    OWN_USE_LIST,       /* counts a list of the number's bookings */
+    OWN_USE_LIST,       /* counts a use of the right code */
 };
 
 /* The hub's side. The limits are those of the pages for phones, so that both share one count. */

@@ -242,6 +242,21 @@ static void take_remote_report(struct handling *h, struct buf *out)
     server_answer(h, 200, out);
 }
 
+/* Kiosks of every release take an answer without `tickets` for a failed look-up. */
+static void answer_phone(struct handling *h, const unsigned char contact[HASH_SIZE],
+                         struct buf *out)
+{
+    if (!query_has_open_lookup(h->server->store, h->session->station)) {
+        buf_puts(out, "{\"refused\":\"not_offered\"}");
+    } else if (ask_is_allowed(h, false)) {
+        query_contact_json(h->server->store, contact, CONTACT_TYPED, server_now(h), out);
+    } else {
+        server_answer_error(h, 429, "too_many");
+        return;
+    }
+    server_answer(h, 200, out);
+}
+
 static void handle_ask(struct handling *h)
 {
     struct buf out = {0};
@@ -266,13 +281,14 @@ static void handle_ask(struct handling *h)
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "remote")) {
         take_remote_report(h, &out);
-    } else if ((str_equal(ask, "code") || str_equal(ask, "bookings")) && server_ask_own(h, &out)) {
+    } else if (server_ask_own(h, &out)) {
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "day")) {
         day_put_for_kiosk(h->server->store, h->server->env, h->session->kiosk, server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "card")) {
-        rider_put_reports(h->server->store, wire_text(h->body, "card"), &out);
+        rider_put_reports(h->server->store, h->server->keys, wire_text(h->body, "card"),
+                          server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "elsewhere")) {
         advice_put_elsewhere(h->server->store, wire_text(h->body, "session"), server_now(h), &out);
@@ -283,16 +299,7 @@ static void handle_ask(struct handling *h)
                          server_now(h), &out);
         server_answer(h, 200, &out);
     } else if (str_equal(ask, "phone") && wire_hex(h->body, "contact", contact, sizeof contact)) {
-        if (ask_is_allowed(h, false)) {
-            buf_puts(&out, "{\"tickets\":");
-            query_contact_tickets_json(h->server->store, contact, server_now(h), &out);
-            buf_puts(&out, ",\"called_off\":");
-            query_contact_called_off_json(h->server->store, contact, server_now(h), &out);
-            buf_putc(&out, '}');
-            server_answer(h, 200, &out);
-        } else {
-            server_answer_error(h, 429, "too_many");
-        }
+        answer_phone(h, contact, &out);
     } else {
         server_answer_error(h, 400, "malformed");
     }

@@ -1,10 +1,12 @@
-/* The questions `code` and `bookings`. The bookings are not looked at before the code is right, so
- * nothing can tell of them earlier. */
+/* The questions of own_question.h. No record is looked at before the code is right, so nothing can
+ * tell of one earlier. */
 #include <string.h>
 
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
+#include "core/store/query.h"
+#include "features/riders/confirmation.h"
 #include "service/public/own_bookings.h"
 #include "service/public/sent_codes.h"
 #include "service/sync/server_private.h"
@@ -91,9 +93,21 @@ static void put_bookings(const struct own_booking *one, struct buf *out)
     buf_printf(out, "],\"more\":%d}", n > OWN_BOOKINGS_MAX ? n - OWN_BOOKINGS_MAX : 0);
 }
 
-/* The hub computes the contact key itself, so that a code opens no other number's bookings. */
-static void answer_bookings(struct handling *h, const struct own_secret *secret,
-                            const struct sent_codes *codes, struct buf *out)
+static void confirm_card(struct handling *h, const unsigned char contact[HASH_SIZE],
+                         struct buf *out)
+{
+    enum status status =
+        h->call->is_disk_full
+            ? ERR_FULL
+            : card_confirm_number(h->server->store, wire_text(h->body, "card"), contact, now_of(h));
+    buf_puts(out, status == OK              ? "{\"confirmed\":true}"
+                  : status == ERR_NOT_FOUND ? "{\"refused\":\"other_number\"}"
+                                            : "{\"refused\":\"busy\"}");
+}
+
+/* The hub computes the contact key itself, so that a code opens no other number's records. */
+static void answer_with_code(struct handling *h, enum own_ask ask, const struct own_secret *secret,
+                             const struct sent_codes *codes, struct buf *out)
 {
     const struct own_setup *own = &h->server->own;
     unsigned char contact[HASH_SIZE];
@@ -110,24 +124,32 @@ static void answer_bookings(struct handling *h, const struct own_secret *secret,
     }
     if (envelope_contact(h->server->store, own->cost, secret->phone, contact) != OK) {
         buf_puts(out, "{\"refused\":\"busy\"}");
-        return;
+    } else if (ask == OWN_ASK_CARD) {
+        confirm_card(h, contact, out);
+    } else if (ask == OWN_ASK_TICKETS) {
+        query_contact_json(h->server->store, contact, CONTACT_CONFIRMED, now_of(h), out);
+    } else {
+        put_bookings(own_bookings_find(h->server->store, contact, now_of(h), h->arena), out);
     }
-    put_bookings(own_bookings_find(h->server->store, contact, now_of(h), h->arena), out);
 }
 
 bool server_ask_own(struct handling *h, struct buf *out)
 {
     struct own_secret secret = {0};
     struct sent_codes codes;
-    if (h->server->own.weigh == NULL || !open_secret(h, &secret)) {
+    enum own_ask ask = OWN_ASK_CODE;
+    while (ask < OWN_ASK_COUNT && !str_equal(wire_text(h->body, "ask"), own_ask_word(ask))) {
+        ask++;
+    }
+    if (ask == OWN_ASK_COUNT || h->server->own.weigh == NULL || !open_secret(h, &secret)) {
         keys_wipe(&secret, sizeof secret);
         return false;
     }
     sent_codes_find(h->server->store, h->server->keys, secret.phone, now_of(h), &codes);
-    if (str_equal(wire_text(h->body, "ask"), "code")) {
+    if (ask == OWN_ASK_CODE) {
         answer_code(h, secret.phone, &codes, out);
     } else {
-        answer_bookings(h, &secret, &codes, out);
+        answer_with_code(h, ask, &secret, &codes, out);
     }
     keys_wipe(&secret, sizeof secret);
     return true;

@@ -98,7 +98,7 @@ void server_ask_copy(struct handling *h, struct buf *out);
 /* server_ticket.c */
 void server_ask_ticket(struct handling *h, struct buf *out);
 
-/* server_own.c. False: the question is malformed. */
+/* server_own.c. False: the question is none of own_question.h, or is malformed. */
 bool server_ask_own(struct handling *h, struct buf *out);
 
 /* server_full_disk.c */

@@ -17,6 +17,7 @@
 #include "features/requests/matter.h"
 #include "features/riders/amenity.h"
 #include "features/riders/concern.h"
+#include "features/riders/confirmation.h"
 #include "features/riders/sighting.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -113,6 +114,35 @@ static void test_quota(struct world *world)
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "none");
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");
     expect_shelf(world, "short");
+}
+
+static int32_t ask_for_number(struct world *world, int kiosk, int who)
+{
+    struct verdict verdict = {0};
+    bool is_final = false;
+    struct op_id id = say(world, kiosk, OP_HAND_OUT, ASKED, who);
+    world_settle(world);
+    CHECK(query_op_verdict(world->kiosks[kiosk].store, &id, &verdict, &is_final));
+    return verdict.rank;
+}
+
+/* The number by which goods are collected is told again only to the same card, or a confirmed one.
+ */
+static void test_number_stays_with_its_card(struct world *world)
+{
+    static const char second[] = "bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb";
+    unsigned char phone[HASH_SIZE];
+    memset(phone, 7, sizeof phone);
+    heard(world, say(world, 0, OP_CARD, "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}", 7));
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "none");
+    int32_t number = (int32_t)world_int(world->hub.store, "SELECT number FROM hand_out");
+    CHECK(number > 0);
+    CHECK_INT(ask_for_number(world, 1, 'a'), number);
+    CHECK_INT(ask_for_number(world, 1, 7), 0);
+    heard(world, say(world, 1, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 7));
+    CHECK_INT(ask_for_number(world, 1, 'b'), 0);
+    CHECK_INT(card_confirm_number(world->hub.store, second, phone, world->clock.wall), OK);
+    CHECK_INT(ask_for_number(world, 1, 'b'), number);
 }
 
 /* Whoever was left waiting keeps their share. */
@@ -275,9 +305,10 @@ static void test_concerns(struct world *world)
 
 int main(void)
 {
-    void (*const tests[])(struct world *) = {
-        test_quota,    test_asked_too_late, test_given_without_a_line, test_loans, test_amenity,
-        test_sighting, test_concerns};
+    void (*const tests[])(struct world *) = {test_quota,          test_number_stays_with_its_card,
+                                             test_asked_too_late, test_given_without_a_line,
+                                             test_loans,          test_amenity,
+                                             test_sighting,       test_concerns};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct world world;
         world_start_with(&world, 2, content);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/crypto/card.h"
+#include "core/domain/number.h"
 #include "features/riders/card.h"
 #include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
@@ -53,6 +54,29 @@ static int standing(struct world *world, int kiosk, const char *id)
 static int64_t count(struct world *world, const char *sql)
 {
     return world_int(world->hub.store, sql);
+}
+
+static void file_with(struct test_kiosk *kiosk, const char *card, char ticket[TICKET_SIZE])
+{
+    static uint32_t tickets;
+    char body[160];
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = kiosk->env.wall(kiosk->env.ctx)};
+    struct envelope envelope = {.key_id = "0011223344556677",
+                                .box = (const unsigned char *)"sealed",
+                                .box_len = 6,
+                                .has_contact = true};
+    memcpy(envelope.contact, card, sizeof envelope.contact);
+    number_make(1, ++tickets, ticket);
+    (void)snprintf(
+        body, sizeof body,
+        "{\"ticket\":\"%s\",\"request\":\"hazard\",\"grid\":\"\",\"urgency\":\"urgent\"}", ticket);
+    CHECK_INT(store_submit(kiosk->store, OP_FILE, body, &envelope, &context, NULL, &verdict), OK);
+}
+
+static void put_reports(struct world *world, const char *card, struct buf *out)
+{
+    rider_put_reports(world->hub.store, &world->hub.keys, card, world->clock.wall, out);
 }
 
 static void test_known_everywhere(void)
@@ -199,14 +223,15 @@ static void test_last_request(void)
     world_start(&world, 1);
     make(&world.kiosks[0], 7, card);
     link_file(&world.kiosks[0], "hazard", 8, ticket); /* somebody else's */
+    link_file(&world.kiosks[0], "hazard", 7, ticket); /* with its number, but not with the card */
     world_settle(&world);
-    rider_put_reports(world.hub.store, card, &out);
-    CHECK_STR(out.data, "{}");
+    put_reports(&world, card, &out);
+    CHECK_STR(out.data, "{\"confirmed\":false}");
     world.clock.wall += 60;
-    link_file(&world.kiosks[0], "hazard", 7, ticket);
+    file_with(&world.kiosks[0], card, ticket);
     world_settle(&world);
     out.len = 0;
-    rider_put_reports(world.hub.store, card, &out);
+    put_reports(&world, card, &out);
     CHECK(strstr(out.data, "\"programme\":\"hazard\",\"state\":\"filed\",") != NULL);
     CHECK(strstr(out.data, ticket) == NULL);
     CHECK(strstr(out.data, "is_referred") == NULL);
@@ -215,16 +240,20 @@ static void test_last_request(void)
                   .code,
               VERDICT_ACCEPTED);
     out.len = 0;
-    rider_put_reports(world.hub.store, card, &out);
+    put_reports(&world, card, &out);
     CHECK(strstr(out.data, "\"state\":\"refused\",\"is_referred\":1,\"what\"") != NULL);
     make(&world.kiosks[0], 7, next);
     world_settle(&world);
     static const char *const strangers[] = {"", "' or 1=1 --", NULL};
     for (size_t i = 0; i < 3; i++) {
         out.len = 0;
-        rider_put_reports(world.hub.store, strangers[i] ? strangers[i] : card, &out);
+        put_reports(&world, strangers[i] ? strangers[i] : card, &out);
         CHECK_STR(out.data, "{}");
     }
+    world.clock.wall += CARD_DAYS * (int64_t)DAY_S;
+    out.len = 0;
+    put_reports(&world, next, &out);
+    CHECK_STR(out.data, "{}");
     buf_fini(&out);
     world_stop(&world);
 }
@@ -239,10 +268,10 @@ static void test_many_reports(void)
     make(&world.kiosks[0], 7, card);
     for (int i = 0; i < RIDER_REPORTS_MAX + 2; i++) {
         world.clock.wall += 60;
-        link_file(&world.kiosks[0], "hazard", 7, ticket);
+        file_with(&world.kiosks[0], card, ticket);
         world_settle(&world);
     }
-    rider_put_reports(world.hub.store, card, &out);
+    put_reports(&world, card, &out);
     CHECK(strstr(out.data, "\"more\":2,") != NULL);
     const char *rest = out.data;
     for (int i = 0; i < RIDER_REPORTS_MAX && rest != NULL; i++) {

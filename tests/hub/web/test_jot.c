@@ -270,8 +270,8 @@ static bool is_found(struct counter_world *home, const struct contact_cost *cost
     struct buf found = {0};
     struct store *hub = home->world.hub.store;
     CHECK_INT(envelope_contact(hub, cost, "13800138000", contact), OK);
-    query_contact_tickets_json(hub, contact, home->world.clock.wall, &found);
-    bool is_there = strlen(found.data) > strlen("[]");
+    query_contact_json(hub, contact, CONTACT_TYPED, home->world.clock.wall, &found);
+    bool is_there = strstr(found.data, "\"tickets\":[{") != NULL;
     buf_fini(&found);
     return is_there;
 }

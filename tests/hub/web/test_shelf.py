@@ -92,6 +92,27 @@ class ShelfTest(PageTest):
         browser.follow("a[href$='/shelf/count']")
         self.check_both(browser, "count")
 
+    def test_a_replaced_card_is_confirmed(self):
+        self.begin(count=1)
+        kiosk = self.stage.start_kiosk()
+        for what in ("visitor.rider", "rider.card", *("key." + d for d in "13900001111")):
+            kiosk.tap(what)
+        card, = kiosk.tap("submit").of_role("qr")
+        kiosk.wait_handed_over()
+        browser = self.open_browser()
+        self.sign_in(browser, self.head)
+        browser.go("/shelf")
+        browser.go("/ledger/cards")
+        for field, text in (("card", card.value), ("phone", "13900001111")):
+            browser.click("input[name$=%s]" % field)
+            browser.type(text)
+        self.check_both(browser, "cards")
+        browser.follow("[data-part='card.confirm']")
+        self.assertIn("确认好了", browser.text())
+        kiosk.tap("nav.home")
+        kiosk.tap("rider.reports")
+        kiosk.wait(lambda tree: "手机号核对过了" in tree.text(), "the confirmation")
+
     def test_loans_and_receipts(self):
         self.begin(count=1)
         kiosk = self.stage.start_kiosk()

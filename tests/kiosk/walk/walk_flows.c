@@ -280,9 +280,12 @@ static void look_at_own(struct walk *walk)
         (void)snprintf(walk->way, sizeof walk->way, "own bookings, trouble %d", trouble);
         *own = (struct own_lookup){
             .typed.phone = "13800376021", .trouble = (enum own_trouble)trouble, .wait_s = 600};
-        app_go(app, SCREEN_OWN_PHONE, "");
+        const char *purpose = own_ask_word(trouble == OWN_OTHER_NUMBER ? OWN_ASK_CARD
+                                           : trouble == OWN_WRONG      ? OWN_ASK_TICKETS
+                                                                       : OWN_ASK_BOOKINGS);
+        app_go(app, SCREEN_OWN_PHONE, purpose);
         walk_look_through(walk);
-        app_go(app, SCREEN_OWN_CODE, "");
+        app_go(app, SCREEN_OWN_CODE, purpose);
         walk_look_through(walk);
     }
     app_go(app, SCREEN_OWN_LIST, "");

@@ -75,6 +75,7 @@ static void look_at_present(struct walk *walk)
     look(walk, "not checked in");
     app_go(app, SCREEN_REPORTS, "");
     app_location_mutable(app)->arg = 1; /* The hub was asked, and these reports are its answer. */
+    rider->can_confirm = true;
     look(walk, "the reports of a card");
     app_back(app);
 }

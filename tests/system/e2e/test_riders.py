@@ -90,15 +90,25 @@ class RidersTest(FormTest):
         here.scan_until(new, lambda tree: tree.screen == "home" and not tree.has("rider.card"))
 
     def test_what_became_of_it(self):
-        """Whoever reported something reads at the next check-in how it stands."""
+        """A rider reads at the next check-in how the report made with the card stands."""
         hub = self.stage.start_hub()
         kiosk = self.stage.start_kiosk()
         kiosk.wait_online()
-        _, number = self.file(kiosk, phone=PHONE)
+        self.file(kiosk, phone=PHONE)
         kiosk.end_visit()
         rider = Rider(kiosk)
         rider.tap("visitor.rider")
         code = rider.get_card()
+        # Anybody can make a card with her number, so it does not list what she filed without it.
+        kiosk.tap("nav.home")
+        kiosk.tap("rider.reports")
+        tree = kiosk.wait(lambda tree: "正在查" not in tree.text(), "the hub's answer")
+        self.assertIn("这张卡上还没有报过事", tree.text())
+        kiosk.tap("nav.home")
+        kiosk.tap("visitor.resident")
+        _, number = self.file(kiosk, phone=PHONE)
+        kiosk.end_visit()
+        kiosk.scan_until(code, lambda tree: tree.screen == "home" and not tree.has("rider.card"))
         rider.tap("rider.present")
         kiosk.wait(lambda tree: "等待接单" in tree.text(), "how the report stands")
         kiosk.tap("present.done")

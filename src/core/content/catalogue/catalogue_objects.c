@@ -90,6 +90,7 @@ void read_station(struct reader *reader, const json_t *row, void *out)
     station->not_on_phone =
         read_word_set(reader, row, "not_on_phone", words_station_page, "a list of pages");
     station->confirms_phones = read_bool(reader, row, "confirm_phones");
+    station->has_no_phone_lookup = read_bool(reader, row, "no_phone_lookup");
     const json_t *check_in = json_object_get(row, "check_in");
     station->check_in.hours = read_int(reader, check_in, "hours", 0, 0, 24);
     station->check_in.grid = read_string(reader, check_in, "grid");

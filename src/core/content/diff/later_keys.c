@@ -22,6 +22,7 @@ static const struct later_key keys[] = {
     {"change", "where"},
     {"change", "room"},
     /* Release 110ee341 ends here. */
+    {"station", "no_phone_lookup"},
 };
 
 size_t later_keys_count(void)

@@ -88,6 +88,7 @@ static const struct rule station_rules[] = {
     FLAG("counter_page"),
     LIST_OF("not_on_phone", OPTIONAL, &station_page_item, 1, STATION_PAGE_COUNT),
     FLAG("confirm_phones"),
+    FLAG("no_phone_lookup"),
     OBJECT("check_in", OPTIONAL, &check_in_shape),
     OBJECT("platform", OPTIONAL, &platform_shape),
     TEXT("return_box", OPTIONAL, LINE),

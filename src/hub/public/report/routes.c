@@ -140,17 +140,6 @@ static bool turn_into_join(const struct report *report, const char *ticket, stru
     return false;
 }
 
-static void add_card(const struct report *report, struct intent *intent)
-{
-    struct intent_person *person = &intent->person;
-    if (report->origin.is_card) {
-        (void)str_copy(person->card, sizeof person->card, report->origin.code.id);
-        if (person->json[0] == '\0') {
-            (void)str_copy(person->json, sizeof person->json, "{}");
-        }
-    }
-}
-
 static enum route_next ask_for_code(struct report *report)
 {
     return report_show_form(report, confirm_has_error(&report->confirm) ? HAS_MISTAKES : SHOWN);
@@ -173,7 +162,9 @@ static enum route_next prepare(struct report *report, struct intent *intent)
         }
     }
     struct outside_source source = public_source(visit, report->origin.station);
-    add_card(report, intent);
+    if (report->origin.is_card) {
+        intent_add_card(&intent->person, report->origin.code.id);
+    }
     enum public_attempt attempt =
         public_attempt_choose(&source, intent, visit->html.now, visit->html.arena);
     if (attempt == ATTEMPT_TOO_MANY) {

@@ -1,5 +1,6 @@
 /* What one phone number may book, said when it has been typed and not after the last page. */
 #include "base/hash.h"
+#include "core/content/catalogue/phone_lookup.h"
 #include "kiosk/screens/booking/sessions.h"
 
 static bool is_filling_in(const struct app *app)
@@ -52,8 +53,10 @@ void limit_put_ways(const struct canvas *canvas, struct column *column, enum rea
         rows[n++] = way(canvas, "limit.sharer", (struct action){.kind = ACT_SHARE}, "users",
                         MSG_LIMIT_SHARER, MSG_LIMIT_SHARER_LINE);
     }
+    const struct app_setup *setup = &canvas->app->setup;
+    bool has_lookup = phone_lookup_find(setup->catalogue, setup->station) != PHONE_LOOKUP_OFF;
     rows[n++] = way(canvas, "limit.tickets", (struct action){ACT_GO, SCREEN_TICKETS, ""}, "ticket",
-                    MSG_LIMIT_TICKETS, MSG_LIMIT_TICKETS_LINE);
+                    MSG_LIMIT_TICKETS, has_lookup ? MSG_LIMIT_TICKETS_LINE : MSG_TICKETS_SCAN);
     column_rows(column, rows, n);
 }
 

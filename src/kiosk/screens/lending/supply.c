@@ -221,7 +221,9 @@ static void send(struct app *app, const struct supply *supply, bool is_for_other
         intent.person.erase_days = count_days_kept(app, supply);
         str_copy(intent.person.json, sizeof intent.person.json, "{}");
         str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
-        rider_sign(app, intent.person.erase_days, &intent.person);
+        if (intent.person.phone[0] == '\0') {
+            rider_sign(app, intent.person.erase_days, &intent.person);
+        }
     }
     app_send(app, &intent, effects);
     keys_wipe(&intent.person, sizeof intent.person);

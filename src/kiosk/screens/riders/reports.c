@@ -1,7 +1,8 @@
-/* 我报的事: the requests of the rider whose card was scanned, and how far each has got. */
+/* 我报的事: the requests that were made with the scanned card, and how far each has got. */
 #include "kiosk/screens/riders/riders.h"
 
 #include "core/i18n/passed_words.h"
+#include "kiosk/app/own_lookup.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/more.h"
 
@@ -49,6 +50,23 @@ static struct banner without_reports(const struct canvas *canvas)
     return (struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_REPORTS_OFFLINE), NULL};
 }
 
+/* Every unconfirmed card gets this row, so it does not tell whether the number has had a card. */
+static void put_confirmation(const struct canvas *canvas, struct column *column)
+{
+    bool has_codes = own_lookup_is_set_up(canvas->app);
+    struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_CARD)};
+    struct row row = {.tap = {.id = "reports.former",
+                              .action = has_codes ? by_code : (struct action){.kind = ACT_CALL}},
+                      .icon = has_codes ? "sms" : "bell",
+                      .title = T(canvas, MSG_REPORTS_FORMER),
+                      .line =
+                          T(canvas, has_codes ? MSG_REPORTS_FORMER_CODE : MSG_REPORTS_FORMER_STAFF),
+                      .end = ROW_CHEVRON};
+    if (canvas->app->visit.rider.can_confirm && (has_codes || call_is_offered(canvas->app))) {
+        column_rows(column, &row, 1);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct rider *rider = &canvas->app->visit.rider;
@@ -58,7 +76,8 @@ static void body(const struct canvas *canvas, struct column *column)
     }
     column_title(column, T(canvas, MSG_REPORTS_TITLE),
                  rider->accepted > 0 ? TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted))
-                                     : NULL);
+                 : rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED)
+                                       : NULL);
     column_content(column);
     if (rider->reports_n > 0) {
         column_rows(column, rows, rider->reports_n);
@@ -67,6 +86,7 @@ static void body(const struct canvas *canvas, struct column *column)
         struct banner banner = without_reports(canvas);
         column_banner(column, &banner);
     }
+    put_confirmation(canvas, column);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -88,4 +108,5 @@ static void follow(struct app *app, struct effects *effects)
     }
 }
 
-const struct screen screen_reports = {.name = "reports", .view = view, .follow = follow};
+const struct screen screen_reports = {
+    .name = "reports", .load = own_lookup_load, .view = view, .follow = follow};

@@ -1,4 +1,5 @@
-/* Without the slip: a phone number, the code from a text, and that number's bookings. */
+/* A phone number, the code from a text, and that number's bookings. The first two pages also lead
+ * to the look-up by number, and confirm a rider's card. */
 #include <string.h>
 
 #include "base/str.h"
@@ -6,6 +7,12 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/writing.h"
+
+static const struct {
+    enum msg title, go;
+} purposes[OWN_ASK_COUNT] = {[OWN_ASK_BOOKINGS] = {MSG_OWN_PHONE_TITLE, MSG_OWN_SHOW},
+                             [OWN_ASK_TICKETS] = {MSG_TICKETS_PHONE, MSG_TICKETS_PHONE_GO},
+                             [OWN_ASK_CARD] = {MSG_OWN_CARD_TITLE, MSG_OWN_CARD_GO}};
 
 /* ---- a page with a field and the digit pad ---- */
 
@@ -32,6 +39,8 @@ static const char *trouble_words(const struct canvas *canvas)
         return TF(canvas, MSG_OWN_TOO_OFTEN, TN(canvas, (own->wait_s + MINUTE_S - 1) / MINUTE_S));
     case OWN_WRONG:
         return T(canvas, MSG_OWN_WRONG);
+    case OWN_OTHER_NUMBER:
+        return T(canvas, MSG_CARDS_OTHER_NUMBER);
     case OWN_TOO_SOON:
         return T(canvas, MSG_OWN_AGAIN_SOON);
     default:
@@ -124,7 +133,7 @@ static void view_phone(const struct app *app, struct canvas *canvas)
     bool is_wrong = left == 0 && !phone_is_mobile(phone);
     view_digits(canvas,
                 &(struct digits_page){
-                    .title = T(canvas, MSG_OWN_PHONE_TITLE),
+                    .title = T(canvas, purposes[own_lookup_purpose(app)].title),
                     .hint = T(canvas, MSG_OWN_PHONE_HINT),
                     .input = {.tap = {.id = "field.phone", .action = {ACT_FOCUS, 0, "phone"}},
                               .name = T(canvas, MSG_CONTACT_MOBILE),
@@ -168,7 +177,7 @@ static void view_code(const struct app *app, struct canvas *canvas)
                                       .hint = T(canvas, MSG_OWN_CODE),
                                       .error = trouble_words(canvas)},
                             .left = PHONE_CODE_DIGITS - (int)strlen(typed->code),
-                            .go = MSG_OWN_SHOW,
+                            .go = purposes[own_lookup_purpose(app)].go,
                             .offers_another = typed->code[0] == '\0'});
 }
 
@@ -178,7 +187,7 @@ static void key_code(struct app *app, uint32_t key, struct effects *effects)
     if (key != EVENT_KEY_ENTER) {
         type_digit(own, own->typed.code, PHONE_CODE_DIGITS, key);
     } else if (strlen(own->typed.code) == PHONE_CODE_DIGITS) {
-        own_lookup_ask(app, OWN_ASK_BOOKINGS, effects);
+        own_lookup_ask(app, own_lookup_purpose(app), effects);
     }
 }
 

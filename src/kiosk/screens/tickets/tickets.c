@@ -7,6 +7,7 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/phone_lookup.h"
 #include "core/domain/number.h"
 #include "kiosk/app/own_lookup.h"
 #include "kiosk/layout/more.h"
@@ -71,11 +72,37 @@ static const char *no_phone_words(const struct canvas *canvas)
     return T(canvas, canvas->app->link.is_refused ? MSG_REFUSED_PHONE : MSG_TICKETS_PHONE_OFFLINE);
 }
 
+static struct button help_button(const struct canvas *canvas)
+{
+    return (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
+                           .label = T(canvas, MSG_NAV_CALL),
+                           .icon = "bell",
+                           .kind = BUTTON_FILLED};
+}
+
+static struct row phone_row(const struct canvas *canvas, bool needs_code)
+{
+    bool is_online = canvas->app->link.state == LINK_ONLINE;
+    struct action typed = {ACT_GO, SCREEN_TICKET_PHONE, ""};
+    struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_TICKETS)};
+    return (struct row){.tap = {.id = "tickets.phone",
+                                .action = needs_code ? by_code : typed,
+                                .state = is_online ? TAP_NORMAL : TAP_DISABLED},
+                        .icon = "phone",
+                        .title = T(canvas, MSG_TICKETS_PHONE),
+                        .line = !is_online ? no_phone_words(canvas)
+                                           : T(canvas, needs_code ? MSG_TICKETS_PHONE_CODE
+                                                                  : MSG_TICKETS_PHONE_HINT),
+                        .end = ROW_CHEVRON};
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     bool is_online = app->link.state == LINK_ONLINE;
+    enum phone_lookup lookup = phone_lookup_find(app->setup.catalogue, app->setup.station);
     struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
+    size_t n = 2;
     rows[0] = (struct row){.icon = "scan",
                            .title = T(canvas, MSG_TICKETS_SCAN),
                            .line = T(canvas, MSG_TICKETS_SCAN_HINT)};
@@ -85,21 +112,20 @@ static void body(const struct canvas *canvas, struct column *column)
                      .title = T(canvas, MSG_TICKETS_NUMBER),
                      .line = T(canvas, MSG_TICKETS_NUMBER_HINT),
                      .end = ROW_CHEVRON};
-    rows[2] =
-        (struct row){.tap = {.id = "tickets.phone",
-                             .action = {ACT_GO, SCREEN_TICKET_PHONE, ""},
-                             .state = is_online ? TAP_NORMAL : TAP_DISABLED},
-                     .icon = "phone",
-                     .title = T(canvas, MSG_TICKETS_PHONE),
-                     .line = is_online ? T(canvas, MSG_TICKETS_PHONE_HINT) : no_phone_words(canvas),
-                     .end = ROW_CHEVRON};
-    rows[3] = (struct row){.tap = {.id = "tickets.own",
-                                   .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
-                                   .state = rows[2].tap.state},
-                           .icon = "sms",
-                           .title = T(canvas, MSG_OWN_ROW),
-                           .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
-                           .end = ROW_CHEVRON};
+    /* There is no look-up without a hub, or with a code that cannot be sent. */
+    if ((lookup == PHONE_LOOKUP_OPEN && app->link.state != LINK_NONE) ||
+        (lookup == PHONE_LOOKUP_BY_CODE && own_lookup_is_set_up(app))) {
+        rows[n++] = phone_row(canvas, lookup == PHONE_LOOKUP_BY_CODE);
+    }
+    if (own_lookup_is_set_up(app)) {
+        rows[n++] = (struct row){.tap = {.id = "tickets.own",
+                                         .action = {ACT_GO, SCREEN_OWN_PHONE, ""},
+                                         .state = is_online ? TAP_NORMAL : TAP_DISABLED},
+                                 .icon = "sms",
+                                 .title = T(canvas, MSG_OWN_ROW),
+                                 .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
+                                 .end = ROW_CHEVRON};
+    }
     column_title(column, T(canvas, MSG_TICKETS_TITLE), T(canvas, MSG_TICKETS_HOW));
     if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
         rows[0] =
@@ -109,16 +135,17 @@ static void body(const struct canvas *canvas, struct column *column)
                          .line = T(canvas, MSG_REPORTS_LINE),
                          .end = ROW_CHEVRON};
     }
-    /* Alone there is no hub that could be asked. */
-    column_rows(column, rows, app->link.state == LINK_NONE ? 2 : own_lookup_is_set_up(app) ? 4 : 3);
+    column_rows(column, rows, n);
     put_sample(canvas, column);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
 {
-    (void)app;
     struct box rest = chrome_begin(canvas);
-    chrome_bottom(canvas, &rest, NULL, 0);
+    struct button help = help_button(canvas);
+    /* The open look-up offers help with its result. A visitor may be unable to use any other. */
+    bool is_open = phone_lookup_find(app->setup.catalogue, app->setup.station) == PHONE_LOOKUP_OPEN;
+    chrome_bottom(canvas, &rest, &help, !is_open && call_is_offered(app) ? 1 : 0);
     view_sample_beside(canvas, &rest);
     chrome_column(canvas, rest, "list.tickets", T(canvas, MSG_TICKETS_TITLE), body);
 }
@@ -409,6 +436,22 @@ static bool offers_code(const struct app *app)
            phone_is_mobile(lookup->own.typed.phone);
 }
 
+/* Whether the visitor has come here with the right code. */
+static bool has_typed_code(const struct app *app)
+{
+    const struct own_lookup *own = &app->visit.lookup.own;
+    return own->asked == OWN_ASK_TICKETS && strlen(own->typed.code) == PHONE_CODE_DIGITS;
+}
+
+static struct row help_row(const struct canvas *canvas)
+{
+    return (struct row){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
+                        .icon = "bell",
+                        .title = T(canvas, MSG_NAV_CALL),
+                        .line = T(canvas, MSG_TICKETS_HELP_LINE),
+                        .end = ROW_CHEVRON};
+}
+
 static void body_list(const struct canvas *canvas, struct column *column)
 {
     const struct lookup *lookup = &canvas->app->visit.lookup;
@@ -436,15 +479,21 @@ static void body_list(const struct canvas *canvas, struct column *column)
     column_title(column, T(canvas, MSG_TICKETS_PHONE_FOUND),
                  has_code ? NULL : T(canvas, MSG_TICKET_NEEDS_SLIP));
     if (lookup->found_n == 0) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE), NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_TICKETS_PHONE_NONE),
+                                               T(canvas, MSG_TICKETS_PHONE_OTHERS)});
     } else {
         column_rows(column, rows, (size_t)lookup->found_n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, lookup->found_more);
+    }
+    if (lookup->found_n > 0 && !(has_code && has_typed_code(canvas->app))) {
         column_banner(column, &(struct banner){
                                   TONE_BLUE, has_code ? "sms" : "print",
                                   T(canvas, has_code ? MSG_OWN_LOST : MSG_TICKETS_LOST),
                                   T(canvas, has_code ? MSG_OWN_LOST_LINE : MSG_TICKETS_LOST_LINE)});
+    }
+    if ((lookup->found_n == 0 || has_code) && call_is_offered(canvas->app)) {
+        struct row help = help_row(canvas); /* In the other cases it is the main button. */
+        column_rows(column, &help, 1);
     }
 }
 
@@ -458,20 +507,31 @@ static void view_list(const struct app *app, struct canvas *canvas)
         .kind = BUTTON_FILLED,
     };
     if (offers_code(app)) {
-        way =
-            (struct button){.tap = {.id = "tickets.own", .action = {ACT_GO, SCREEN_OWN_PHONE, ""}},
-                            .label = T(canvas, MSG_OWN_GO),
-                            .icon = "sms",
-                            .kind = BUTTON_FILLED};
+        way = (struct button){
+            .tap = {.id = "tickets.own", .action = {.kind = ACT_NEXT}},
+            .label = T(canvas, has_typed_code(app) ? MSG_OWN_GO_CONFIRMED : MSG_OWN_GO),
+            .icon = has_typed_code(app) ? "calendar" : "sms",
+            .kind = BUTTON_FILLED};
     } else if (app->visit.lookup.found_n > 0 && call_is_offered(app)) {
-        way = (struct button){.tap = {.id = "tickets.call", .action = {.kind = ACT_CALL}},
-                              .label = T(canvas, MSG_TICKETS_LOST_CALL),
-                              .icon = "bell",
-                              .kind = BUTTON_FILLED};
+        way = help_button(canvas);
     }
     chrome_bottom(canvas, &rest, &way, 1);
     chrome_column(canvas, rest, "list.found", T(canvas, MSG_TICKETS_PHONE_FOUND), body_list);
 }
 
+static bool act_list(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (action->kind != ACT_NEXT) {
+        return false;
+    }
+    if (has_typed_code(app)) {
+        app_go(app, SCREEN_OWN_CODE, "");
+        own_lookup_ask(app, OWN_ASK_BOOKINGS, effects);
+    } else {
+        app_go(app, SCREEN_OWN_PHONE, "");
+    }
+    return true;
+}
+
 const struct screen screen_ticket_list = {
-    .name = "ticket_list", .load = own_lookup_load, .view = view_list};
+    .name = "ticket_list", .load = own_lookup_load, .view = view_list, .act = act_list};
