@@ -15,6 +15,18 @@ static const char *translated(const struct program *program, struct arena *arena
     return program->translate != NULL ? program->translate(arena, english) : english;
 }
 
+static void print_complaint(const struct program *program, struct arena *arena,
+                            const char *sentence)
+{
+    fprintf(stderr, "%s: %s\n", program->name, translated(program, arena, sentence));
+}
+
+static void print_hint(const struct program *program, struct arena *arena)
+{
+    fprintf(stderr, "%s\n",
+            translated(program, arena, arena_printf(arena, "Try: %s --help", program->name)));
+}
+
 int options_complain(const struct program *program, const char *format, ...)
 {
     char sentence[1024];
@@ -23,8 +35,8 @@ int options_complain(const struct program *program, const char *format, ...)
     vsnprintf(sentence, sizeof sentence, format, args);
     va_end(args);
     struct arena arena = {0};
-    fprintf(stderr, "%s: %s\n%s\n", program->name, translated(program, &arena, sentence),
-            translated(program, &arena, arena_printf(&arena, "Try: %s --help", program->name)));
+    print_complaint(program, &arena, sentence);
+    print_hint(program, &arena);
     arena_fini(&arena);
     return EXIT_USAGE;
 }
@@ -154,28 +166,76 @@ static enum options_result take_option(const struct program *program, int argc, 
     return OPTIONS_OK;
 }
 
-static enum options_result check_complete(const struct program *program, const char **values,
-                                          size_t arguments_len)
+static bool is_needed(const struct program *program, size_t option, const char *const *values)
+{
+    return program->options[option].need == OPTION_REQUIRED ||
+           (program->needs_option != NULL && program->needs_option(option, values));
+}
+
+/* Returns the program as the user has called it, in a form that a shell reads. */
+static const char *format_command(const struct program *program, const char *called,
+                                  struct arena *arena)
+{
+    if (strchr(called, '\'') != NULL) {
+        return program->name;
+    }
+    bool is_plain = strpbrk(called, " \t\n!\"#$&()*;<>?[\\`{|") == NULL;
+    return is_plain ? called : arena_printf(arena, "'%s'", called);
+}
+
+/* The values that were given are not repeated, because one may be a secret. */
+static void print_command_line(const struct program *program, const char *called,
+                               const char *const *values, struct arena *arena)
+{
+    if (program->example != NULL) {
+        fprintf(stderr, "For example:\n    %s %s\n", format_command(program, called, arena),
+                program->example);
+        return;
+    }
+    fputs(translated(program, arena, arena_printf(arena, "Usage: %s", program->name)), stderr);
+    if (program->arguments_min > 0) {
+        fprintf(stderr, " %s", program->arguments);
+    }
+    for (size_t i = 0; i < program->options_len; i++) {
+        const struct program_option *option = &program->options[i];
+        if (is_needed(program, i, values)) {
+            fprintf(stderr, " %s %s", option->name, option->value == NULL ? "" : option->value);
+        }
+    }
+    fputc('\n', stderr);
+}
+
+/* Names everything that is missing at once. */
+static enum options_result check_complete(const struct program *program, const char *called,
+                                          const char **values, size_t arguments_len)
 {
     for (size_t i = 0; i < program->options_len; i++) {
         if (program->options[i].need == OPTION_ALONE && values[i] != NULL) {
             return OPTIONS_OK;
         }
     }
+    struct arena arena = {0};
+    bool is_complete = arguments_len >= program->arguments_min;
+    if (!is_complete) {
+        print_complaint(program, &arena,
+                        arena_printf(&arena, "too few arguments; expected %s", program->arguments));
+    }
     for (size_t i = 0; i < program->options_len; i++) {
         const struct program_option *option = &program->options[i];
-        if (option->need == OPTION_REQUIRED && values[i] == NULL) {
-            options_complain(program, "%s is missing; expected %s %s (%s)", option->name,
-                             option->name, option->value == NULL ? "" : option->value,
-                             option->help);
-            return OPTIONS_WRONG;
+        if (values[i] == NULL && is_needed(program, i, values)) {
+            print_complaint(program, &arena,
+                            arena_printf(&arena, "%s is missing; expected %s %s (%s)", option->name,
+                                         option->name, option->value == NULL ? "" : option->value,
+                                         option->help));
+            is_complete = false;
         }
     }
-    if (arguments_len < program->arguments_min) {
-        options_complain(program, "too few arguments; expected %s", program->arguments);
-        return OPTIONS_WRONG;
+    if (!is_complete) {
+        print_command_line(program, called, values, &arena);
+        print_hint(program, &arena);
     }
-    return OPTIONS_OK;
+    arena_fini(&arena);
+    return is_complete ? OPTIONS_OK : OPTIONS_WRONG;
 }
 
 enum options_result options_parse(const struct program *program, int argc, char **argv,
@@ -211,5 +271,5 @@ enum options_result options_parse(const struct program *program, int argc, char 
         }
     }
     arguments[arguments_len] = NULL;
-    return check_complete(program, values, arguments_len);
+    return check_complete(program, argc > 0 ? argv[0] : program->name, values, arguments_len);
 }

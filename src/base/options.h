@@ -4,6 +4,7 @@
 #ifndef BASE_OPTIONS_H
 #define BASE_OPTIONS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -32,6 +33,11 @@ struct program {
     size_t arguments_min, arguments_max;
     /* Puts the help and the complaints into the user's language; NULL: they stay English. */
     const char *(*translate)(struct arena *arena, const char *english);
+    /* Whether the other values make this optional option necessary; NULL: they never do. */
+    bool (*needs_option)(size_t option, const char *const *values);
+    /* Options that work as they are, shown when some are missing; NULL: the necessary ones are
+     * shown with the names of their values. */
+    const char *example;
 };
 
 enum options_result {

@@ -33,6 +33,11 @@ static void tell(const char *text, int flags)
     }
 }
 
+bool service_is_managed(void)
+{
+    return getenv("NOTIFY_SOCKET") != NULL;
+}
+
 void service_tell_ready(void)
 {
     char text[64];

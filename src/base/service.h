@@ -4,6 +4,7 @@
 #ifndef BASE_SERVICE_H
 #define BASE_SERVICE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct watchdog {
@@ -11,6 +12,8 @@ struct watchdog {
     int64_t fed_ms;
 };
 
+/* Whether a service manager has started this process and waits to hear from it. */
+bool service_is_managed(void);
 /* Also names this process as the service's main one: a compositor may stand between. */
 void service_tell_ready(void);
 

@@ -124,6 +124,21 @@ static int read_present_state(struct hub_setup *setup)
     return exit_status;
 }
 
+/* Without a terminal nothing can be asked, so both missing answers are named at once. */
+static int check_answers(struct hub_setup *setup)
+{
+    bool lacks_name = !setup->has_staff && setup->values[NAME] == NULL;
+    bool lacks_address = setup->addresses.first[0] == '\0' && setup->values[ADDRESS] == NULL;
+    if (!lacks_name || !lacks_address || isatty(STDIN_FILENO)) {
+        return EXIT_SUCCESS;
+    }
+    const char *guess = host_guess(&setup->arena);
+    return options_complain(
+        &program,
+        "--name and --address are missing; for example: yizhanctl setup --name NAME --address %s",
+        guess[0] != '\0' ? guess : "192.168.1.10");
+}
+
 static int take_name(struct hub_setup *setup)
 {
     if (setup->has_staff) {
@@ -409,9 +424,9 @@ static int start_service(struct hub_setup *setup)
 int ctl_setup(int argc, char **argv)
 {
     static int (*const steps[])(struct hub_setup *) = {
-        read_present_state, check_installed,    take_name,      take_addresses,
-        take_counter,       take_backup_place,  save_addresses, save_conf,
-        add_manager,        make_recovery_code, start_service};
+        read_present_state, check_installed, check_answers,      take_name,
+        take_addresses,     take_counter,    take_backup_place,  save_addresses,
+        save_conf,          add_manager,     make_recovery_code, start_service};
     struct hub_setup setup = {0};
     const char *arguments[1];
     enum options_result parsed = options_parse(&program, argc, argv, setup.values, arguments);

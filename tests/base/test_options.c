@@ -108,6 +108,17 @@ static void test_refused(void)
     }
 }
 
+static void test_all_that_is_missing_is_named_at_once(void)
+{
+    struct outcome got;
+    parse((const char *[WORDS_MAX]){"--fresh"}, &got);
+    CHECK_INT(got.result, OPTIONS_WRONG);
+    CHECK_STR(got.said, "yizhan-test: too few arguments; expected DIR\n"
+                        "yizhan-test: --db is missing; expected --db PATH (the database)\n"
+                        "Usage: yizhan-test DIR --db PATH\n"
+                        "Try: yizhan-test --help\n");
+}
+
 static void test_numbers(void)
 {
     const char *const values[] = {"12", NULL, "12x"};
@@ -140,6 +151,7 @@ int main(void)
 {
     test_accepted();
     test_refused();
+    test_all_that_is_missing_is_named_at_once();
     test_numbers();
     test_help_and_version();
     return check_done();

@@ -92,6 +92,7 @@ class Setup(stage.StageTest):
     def test_a_wrong_answer_changes_nothing(self):
         for words, complaint in ((ANSWERS[:2], "--address is missing"),
                                  (ANSWERS[2:], "--name is missing"),
+                                 ((), "--name and --address are missing"),
                                  (("--name", "长" * 99, *ANSWERS[2:]), "--name: expected"),
                                  (("--name", " \u3000", *ANSWERS[2:]), "--name: expected"),
                                  ((*ANSWERS[:3], "here"), "“here”"),
