@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/options.h"
+#include "base/service.h"
 #include "base/str.h"
 #include "core/crypto/enrolment.h"
 #include "core/fleet/address.h"
@@ -27,6 +28,8 @@ enum value {
     VALUE_VOICE,
     VALUE_VOICE_EN,
     VALUE_SWITCHES,
+    VALUE_POINTER,
+    VALUE_BAR,
     VALUE_UPDATES,
     VALUE_NO_SCREEN,
     VALUE_RESUME,
@@ -67,6 +70,14 @@ static const struct program_option options[VALUES_LEN] = {
                         "the number of accessibility switches; with 2, the first only moves the "
                         "focus (default: 1)",
                         OPTION_OPTIONAL},
+    [VALUE_POINTER] = {"--pointer", "on|off",
+                       "whether a mouse that moves shows a pointer (default: on; off as a systemd "
+                       "service or with --updates, because many touch panels pose as mice)",
+                       OPTION_OPTIONAL},
+    [VALUE_BAR] = {"--bar", "NOTE|LABEL|LABEL",
+                   "for the demo: a bar below the screen, whose first button minimises the window "
+                   "and prints \"minimised\", and whose second ends the kiosk",
+                   OPTION_OPTIONAL},
     [VALUE_UPDATES] = {"--updates", "DIR",
                        "the directory of yizhan-kiosk-update (default: fetch no updates)",
                        OPTION_OPTIONAL},
@@ -80,11 +91,23 @@ static const struct program_option options[VALUES_LEN] = {
                       OPTION_ALONE},
 };
 
+static bool is_hub_scanned(const char *hub)
+{
+    return hub && str_equal(hub, "scan");
+}
+
+static bool needs_option(size_t option, const char *const *values)
+{
+    return option == VALUE_STATION && !is_hub_scanned(values[VALUE_HUB]);
+}
+
 static const struct program program = {
     .name = "yizhan-kiosk",
     .purpose = "Runs the touch kiosk of a community service station.",
     .options = options,
     .options_len = VALUES_LEN,
+    .needs_option = needs_option,
+    .example = "--data kiosk-data --content kiosk-config --station demo --size 540x960",
 };
 
 static bool size_parse(const char *text, int *width_px, int *height_px)
@@ -128,7 +151,7 @@ static bool printer_is_known(const char *uri)
 /* Whose terminal it is. 0, or the exit status after a sentence was printed. */
 static int check_hub(struct kiosk_options *out)
 {
-    bool is_scanned = out->hub && str_equal(out->hub, "scan");
+    bool is_scanned = is_hub_scanned(out->hub);
     if (is_scanned && (out->station || out->enroll)) {
         return options_complain(
             &program, "--hub scan cannot be combined with --station or --enroll; the scanned "
@@ -137,10 +160,6 @@ static int check_hub(struct kiosk_options *out)
     if (is_scanned) {
         out->hub = out->station = "";
         return 0;
-    }
-    if (!out->station) {
-        return options_complain(&program, "--station is missing; expected --station ID (%s)",
-                                options[VALUE_STATION].help);
     }
     if (!station_id_is_valid(out->station)) {
         return options_complain(&program,
@@ -153,6 +172,24 @@ static int check_hub(struct kiosk_options *out)
     if (out->enroll && !out->hub) {
         return options_complain(&program, "--enroll needs --hub");
     }
+    return 0;
+}
+
+/* An installed kiosk is recognised without a setting, because an upgrade keeps the old settings and
+ * perhaps a copy of the old unit. Returns 0, or the exit status after a complaint. */
+static int check_desktop(const char *const *values, struct kiosk_options *out)
+{
+    const char *pointer = values[VALUE_POINTER], *bar = values[VALUE_BAR];
+    if (pointer && !str_equal(pointer, "on") && !str_equal(pointer, "off")) {
+        return options_complain(&program, "--pointer “%s”: expected on or off", pointer);
+    }
+    if (bar && !bar_parse_texts(bar, &out->bar)) {
+        return options_complain(&program, "--bar “%s”: expected three short texts, separated by |",
+                                bar);
+    }
+    bool is_installed = service_is_managed() || out->updates != NULL;
+    out->has_pointer = pointer ? str_equal(pointer, "on") : !is_installed;
+    out->has_bar = bar != NULL;
     return 0;
 }
 
@@ -200,7 +237,7 @@ static int check(const char *const *values, struct kiosk_options *out)
     }
     out->has_two_switches = switches && str_equal(switches, "2");
     out->lang = lang && str_equal(lang, "en") ? LANG_EN : LANG_ZH;
-    return 0;
+    return check_desktop(values, out);
 }
 
 enum kiosk_options_result kiosk_options_parse(int argc, char **argv, struct kiosk_options *out,

@@ -6,6 +6,7 @@
 
 #include "base/lang.h"
 #include "core/fleet/vitals.h"
+#include "kiosk/window/bar.h"
 
 struct kiosk_options {
     const char *data, *content;
@@ -19,7 +20,8 @@ struct kiosk_options {
     const char *jack;               /* NULL: it is looked for */
     const char *voices[LANG_COUNT]; /* commands; NULL: the built-in voice */
     enum monitor_state monitor;
-    bool has_two_switches;
+    bool has_two_switches, has_pointer, has_bar;
+    struct bar_texts bar;
     enum lang lang;
 };
 

@@ -52,6 +52,26 @@ void shell_take_offset(struct shell *shell)
     }
 }
 
+/* Returns whether the event is the bar's alone. */
+static bool offer_to_bar(struct shell *shell, struct event *event)
+{
+    enum bar_part pressed = shell->bar.pressed, chosen = BAR_NOTE;
+    if (event->kind == EVENT_RESIZED) {
+        event->y = bar_place(&shell->bar, event->x, event->y);
+    }
+    bool is_taken = bar_take_event(&shell->bar, event, &chosen);
+    if (shell->bar.pressed != pressed) {
+        shell->shown_frame = -1;
+    }
+    if (chosen == BAR_MINIMISE) {
+        SDL_MinimizeWindow(shell->window.sdl);
+        (void)puts("minimised");
+        (void)fflush(stdout);
+    }
+    shell->is_ending = shell->is_ending || chosen == BAR_QUIT;
+    return is_taken;
+}
+
 static void handle(struct shell *shell, const SDL_Event *sdl)
 {
     struct event events[WINDOW_EVENTS_MAX];
@@ -72,9 +92,12 @@ static void handle(struct shell *shell, const SDL_Event *sdl)
         render_expose(shell->render);
         shell->shown_frame = -1;
     }
+    mouse_pointer_take_event(&shell->pointer, sdl, shell_now_ms(shell));
     int n = window_events(&shell->window, sdl, events);
     for (int i = 0; i < n; i++) {
-        shell_update(shell, &events[i]);
+        if (!offer_to_bar(shell, &events[i])) {
+            shell_update(shell, &events[i]);
+        }
     }
 }
 
@@ -89,7 +112,7 @@ void shell_show(struct shell *shell)
     if (shell->app.frame_no == shell->shown_frame) {
         return;
     }
-    if (render_show(shell->render, shell->window.sdl, list) == OK) {
+    if (render_show(shell->render, shell->window.sdl, bar_add_to(&shell->bar, list)) == OK) {
         shell->shown_frame = shell->app.frame_no;
     }
 }
@@ -129,6 +152,7 @@ static int timeout_ms(const struct shell *shell, int64_t latest_ms)
     }
     int64_t desk = desk_deadline_ms(shell);
     until = desk < until ? desk : until;
+    until = shell->pointer.hides_ms < until ? shell->pointer.hides_ms : until;
     if (shell->remote.look_ms != 0 && shell->remote.look_ms < until) {
         until = shell->remote.look_ms;
     }
@@ -155,7 +179,8 @@ static void foresee(struct shell *shell)
     }
     shell->has_foreseen = true;
     const struct draw_list *list = foresight_list(shell->foresight, &shell->app);
-    if (list && render_prepare(shell->render, shell->window.sdl, list) != OK) {
+    if (list &&
+        render_prepare(shell->render, shell->window.sdl, bar_add_to(&shell->bar, list)) != OK) {
         LOG_WARN("cannot prerender the next screen");
     }
 }
@@ -181,6 +206,7 @@ static void turn(struct shell *shell, int64_t latest_ms)
         handle(shell, &sdl);
     }
     shell->window.empty_ms = shell_now_ms(shell);
+    mouse_pointer_take_time(&shell->pointer, looked_ms);
     if (looked_ms >= deadline) {
         /* Another process (yizhanctl) may have changed what a terminal alone looks at; and with
          * a new day a publication may begin or end. */

@@ -125,7 +125,7 @@ static enum status start_app(struct shell *shell, char *why, size_t why_size)
         .search = shell->search,
         .measure = render_measure(shell->render),
         .width_px = shell->window.width_px,
-        .height_px = shell->window.height_px,
+        .height_px = bar_place(&shell->bar, shell->window.width_px, shell->window.height_px),
         .is_alone = shell->data.is_alone,
         .can_speak = speak_is_possible(),
         .has_two_switches = shell->options->has_two_switches,
@@ -186,7 +186,7 @@ static struct vitals vitals_of(const struct shell *shell)
     vitals.has_voice_failed = shell->app.setup.has_voice_failed;
     vitals.takes_commands = true;
     vitals.is_paused = shell->app.pause.is_on;
-    vitals.monitor = shell->options->monitor;
+    vitals.monitor = shell->window.lacks_display ? MONITOR_UNPLUGGED : shell->options->monitor;
     if (vitals.monitor == MONITOR_OK) {
         vitals.width_px = shell->app.setup.width_px;
         vitals.height_px = shell->app.setup.height_px;
@@ -329,8 +329,17 @@ static enum status start_screen_and_home(struct shell *shell, char *why, size_t 
     if (status == OK) {
         shell->post.type = SDL_RegisterEvents(1);
         ending_post(&shell->ending);
+        mouse_pointer_init(&shell->pointer, options->has_pointer);
+    }
+    if (status == OK && shell->window.lacks_display) {
+        fprintf(stderr, "yizhan-kiosk: no display was found, so the kiosk shows nothing but keeps "
+                        "running and syncing. To see it, start it on a desktop, or set DISPLAY or "
+                        "WAYLAND_DISPLAY\n");
     }
     status = opening_join(&fonts, status, why, why_size);
+    if (status == OK && options->has_bar) {
+        bar_init(&shell->bar, &options->bar, render_measure(shell->render));
+    }
     return opening_join(&home, status, why, why_size);
 }
 
@@ -431,6 +440,7 @@ void shell_end(struct shell *shell)
     app_destroy(&shell->app);
     search_destroy(shell->search);
     foresight_destroy(shell->foresight);
+    bar_fini(&shell->bar);
     render_destroy(shell->render);
     window_close(&shell->window);
     kiosk_data_close(&shell->data);

@@ -20,7 +20,9 @@
 #include "kiosk/options.h"
 #include "kiosk/recent_log.h"
 #include "kiosk/screens/foresight.h"
+#include "kiosk/window/bar.h"
 #include "kiosk/window/ending.h"
+#include "kiosk/window/pointer.h"
 #include "kiosk/window/post.h"
 #include "kiosk/window/window.h"
 #include "kiosk/worker.h"
@@ -65,6 +67,8 @@ struct shell {
     struct env env;
     struct kiosk_data data;
     struct window window;
+    struct mouse_pointer pointer;
+    struct bar bar;
     struct render *render;
     struct render_pictures pictures;
     struct app app;

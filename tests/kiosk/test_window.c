@@ -8,6 +8,8 @@
 
 #include "base/str.h"
 #include "kiosk/screens/world.h"
+#include "kiosk/window/bar.h"
+#include "kiosk/window/pointer.h"
 #include "kiosk/window/window.h"
 
 static const char content_dir[] = "tests/kiosk/screens/content";
@@ -260,6 +262,62 @@ static void test_nothing_stays_behind(void)
     CHECK(!window_take(&sdl));
 }
 
+static bool is_pointer_shown(void)
+{
+    return SDL_ShowCursor(SDL_QUERY) == SDL_ENABLE;
+}
+
+static void test_the_pointer_follows_only_a_mouse(void)
+{
+    const SDL_Event move = {.motion = {.type = SDL_MOUSEMOTION}};
+    const SDL_Event touch = {.tfinger = {.type = SDL_FINGERDOWN, .touchId = 1}};
+    const SDL_Event its_echo = {.motion = {.type = SDL_MOUSEMOTION, .which = SDL_TOUCH_MOUSEID}};
+    struct mouse_pointer pointer;
+    mouse_pointer_init(&pointer, true);
+    CHECK(!is_pointer_shown());
+    mouse_pointer_take_event(&pointer, &move, 0);
+    mouse_pointer_take_time(&pointer, MOUSE_POINTER_REST_MS - 1);
+    CHECK(is_pointer_shown());
+    mouse_pointer_take_event(&pointer, &touch, 0);
+    mouse_pointer_take_event(&pointer, &its_echo, 0);
+    CHECK(!is_pointer_shown());
+    mouse_pointer_take_event(&pointer, &move, 0);
+    mouse_pointer_take_time(&pointer, MOUSE_POINTER_REST_MS);
+    CHECK(!is_pointer_shown());
+    CHECK(pointer.hides_ms == INT64_MAX); /* Nothing wakes an idle kiosk. */
+}
+
+static enum bar_part drag_on_bar(struct bar *bar, enum bar_part from, enum bar_part to)
+{
+    enum bar_part chosen;
+    struct event down = {
+        .kind = EVENT_TOUCH_DOWN, .x = bar->boxes[from].x, .y = bar->boxes[from].y};
+    struct event up = {.kind = EVENT_TOUCH_UP, .x = bar->boxes[to].x, .y = bar->boxes[to].y};
+    CHECK(bar_take_event(bar, &down, &chosen));
+    (void)bar_take_event(bar, &up, &chosen);
+    return chosen;
+}
+
+static void test_the_bar(void)
+{
+    struct bar_texts texts;
+    struct bar bar;
+    enum bar_part chosen;
+    CHECK(!bar_parse_texts("a|b", &texts) && !bar_parse_texts("a||c", &texts));
+    CHECK(!bar_parse_texts("a|b|c|d", &texts) && !bar_parse_texts("a|b|\xff", &texts));
+    CHECK(bar_parse_texts("A note|Page|Quit", &texts));
+    bar_init(&bar, &texts, &world_measure);
+    int height = bar_place(&bar, 1366, 768);
+    CHECK_INT(height + bar.box.h, 768);
+    CHECK(
+        !bar_take_event(&bar, &(struct event){.kind = EVENT_TOUCH_DOWN, .y = height - 1}, &chosen));
+    CHECK_INT(drag_on_bar(&bar, BAR_MINIMISE, BAR_MINIMISE), BAR_MINIMISE);
+    CHECK_INT(drag_on_bar(&bar, BAR_QUIT, BAR_QUIT), BAR_QUIT);
+    CHECK_INT(drag_on_bar(&bar, BAR_QUIT, BAR_MINIMISE), BAR_NOTE);
+    CHECK_INT(drag_on_bar(&bar, BAR_NOTE, BAR_QUIT), BAR_NOTE);
+    bar_fini(&bar);
+}
+
 int main(void)
 {
     world = xalloc(sizeof *world);
@@ -282,6 +340,8 @@ int main(void)
     test_stamps_tell_an_age();
     test_keys_are_stamped_when_pressed();
     test_nothing_stays_behind();
+    test_the_pointer_follows_only_a_mouse();
+    test_the_bar();
     window_close(&window);
     world_close(world);
     free(world);

@@ -78,7 +78,9 @@ enum status window_open(int width_px, int height_px, const struct env *env, stru
         return ERR_IO;
     }
     choose_surface();
-    out->is_in_memory = SDL_strcmp(SDL_GetCurrentVideoDriver(), "dummy") == 0;
+    const char *driver = SDL_GetCurrentVideoDriver(), *wanted = SDL_GetHint(SDL_HINT_VIDEODRIVER);
+    out->is_in_memory = SDL_strcmp(driver, "dummy") == 0 || SDL_strcmp(driver, "offscreen") == 0;
+    out->lacks_display = out->is_in_memory && (wanted == NULL || wanted[0] == '\0');
     /* Setting a filter throws away what is queued: so before there is a window. */
     SDL_SetEventFilter(x11_hear, &out->ear);
     out->sdl = open_over(width_px, height_px);
@@ -89,9 +91,6 @@ enum status window_open(int width_px, int height_px, const struct env *env, stru
     }
     x11_listen(out->sdl, &out->ear,
                width_px == 0 && x11_is_unmanaged(out->sdl) ? X11_KEYS_AND_MONITORS : X11_KEYS);
-    if (width_px == 0) {
-        SDL_ShowCursor(SDL_DISABLE);
-    }
     /* Without a window manager nobody else would give it the keyboard, that is the scanner. */
     SDL_RaiseWindow(out->sdl);
     SDL_SetWindowInputFocus(out->sdl);

@@ -22,6 +22,7 @@ struct window {
     int64_t empty_ms; /* when the window system's queue was last known to be empty */
     int width_px, height_px;
     bool is_in_memory;
+    bool lacks_display; /* It is in memory because SDL found no display, and not by request. */
     struct x11_ear ear;
 };
 

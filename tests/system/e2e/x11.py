@@ -31,6 +31,17 @@ _xtst.XTestFakeButtonEvent.argtypes = [ctypes.c_void_p, ctypes.c_uint, ctypes.c_
 _xtst.XTestFakeKeyEvent.argtypes = [ctypes.c_void_p, ctypes.c_uint, ctypes.c_int, ctypes.c_ulong]
 
 
+class _CursorImage(ctypes.Structure):
+    _fields_ = [("position", ctypes.c_short * 2), ("size", ctypes.c_ushort * 2),
+                ("hot_spot", ctypes.c_ushort * 2), ("serial", ctypes.c_ulong),
+                ("pixels", ctypes.POINTER(ctypes.c_ulong))]
+
+
+_xfixes = ctypes.CDLL("libXfixes.so.3")
+_xfixes.XFixesGetCursorImage.restype = ctypes.POINTER(_CursorImage)
+_xfixes.XFixesGetCursorImage.argtypes = [ctypes.c_void_p]
+
+
 class Hand:
     """One finger and one keyboard on a display."""
 
@@ -60,6 +71,15 @@ class Hand:
             return _x11.XGetPixel(image, 0, 0) & 0xFFFFFF
         finally:
             _x11.XDestroyImage(image)
+
+    def sees_pointer(self):
+        """Whether the mouse pointer has a pixel that is not transparent."""
+        image = _xfixes.XFixesGetCursorImage(self._connection)
+        try:
+            width, height = image.contents.size
+            return any(pixel >> 24 & 0xFF for pixel in image.contents.pixels[:width * height])
+        finally:
+            _x11.XFree(image)
 
     def press(self, x, y):
         _xtst.XTestFakeMotionEvent(self._connection, -1, int(x), int(y), 0)

@@ -1,0 +1,24 @@
+/* The mouse pointer. It appears when a mouse moves, and disappears on a touch or after a rest.
+ * Main thread only. */
+#ifndef KIOSK_WINDOW_POINTER_H
+#define KIOSK_WINDOW_POINTER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include <SDL.h>
+
+enum { MOUSE_POINTER_REST_MS = 5000 };
+
+struct mouse_pointer {
+    bool is_allowed;
+    int64_t hides_ms; /* by the monotonic clock; INT64_MAX while it is hidden */
+};
+
+/* Hides the pointer of the open window. Unless it is allowed, it never appears. */
+void mouse_pointer_init(struct mouse_pointer *pointer, bool is_allowed);
+void mouse_pointer_take_event(struct mouse_pointer *pointer, const SDL_Event *sdl, int64_t now_ms);
+/* The loop calls this at hides_ms at the latest. */
+void mouse_pointer_take_time(struct mouse_pointer *pointer, int64_t now_ms);
+
+#endif
