@@ -60,7 +60,7 @@ static const struct program program = {
         "Runs the hub: the central database that the kiosks of a community's stations sync with.",
     .options = options,
     .options_len = VALUES_LEN,
-    .example = "--db hub.db --listen 127.0.0.1:8080 --content kiosk-config",
+    .example = "--db hub.db --listen 127.0.0.1:8080",
 };
 
 static bool is_directory(const char *path)
