@@ -201,7 +201,11 @@ def renew_programme(file: YamlFile, broadcast: Value, month: date) -> None:
 
 
 def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[Span]) -> None:
-    """Whoever is on duty on one holiday in the source is on duty on all of the coming year's."""
+    """Whoever is on duty on one holiday in the source is on duty on all of the coming year's,
+    and for the desk's whole day, so that the rota has no empty shift."""
+    desk = YamlFile(file.path.with_name("station.yaml")).root["station"]["desk"]
+    file.replace(duty["starts"], desk["opens"].text)
+    file.replace(duty["ends"], desk["closes"].text)
     days = {span.first + timedelta(n) for span in holidays
             for n in range((span.last - span.first).days + 1)}
     file.replace_list(duty["dates"],

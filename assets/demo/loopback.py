@@ -27,7 +27,7 @@ def serve_own_user(listener: socket.socket, talk: Callable[[socket.socket], None
     """Calls talk in a thread for each connection, and turns away other users of this machine."""
     def serve(connection: socket.socket) -> None:
         with connection, contextlib.suppress(OSError):  # the other end may go at any time
-            if _peer_user(connection) == os.geteuid():
+            if is_own_user(connection):
                 talk(connection)
 
     def accept() -> None:
@@ -35,6 +35,10 @@ def serve_own_user(listener: socket.socket, talk: Callable[[socket.socket], None
             threading.Thread(target=serve, args=(listener.accept()[0],), daemon=True).start()
 
     threading.Thread(target=accept, daemon=True).start()
+
+
+def is_own_user(connection: socket.socket) -> bool:
+    return _peer_user(connection) == os.geteuid()
 
 
 def _peer_user(connection: socket.socket) -> int | None:

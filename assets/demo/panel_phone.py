@@ -14,13 +14,16 @@ from urllib.parse import parse_qsl, urlsplit
 import loopback
 from panel import Json, Panel
 from station import STATION_ID, Station
+from supervisor import DemoError, say
 
 MESSAGES_KEPT = 30
 BODY_MAX = 1 << 16
 BEIJING = datetime.timezone(datetime.timedelta(hours=8))
 SIGN_NAME = "社区驿站"
 # The hub texts only mobile numbers. It never gives this example number to a real provider.
-MANAGER_PHONE = "13800138000"
+STAFF_PHONE = "13800138000"
+# Unlike a real provider, this phone takes any number of calls and texts.
+NO_LIMITS = "calls_minute=0,calls_hour=0,calls_day=0,texts_day=0"
 # A provider keeps the wording of each template. This is the manual's, and the names serve as ids.
 TEMPLATES = {
     "staff_alarm": "${station}在${time}有紧急情况：${what}。还没有人接，请马上到工作群或值班台接单。",
@@ -79,15 +82,29 @@ class PhonePanel(Panel):
         loopback.serve_own_user(listener, self._talk)
 
     def connect(self, station: Station) -> None:
-        """Points the hub's two demo channels at this phone, and gives the managers its number."""
+        """Points the hub's demo channels at this phone, and gives the managers its number."""
         common = ("channel", "add", "--replace", "--url", self._url)
         station.ctl(*common, "--id", "demo-group", "--kind", "wecom", "--station", STATION_ID)
+        station.ctl(*common, "--id", "demo-technician", "--kind", "wecom", "--technician")
         station.ctl(*common, "--id", "demo-texts", "--kind", "aliyun", "--key-id", "demo",
-                    "--secret", "demo", "--sign-name", SIGN_NAME,
+                    "--secret", "demo", "--sign-name", SIGN_NAME, "--limits", NO_LIMITS,
                     "--templates", ",".join(f"{name}={name}" for name in TEMPLATES))
         for line in station.ctl("staff", "list", "--station", STATION_ID).splitlines():
             if re.search(r", head of [^,]+(, grids [^,]+)?$", line):  # active, without a number
-                station.ctl("staff", "phone", "--id", line.split()[0], "--phone", MANAGER_PHONE)
+                station.ctl("staff", "phone", "--id", line.split()[0], "--phone", STAFF_PHONE)
+        self._test_channels(station)
+
+    def _test_channels(self, station: Station) -> None:
+        """Sends a test message each way, as a technician does. The hub warns until that is done."""
+        to_phone = ("demo-texts", "--phone", STAFF_PHONE, "--template")
+        try:
+            for way in (("demo-group",), ("demo-technician",), (*to_phone, "staff_alarm"),
+                        (*to_phone, "staff_alarm_short_call")):
+                station.ctl("channel", "test", *way)
+        except DemoError as error:
+            say(f"the demo's phone may get no messages: {error}")
+        with self._lock:
+            self._messages.clear()
 
     def state(self) -> Json:
         with self._lock:
@@ -114,7 +131,7 @@ class PhonePanel(Panel):
             self._count += 1
             self._messages.appendleft({
                 "number": self._count, "way": way, "phone": phone, "text": text,
-                "is_manager": phone == MANAGER_PHONE,
+                "is_staff": phone == STAFF_PHONE,
                 "time": datetime.datetime.now(BEIJING).strftime("%H:%M")})
 
     def _talk(self, hub: socket.socket) -> None:

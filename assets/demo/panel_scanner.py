@@ -13,6 +13,14 @@ from station import Samples
 CODE = re.compile(r"[ -~]{1,400}")
 
 
+def type_into_kiosk(line: str, kiosk_pid: int, kiosk_env: Mapping[str, str]) -> None:
+    """Also brings the kiosk to the front, which is all that an empty line does."""
+    typed = subprocess.run([sys.executable, "-B", keystrokes.__file__, str(kiosk_pid)], input=line,
+                           env=kiosk_env, capture_output=True, text=True, check=False)
+    if typed.returncode != 0:
+        raise Refusal(typed.stderr.strip())
+
+
 class ScannerPanel(Panel):
     def __init__(self, samples: Samples, kiosk_pid: int, kiosk_env: Mapping[str, str]) -> None:
         super().__init__("scanner")
@@ -29,8 +37,4 @@ class ScannerPanel(Panel):
         if action != "scan" or not isinstance(code, str) or not CODE.fullmatch(code):
             raise Refusal("expected the action 'scan' with a 'code' of printable ASCII")
         with self._lock:
-            typed = subprocess.run(
-                [sys.executable, "-B", keystrokes.__file__, str(self._kiosk_pid)], input=code,
-                env=self._kiosk_env, capture_output=True, text=True, check=False)
-        if typed.returncode != 0:
-            raise Refusal(typed.stderr.strip())
+            type_into_kiosk(code, self._kiosk_pid, self._kiosk_env)

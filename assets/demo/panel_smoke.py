@@ -30,12 +30,18 @@ class SmokePanel(Panel):
                         "--station", STATION_ID)
         except DemoError as error:  # The content of an older demo lacks the type.
             say(f"the smoke detector will not work until you start with --fresh: {error}")
+        with contextlib.suppress(Refusal):  # The hub then says that the detector is untried.
+            self._report(has_smoke=False)
 
     def act(self, action: str, arguments: Json) -> None:
         if action != "press":
             raise Refusal("expected the action 'press'")
+        self._report(has_smoke=True)
+
+    def _report(self, has_smoke: bool) -> None:
         report = {"messageType": "dataReport", "deviceId": DEVICE,
-                  "timestamp": int(time.time() * 1000), "payload": {"smoke_state": 1}}
+                  "timestamp": int(time.time() * 1000),
+                  "payload": {"smoke_state": int(has_smoke)}}
         hub = http.client.HTTPConnection(loopback.HOST, self._hub_port, timeout=PUSH_LIMIT_S)
         with contextlib.closing(hub):
             try:

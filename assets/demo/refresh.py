@@ -13,13 +13,14 @@ from pathlib import Path
 
 import content
 from merge import merge_folders
+from panel_phone import STAFF_PHONE
 from station import STATION_ID, Station
 from supervisor import DemoError, say
 
 BEIJING = datetime.timezone(datetime.timedelta(hours=8))
 
 
-def generate(source: Path, target: Path, desk_printer_port: int) -> None:
+def generate(source: Path, target: Path, desk_printer_port: int, lang: str) -> None:
     """Writes today's content, with the settings that the demo page needs."""
     content.write_current(source, target, datetime.datetime.now(BEIJING).date())
     file = target / STATION_ID / "station.yaml"
@@ -31,13 +32,25 @@ def generate(source: Path, target: Path, desk_printer_port: int) -> None:
     if not id_line:
         raise DemoError(f"{source / STATION_ID / file.name} needs the line '  id: {STATION_ID}'")
     file.write_text(before + id_line + settings + after, encoding="utf-8")
+    # The example's numbers cannot be dialled, so its alarms would ring nobody on duty.
+    _set_values(file, "phone", STAFF_PHONE)
+    _set_values(file, "night_phone", STAFF_PHONE)
+    _set_values(file.with_name("duties.yaml"), "phone", STAFF_PHONE)
+    _set_values(file.with_name("escalation.yaml"), "lang", lang)
+
+
+def _set_values(file: Path, key: str, value: str) -> None:
+    if file.exists():
+        text = re.sub(rf"^( +{key}:) .*", rf"\1 {value}", file.read_text(encoding="utf-8"),
+                      flags=re.MULTILINE)
+        file.write_text(text, encoding="utf-8")
 
 
 def refresh_content(station: Station, source: Path, desk_printer_port: int) -> None:
     """Leaves today's content in station.content, and loads it if the database exists."""
     with tempfile.TemporaryDirectory(dir=station.folder) as scratch:
         today = Path(scratch, "today")
-        generate(source, today, desk_printer_port)
+        generate(source, today, desk_printer_port, station.lang)
         if station.database.exists():
             if _files(today) == _files(station.content):
                 return

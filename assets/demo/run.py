@@ -7,6 +7,7 @@ import getpass
 import http.client
 import os
 import socket
+import subprocess
 import sys
 import tempfile
 import time
@@ -14,6 +15,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))  # for src.kiosk.remote
 
+import desktop  # noqa: E402
 import loopback  # noqa: E402
 from panel import Panel  # noqa: E402
 from panel_network import NetworkPanel  # noqa: E402
@@ -42,7 +44,7 @@ class Demo:
         self.options = options
         self.cleanup = cleanup
         self.supervisor = Supervisor(cleanup)
-        self.station = Station(BUILD / "run", BUILD / "demo/bin", self.supervisor)
+        self.station = Station(BUILD / "run", BUILD / "demo/bin", self.supervisor, options.lang)
         self.services: dict[Process, str] = {}  # each with the error to report if it ends
 
     def run(self) -> None:
@@ -54,28 +56,32 @@ class Demo:
         say("starting the hub and the kiosk")
         page = loopback.listen(PAGE_PORT)
         hub_port = self._start_hub(public_port=loopback.port_of(page))
-        phone = PhonePanel()
-        phone.connect(self.station)  # Only a database whose hub has run has the keys for this.
-        self.station.back_up()
         network = NetworkPanel(hub_port)
-        smoke = SmokePanel(self.station, hub_port)
         receipts = self.station.folder / "slips.bin"
         printer = PrinterPanel(receipts, desk_printer)
         env, bridge = self._start_screen() if self.options.novnc else (dict(os.environ), None)
         kiosk = self._start_kiosk(env, network.url, receipts)
+        # The kiosk needs none of the following, so the user sees its screen meanwhile.
+        phone = PhonePanel()
+        phone.connect(self.station)  # Only a database whose hub has run has the keys for this.
+        smoke = SmokePanel(self.station, hub_port)
+        self.station.back_up()
+        screen = ScreenPanel(bridge is not None, kiosk, env)
 
         # The page shows the panels of each column in this order.
-        panels = [Panel("guide"), Panel("links"), ScreenPanel(is_in_page=bridge is not None),
-                  printer, phone, network, PosterPanel(samples, hub_port),
-                  RepairerPanel(self.station, samples, hub_port), smoke,
-                  ScannerPanel(samples, kiosk.pid, env)]
+        panels = [Panel("guide"), Panel("links"), screen, printer, phone, network,
+                  PosterPanel(samples, hub_port), RepairerPanel(self.station, samples, hub_port),
+                  smoke, ScannerPanel(samples, kiosk.pid, env)]
         site = Site(self._folders(), panels, hub_port, bridge, self.options.lang)
         serve(page, site)
         say(f"the demo station runs; Ctrl-C ends it (its hub has port {hub_port}, "
             "its state is in build/run)")
         print_address(loopback.port_of(page), site.secret)
-        if bridge is None:
-            say("the kiosk is full screen; Alt+Tab switches between it and your browser")
+        if kiosk.stdout is not None:
+            say("the kiosk is full screen; the bar at its foot opens that page, or ends the demo")
+            origin = f"http://{loopback.HOST}:{loopback.port_of(page)}"
+            desktop.follow_bar(kiosk.stdout, screen.is_page_open, origin + site.opener,
+                               f"{origin}/#{site.secret}", self.station.folder / "browser")
         self._wait_for(kiosk)
 
     def _lock(self) -> None:
@@ -102,6 +108,8 @@ class Demo:
             self.station.create(self.options.empty)
         elif self.options.empty:
             say("the station in build/run keeps its data; --fresh --empty starts an empty one")
+        elif self.station.samples().get("lang", "zh") != self.options.lang:
+            say("the sample records in build/run keep their language; --fresh writes them anew")
 
     def _start_hub(self, public_port: int) -> int:
         with loopback.listen() as probe:
@@ -147,11 +155,15 @@ class Demo:
 
     def _start_kiosk(self, env: dict[str, str], hub_url: str, receipts: Path) -> Process:
         token = self.station.enrolment_token()
+        # Inside the page, the browser has the pointer and the way out.
+        is_in_page = self.options.novnc is not None
         return self.supervisor.start(
             [self.station.programs / "yizhan-kiosk", "--data", self.station.kiosk_data,
              "--content", self.station.content, "--station", STATION_ID, "--hub", hub_url,
              "--printer", f"file:{receipts}", "--lang", self.options.lang,
-             *(["--enroll", token] if token else [])], env=env)
+             *(["--pointer", "off"] if is_in_page else desktop.kiosk_options(self.options.lang)),
+             *(["--enroll", token] if token else [])],
+            env=env, stdout=None if is_in_page else subprocess.PIPE)
 
     def _folders(self) -> dict[str, Path]:
         novnc = {"/novnc/": self.options.novnc} if self.options.novnc else {}

@@ -5,6 +5,7 @@
     /A/…                likewise: the page behind an alarm's link
     /R/…, /S/…          likewise: a poster's report pages, and the station's pages for phones
     /J/…                likewise: the page of a job
+    /open/…             leads a browser that the demo has started to the address with the secret
     anything else       the page's own files, which hold nothing private
 
 The secret follows a # in the address, so the browser sends it only where the page's script says.
@@ -49,6 +50,7 @@ class Site:
     bridge: Bridge | None
     lang: str
     secret: str = field(default_factory=lambda: secrets.token_urlsafe(16))
+    opener: str = field(default_factory=lambda: "/open/" + secrets.token_urlsafe(16))
 
 
 def serve(listener: socket.socket, site: Site) -> None:
@@ -89,6 +91,10 @@ class Handler(BaseHTTPRequestHandler):
         elif self.path.startswith("/screen/") and self.site.bridge is not None:
             if self._check_secret(self.path.removeprefix("/screen/")):
                 self.site.bridge.serve(self)
+        elif self.path == self.site.opener and loopback.is_own_user(self.connection):
+            self.send_response(303)
+            self.send_header("Location", "/#" + self.site.secret)
+            self._end_with(b"")
         else:
             self._send_file()
 

@@ -6,7 +6,7 @@ import shutil
 import tempfile
 import time
 from pathlib import Path
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from supervisor import DemoError, Supervisor, say
 
@@ -17,6 +17,7 @@ TOKEN_LIFETIME_S = 23 * 3600  # the hub accepts one for 24 hours
 class Samples(TypedDict):
     """The codes that the page offers to scan, as yizhan-demo-history prints them."""
 
+    lang: NotRequired[str]  # of the names and typed texts; an earlier release wrote Chinese
     staff: list[dict[str, str]]
     rider_cards: list[dict[str, str]]
     items: list[dict[str, object]]
@@ -24,7 +25,8 @@ class Samples(TypedDict):
 
 
 class Station:
-    def __init__(self, folder: Path, programs: Path, supervisor: Supervisor) -> None:
+    def __init__(self, folder: Path, programs: Path, supervisor: Supervisor, lang: str) -> None:
+        self.lang = lang
         self.folder = folder
         self.programs = programs
         self.database = folder / "hub.db"
@@ -80,7 +82,8 @@ class Station:
 
     def _make_history(self, database: Path, is_empty: bool) -> str:
         return self._supervisor.run(self.programs / "yizhan-demo-history", "--db", database,
-                                    "--content", self.content, *(["--empty"] if is_empty else []))
+                                    "--content", self.content, "--lang", self.lang,
+                                    *(["--empty"] if is_empty else []))
 
     def _add_staff(self) -> Samples:
         """Gives a database of an earlier release the staff that a new, empty demo has."""

@@ -54,7 +54,7 @@ class Supervisor:
         if self._is_stopped:
             raise Stopped
 
-    def start(self, command: Command, *, stdout: IO[bytes] | None = None,
+    def start(self, command: Command, *, stdout: IO[bytes] | int | None = None,
               stderr: IO[bytes] | None = None, env: Mapping[str, str] | None = None,
               pass_fds: Sequence[int] = ()) -> Process:
         """Starts a program in a session of its own, so that Ctrl-C does not reach it out of turn.

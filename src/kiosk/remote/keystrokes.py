@@ -3,7 +3,8 @@
     keystrokes.py PID < LINE
 
 The key events are addressed to that window. So they arrive while a browser has the keyboard focus,
-and they can never land in another window. The window is then brought to the front.
+and they can never land in another window. The window is then brought to the front, which is all
+that an empty line does.
 
 This is a program and not a module because Xlib ends the process when its server goes away. The
 line comes on standard input because other users can read a command line.
@@ -143,8 +144,9 @@ def main() -> None:
     window = display.find_window(pid)
     if window is None:
         sys.exit("the kiosk has no window on the X11 display")
-    with paused(pid):
-        display.type(window, [ord(character) for character in line] + [RETURN])
+    if line:
+        with paused(pid):
+            display.type(window, [ord(character) for character in line] + [RETURN])
     display.bring_to_front(window)
 
 

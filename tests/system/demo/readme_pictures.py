@@ -6,7 +6,6 @@ same day whenever they are taken.
 
 import datetime
 import pathlib
-import shutil
 import subprocess
 import sys
 
@@ -101,13 +100,6 @@ class DemoPictures(DemoBrowserTest):
         self.browser.screenshot(self.folder / "shot.png")
         store(self.folder / "shot.png", name)
 
-    def give_a_night_phone(self):
-        """The staff page warns of the example's placeholder, which a real station replaces."""
-        content = self.folder / "kiosk-config"
-        content.unlink()
-        for path in shutil.copytree(EXAMPLE, content).glob("demo/*.yaml"):
-            path.write_text(path.read_text("utf-8").replace("000-0102", "13812345678"), "utf-8")
-
     def turn_the_sound_on(self):
         """Returns whether the page has stopped asking for the click that this takes."""
         self.browser.click("h1")
@@ -115,7 +107,6 @@ class DemoPictures(DemoBrowserTest):
         return self.browser.value("document.getElementById('silence').hidden")
 
     def test_take_them(self):
-        self.give_a_night_phone()
         self.start_demo("--lang", "en")
         self.open_page()
         self.tap(*REPORT, "contact.none", "submit")

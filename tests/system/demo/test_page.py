@@ -18,10 +18,13 @@ from checkout import PATIENCE_S  # noqa: E402
 from demo_browser import LAPTOP, DemoBrowserTest  # noqa: E402
 
 import ending  # noqa: E402
+from clocks import BEIJING  # noqa: E402
 
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
-# The test's own words in each language: an activity, and a tile's new name.
-ACTIVITY = {"zh": "民警在驿站", "en": "police officer"}
+# The English test begins on a Saturday night that is the first day of the Spring Festival.
+HOLIDAY_NIGHT = datetime.datetime(2027, 2, 6, 2, 30, tzinfo=BEIJING)
+# The test's own words in each language: an activity six days later, and a tile's new name.
+ACTIVITY = {"zh": ("police-hour", "民警在驿站"), "en": ("opera-corner", "Opera corner")}
 NEW_NAME = {"zh": "借房间", "en": "Halls"}
 TOO_WIDE = """[...document.querySelectorAll(
     "html, .column, .card, .tray, .groups, .messages, button")]
@@ -33,6 +36,13 @@ MARK = """(label => {
         && one.innerText.trim().split("\\n")[0].replace(/\\s*[(（]?\\d.*/, "") === label);
     control?.setAttribute("data-named", "");
     return control; })(%s)"""
+NOTE_COVERS_PAGER = """(() => {
+    isMuted = true;
+    showState();
+    const note = document.getElementById("silence"), a = note.getBoundingClientRect();
+    const b = document.querySelector("main footer > :last-child").getBoundingClientRect();
+    return getComputedStyle(note).clipPath === "none"
+        && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom; })()"""
 
 
 def ticket_of(code):
@@ -129,8 +139,9 @@ class PageTest(DemoBrowserTest):
     def book(self, events):
         self.tap_label(events)
         self.tap("day.6")
-        self.tap(self.wait_kiosk(lambda tree: tree.ids("session.police-hour."), "the activity")
-                 .ids("session.police-hour.")[0], "session.book")
+        series, name = ACTIVITY[self.lang]
+        self.tap(self.wait_kiosk(lambda tree: tree.ids("session." + series), "the activity")
+                 .ids("session." + series)[0], "session.book")
         code = self.submit()
         self.assertEqual(self.read_slip("receipts", 1), code)
         self.assertTrue(code.startswith("HTTP://127.0.0.1:%d/T/" % self.port), code)
@@ -138,7 +149,7 @@ class PageTest(DemoBrowserTest):
         self.assertEqual(self.rows("SELECT state FROM report_booking WHERE ticket = ?",
                                    ticket_of(code)), [("booked",)])
         self.keep_picture("booked")
-        self.assertIn(ACTIVITY[self.lang], self.read_phone("#phone-page"))
+        self.assertIn(name, self.read_phone("#phone-page"))
 
     def report_without_a_network(self, report, street_light):
         self.begin_visit()
@@ -308,7 +319,7 @@ class PageTest(DemoBrowserTest):
         self.browser.wait_for("[data-link=drill].good")
         self.assertIn(name + "接了", self.browser.text())
         self.browser.use_tab(self.demo_tab)
-        # The provider rings one phone only once a minute.
+        # The hub leaves a pause between two calls to one phone.
         self.clocks.set(self.clocks.now() + datetime.timedelta(seconds=70))
 
     def take_an_alarm(self):
@@ -364,11 +375,39 @@ class PageTest(DemoBrowserTest):
         self.browser.wait("""(box => box.top >= 0 && box.bottom <= innerHeight)(
             document.getElementById("glass").getBoundingClientRect())""")
 
-    def test_the_guide_and_every_sample_work_in_english(self):
+    def read_staff_page(self, path):
+        self.browser.open("%s/counter%s" % (self.browser.value("location.origin"), path))
+        self.browser.wait("document.querySelector('main') && document.readyState === 'complete'")
+        return self.browser.value("document.querySelector('main').innerText")
+
+    def check_first_impression(self):
+        """The one warning is true: the demo's backup stays on this machine."""
+        self.open_staff_page("#staff-page")
+        self.assertEqual(self.browser.value("""[...document.querySelectorAll("#health li")].map(
+            row => /backups/.test(row.textContent))"""), [True])
+        for path, words, fault in (("", "Hall kiosk", "broken"),
+                                   ("/alarm_chain", "2 links are in doubt", "Broken"),
+                                   ("/ledger/rota", "Mr Li", "Nobody"),
+                                   ("/ledger/care", "Weekly visit", "Nothing is due"),
+                                   ("/ledger/concerns", "Public results", "Not written"),
+                                   ("/requests", "Only one gate", None),
+                                   ("/ledger/matching/jobs", "yuan", None),
+                                   ("/ledger/people", "Next page", None)):
+            text = self.read_staff_page(path)
+            self.assertIn(words, text)
+            self.assertNotRegex(text, "|".join(filter(None, (fault, "[\u4e00-\u9fff]"))))
+        for size in (LAPTOP, SIZES["tablet"]):
+            self.browser.resize(size)
+            self.assertFalse(self.browser.value(NOTE_COVERS_PAGER), size)
+        self.browser.use_tab(self.demo_tab)
+
+    def test_the_guide_and_every_sample_work_in_english_on_a_holiday_night(self):
+        self.clocks.set(HOLIDAY_NIGHT)
         self.start_demo("--lang", "en")
         self.open_page()
         self.assertEqual(self.tree.lang, "en")
         self.assertIn("Five things to try", self.browser.text())
+        self.check_first_impression()
         self.follow_the_guide()
         for role in ("greeter", "officer", "head"):
             badge = "#badges [data-role=%s] " % role

@@ -36,11 +36,11 @@ class RunningDemoTest(CheckoutTest):
         self.socket = self.folder / "inspect"
         self.clocks = Clocks(str(self.folder / "clocks"), MORNING, wakes=False)
 
-    def start_demo(self, *options, display=""):
+    def start_demo(self, *options, display="", **env):
         """Returns when the kiosk has reached the hub."""
         self.socket.unlink(missing_ok=True)
         self.launcher = self.start("run", *options, display=display, INSPECT=str(self.socket),
-                                   **self.clocks.env)
+                                   **self.clocks.env, **env)
         self.port, self.secret = self.address(self.launcher)
         self.url = "http://127.0.0.1:%d/#%s" % (self.port, self.secret)
         self.wait_until(self.socket.exists, "the kiosk")

@@ -50,7 +50,7 @@ class BrowserTest(DemoBrowserTest):
 
     def test_who_does_not_know_the_secret_sees_nothing(self):
         stranger = self.open_browser(self.url[:-1] + ("A" if self.url[-1] != "A" else "B"))
-        self.wait_until(lambda: "No station here" in (stranger.value("document.body.innerText") or ""),
+        self.wait_until(lambda: "has ended" in (stranger.value("document.body.innerText") or ""),
                         "the refusal")
         self.assertIsNone(stranger.value("document.querySelector('.column > *')"))
 

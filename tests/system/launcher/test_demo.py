@@ -4,10 +4,12 @@ import datetime
 import json
 import os
 import re
+import shlex
 import shutil
 import socket
 import subprocess
 import unittest
+import urllib.request
 
 from checkout import PATIENCE_S, ROOT
 from running_demo import RunningDemoTest
@@ -98,20 +100,43 @@ class OwnDisplayTest(RunningDemoTest):
         super().setUp()
         self.display = Display((1280, 800), self.folder / "xvfb.log")
         self.addCleanup(self.display.close)
-        self.start_demo("--empty", display=self.display.name)
+        self.opened = self.folder / "opened"
+        browser = ["sh", "-c", 'echo "$1" >"$0.new" && mv "$0.new" "$0"', str(self.opened)]
+        self.start_demo("--empty", display=self.display.name, BROWSER=shlex.join(browser))
+
+    def press_on_bar(self, colour):
+        """Clicks the button of this colour, which is below the kiosk's screens."""
+        hand, (width, height) = self.display.hand, self.display.size
+        y = (self.tree.size[1] + height) // 2
+        hand.tap(next(x for x in range(width - 1, 0, -4) if hand.colour(x, y) == colour), y)
+
+    def test_a_mouse_leads_to_the_page_and_out(self):
+        self.press_on_bar(0xFFC800)
+        self.wait_until(self.opened.exists, "the browser")
+        address = self.opened.read_text().strip()
+        self.assertNotIn(self.secret, address)
+        browser = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with browser.open(address, timeout=PATIENCE_S) as page:
+            self.assertEqual(page.url, self.url)
+        self.assertEqual(self.request("GET", "/open/" + self.secret, headers={})[0], 404)
+        self.assertEqual(self.request("POST", "/api/screen/show", "{}"), (200, b"{}"))
+        self.press_on_bar(0xFFFFFF)
+        self.assertEqual(self.launcher.wait(PATIENCE_S), 0)
 
     def test_the_kiosk_is_full_screen_and_the_scanner_reaches_it(self):
-        self.assertEqual(self.tree.size, self.display.size)
+        self.assertEqual(self.tree.size, (1280, 760))  # The bar has the rest.
         self.assertEqual(self.panel("screen"), {"in_page": False})
         self.scan(self.panel("scanner")["staff"][0]["badge"])
         self.wait_screen("sign_in")
+        self.assertEqual(self.request("POST", "/api/screen/end", "{}"), (200, b"{}"))
+        self.assertEqual(self.launcher.wait(PATIENCE_S), 0)
 
     def test_guards(self):
         cut = json.dumps({"on": False})
         for headers in ({}, {"Yizhan-Demo-Secret": self.secret[:-1]},
                         {"Yizhan-Demo-Secret": self.secret, "Host": "example.org"}):
             for request in (("GET", "/api/state"), ("GET", "/api/printer/1"),
-                            ("POST", "/api/network/switch", cut),
+                            ("POST", "/api/network/switch", cut), ("POST", "/api/screen/end", "{}"),
                             ("POST", "/api/scanner/scan", '{"code": "123456"}')):
                 self.assertEqual(self.request(*request, headers=headers)[0], 403, request)
         self.assertTrue(self.panel("network")["on"])

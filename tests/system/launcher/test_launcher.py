@@ -267,7 +267,7 @@ class LauncherTest(CheckoutTest):
         status, _, err = self.call("run")
         self.assertEqual(status, 0, err)
         history, *events = self.events()
-        self.assertEqual(history, "history --db {0}/hub.db --content {0}/content".format(
+        self.assertEqual(history, "history --db {0}/hub.db --content {0}/content --lang zh".format(
             self.run_folder))
         self.assertEqual([event.split()[0:2] for event in events],
                          [["hub", "starts"], ["hub", "answers"], ["enroll", "enroll"],

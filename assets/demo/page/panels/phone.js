@@ -24,12 +24,13 @@ function alarmLink(demo, path) {
 
 function messageItem(demo, message) {
   const way = WAYS[message.way];
-  const to = message.is_manager ? demo.text("站长", "manager") : message.phone;
+  const to = message.is_staff ? demo.text("值班的人", "staff") : message.phone;
   const link = ALARM_LINK.exec(message.text);
   return el("li", { class: "message", "data-way": message.way },
     el("p", { class: "sender" }, icon(way.icon), el("b", {}, demo.text(...way.title)),
        el("span", {}, to && demo.text("给", "to ") + to), el("time", {}, message.time)),
-    el("p", { class: "words", lang: "zh-CN" }, message.text.replace(ALARM_LINK, "")),
+    el("p", { class: "words", lang: message.way === "robot" && demo.kioskLang === "en" ? "en" : "zh-CN" },
+       message.text.replace(ALARM_LINK, "")),
     link && alarmLink(demo, link[1]));
 }
 

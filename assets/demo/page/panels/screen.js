@@ -33,16 +33,23 @@ function endStartingNote() {
   }
 }
 
+function ownDisplayCard(demo) {
+  return card("home", demo.text("驿站机已全屏打开", "The kiosk is open full screen"),
+    el("p", { class: "hint" }, demo.text(
+      "点驿站机最下面的“演示页面”，就回到这一页。想把驿站机放进这一页，请用 ",
+      "“Demo page” at the foot of the kiosk leads back here. To have the kiosk inside this page, use "),
+      el("code", {}, "./yizhan run --browser")),
+    el("div", { class: "chips" },
+      el("button", { id: "show-kiosk", onclick: () => demo.act("screen", "show", {}) },
+         demo.text("去驿站机", "Go to the kiosk")),
+      el("button", { id: "end-demo", onclick: () => demo.act("screen", "end", {}) },
+         demo.text("退出演示", "Quit the demo"))));
+}
+
 export function create(demo) {
   document.body.classList.toggle("own-display", !demo.state.screen.in_page);
   if (!demo.state.screen.in_page) {
-    return {
-      element: card("home", demo.text("驿站机已全屏打开", "The kiosk is open full screen"),
-        el("p", { class: "hint" }, demo.text(
-          "按 Alt+Tab 在驿站机和这一页之间切换。想把驿站机放进这一页，请用 ",
-          "Alt+Tab switches between the kiosk and this page. To have it inside this page, use "),
-        el("code", {}, "./yizhan run --browser"))),
-    };
+    return { element: ownDisplayCard(demo) };
   }
   if (!glass) {
     glass = el("div", { id: "glass", class: "starting" });

@@ -14,6 +14,16 @@ void act_new_ticket(struct history *history, char out[TICKET_SIZE])
     number_make(history->kiosk.number, serial, out);
 }
 
+const char *act_escape(struct history *history, const char *text)
+{
+    const char *escaped = "";
+    for (size_t len; text[len = strcspn(text, "'\"\\")] != '\0'; text += len + 1) {
+        escaped = arena_printf(&history->arena, "%s%.*s\\u%04x", escaped, (int)len, text,
+                               (unsigned)text[len]);
+    }
+    return arena_printf(&history->arena, "%s%s", escaped, text);
+}
+
 const char *act_contact(struct history *history, const char *name, const char *phone)
 {
     return arena_printf(&history->arena, "{\"name\":\"%s\",\"phone\":\"%s\"}", name, phone);

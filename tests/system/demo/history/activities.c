@@ -22,15 +22,20 @@ static void cancel(struct history *history, struct event *event)
     ACT_VISITOR(history, OP_CANCEL, "'ticket':'%s'", event->id);
 }
 
+static const char *address(struct history *history, struct identity person)
+{
+    return history->lang == LANG_EN ? arena_printf(&history->arena, "%s %s",
+                                                   person.is_woman ? "Ms" : "Mr", person.surname)
+                                    : arena_printf(&history->arena, "%s%s", person.surname,
+                                                   person.is_woman ? "女士" : "先生");
+}
+
 /* event->n is the number of seats, and event->due_at the session's start. */
 static bool send_booking(struct history *history, struct event *event)
 {
     const struct series *series = event->subject;
     struct identity person = chance_adult(history);
-    const char *name = series->contact.name == NAME_FULL
-                           ? person.name
-                           : arena_printf(&history->arena, "%s%s", person.surname,
-                                          person.is_woman ? "女士" : "先生");
+    const char *name = series->contact.name == NAME_FULL ? person.name : address(history, person);
     const char *more = "";
     if (series->purposes_len > 0) {
         more = arena_printf(&history->arena, ",'purpose':'%s'",
@@ -192,14 +197,16 @@ static void write_record(struct history *history, struct event *event)
     int came = seats * (chance_trend(history, 50, 75) + chance_between(history, -10, 15)) / 100;
     const char *words = "";
     if (occasion != NULL && occasion->sayings_len > 0) {
-        words = occasion->sayings[chance_index(history, occasion->sayings_len)].zh;
+        words =
+            text_in(occasion->sayings[chance_index(history, occasion->sayings_len)], history->lang);
     }
     date_write(day_of_instant(event->due_at), date);
     bool is_noted =
         ACT_STAFF(history, MEMBER_HEAD, OP_RECAP,
                   "'event':'%s','station':'" HISTORY_STATION "','date':'%s','version':1,"
                   "'came':%d,'minutes':%d,'words':'%s','teams':[%s]",
-                  event->session, date, came, event->n, words, team_of(history, series, occasion))
+                  event->session, date, came, event->n, act_escape(history, words),
+                  team_of(history, series, occasion))
             .is_done;
     size_t first = chance_index(history, history->volunteers_n);
     size_t helpers = is_noted && occasion != NULL ? 1 + chance_index(history, 3) : 0;

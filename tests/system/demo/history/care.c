@@ -5,18 +5,22 @@
 #include "system/demo/history/history.h"
 
 enum { FIRST_FILES = 12, CARED_FOR_FROM_AGE = 70 };
+/* The first files' visits are timed to be due on the day when the demo opens, whichever that is.
+ * The manager looks after half of these, because the demo signs in as the manager. */
+enum { TIMED_FILES = 8 };
 
-static const char *const remarks[] = {"精神不错，聊了半个钟头。",
-                                      "量了血压，和上次差不多。",
-                                      "女儿周末来过，冰箱里菜够吃。",
-                                      "帮着把手机字调大了。",
-                                      "刚从菜市场回来，腿脚还利索。",
-                                      "看了燃气灶和插座，都没问题。",
-                                      "想去听戏，告诉了下一场的时间。",
-                                      "帮着把药按早晚分好了。",
-                                      "",
-                                      "",
-                                      ""};
+static const struct text remarks[] = {
+    {"精神不错，聊了半个钟头。", "In good spirits. We talked for half an hour."},
+    {"量了血压，和上次差不多。", "Blood pressure is much the same as last time."},
+    {"女儿周末来过，冰箱里菜够吃。", "The daughter came at the weekend, and the fridge is full."},
+    {"帮着把手机字调大了。", "Made the type on the phone larger."},
+    {"刚从菜市场回来，腿脚还利索。", "Just back from the market, and walking well."},
+    {"看了燃气灶和插座，都没问题。", "Checked the gas stove and the sockets. All is well."},
+    {"想去听戏，告诉了下一场的时间。", "Would like to hear an opera. Gave the next date."},
+    {"帮着把药按早晚分好了。", "Sorted the pills into morning and evening."},
+    {"", ""},
+    {"", ""},
+    {"", ""}};
 
 /* What the officer ticked on the form. The first option of each note says that all is well. */
 static const char *visit_notes(struct history *history, const struct care_plan *plan)
@@ -36,7 +40,7 @@ static const char *visit_notes(struct history *history, const struct care_plan *
     buf_put_json(&out, zh.len > 0 ? zh.data : "");
     buf_puts(&out, ",\"en\":");
     buf_put_json(&out, en.len > 0 ? en.data : "");
-    buf_printf(&out, "},\"words\":\"%s\"}", CHANCE_PICK(history, remarks));
+    buf_printf(&out, "},\"words\":\"%s\"}", text_in(CHANCE_PICK(history, remarks), history->lang));
     const char *kept = arena_strdup(&history->arena, out.data);
     buf_fini(&zh);
     buf_fini(&en);
@@ -49,7 +53,8 @@ static const struct care_plan *plan_of(const struct history *history)
     return catalogue_find_care(history->catalogue, HISTORY_STATION);
 }
 
-static enum care_result result_of(struct history *history, const struct care_kind *kind)
+static enum care_result result_of(struct history *history, const struct care_kind *kind,
+                                  bool is_timed)
 {
     if (kind->way == CARE_BY_CURTAIN) {
         return CARE_OPEN;
@@ -58,7 +63,7 @@ static enum care_result result_of(struct history *history, const struct care_kin
         return CARE_PHONED;
     }
     bool is_recent = history->now > history->end - 3 * (instant)DAY_S;
-    return !is_recent && chance_percent(history, 4) ? CARE_NO_ANSWER : CARE_SEEN;
+    return !is_timed && !is_recent && chance_percent(history, 4) ? CARE_NO_ANSWER : CARE_SEEN;
 }
 
 static void look_in(struct history *history, struct event *event)
@@ -68,9 +73,10 @@ static void look_in(struct history *history, struct event *event)
     if (kind->way == CARE_BY_VISIT && history_today(history) == day_of_instant(history->end)) {
         return; /* Today's visits are left to whoever tries the demo. */
     }
-    enum care_result result = result_of(history, kind);
+    bool is_timed = kind->way == CARE_BY_VISIT && event->n < TIMED_FILES;
+    enum care_result result = result_of(history, kind, is_timed);
     struct act act = {.kind = OP_CARE_ENTER,
-                      .by = &history->staff[MEMBER_OFFICER],
+                      .by = &history->staff[event->by],
                       .erase_days = plan_of(history)->erase_days};
     if (kind->is_noted && result == CARE_SEEN) {
         act.sealed = visit_notes(history, plan_of(history));
@@ -85,12 +91,15 @@ static void look_in(struct history *history, struct event *event)
             break;
         }
     }
+    if (is_timed) {
+        days = 1 + (day_of_instant(history->end) - history_today(history) - 1) % kind->every_days;
+    }
     instant at = kind->until_s > 0 ? chance_today(history, 8, 9) : chance_today(history, 9, 17);
     history_schedule(history, event, look_in, at + days * (instant)DAY_S);
 }
 
 static void assess(struct history *history, const struct care_plan *plan,
-                   const struct resident *one)
+                   const struct resident *one, enum member_role by)
 {
     enum { FRAIL_FROM_AGE = 85 };
     if (plan->abilities_len < 3 || plan->needs_len < 2) {
@@ -98,9 +107,8 @@ static void assess(struct history *history, const struct care_plan *plan,
     }
     const struct care_ability *ability = &plan->abilities[one->age >= FRAIL_FROM_AGE ? 2 : 1];
     size_t need = chance_index(history, plan->needs_len - 1);
-    struct act act = {.kind = OP_CARE_ASSESS,
-                      .by = &history->staff[MEMBER_OFFICER],
-                      .erase_days = plan->erase_days};
+    struct act act = {
+        .kind = OP_CARE_ASSESS, .by = &history->staff[by], .erase_days = plan->erase_days};
     act.sealed = arena_printf(&history->arena, "{\"ability\":\"%s\",\"needs\":[\"%s\",\"%s\"]}",
                               ability->id, plan->needs[need].id, plan->needs[need + 1].id);
     act_format(history, act, "'person':'%s','carried':%s", one->id,
@@ -111,8 +119,8 @@ static void begin_kind(struct history *history, struct event *event, const struc
 {
     const struct resident *one = event->subject;
     event->detail = kind;
-    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_BEGIN, "'person':'%s','care':'%s'%s", one->id,
-              kind->id, kind->needs_consent ? ",'consent':'self'" : "");
+    ACT_STAFF(history, event->by, OP_CARE_BEGIN, "'person':'%s','care':'%s'%s", one->id, kind->id,
+              kind->needs_consent ? ",'consent':'self'" : "");
     history_schedule(history, event, look_in, history->now + MINUTE_S);
 }
 
@@ -125,9 +133,10 @@ static void open_file(struct history *history, struct event *event)
     while (visits < plan->kinds_len && plan->kinds[visits].way == CARE_BY_VISIT) {
         visits++;
     }
-    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_OPEN, "'person':'%s'", one->id);
-    assess(history, plan, one);
-    ACT_STAFF(history, MEMBER_OFFICER, OP_CARE_SIGN, "'person':'%s'", one->id);
+    event->by = n < TIMED_FILES && n % 2 == 0 ? MEMBER_HEAD : MEMBER_OFFICER;
+    ACT_STAFF(history, event->by, OP_CARE_OPEN, "'person':'%s'", one->id);
+    assess(history, plan, one, event->by);
+    ACT_STAFF(history, event->by, OP_CARE_SIGN, "'person':'%s'", one->id);
     if (visits > 0) {
         begin_kind(history, event, &plan->kinds[n % 4 == 3 ? visits - 1 : 0]);
     }

@@ -56,35 +56,130 @@ instant chance_at_work(struct history *history, instant from, instant until)
 
 /* ---- people ---- */
 
-static const char *const surnames[] = {
-    "王", "李", "张", "刘", "陈", "杨", "黄", "赵", "吴", "周", "徐", "孙", "马", "朱", "胡", "郭",
-    "何", "高", "林", "罗", "郑", "梁", "谢", "宋", "唐", "许", "韩", "冯", "邓", "曹", "彭", "曾",
-    "田", "董", "袁", "潘", "于", "蒋", "蔡", "余", "杜", "叶", "程", "苏", "魏", "吕", "丁", "任"};
+static const struct text surnames[] = {
+    {"王", "Wang"},  {"李", "Li"},    {"张", "Zhang"}, {"刘", "Liu"},  {"陈", "Chen"},
+    {"杨", "Yang"},  {"黄", "Huang"}, {"赵", "Zhao"},  {"吴", "Wu"},   {"周", "Zhou"},
+    {"徐", "Xu"},    {"孙", "Sun"},   {"马", "Ma"},    {"朱", "Zhu"},  {"胡", "Hu"},
+    {"郭", "Guo"},   {"何", "He"},    {"高", "Gao"},   {"林", "Lin"},  {"罗", "Luo"},
+    {"郑", "Zheng"}, {"梁", "Liang"}, {"谢", "Xie"},   {"宋", "Song"}, {"唐", "Tang"},
+    {"许", "Xu"},    {"韩", "Han"},   {"冯", "Feng"},  {"邓", "Deng"}, {"曹", "Cao"},
+    {"彭", "Peng"},  {"曾", "Zeng"},  {"田", "Tian"},  {"董", "Dong"}, {"袁", "Yuan"},
+    {"潘", "Pan"},   {"于", "Yu"},    {"蒋", "Jiang"}, {"蔡", "Cai"},  {"余", "Yu"},
+    {"杜", "Du"},    {"叶", "Ye"},    {"程", "Cheng"}, {"苏", "Su"},   {"魏", "Wei"},
+    {"吕", "Lyu"},   {"丁", "Ding"},  {"任", "Ren"}};
 
 /* A given name is one character of each list. By generation (old, middle, young), then by sex. */
 enum { SYLLABLES = 8 };
-static const char *const given_names[3][2][2][SYLLABLES] = {
-    {{{"德", "福", "长", "金", "广", "守", "兆", "宝"},
-      {"贵", "生", "山", "顺", "才", "祥", "林", "根"}},
-     {{"秀", "桂", "玉", "淑", "凤", "素", "月", "翠"},
-      {"英", "兰", "珍", "芳", "梅", "云", "琴", "荣"}}},
-    {{{"志", "建", "海", "晓", "文", "永", "立", "振"},
-      {"强", "军", "涛", "峰", "斌", "刚", "辉", "东"}},
-     {{"丽", "晓", "春", "雪", "慧", "海", "艳", "小"},
-      {"娟", "燕", "红", "霞", "敏", "玲", "萍", "静"}}},
-    {{{"子", "浩", "宇", "俊", "嘉", "泽", "一", "明"},
-      {"轩", "然", "航", "睿", "辰", "阳", "博", "诚"}},
-     {{"欣", "雨", "诗", "思", "若", "语", "佳", "梓"},
-      {"怡", "桐", "涵", "琪", "萱", "彤", "悦", "宁"}}},
+static const struct text given_names[3][2][2][SYLLABLES] = {
+    {{{{"德", "De"},
+       {"福", "Fu"},
+       {"长", "Chang"},
+       {"金", "Jin"},
+       {"广", "Guang"},
+       {"守", "Shou"},
+       {"兆", "Zhao"},
+       {"宝", "Bao"}},
+      {{"贵", "gui"},
+       {"生", "sheng"},
+       {"山", "shan"},
+       {"顺", "shun"},
+       {"才", "cai"},
+       {"祥", "xiang"},
+       {"林", "lin"},
+       {"根", "gen"}}},
+     {{{"秀", "Xiu"},
+       {"桂", "Gui"},
+       {"玉", "Yu"},
+       {"淑", "Shu"},
+       {"凤", "Feng"},
+       {"素", "Su"},
+       {"月", "Yue"},
+       {"翠", "Cui"}},
+      {{"英", "ying"},
+       {"兰", "lan"},
+       {"珍", "zhen"},
+       {"芳", "fang"},
+       {"梅", "mei"},
+       {"云", "yun"},
+       {"琴", "qin"},
+       {"荣", "rong"}}}},
+    {{{{"志", "Zhi"},
+       {"建", "Jian"},
+       {"海", "Hai"},
+       {"晓", "Xiao"},
+       {"文", "Wen"},
+       {"永", "Yong"},
+       {"立", "Li"},
+       {"振", "Zhen"}},
+      {{"强", "qiang"},
+       {"军", "jun"},
+       {"涛", "tao"},
+       {"峰", "feng"},
+       {"斌", "bin"},
+       {"刚", "gang"},
+       {"辉", "hui"},
+       {"东", "dong"}}},
+     {{{"丽", "Li"},
+       {"晓", "Xiao"},
+       {"春", "Chun"},
+       {"雪", "Xue"},
+       {"慧", "Hui"},
+       {"海", "Hai"},
+       {"艳", "Yan"},
+       {"小", "Xiao"}},
+      {{"娟", "juan"},
+       {"燕", "yan"},
+       {"红", "hong"},
+       {"霞", "xia"},
+       {"敏", "min"},
+       {"玲", "ling"},
+       {"萍", "ping"},
+       {"静", "jing"}}}},
+    {{{{"子", "Zi"},
+       {"浩", "Hao"},
+       {"宇", "Yu"},
+       {"俊", "Jun"},
+       {"嘉", "Jia"},
+       {"泽", "Ze"},
+       {"一", "Yi"},
+       {"明", "Ming"}},
+      {{"轩", "xuan"},
+       {"然", "ran"},
+       {"航", "hang"},
+       {"睿", "rui"},
+       {"辰", "chen"},
+       {"阳", "yang"},
+       {"博", "bo"},
+       {"诚", "cheng"}}},
+     {{{"欣", "Xin"},
+       {"雨", "Yu"},
+       {"诗", "Shi"},
+       {"思", "Si"},
+       {"若", "Ruo"},
+       {"语", "Yu"},
+       {"佳", "Jia"},
+       {"梓", "Zi"}},
+      {{"怡", "yi"},
+       {"桐", "tong"},
+       {"涵", "han"},
+       {"琪", "qi"},
+       {"萱", "xuan"},
+       {"彤", "tong"},
+       {"悦", "yue"},
+       {"宁", "ning"}}}},
 };
 
 struct identity chance_person(struct history *history, int age, bool is_woman, const char *surname)
 {
-    const char *const(*given)[SYLLABLES] = given_names[age >= 60 ? 0 : age >= 28 ? 1 : 2][is_woman];
-    struct identity person = {.surname = surname != NULL ? surname : CHANCE_PICK(history, surnames),
-                              .is_woman = is_woman};
-    const char *first = CHANCE_PICK(history, given[0]), *second = CHANCE_PICK(history, given[1]);
-    person.name = arena_printf(&history->arena, "%s%s%s", person.surname, first, second);
+    const struct text(*given)[SYLLABLES] = given_names[age >= 60 ? 0 : age >= 28 ? 1 : 2][is_woman];
+    struct identity person = {
+        .surname =
+            surname != NULL ? surname : text_in(CHANCE_PICK(history, surnames), history->lang),
+        .is_woman = is_woman};
+    const char *first = text_in(CHANCE_PICK(history, given[0]), history->lang);
+    const char *second = text_in(CHANCE_PICK(history, given[1]), history->lang);
+    person.name = arena_printf(&history->arena, "%s%s%s%s", person.surname,
+                               history_say(history, "", " "), first, second);
     person.phone =
         arena_printf(&history->arena, "0100000%04d", chance_between(history, 1000, 9999));
     return person;

@@ -9,40 +9,59 @@
 struct dated {
     int days_ago;
     const char *members;
+    struct text more; /* further members, which hold only one language */
 };
 
 static const struct dated offers[] = {
     {115,
-     "'sort':'skill','what':'退休电工，能修灯和插座','what_en':'Retired electrician','kinds':'mending'"},
+     "'sort':'skill','what':'退休电工，能修灯和插座','what_en':'Retired electrician','kinds':'mending'",
+     {NULL, NULL}},
     {96,
-     "'sort':'resource','what':'一辆三轮车，可以帮忙拉东西','what_en':'A cargo tricycle','kinds':'carrying'"},
+     "'sort':'resource','what':'一辆三轮车，可以帮忙拉东西','what_en':'A cargo tricycle','kinds':'carrying'",
+     {NULL, NULL}},
     {71,
-     "'sort':'skill','what':'会理发，周末有空','what_en':'Haircuts at weekends','kinds':'grooming'"},
+     "'sort':'skill','what':'会理发，周末有空','what_en':'Haircuts at weekends','kinds':'grooming'",
+     {NULL, NULL}},
     {44,
-     "'sort':'skill','what':'退休教师，能辅导作业','what_en':'Help with homework','kinds':'childcare'"},
+     "'sort':'skill','what':'退休教师，能辅导作业','what_en':'Help with homework','kinds':'childcare'",
+     {NULL, NULL}},
     {19,
-     "'sort':'resource','what':'人字梯和电钻','what_en':'A stepladder and a drill','kinds':'equipment'"},
+     "'sort':'resource','what':'人字梯和电钻','what_en':'A stepladder and a drill','kinds':'equipment'",
+     {NULL, NULL}},
     {100,
-     "'sort':'job','what':'保洁员','what_en':'Cleaner','employer':'学府苑物业','place':'学府苑','pay':'每月 3200 元'"},
+     "'sort':'job','what':'保洁员','what_en':'Cleaner'",
+     {"'employer':'学府苑物业','place':'学府苑','pay':'每月 3200 元'",
+      "'employer':'Xuefu Property','place':'Xuefu Garden','pay':'3200 yuan a month'"}},
     {65,
-     "'sort':'job','what':'收银员','what_en':'Cashier','employer':'商街超市','place':'梧桐商街','pay':'每月 3600 元'"},
+     "'sort':'job','what':'收银员','what_en':'Cashier'",
+     {"'employer':'商街超市','place':'梧桐商街','pay':'每月 3600 元'",
+      "'employer':'Arcade Market','place':'Wutong Arcade','pay':'3600 yuan a month'"}},
     {37,
-     "'sort':'job','what':'面点师','what_en':'Pastry cook','employer':'巷口早点铺','place':'剧团巷','pay':'每月 5000 元'"},
+     "'sort':'job','what':'面点师','what_en':'Pastry cook'",
+     {"'employer':'巷口早点铺','place':'剧团巷','pay':'每月 5000 元'",
+      "'employer':'Lane Breakfast','place':'Theatre Lane','pay':'5000 yuan a month'"}},
     {8,
-     "'sort':'job','what':'理货员','what_en':'Shelf stacker','employer':'商街超市','place':'梧桐商街','pay':'每月 3800 元'"},
+     "'sort':'job','what':'理货员','what_en':'Shelf stacker'",
+     {"'employer':'商街超市','place':'梧桐商街','pay':'每月 3800 元'",
+      "'employer':'Arcade Market','place':'Wutong Arcade','pay':'3800 yuan a month'"}},
     {5,
-     "'sort':'job','what':'养老护理员','what_en':'Care worker','employer':'安和养老服务中心','place':'梧桐路','pay':'每月 4500 元'"},
+     "'sort':'job','what':'养老护理员','what_en':'Care worker'",
+     {"'employer':'安和养老服务中心','place':'梧桐路','pay':'每月 4500 元'",
+      "'employer':'Anhe Care Centre','place':'Wutong Road','pay':'4500 yuan a month'"}},
     {2,
-     "'sort':'job','what':'快递分拣员','what_en':'Parcel sorter','employer':'迅达快递','place':'望河路','pay':'每小时 22 元'"},
+     "'sort':'job','what':'快递分拣员','what_en':'Parcel sorter'",
+     {"'employer':'迅达快递','place':'望河路','pay':'每小时 22 元'",
+      "'employer':'Xunda Express','place':'Wanghe Road','pay':'22 yuan an hour'"}},
 };
 
 /* Without members, a visitor presses the emergency button. */
 static const struct dated alarms[] = {
-    {103, NULL},
+    {103, NULL, {NULL, NULL}},
     {69,
-     "'kind':'water','minutes':30,'what_zh':'水管爆了','what_en':'Burst pipe','where_zh':'梧桐路公交站','where_en':'Wutong Road bus stop'"},
-    {41, NULL},
-    {17, NULL},
+     "'kind':'water','minutes':30,'what_zh':'水管爆了','what_en':'Burst pipe','where_zh':'梧桐路公交站','where_en':'Wutong Road bus stop'",
+     {NULL, NULL}},
+    {41, NULL, {NULL, NULL}},
+    {17, NULL, {NULL, NULL}},
 };
 
 /* The middle of each estate on the picture of the whole community, in thousandths. */
@@ -61,7 +80,10 @@ static void enter_offer(struct history *history, struct event *event)
                       .by = &history->staff[MEMBER_HEAD],
                       .sealed = act_contact(history, person.name, person.phone),
                       .erase_days = 30};
-    act_format(history, act, "'station':'" HISTORY_STATION "',%s", (const char *)event->detail);
+    const struct dated *offer = event->detail;
+    const char *more = offer->more.zh != NULL ? text_in(offer->more, history->lang) : "";
+    act_format(history, act, "'station':'" HISTORY_STATION "',%s%s%s", offer->members,
+               more[0] != '\0' ? "," : "", more);
 }
 
 static void answer_alarm(struct history *history, struct event *event)
@@ -76,10 +98,11 @@ static void close_alarm(struct history *history, struct event *event)
 
 static void raise_alarm(struct history *history, struct event *event)
 {
-    struct outcome outcome = event->detail == NULL ? ACT_VISITOR(history, OP_SOS, "'screen':'home'")
-                                                   : ACT_STAFF(history, MEMBER_HEAD, OP_WHISTLE,
-                                                               "'station':'" HISTORY_STATION "',%s",
-                                                               (const char *)event->detail);
+    const char *members = ((const struct dated *)event->detail)->members;
+    struct outcome outcome = members == NULL
+                                 ? ACT_VISITOR(history, OP_SOS, "'screen':'home'")
+                                 : ACT_STAFF(history, MEMBER_HEAD, OP_WHISTLE,
+                                             "'station':'" HISTORY_STATION "',%s", members);
     if (outcome.is_done) {
         str_copy(event->id, sizeof event->id, outcome.id);
         history_schedule(history, event, answer_alarm,
@@ -111,8 +134,10 @@ static void enter_amounts(struct history *history, struct event *event)
         if (history_is_here(figure->station) && figure->measure == MEASURE_ENTERED) {
             ACT_STAFF(history, MEMBER_HEAD, OP_SUPPLEMENT,
                       "'station':'" HISTORY_STATION "','figure':'%s','grid':'','first':'%s',"
-                      "'last':'%s','n':%d,'words':'广场宣传，按领用单登记'",
-                      figure->id, day, day, 10 * chance_between(history, 6, 15));
+                      "'last':'%s','n':%d,'words':'%s'",
+                      figure->id, day, day, 10 * chance_between(history, 6, 15),
+                      history_say(history, "广场宣传，按领用单登记",
+                                  "Leaflets handed out on the square"));
         }
     }
 }
@@ -121,7 +146,7 @@ static void plan_dated(struct history *history, const struct dated *all, size_t 
 {
     for (size_t i = 0; i < n; i++) {
         if (history_today(history) + all[i].days_ago == day_of_instant(history->end)) {
-            history_schedule(history, &(struct event){.detail = all[i].members}, step,
+            history_schedule(history, &(struct event){.detail = &all[i]}, step,
                              chance_today(history, 9, 16));
         }
     }

@@ -4,7 +4,8 @@
 
 void handout_begin(struct history *history)
 {
-    history->handout = json_pack("{s[]s[]s[]s[]}", "staff", "rider_cards", "items", "receipts");
+    history->handout = json_pack("{sss[]s[]s[]s[]}", "lang", history_say(history, "zh", "en"),
+                                 "staff", "rider_cards", "items", "receipts");
 }
 
 static void add(struct history *history, const char *list, json_t *entry)

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "core/crypto/member.h"
+#include "core/fleet/name.h"
 #include "core/staff/member.h"
 #include "lib/sqlite/db.h"
 #include "service/engine/step.h"
@@ -32,6 +33,11 @@ static bool succeeded(struct history *history, enum status status, const char *w
         history->has_failed = true;
     }
     return status == OK;
+}
+
+const char *history_say(const struct history *history, const char *zh, const char *en)
+{
+    return history->lang == LANG_EN ? en : zh;
 }
 
 day_number history_today(const struct history *history)
@@ -157,14 +163,15 @@ static void submit_as_operator(struct history *history, enum op_kind kind, const
 /* The officer looks after every grid, so that whatever a visitor files can be handled by her. */
 static void hire(struct history *history, enum member_role role)
 {
-    static const char *const names[MEMBER_STAFF_ROLES] = {
-        [MEMBER_GREETER] = "王师傅", [MEMBER_OFFICER] = "刘姐", [MEMBER_HEAD] = "陈姐"};
+    static const struct text names[MEMBER_STAFF_ROLES] = {[MEMBER_GREETER] = {"王师傅", "Mr Wang"},
+                                                          [MEMBER_OFFICER] = {"刘姐", "Ms Liu"},
+                                                          [MEMBER_HEAD] = {"陈姐", "Ms Chen"}};
     char badge[BADGE_CODE_SIZE], pin[PIN_SIZE];
     struct buf grids = {0}, body = {0};
     struct member *member = &history->staff[role];
     *member = (struct member){.role = role, .is_active = true, .station = HISTORY_STATION};
     snprintf(member->id, sizeof member->id, "demo-%s", member_role_word(role));
-    str_copy(member->name, sizeof member->name, names[role]);
+    str_copy(member->name, sizeof member->name, text_in(names[role], history->lang));
     for (size_t i = 0; role == MEMBER_OFFICER && i < history->catalogue->grids_len; i++) {
         const struct grid *grid = &history->catalogue->grids[i];
         if (history_is_here(grid->station)) {
@@ -228,6 +235,21 @@ static void plan_day(struct history *history, struct event *event)
     history_schedule(history, event, plan_day, history->now + DAY_S);
 }
 
+/* The demo's own kiosk enrols next. Without a name it would be "Kiosk 2", with no first in sight.
+ */
+static void name_kiosks(struct history *history)
+{
+    struct store *store = history->data.store;
+    const char *const names[][2] = {
+        {history->kiosk.id, history_say(history, "旧驿站机", "Old kiosk")},
+        {HISTORY_STATION "-2", history_say(history, "大厅驿站机", "Hall kiosk")}};
+    enum status status = store_begin(store);
+    for (size_t i = 0; i < LENGTH(names) && status == OK; i++) {
+        status = kiosk_name_write(store, names[i][0], names[i][1]);
+    }
+    succeeded(history, status == OK ? store_commit(store) : status, "naming the kiosks");
+}
+
 static void live(struct history *history)
 {
     kiosk_keys_make(&history->env, &history->kiosk_keys);
@@ -237,6 +259,7 @@ static void live(struct history *history)
                    "enrolling a kiosk")) {
         return;
     }
+    name_kiosks(history);
     riders_hand_out(history);
     history_schedule(history, NULL, plan_day, history->now);
     while (!history->has_failed && history->now < history->end) {
@@ -248,9 +271,10 @@ static void live(struct history *history)
                        arena_printf(&history->arena, "{\"kiosk\":\"%s\"}", history->kiosk.id));
 }
 
-json_t *history_make(const char *db_path, const char *content_dir, bool is_empty)
+json_t *history_make(const char *db_path, const char *content_dir, enum lang lang, bool is_empty)
 {
     struct history *history = xalloc(sizeof *history);
+    history->lang = lang;
     history->data.lock = -1;
     history->events.item_size = sizeof(struct event);
     handout_begin(history);

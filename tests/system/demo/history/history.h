@@ -62,6 +62,7 @@ struct history {
     struct arena arena;                /* lasts as long as the history */
     const struct catalogue *catalogue; /* in the arena, since the store's does not outlive an op */
     const struct station *station;
+    enum lang lang; /* of names and typed texts */
     instant start, now, end;
     uint64_t dice;
     struct timeline events;
@@ -82,7 +83,7 @@ struct history {
 /* ---- the whole (history.c) ---- */
 
 /* Makes the database at db_path. Returns the handout, or NULL after printing what failed. */
-json_t *history_make(const char *db_path, const char *content_dir, bool is_empty);
+json_t *history_make(const char *db_path, const char *content_dir, enum lang lang, bool is_empty);
 /* Reports something that the history had to leave out, and goes on. */
 void history_warn(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
@@ -104,6 +105,8 @@ struct event {
 /* Schedules a copy of the event, for now at the earliest. */
 void history_schedule(struct history *history, const struct event *event, event_step *step,
                       instant at);
+/* One of the two texts, by the history's language. */
+const char *history_say(const struct history *history, const char *zh, const char *en);
 day_number history_today(const struct history *history);
 bool history_is_working_day(const struct history *history, day_number day);
 /* Whether a row of content with this station belongs to the demo station. */
@@ -153,6 +156,8 @@ struct outcome act_format(struct history *history, struct act act, const char *f
 #define ACT_STAFF(history, role, op, ...)                                                          \
     act_format((history), (struct act){.kind = (op), .by = &(history)->staff[role]}, __VA_ARGS__)
 #define ACT_VISITOR(history, op, ...) act_format((history), (struct act){.kind = (op)}, __VA_ARGS__)
+/* Returns a text of the content in a form that can stand between two ' of such a format. */
+const char *act_escape(struct history *history, const char *text);
 void act_new_ticket(struct history *history, char out[TICKET_SIZE]);
 /* {"name", "phone"}, to be sealed. */
 const char *act_contact(struct history *history, const char *name, const char *phone);

@@ -48,8 +48,9 @@ static void ask_resident(struct history *history, struct event *event)
     if (event->n == 0 && event->due_at < history->end - 3 * (instant)DAY_S &&
         chance_percent(history, 12)) {
         event->n++;
-        ACT_STAFF(history, event->by, OP_REDO, "'ticket':'%s','note':'居民说还没弄好。'",
-                  event->id);
+        ACT_STAFF(
+            history, event->by, OP_REDO, "'ticket':'%s','note':'%s'", event->id,
+            history_say(history, "居民说还没弄好。", "The resident says it is not fixed yet."));
         schedule_within(history, event, answer, 60);
     } else {
         requests_settle(history, event);
@@ -59,14 +60,15 @@ static void ask_resident(struct history *history, struct event *event)
 static void finish(struct history *history, struct event *event)
 {
     const struct request_case *what = event->detail;
-    enter_step(history, event, OP_JOB_FINISH, what->result);
+    enter_step(history, event, OP_JOB_FINISH, text_in(what->result, history->lang));
     schedule_within(history, event, ask_resident, 40);
 }
 
 static void answer(struct history *history, struct event *event)
 {
     if (event->n == 0 && chance_percent(history, 7)) {
-        enter_step(history, event, OP_JOB_DECLINE, "这两天排满了。");
+        enter_step(history, event, OP_JOB_DECLINE,
+                   history_say(history, "这两天排满了。", "We are fully booked for two days."));
         enter_step(history, event, OP_JOB_RECALL, NULL);
         history_schedule(history, event, requests_settle, requests_choose_end(history, event));
     } else {

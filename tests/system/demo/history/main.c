@@ -7,13 +7,16 @@
 
 #include "base/log.h"
 #include "base/options.h"
+#include "base/str.h"
 #include "system/demo/history/history.h"
 
-enum { DB, CONTENT, EMPTY, OPTIONS_LEN };
+enum { DB, CONTENT, LANG, EMPTY, OPTIONS_LEN };
 
 static const struct program_option options[OPTIONS_LEN] = {
     [DB] = {"--db", "PATH", "the database to make; its keys go into PATH.key", OPTION_REQUIRED},
     [CONTENT] = {"--content", "DIR", "the content to load, with the station demo", OPTION_REQUIRED},
+    [LANG] = {"--lang", "zh|en", "the language of names and typed texts (default: zh)",
+              OPTION_OPTIONAL},
     [EMPTY] = {"--empty", NULL, "leave out the sample history", OPTION_OPTIONAL},
 };
 static const struct program program = {
@@ -59,7 +62,8 @@ static bool make(struct arena *arena, const char *const *values)
         return false;
     }
     remove_draft(arena, draft);
-    json_t *handout = history_make(draft, values[CONTENT], values[EMPTY] != NULL);
+    enum lang lang = str_equal(values[LANG], "en") ? LANG_EN : LANG_ZH;
+    json_t *handout = history_make(draft, values[CONTENT], lang, values[EMPTY] != NULL);
     bool is_made = handout != NULL && json_dumpf(handout, stdout, JSON_INDENT(1)) == 0 &&
                    puts("") != EOF && fflush(stdout) == 0 &&
                    move_file(arena_printf(arena, "%s.key", draft), key) && move_file(draft, db);
@@ -70,10 +74,13 @@ static bool make(struct arena *arena, const char *const *values)
 
 int main(int argc, char **argv)
 {
-    const char *values[OPTIONS_LEN] = {0}, *arguments[1];
+    const char *values[OPTIONS_LEN] = {[LANG] = "zh"}, *arguments[1];
     enum options_result parsed = options_parse(&program, argc, argv, values, arguments);
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
+    }
+    if (!str_equal(values[LANG], "zh") && !str_equal(values[LANG], "en")) {
+        return options_complain(&program, "--lang “%s”: expected zh or en", values[LANG]);
     }
     log_set_level(LOG_LEVEL_WARN);
     struct arena arena = {0};

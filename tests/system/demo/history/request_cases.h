@@ -4,11 +4,13 @@
 
 #include <stddef.h>
 
+#include "core/content/catalogue/catalogue.h"
+
 struct request_case {
     const char *request; /* its id in the content */
     const char *answers; /* FIELD.OPTION, separated by spaces */
-    const char *words;   /* the visitor's own, for the form's text field, or "" */
-    const char *result;  /* what staff write when they close it */
+    struct text words;   /* the visitor's own, for the form's text field, or empty */
+    struct text result;  /* what staff write when they close it */
     const char *offer;   /* PARTNER.OFFER that staff ask to do it, or NULL */
 };
 

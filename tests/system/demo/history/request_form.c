@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/text.h"
 #include "service/intent/body.h"
 #include "service/intent/compose.h"
 
@@ -17,6 +18,15 @@ struct form {
     struct intent intent;
 };
 
+static const char *say(const struct form *form, struct text text)
+{
+    return text_in(text, form->history->lang);
+}
+
+#define FORMAT(form, zh, en, ...)                                                                  \
+    ((form)->history->lang == LANG_EN ? arena_printf(&(form)->history->arena, en, __VA_ARGS__)     \
+                                      : arena_printf(&(form)->history->arena, zh, __VA_ARGS__))
+
 /* Each of these fills in an answer and returns it in the words that the visitor read. */
 
 static const char *name_chosen(struct form *form, const struct field *field,
@@ -28,11 +38,12 @@ static const char *name_chosen(struct form *form, const struct field *field,
         const struct option *option = &field->options[i];
         if ((answer->chosen >> i & 1) != 0) {
             answer->details[i] = option->details_len > 0;
-            words =
-                arena_printf(arena, "%s%s%s", words, words[0] != '\0' ? "、" : "", option->name.zh);
+            words = arena_printf(arena, "%s%s%s", words,
+                                 words[0] != '\0' ? history_say(form->history, "、", ", ") : "",
+                                 say(form, option->name));
         }
         if (answer->details[i] != 0) {
-            words = arena_printf(arena, "%s（%s）", words, option->details[0].name.zh);
+            words = FORMAT(form, "%s（%s）", "%s (%s)", words, say(form, option->details[0].name));
         }
     }
     return words;
@@ -51,7 +62,8 @@ static const char *name_spot(struct form *form, struct draft_place *place)
             place->way = PLACE_WAY_STREET;
             str_copy(place->road, sizeof place->road, road->id);
             str_copy(place->landmark, sizeof place->landmark, landmark->id);
-            return arena_printf(&history->arena, "%s，%s附近", road->name.zh, landmark->name.zh);
+            return FORMAT(form, "%s，%s附近", "%s, %s", say(form, road->name),
+                          say(form, landmark->name));
         }
     }
     return "";
@@ -61,18 +73,19 @@ static const char *name_home(struct form *form, enum place_scope scope, struct d
 {
     struct arena *arena = &form->history->arena;
     const struct home *home = &form->visitor->home;
-    const char *words = arena_printf(arena, "%s %d 号楼", home->estate->name.zh, home->building);
+    const char *words = FORMAT(form, "%s %d 号楼", "%s, Building %d", say(form, home->estate->name),
+                               home->building);
     place->way = PLACE_WAY_HOME;
     place->building = home->building;
     place->is_house = home->room == 0;
     str_copy(place->estate, sizeof place->estate, home->estate->id);
     if (scope == PLACE_DOOR && home->unit > 0) {
         place->unit = home->unit;
-        words = arena_printf(arena, "%s %d 单元", words, home->unit);
+        words = FORMAT(form, "%s %d 单元", "%s, Unit %d", words, home->unit);
     }
     if (scope == PLACE_DOOR && home->room > 0) {
         str_copy(place->room, sizeof place->room, arena_printf(arena, "%d", home->room));
-        words = arena_printf(arena, "%s %d 室", words, home->room);
+        words = FORMAT(form, "%s %d 室", "%s, Flat %d", words, home->room);
     }
     return words;
 }
@@ -87,10 +100,11 @@ static const char *choose_half_day(struct form *form, const struct field *field,
         day++;
     }
     bool is_afternoon = chance_percent(history, 50);
-    struct date date = date_of_day(day);
     answer->chosen = UINT64_C(1) << (2 * (day - today) + is_afternoon) % DRAFT_HALFDAYS_MAX;
-    return arena_printf(&history->arena, "%d 月 %d 日%s", date.month, date.day,
-                        is_afternoon ? "下午" : "上午");
+    return FORMAT(form, "%s%s", "%s, %s",
+                  text_date(&history->arena, history->lang, instant_of_day(day, 0)),
+                  is_afternoon ? history_say(history, "下午", "afternoon")
+                               : history_say(history, "上午", "morning"));
 }
 
 static const char *answer_field(struct form *form, const struct field *field,
@@ -102,7 +116,7 @@ static const char *answer_field(struct form *form, const struct field *field,
     case FIELD_CHOICES:
         return name_chosen(form, field, answer);
     case FIELD_TEXT:
-        str_copy(answer->text, sizeof answer->text, form->one->words);
+        str_copy(answer->text, sizeof answer->text, say(form, form->one->words));
         return answer->text;
     case FIELD_HALFDAYS:
         return choose_half_day(form, field, answer);
@@ -163,7 +177,7 @@ static bool fill_in(struct form *form)
         return false;
     }
     for (size_t i = 0; i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
-        form->words[i] = (struct draft_words){kind->fields[i].label.zh, ""};
+        form->words[i] = (struct draft_words){say(form, kind->fields[i].label), ""};
         if (draft_applies(&form->draft, kind, i)) {
             form->words[i].answer = answer_field(form, &kind->fields[i], &form->draft.answers[i]);
         }

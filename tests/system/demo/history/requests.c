@@ -29,13 +29,17 @@ static void follow_up(struct history *history, struct event *event)
 static void close_request(struct history *history, struct event *event)
 {
     ACT_STAFF(history, event->by, OP_DONE, "'ticket':'%s','note':'%s'", event->id,
-              case_of(event)->result);
+              text_in(case_of(event)->result, history->lang));
 }
 
 void requests_settle(struct history *history, struct event *event)
 {
     instant call_at = history->now + kind_of(event)->follow_up_days * (instant)DAY_S;
     close_request(history, event);
+    if (kind_of(event)->answer_hours > 0) {
+        ACT_STAFF(history, MEMBER_HEAD, OP_CONCERN_WORDS, "'ticket':'%s','zh':'%s'", event->id,
+                  text_in(case_of(event)->result, history->lang));
+    }
     if (kind_of(event)->follow_up_days > 0) {
         history_schedule(history, event, follow_up,
                          chance_at_work(history, call_at, call_at + DAY_S));
@@ -73,9 +77,10 @@ instant requests_choose_end(struct history *history, const struct event *event)
 static void take(struct history *history, struct event *event)
 {
     if (str_equal(case_of(event)->request, "road") && chance_percent(history, 50)) {
-        ACT_STAFF(history, MEMBER_HEAD, OP_REFUSE,
-                  "'ticket':'%s','referred':1,'note':'这段路归邻区管，请打 12345 反映。'",
-                  event->id);
+        ACT_STAFF(history, MEMBER_HEAD, OP_REFUSE, "'ticket':'%s','referred':1,'note':'%s'",
+                  event->id,
+                  history_say(history, "这段路归邻区管，请打 12345 反映。",
+                              "This road belongs to the next district. Please call 12345."));
     } else if (!jobs_pass_on(history, event)) {
         start_work(history, event);
         history_schedule(history, event, requests_settle, requests_choose_end(history, event));

@@ -63,7 +63,9 @@ static void put_details(struct history *history, const struct resident *one, str
     if (one->age >= 65) {
         struct identity child = chance_person(history, 45, chance_percent(history, 50), NULL);
         buf_printf(out, ",\"contact\":\"%s\",\"contact_phone\":\"%s\"",
-                   child.is_woman ? "女儿" : "儿子", child.phone);
+                   child.is_woman ? history_say(history, "女儿", "Daughter")
+                                  : history_say(history, "儿子", "Son"),
+                   child.phone);
     }
     put_classes(history, one, out);
     buf_putc(out, '}');

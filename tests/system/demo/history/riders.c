@@ -12,7 +12,7 @@ enum { FIRST_RIDERS = 40, CARD_KEPT_DAYS = 365, HANDOUT_ITEMS = 4 };
 
 /* The first riders' cards are in the handout. The history leaves these cards and the first item of
  * each kind alone, so that checking in, borrowing and taking supplies work at once. */
-static const char *const handout_riders[] = {"小张", "小赵"};
+static const struct text handout_riders[] = {{"小张", "Zhang"}, {"小赵", "Zhao"}};
 
 static void issue_card(struct history *history, struct event *event)
 {
@@ -49,7 +49,8 @@ void riders_hand_out(struct history *history)
     const struct catalogue *catalogue = history->catalogue;
     for (size_t i = 0; i < LENGTH(handout_riders); i++) {
         issue_card(history, NULL);
-        handout_add_card(history, handout_riders[i], &history->riders[i].card);
+        handout_add_card(history, text_in(handout_riders[i], history->lang),
+                         &history->riders[i].card);
     }
     for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE) && n < HANDOUT_ITEMS;
          i++) {
