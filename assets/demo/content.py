@@ -200,12 +200,16 @@ def renew_programme(file: YamlFile, broadcast: Value, month: date) -> None:
     file.replace_list(broadcast["programme"], entries)
 
 
-def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[Span]) -> None:
-    """Whoever is on duty on one holiday in the source is on duty on all of the coming year's,
-    and for the desk's whole day, so that the rota has no empty shift."""
+def cover_the_day(file: YamlFile, duty: Value) -> None:
+    """Gives a duty the desk's hours, because the staff's rota warns of a shift without anybody."""
     desk = YamlFile(file.path.with_name("station.yaml")).root["station"]["desk"]
     file.replace(duty["starts"], desk["opens"].text)
     file.replace(duty["ends"], desk["closes"].text)
+
+
+def renew_holiday_duty(file: YamlFile, duty: Value, month: date, holidays: list[Span]) -> None:
+    """Whoever is on duty on one holiday in the source is on duty on all of the coming year's."""
+    cover_the_day(file, duty)
     days = {span.first + timedelta(n) for span in holidays
             for n in range((span.last - span.first).days + 1)}
     file.replace_list(duty["dates"],
@@ -246,6 +250,9 @@ def renew_file(path: Path, month: date, holidays: list[Span]) -> None:
     for duty in root.items("duties"):
         if "dates" in duty:
             renew_holiday_duty(file, duty, month, holidays)
+        elif [day.text for day in duty.items("weekdays")] == ["sat"]:
+            file.replace_list(duty["weekdays"], ["sat", "sun"])
+            cover_the_day(file, duty)
     for page in root.items("pages"):
         if "card" in page and "checked" in page["card"]:
             file.replace(page["card"]["checked"], add_months(month, -1))

@@ -119,12 +119,16 @@ class PhonePanel(Panel):
         if not query:
             self._add("robot", "", json.loads(body)["text"]["content"])
             return {"errcode": 0, "errmsg": "ok"}
+        if "CallId" in query:  # The hub asks whether a call was heard, or a text delivered.
+            return {"Code": "OK", "Data": json.dumps({"state": "200000"})}
+        if "BizId" in query:
+            return {"Code": "OK", "SmsSendDetailDTOs": {"SmsSendDetailDTO": [{"SendStatus": 3}]}}
         if "TtsCode" in query:
             self._add("call", query["CalledNumber"], fill(query["TtsCode"], query["TtsParam"]))
         else:
             text = fill(query["TemplateCode"], query["TemplateParam"])
             self._add("text", query["PhoneNumbers"], f"【{query['SignName']}】{text}")
-        return {"Code": "OK"}
+        return {"Code": "OK", "CallId": "demo", "BizId": "demo"}
 
     def _add(self, way: str, phone: str, text: str) -> None:
         with self._lock:

@@ -205,6 +205,14 @@ static void catch_up(struct history *history)
     } while (due_at != 0 && due_at <= history->now);
 }
 
+void history_catch_up(struct history *history)
+{
+    if (succeeded(history, store_commit(history->data.store), "writing the database")) {
+        catch_up(history);
+        succeeded(history, store_begin(history->data.store), "writing the database");
+    }
+}
+
 static void live_until(struct history *history, instant end)
 {
     if (!succeeded(history, store_begin(history->data.store), "writing the database")) {
@@ -230,6 +238,7 @@ static void plan_day(struct history *history, struct event *event)
     requests_plan_day(history);
     activities_plan_day(history);
     riders_plan_day(history);
+    drill_plan_day(history);
     walls_plan_day(history);
     community_plan_day(history);
     history_schedule(history, event, plan_day, history->now + DAY_S);

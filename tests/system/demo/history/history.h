@@ -105,6 +105,8 @@ struct event {
 /* Schedules a copy of the event, for now at the earliest. */
 void history_schedule(struct history *history, const struct event *event, event_step *step,
                       instant at);
+/* Lets the hub do what has become due, which otherwise waits for midnight. For an event. */
+void history_catch_up(struct history *history);
 /* One of the two texts, by the history's language. */
 const char *history_say(const struct history *history, const char *zh, const char *en);
 day_number history_today(const struct history *history);
@@ -182,6 +184,7 @@ void roster_plan_day(struct history *history);
 void requests_plan_day(struct history *history);
 void activities_plan_day(struct history *history);
 void riders_plan_day(struct history *history);
+void drill_plan_day(struct history *history);
 void walls_plan_day(struct history *history);
 void community_plan_day(struct history *history);
 
