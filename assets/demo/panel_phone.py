@@ -88,6 +88,7 @@ class PhonePanel(Panel):
         station.ctl(*common, "--id", "demo-technician", "--kind", "wecom", "--technician")
         station.ctl(*common, "--id", "demo-texts", "--kind", "aliyun", "--key-id", "demo",
                     "--secret", "demo", "--sign-name", SIGN_NAME, "--limits", NO_LIMITS,
+                    "--station", STATION_ID,
                     "--templates", ",".join(f"{name}={name}" for name in TEMPLATES))
         for line in station.ctl("staff", "list", "--station", STATION_ID).splitlines():
             if re.search(r", head of [^,]+(, grids [^,]+)?$", line):  # active, without a number

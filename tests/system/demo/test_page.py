@@ -316,8 +316,8 @@ class PageTest(DemoBrowserTest):
         self.browser.wait("document.querySelector('#phone').innerText.includes('演练通过')")
         self.browser.click("dialog button")
         self.browser.use_tab(staff_tab)
-        self.browser.wait_for("[data-link=drill].good")
-        self.assertIn(name + "接了", self.browser.text())
+        self.browser.wait("document.querySelector('[data-link=drill].good')?.innerText"
+                          ".includes('%s接了')" % name)
         self.browser.use_tab(self.demo_tab)
         # The hub leaves a pause between two calls to one phone.
         self.clocks.set(self.clocks.now() + datetime.timedelta(seconds=70))

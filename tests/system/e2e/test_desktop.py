@@ -16,7 +16,8 @@ class DesktopTest(StageTest):
     def test_the_line_to_copy_starts_the_program(self):
         display = Display((1280, 1024), os.path.join(self.stage.folder, "xvfb.log"))
         self.addCleanup(display.close)
-        os.symlink(os.path.join(ROOT, "kiosk-config"), os.path.join(self.stage.folder, "kiosk-config"))
+        content = pathlib.Path(self.stage.folder, "kiosk-config")
+        content.symlink_to(os.path.join(ROOT, "kiosk-config"))
         told = subprocess.run([os.path.join(BIN, "yizhan-kiosk")], capture_output=True, text=True,
                               timeout=PATIENCE_S, check=False)
         self.assertEqual(told.returncode, 2)
