@@ -24,6 +24,8 @@
 #     that selects a same-day urgency, as 上午 does, shows its date. arrival: true promises that someone
 #     will come; the ticket's page counts the promise as kept when staff start work. before: the id of
 #     a series makes the request due at the start of its next date after today, if that comes first.
+#     danger_to_life: true makes the request an alarm, which sounds and calls staff as an SOS does. Without
+#     the key, a promise to come within 15 minutes does that.
 #     as_chosen: true is for a promise to come at a chosen date or half day: the request is due at the end
 #     of the last one chosen within the time limit, or else of the first one after it.
 #     days_after_contact: N is for a promise that is only a contact. Staff keep it with 联系上了, and then
@@ -92,7 +94,7 @@ requests:
           - {id: again, name: {zh: 不是第一次了, en: Not the first time}}
           - {id: locked, name: {zh: 门锁着打不开, en: The door is locked}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Fixed within 2 hours}, within: {unit: hours, n: 2}}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Fixed within 2 hours}, within: {unit: hours, n: 2}, danger_to_life: false}
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 工作时间 2 小时内处理好, en: Fixed within 2 working hours}, within: {unit: desk-hours, n: 2}}
     contact: {phone: optional, name: surname}
 
@@ -127,7 +129,7 @@ requests:
           - {id: somebody, name: {zh: 有, en: "Yes"}, urgency: rescue, warning: {zh: 有人被困，请马上打 119，或短信报警 12110, en: "Call 119 at once, or text 12110"}}
           - {id: unknown, name: {zh: 不清楚, en: I don't know}}
     urgencies:
-      - {id: rescue, name: {zh: 有人困住, en: Someone is trapped}, promise: {zh: 10 分钟内有人来, en: On site within 10 minutes}, within: {unit: minutes, n: 10}, arrival: true}
+      - {id: rescue, name: {zh: 有人困住, en: Someone is trapped}, promise: {zh: 10 分钟内有人来, en: On site within 10 minutes}, within: {unit: minutes, n: 10}, arrival: true, danger_to_life: true}
       - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 30 分钟内有人来, en: On site within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
     contact: {phone: optional, name: surname}
 
@@ -364,7 +366,7 @@ requests:
           - {id: usual, name: {zh: 不急, en: Not urgent}}
       - {id: place, kind: place, place: spot, class: staff, label: {zh: 在哪里, en: "Where?"}}
     urgencies:
-      - {id: danger, name: {zh: 紧急, en: Urgent}, promise: {zh: 30 分钟内有人到场, en: Someone comes within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true}
+      - {id: danger, name: {zh: 紧急, en: Urgent}, promise: {zh: 30 分钟内有人到场, en: Someone comes within 30 minutes}, within: {unit: minutes, n: 30}, arrival: true, danger_to_life: true}
       - {id: soon, name: {zh: 尽快, en: Soon}, promise: {zh: 工作时间 4 小时内联系, en: Contact within 4 hours in the daytime}, within: {unit: desk-hours, n: 4}, days_after_contact: 5}
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 5}
     contact: {phone: optional, name: none}

@@ -39,7 +39,7 @@ endfunction()
 # What long tests take from YIZHAN_OPTIMISED and YIZHAN_JOURNEYS. The launcher builds this target
 # without sanitizers.
 add_custom_target(optimised-for-tests)
-add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_screens soak-clocks test_names
+add_dependencies(optimised-for-tests counter-visitor make_store marked-hub run_screens soak-clocks test_life test_names
   test_rates test_sim_plants test_sim_vfs test_upgrade walk yizhan-demo-history yizhan-hub
   yizhan-transcripts
   yizhan-kiosk yizhan-life yizhan-sim yizhanctl)

@@ -6,7 +6,10 @@
 #include "core/i18n/text.h"
 #include "core/store/revision.h"
 #include "ctl/glyphs.h"
+#include "features/alarm_chain/assumed.h"
 #include "service/registry/features.h"
+
+enum { WHY_SIZE = 200 };
 
 enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
                          struct arena *arena, struct checked *out)
@@ -41,11 +44,30 @@ enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE 
     return status;
 }
 
+/* These are no warnings, because content of an earlier release is as good as it was. */
+static void print_assumed(const struct checked *checked, const char *dir, enum lang lang,
+                          struct arena *arena)
+{
+    char why[WHY_SIZE];
+    struct catalogue catalogue;
+    if (catalogue_load(mechanisms, checked->rows, checked->rows_len, 0, arena, &catalogue, why,
+                       sizeof why) != OK) {
+        return;
+    }
+    for (const struct assumption *one = assumed_list(&catalogue, "", lang, arena); one != NULL;
+         one = one->next) {
+        printf("%s: %s\n", dir, text_fmt(arena, lang, MSG_ASSUMED_LINE, one->text, one->key));
+    }
+}
+
 static int check(const struct program *program, struct ctl *ctl, const char *dir, enum lang lang)
 {
     struct arena arena = {0};
     struct checked checked;
     enum status status = checked_read(ctl, dir, lang, stdout, &arena, &checked);
+    if (status == OK) {
+        print_assumed(&checked, dir, lang, &arena);
+    }
     if (status == OK || checked.report.errors > 0) {
         printf("%s: %s\n", dir,
                text_fmt(&arena, lang, MSG_FILE_SUM,

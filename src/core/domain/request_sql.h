@@ -6,6 +6,13 @@
 /* A duplicate that was merged keeps its row for its resident, and that row has the state of the
  * request that it follows. It is no work of its own, and no figure counts it. */
 #define REQUEST_IS_UNMERGED "r.merged_into = ''"
+/* The ticket that leads its group, which is its own unless it was merged. */
+#define MERGED_LEAD "coalesce(nullif(r.merged_into, ''), r.ticket)"
+/* A statement that selects the tickets of the group to which the ticket ?1 belongs. */
+#define REQUEST_GROUP_TICKETS                                                                      \
+    "SELECT " MERGED_LEAD " FROM request r WHERE r.ticket = ?1 UNION ALL SELECT g.ticket"          \
+    " FROM request r JOIN request g ON g.merged_into = " MERGED_LEAD                               \
+    " WHERE r.ticket = ?1 AND g.merged_into <> ''"
 /* It is not just the ticket of somebody who follows a posting (request_is_following). */
 #define REQUEST_IS_WORK "(r.due_at <> 0 OR r.closed_at IS NULL OR r.closed_at <> r.filed_at)"
 #define REQUEST_IS_COUNTED "(" REQUEST_IS_UNMERGED " AND " REQUEST_IS_WORK ")"

@@ -105,7 +105,8 @@ struct verdict {
     instant turn_at; /* book, rebook: their own time within the session (turn.h); else 0 */
     /* A party that was given its places found no free turns in a row, and so has no turn. */
     bool has_no_turn;
-    instant due_at;             /* file, reopen: when it will be settled; else 0 */
+    bool is_danger; /* The op has raised or moved an alarm (features/emergency/life.h). */
+    instant due_at; /* file, reopen: when it will be settled; else 0 */
     char next[CONTENT_ID_SIZE]; /* FULL: the next session of the series with room, or ""; TO_…, of
                                    all at once: the first ticket that cannot go; card: the one that
                                    is in force no more by this, perhaps itself, or "" */

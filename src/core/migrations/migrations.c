@@ -582,6 +582,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_33_party_channels},
     {format_34_heard},
     {format_35_register},
+    {format_36_danger},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -221,6 +221,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
     if (v->has_no_turn) {
         put_int(out, "no_turn", 1);
     }
+    if (v->is_danger) {
+        put_int(out, "danger", 1);
+    }
     if (v->due_at != 0) {
         buf_printf(out, ",\"due_at\":%lld", (long long)v->due_at);
     }
@@ -283,6 +286,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
     }
     v.left = (int32_t)left;
     v.has_no_turn = row_int(object, "no_turn") != 0;
+    v.is_danger = row_int(object, "danger") != 0;
     *out = v;
     return OK;
 }

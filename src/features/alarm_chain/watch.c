@@ -158,7 +158,8 @@ static void note_outcome(struct store *store, const char *topic, const char *ref
 
 static void hear(struct application *a)
 {
-    if (a->kind == OP_SOS || a->kind == OP_WHISTLE || a->kind == OP_ALARM_AHEAD) {
+    if (a->kind == OP_SOS || a->kind == OP_WHISTLE || a->kind == OP_ALARM_AHEAD ||
+        a->verdict.is_danger) {
         drill_wake_running(a->store);
     }
 }

@@ -149,6 +149,12 @@ enum rights_fate rights_fate_find(struct store *store, int64_t op, const char *p
                op) != 0) {
         return FATE_LENT;
     }
+    if (db_int(store_db(store), 0,
+               "SELECT 1 FROM alarm a JOIN request r ON r.ticket = a.ticket"
+               " WHERE a.closed_at = 0 AND r.op = ?1 LIMIT 1",
+               "i", op) != 0) {
+        return FATE_ALERT; /* Staff need the door and the phone number. */
+    }
     enum rights_fate fate = find_of_request(store, op, endings);
     fate = fate != FATE_CLOSED ? fate : find_of_booking(store, op, now, endings);
     enum rights_fate of_entry = find_of_entry(store, op, now, endings);

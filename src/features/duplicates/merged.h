@@ -16,13 +16,13 @@
 #ifndef FEATURES_DUPLICATES_MERGED_H
 #define FEATURES_DUPLICATES_MERGED_H
 
+#include "core/domain/request_sql.h"
 #include "core/store/store.h"
 
 struct application;
 struct query;
 
 /* SQL about the row `request r`. The last condition lets the partial index serve. */
-#define MERGED_LEAD "coalesce(nullif(r.merged_into, ''), r.ticket)"
 #define MERGED_GROUP(lead)                                                                         \
     "r.op IN (SELECT g.op FROM request g WHERE g.ticket = " lead                                   \
     " UNION ALL SELECT g.op FROM request g WHERE g.merged_into = " lead                            \

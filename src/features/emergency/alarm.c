@@ -7,143 +7,22 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/replica.h"
 #include "features/emergency/alarm_names.h"
+#include "features/emergency/alarm_row.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
 
-enum { AHEAD_MAX = 8, ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SIZE };
+enum { AHEAD_MAX = 8 };
 
-#define COLUMNS                                                                                    \
-    "id, station, kiosk, kind, what_zh, what_en, where_zh, where_en, raised_by, taken_by,"         \
-    " closed_by, result, raised_at, due_at, taken_at, arrived_at, closed_at, is_by_link, link_at," \
-    " lapsed_at, link_by, confirmed_by, dropped_at"
 #define DUE_LINK "alarm_link"
-
-/* ---- the row ---- */
-
 #define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
-
-static void read_alarm(struct query *query, struct alarm *out)
-{
-    *out = (struct alarm){.raised_at = query_int(query, 12),
-                          .due_at = query_int(query, 13),
-                          .taken_at = query_int(query, 14),
-                          .arrived_at = query_int(query, 15),
-                          .closed_at = query_int(query, 16),
-                          .is_by_link = query_int(query, 17) != 0,
-                          .link_at = query_int(query, 18),
-                          .lapsed_at = query_int(query, 19),
-                          .dropped_at = query_int(query, 22)};
-    TAKE(out->id, query_text(query, 0));
-    TAKE(out->station, query_text(query, 1));
-    TAKE(out->kiosk, query_text(query, 2));
-    TAKE(out->kind, query_text(query, 3));
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
-        TAKE(out->what[lang], query_text(query, 4 + lang));
-        TAKE(out->where[lang], query_text(query, 6 + lang));
-    }
-    TAKE(out->raised_by, query_text(query, 8));
-    TAKE(out->taken_by, query_text(query, 9));
-    TAKE(out->closed_by, query_text(query, 10));
-    TAKE(out->result, query_text(query, 11));
-    TAKE(out->link_by, query_text(query, 20));
-    TAKE(out->confirmed_by, query_text(query, 21));
-}
-
-/* Also one of which only a move is known. Without any, *out has its id alone. */
-static void read_any(struct store *store, const char *id, struct alarm *out)
-{
-    struct query *query =
-        db_query(store->db, "SELECT " COLUMNS " FROM alarm WHERE id = ?1", "s", id);
-    *out = (struct alarm){.raised_at = 0};
-    TAKE(out->id, id);
-    if (query_next(query)) {
-        read_alarm(query, out);
-        query_end(query);
-    }
-}
-
-bool alarm_find(struct store *store, const char *id, struct alarm *out)
-{
-    read_any(store, id, out);
-    return out->raised_at != 0;
-}
-
-/* The hub gives a time to what was done at a terminal without a clock; that one counts. */
-static bool is_sooner(instant at, const char *by, instant than, const char *than_by)
-{
-    if (at != 0 && than != 0 && (at < EARLIEST_CLOCK) != (than < EARLIEST_CLOCK)) {
-        return than < EARLIEST_CLOCK;
-    }
-    return at != 0 && (than == 0 || at < than || (at == than && strcmp(by, than_by) < 0));
-}
-
-static void strip_taking(struct alarm *alarm)
-{
-    alarm->is_by_link = false;
-    alarm->taken_at = 0;
-    alarm->taken_by[0] = alarm->confirmed_by[0] = '\0';
-}
-
-/* Leaves only the taking that a signed-in member made or confirmed. */
-static void strip_link(struct alarm *alarm)
-{
-    if (alarm->is_by_link) {
-        strip_taking(alarm);
-    }
-}
-
-static const struct alarm *first_taking(const struct alarm *a, const struct alarm *b)
-{
-    if (a->taken_at == b->taken_at && str_equal(a->taken_by, b->taken_by)) {
-        return strcmp(a->confirmed_by, b->confirmed_by) > 0 ? a : b;
-    }
-    return is_sooner(a->taken_at, a->taken_by, b->taken_at, b->taken_by) ? a : b;
-}
-
-static const struct alarm *last_link(const struct alarm *a, const struct alarm *b)
-{
-    return a->link_at > b->link_at || (a->link_at == b->link_at && a->lapsed_at > b->lapsed_at) ? a
-                                                                                                : b;
-}
-
-/* What is known of it grows by this; of two who did the same the earlier counts. */
-static void add(struct store *store, const struct alarm *news)
-{
-    struct alarm old;
-    read_any(store, news->id, &old);
-    strip_link(&old);
-    instant dropped_at = news->dropped_at > old.dropped_at ? news->dropped_at : old.dropped_at;
-    if (dropped_at > old.dropped_at && old.arrived_at == 0) {
-        strip_taking(&old); /* whatever time the clock of this kiosk gave it */
-    }
-    bool is_dropped = dropped_at != 0 && news->taken_at <= dropped_at && news->arrived_at == 0;
-    bool is_fuller = news->raised_at != 0 && (old.raised_at == 0 || old.raised_by[0] == '\0');
-    const struct alarm *raised = is_fuller ? news : &old;
-    const struct alarm *taken = is_dropped ? &old : first_taking(news, &old);
-    const struct alarm *link = last_link(news, &old);
-    bool is_by_link = taken->taken_at == 0 && link->link_at > dropped_at && link->lapsed_at == 0;
-    const struct alarm *arrived = is_sooner(news->arrived_at, "", old.arrived_at, "") ? news : &old;
-    const struct alarm *closed =
-        is_sooner(news->closed_at, news->closed_by, old.closed_at, old.closed_by) ? news : &old;
-    db_run(store->db, "DELETE FROM alarm WHERE id = ?1", "s", news->id);
-    db_run(store->db,
-           "INSERT INTO alarm(" COLUMNS ") VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11,"
-           " ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22, ?23)",
-           "ssssssssssssiiiiiiiissi", news->id, raised->station, raised->kiosk, raised->kind,
-           raised->what[LANG_ZH], raised->what[LANG_EN], raised->where[LANG_ZH],
-           raised->where[LANG_EN], raised->raised_by, is_by_link ? link->link_by : taken->taken_by,
-           closed->closed_by, closed->result, raised->raised_at, raised->due_at,
-           is_by_link ? link->link_at : taken->taken_at, arrived->arrived_at, closed->closed_at,
-           (int64_t)is_by_link, link->link_at, link->lapsed_at, link->link_by, taken->confirmed_by,
-           dropped_at);
-}
 
 bool alarm_concerns(struct store *store, const char *origin, const char *station)
 {
@@ -160,6 +39,9 @@ bool alarm_concerns(struct store *store, const char *origin, const char *station
 static bool is_concerned(struct store *store, const struct alarm *alarm,
                          const struct member *member)
 {
+    if (alarm->is_discreet) {
+        return alarm_may_have_request(store, alarm, member);
+    }
     return member->station[0] == '\0' || alarm_concerns(store, alarm->station, member->station);
 }
 
@@ -172,13 +54,14 @@ size_t alarm_list(struct store *store, const char *station, instant since, struc
                   size_t max)
 {
     size_t n = 0;
-    struct query *query = db_query(store->db,
-                                   "SELECT " COLUMNS " FROM alarm WHERE closed_at BETWEEN ?1 AND ?2"
-                                   " AND raised_at <> 0 ORDER BY raised_at DESC, id",
-                                   "ii", since, since != 0 ? INT64_MAX : 0);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at BETWEEN ?1 AND ?2"
+                 " AND raised_at <> 0 ORDER BY raised_at DESC, id",
+                 "ii", since, since != 0 ? INT64_MAX : 0);
     while (n < max && query_next(query)) {
-        read_alarm(query, &out[n]);
-        n += alarm_concerns(store, out[n].station, station);
+        alarm_row_read(query, &out[n]);
+        n += !out[n].is_discreet && alarm_concerns(store, out[n].station, station);
     }
     query_end(query);
     return n;
@@ -207,6 +90,9 @@ static void put_raised(const struct alarm *alarm, struct buf *out)
     put_text(out, "where_en", alarm->where[LANG_EN]);
     put_int(out, "at", alarm->raised_at);
     put_int(out, "due_at", alarm->due_at);
+    if (alarm->ticket[0] != '\0') {
+        put_text(out, "request_ticket", alarm->ticket);
+    }
 }
 
 static bool take_raised(const json_t *body, struct alarm *out)
@@ -217,39 +103,14 @@ static bool take_raised(const json_t *body, struct alarm *out)
     if (is_good) {
         hex_encode(id.bytes, sizeof id.bytes, out->id);
     }
+    if (!number_parse(row_text(body, "request_ticket"), out->ticket)) {
+        out->ticket[0] = '\0';
+    }
     return is_good && take_text(body, "kiosk", out->kiosk, sizeof out->kiosk) &&
            take_words(body, out) && out->raised_at > 0;
 }
 
 /* ---- ops ---- */
-
-static void mark_for(struct store *store, const char *id, const char *station)
-{
-    char key[ROW_KEY_SIZE];
-    snprintf(key, sizeof key, "%s/%s", id, station);
-    feed_mark(store, "alarm", key);
-}
-
-/* Who has heard of it hears how it ends, whatever content says by then. */
-static void mark(struct store *store, const char *id)
-{
-    struct alarm alarm;
-    if (!is_hub(store) || store->is_rebuilding || !alarm_find(store, id, &alarm)) {
-        return;
-    }
-    const struct emergency *emergency =
-        catalogue_find_emergency(store_catalogue_locked(store), alarm.station);
-    mark_for(store, id, alarm.station);
-    for (size_t i = 0; emergency != NULL && i < emergency->neighbours_len; i++) {
-        mark_for(store, id, emergency->neighbours[i]);
-    }
-    struct query *query = db_query(
-        store->db, "SELECT key FROM feed WHERE tbl = 'alarm' AND key > ?1 AND key < ?1 || '0'", "s",
-        id);
-    while (query_next(query)) {
-        feed_mark(store, "alarm", query_text(query, 0));
-    }
-}
 
 instant alarm_time_of(const struct application *a, instant told)
 {
@@ -302,8 +163,8 @@ static void raise_effect(struct application *a)
 {
     struct alarm news;
     if (news_of_raising(a, &news)) {
-        add(a->store, &news);
-        mark(a->store, news.id);
+        alarm_row_add(a->store, &news);
+        alarm_row_mark(a->store, news.id);
     }
 }
 
@@ -377,8 +238,8 @@ static void move_effect(struct application *a)
 {
     struct alarm news;
     if (news_of_move(a, &news)) {
-        add(a->store, &news);
-        mark(a->store, news.id);
+        alarm_row_add(a->store, &news);
+        alarm_row_mark(a->store, news.id);
     }
 }
 
@@ -418,7 +279,7 @@ static void link_effect(struct application *a)
 {
     struct alarm old, news = {.raised_at = 0};
     hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, news.id);
-    read_any(a->store, news.id, &old);
+    alarm_row_find_any(a->store, news.id, &old);
     if (a->kind == OP_ALARM_LINK_LAPSE && read_after(a) != 0) {
         news.dropped_at = read_after(a);
     } else if (a->kind == OP_ALARM_LINK_LAPSE) {
@@ -435,8 +296,8 @@ static void link_effect(struct application *a)
                     a->judged_at + ALARM_CONFIRM_MINUTES * (instant)MINUTE_S);
         }
     }
-    add(a->store, &news);
-    mark(a->store, news.id);
+    alarm_row_add(a->store, &news);
+    alarm_row_mark(a->store, news.id);
 }
 
 static void run_lapse(struct store *store, const struct due_row *due, instant now)
@@ -444,7 +305,7 @@ static void run_lapse(struct store *store, const struct due_row *due, instant no
     char body[2 * CONTENT_ID_SIZE];
     struct alarm alarm;
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", DUE_LINK, due->key);
-    read_any(store, due->key, &alarm);
+    alarm_row_find_any(store, due->key, &alarm);
     if (alarm.is_by_link && alarm.closed_at == 0) {
         snprintf(body, sizeof body, "{\"op\":\"%s\"}", alarm.id);
         due_submit(store, OP_ALARM_LINK_LAPSE, alarm.id, alarm.link_at, body, now);
@@ -459,11 +320,11 @@ bool alarm_put_ahead(struct store *store, struct buf *out)
     size_t n = 0;
     struct query *query =
         db_query(store->db,
-                 "SELECT " COLUMNS " FROM alarm WHERE closed_at = 0"
+                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at = 0"
                  " AND taken_at = 0 AND raised_at <> 0 ORDER BY raised_at DESC, id",
                  "");
     while (n < AHEAD_MAX && query_next(query)) {
-        read_alarm(query, &alarm);
+        alarm_row_read(query, &alarm);
         if (!alarm_is_told(store, &alarm)) {
             buf_puts(out, n++ == 0 ? ",\"ahead\":[" : ",");
             put_raised(&alarm, out);
@@ -499,6 +360,15 @@ static bool find_by_key(struct store *store, const char *key, struct alarm *out)
     return strlen(key) > ALARM_ID_SIZE && alarm_find(store, id, out);
 }
 
+/* The alarm was sent before its request became confidential. Kiosks of every release fall silent
+ * if they are told that it has ended. */
+static void retract(struct alarm *alarm)
+{
+    alarm->ticket[0] = '\0';
+    alarm->closed_at = alarm->raised_at;
+    TAKE(alarm->result, ALARM_PASSED);
+}
+
 static void put_alarm(struct store *store, const char *key)
 {
     char scope[48];
@@ -508,8 +378,14 @@ static void put_alarm(struct store *store, const char *key)
         return;
     }
     /* Older kiosks could not take a taking back, so theirs rings until a member confirms. */
-    strip_link(&alarm);
+    alarm_row_strip_link(&alarm);
+    if (alarm.is_discreet) {
+        retract(&alarm);
+    }
     put_raised(&alarm, &body);
+    if (alarm.is_discreet) {
+        put_int(&body, "discreet", 1);
+    }
     put_text(&body, "station", alarm.station);
     put_text(&body, "raised_by", alarm.raised_by);
     put_int(&body, "taken_at", alarm.taken_at);
@@ -555,8 +431,9 @@ static void merge_alarm(struct store *store, const char *key, const char *text, 
     news.dropped_at = row_int(body, "dropped_at");
     TAKE(news.link_by, row_text(body, "link_by"));
     TAKE(news.confirmed_by, row_text(body, "confirmed_by"));
+    news.is_discreet = row_int(body, "discreet") != 0;
     alarm_names_merge(store, body);
-    add(store, &news);
+    alarm_row_add(store, &news);
 }
 
 static bool is_over(struct store *store, const char *key, instant before)
@@ -587,7 +464,7 @@ static const struct replica_row rows[] = {
     {"alarm", PHASE_LAST, put_alarm, merge_alarm, alarm_drop_lost, is_over, forget},
     {0},
 };
-static const struct derived_row derived[] = {{"alarm", COLUMNS}, {0}};
+static const struct derived_row derived[] = {{"alarm", ALARM_COLUMNS}, {0}};
 const struct mechanism mechanism_alarm = {.schema = &emergency_schema,
                                           .catalogue = &emergency_catalogue,
                                           .ops = ops,

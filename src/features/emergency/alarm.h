@@ -7,10 +7,10 @@
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
  *   alarm_take    op by [to link_at] [after]    alarm_arrive  op by    alarm_close  op by result
- *   alarm_ahead   op kiosk kind at due_at what_zh …   (the hub's: alarm_hear_ahead)
- *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
- *   alarm_link_lapse    op [after]            (the hub's: nobody confirmed that in time; with
- *                                             `after`, nobody arrived)
+ *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket]   (the hub's:
+ * alarm_hear_ahead) alarm_take_by_link  op member             (the hub's: the holder of a link
+ * chose this name) alarm_link_lapse    op [after]            (the hub's: nobody confirmed that in
+ * time; with `after`, nobody arrived)
  *
  * A taking by link counts until it lapses, or until a signed-in member takes the alarm or confirms
  * the taking (alarm_take with `to`, the member who is going, and the time of that taking). A lapse
@@ -60,6 +60,8 @@ struct alarm {
     char link_by[CONTENT_ID_SIZE];
     char confirmed_by[CONTENT_ID_SIZE]; /* the member who confirmed that taken_by is going */
     instant dropped_at;                 /* Takings up to this time no longer count. */
+    char ticket[TICKET_SIZE];           /* of the request that has raised it (life.h), or "" */
+    bool is_discreet; /* No kiosk and no list may show it, and its words are neutral. */
 };
 
 /* When its taking by link lapses. */
@@ -72,11 +74,14 @@ bool alarm_find(struct store *store, const char *id, struct alarm *out);
 /* Whether what is raised at `origin` rings at that station. */
 bool alarm_concerns(struct store *store, const char *origin, const char *station);
 /* Those that concern the station and are open, or with `since` those closed from then on; the
- * newest first. Returns how many, at most max. */
+ * newest first, without the discreet ones. Returns how many, at most max. */
 size_t alarm_list(struct store *store, const char *station, instant since, struct alarm *out,
                   size_t max);
 /* Whether this member works here now and may answer the alarm. */
 bool alarm_may_answer(struct store *store, const struct alarm *alarm, const struct member *member);
+/* Whether the request that has raised the alarm is this member's, or she could take it. */
+bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
+                            const struct member *member);
 /* Whether other terminals and the counter can know of it. */
 bool alarm_is_told(struct store *store, const struct alarm *alarm);
 

@@ -9,12 +9,14 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
 #include "core/pages/ringing.h"
 #include "core/pages/table.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
+#include "lib/db/db.h"
 
 enum { REMINDED_MAX = 4, PAST_DAYS = 31 };
 enum { SOON_MINUTES = 30, LATER_MINUTES = 120 };
@@ -66,7 +68,7 @@ static const char *by_whom(struct ledger_call *call, const char *member, instant
                : LP(call, "%s · %s", name_of(call, member), moment(call, at));
 }
 
-static const char *standing(struct ledger_call *call, const struct alarm *alarm)
+const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm)
 {
     if (alarm->closed_at != 0) {
         return text_word(call->lang, "alarm_result", alarm->result);
@@ -97,9 +99,9 @@ static struct outline_part row_of(struct ledger_call *call, const struct alarm *
         .id = id,
         .icon = "whistle",
         .label = alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
-        .line = is_open ? standing(call, alarm) : moment(call, alarm->raised_at),
+        .line = is_open ? alarm_say_state(call, alarm) : moment(call, alarm->raised_at),
         .tag = is_open ? LT(call, alarm->is_by_link ? MSG_ALARM_TO_CONFIRM : MSG_LEDGER_URGENT)
-                       : standing(call, alarm),
+                       : alarm_say_state(call, alarm),
         .tone = is_open ? OUTLINE_WRONG : OUTLINE_INFO,
         .mark = is_open && alarm->is_by_link ? OUTLINE_YELLOW : OUTLINE_UNMARKED,
         .state = is_open && alarm->taken_at == 0 ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
@@ -265,7 +267,28 @@ static void put_facts(struct ledger_call *call, const struct alarm *alarm)
 static bool find_concerning(struct ledger_call *call, const char *id, struct alarm *out)
 {
     return alarm_find(call->store, id, out) &&
-           alarm_concerns(call->store, out->station, call->station);
+           alarm_concerns(call->store, out->station, call->station) &&
+           (!out->is_discreet || alarm_may_answer(call->store, out, call->member));
+}
+
+/* Staff of a neighbouring station cannot open the request. */
+static void put_request(struct ledger_call *call, const struct alarm *alarm)
+{
+    if (alarm->ticket[0] == '\0' || !str_equal(alarm->station, call->station)) {
+        return;
+    }
+    if (alarm->closed_at == 0 &&
+        db_int(store_db(call->store), 0,
+               "SELECT 1 FROM request r WHERE ticket = ?1 AND NOT " REQUEST_IS_AWAITED, "s",
+               alarm->ticket) != 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_DANGER_REQUEST_ENDED),
+                    LT(call, MSG_DANGER_REQUEST_ENDED_HINT));
+    }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = "alarm.request",
+                                           .icon = "doc",
+                                           .label = LT(call, MSG_DANGER_SEE_REQUEST),
+                                           .go = LP(call, LEDGER_TO_MATTER "%s", alarm->ticket)});
 }
 
 /* This comes after the buttons, so that a long list does not push them onto a second page. */
@@ -344,13 +367,14 @@ static bool show_one(struct ledger_call *call)
     }
     call->page.up = "alarm";
     ledger_title(call, alarm_words(alarm, call->catalogue, call->station, call->lang, call->arena),
-                 standing(call, alarm));
+                 alarm_say_state(call, alarm));
     if (alarm->closed_at == 0 && !alarm_is_told(call->store, alarm)) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_ALARM_UNTOLD), NULL);
     }
     if (alarm->closed_at == 0) {
         put_link_note(call, alarm);
     }
+    put_request(call, alarm);
     put_facts(call, alarm);
     if (alarm->closed_at != 0) {
         put_other_features(call, alarm);

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 
@@ -13,6 +14,15 @@ bool alarm_is_told(struct store *store, const struct alarm *alarm)
     return !hex_decode(alarm->id, id.bytes, sizeof id.bytes) ||
            db_int(store->db, 1, "SELECT acked FROM op WHERE id = ?1", "b", id.bytes,
                   sizeof id.bytes) != 0;
+}
+
+bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
+                            const struct member *member)
+{
+    struct right_matter request;
+    return member_matter(store, member, alarm->ticket, &request) &&
+           right_to_have(store, alarm->ticket, member) == REASON_NONE &&
+           (request.is_own || member_may(member->role, right_of_move(OP_TAKE), &request));
 }
 
 instant alarm_arrive_by(const struct alarm *alarm)

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/escalation/ladder.h"
 #include "features/escalation/watch.h"
@@ -68,6 +69,13 @@ static void after_live_apply(struct application *a)
     } else if (a->kind == OP_ALARM_TAKE && !watch_has_channels(a->store)) {
         hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
         await_arrival(a->store, id, a->store->env->wall(a->store->env->ctx));
+    } else if (a->kind == OP_TAKE && a->verdict.is_danger && !watch_has_channels(a->store)) {
+        struct arena arena = {0};
+        struct alarm *alarms = NULL;
+        for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
+            await_arrival(a->store, alarms[i].id, a->store->env->wall(a->store->env->ctx));
+        }
+        arena_fini(&arena);
     }
 }
 

@@ -83,6 +83,13 @@ instant escalation_after_quiet(const struct escalation *escalation, instant at)
     return passed < length ? at + (length - passed) : at;
 }
 
+bool escalation_is_morning_late(const struct escalation *escalation, instant at, instant due_at)
+{
+    instant morning = escalation_after_quiet(escalation, at);
+    instant evening = at - (second_of_instant(at) - escalation->quiet_from_s + DAY_S) % DAY_S;
+    return morning > at && due_at >= evening && due_at < morning + HOUR_S;
+}
+
 bool escalation_is_open(const struct escalation *escalation, instant at)
 {
     int32_t length = (escalation->open_until_s - escalation->open_from_s + DAY_S) % DAY_S;
@@ -94,7 +101,8 @@ bool escalation_is_urgent(const struct escalation *escalation, const struct urge
 {
     const struct term *term = &urgency->term;
     /* The other units wait for the desk, so nobody has to be woken for them. */
-    return (term->unit == TERM_MINUTES && term->n <= escalation->urgent_minutes) ||
+    return urgency->is_danger ||
+           (term->unit == TERM_MINUTES && term->n <= escalation->urgent_minutes) ||
            (term->unit == TERM_HOURS && term->n <= escalation->urgent_minutes / 60);
 }
 

@@ -47,6 +47,9 @@ const struct escalation *catalogue_find_escalation(const struct catalogue *catal
 instant escalation_after_quiet(const struct escalation *escalation, instant at);
 /* False if the station has no opening hours. */
 bool escalation_is_open(const struct escalation *escalation, instant at);
+/* Whether `at` is in the quiet hours, and staff who are told after them would have too little time
+ * for what is due then. It is not so if the time was up before those hours began. */
+bool escalation_is_morning_late(const struct escalation *escalation, instant at, instant due_at);
 /* Whether requests with this urgency climb the ladder. */
 bool escalation_is_urgent(const struct escalation *escalation, const struct urgency *urgency);
 

@@ -24,7 +24,7 @@ static struct message compose(const struct message_context *context,
     untimed.due_at = 0;
     const char *head = text_fmt(context->arena, lang, MSG_ESCALATION_HEAD, text_get(lang, tag),
                                 message_station_name(context, lang));
-    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic, event),
+    return (struct message){.type = message_name_event(context, incident, event),
                             .text = arena_printf(context->arena, "%s\n%s\n%s", head,
                                                  message_line(context, &untimed), news),
                             .data_json = message_dump(context, message_data(context, incident))};
@@ -115,7 +115,8 @@ const char *follow_message_question_variables(const struct message_context *cont
 {
     struct incident question = *incident;
     question.title = (struct text){text_get(LANG_ZH, MSG_FOLLOW_ASK_SPOKEN), ""};
-    return message_alarm_variables(context, &question, incident->raised_at);
+    question.ticket = NULL; /* The request's answer would take the place of the question. */
+    return message_alarm_variables(context, &question, incident->alarm->raised_at);
 }
 
 /* The text names her, because she may read it herself on a phone that the station shares. */

@@ -16,6 +16,7 @@ void follow_phones_ask(const struct message_context *context, const struct incid
                        const char *key)
 {
     struct on_duty duties[ON_DUTY_MAX];
+    const char *taker = incident->alarm->taken_by;
     size_t n = on_duty_list(context->catalogue, context->station, context->now, duties);
     struct notification call = {
         .key = arena_printf(context->arena, "%s/call", key),
@@ -24,14 +25,14 @@ void follow_phones_ask(const struct message_context *context, const struct incid
         .ref = incident->ref,
         .priority = NOTIFICATION_URGENT,
         .way = MESSAGING_CALL,
-        .member = incident->staff,
-        .recipient = incident->staff,
+        .member = taker,
+        .recipient = taker,
         .template_name = "staff_alarm_call",
         .variables_json = follow_message_question_variables(context, incident),
         .expires_at = context->now + context->settings->head_minutes * (instant)MINUTE_S};
     bool is_added = notification_add(context->store, &call, context->now) != 0;
     for (size_t i = 0; !is_added && i < n; i++) {
-        if (duties[i].kind == ON_DUTY_ROTA && str_equal(duties[i].member, incident->staff)) {
+        if (duties[i].kind == ON_DUTY_ROTA && str_equal(duties[i].member, taker)) {
             call.member = NULL;
             call.public_phone = duties[i].phone;
             call.recipient = duties[i].duty->id;
@@ -127,9 +128,10 @@ void follow_phones_give_all_clear(const struct message_context *context,
     size_t n = list_woken(context, incident, woken);
     const struct alarm *alarm = incident->alarm;
     /* The member who took or closed it knows. */
-    const char *knows = incident->state == INCIDENT_TAKEN ? incident->staff
-                        : alarm != NULL                   ? alarm->closed_by
-                                                          : "";
+    bool is_taken = incident->state == INCIDENT_TAKEN;
+    const char *knows = alarm != NULL ? (is_taken ? alarm->taken_by : alarm->closed_by)
+                        : is_taken    ? incident->staff
+                                      : "";
     if (alarm != NULL && alarm->taken_at != 0 && alarm->arrived_at == 0) {
         woken[n++] = (struct woken){context->station, alarm->taken_by, "", alarm->taken_by};
     }

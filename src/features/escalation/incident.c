@@ -14,6 +14,7 @@
 #include "core/store/retired.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/reach.h"
@@ -32,6 +33,21 @@ static struct text join(struct arena *arena, struct text first, struct text seco
     return (struct text){
         arena_printf(arena, "%s %s", text_in(first, LANG_ZH), text_in(second, LANG_ZH)),
         arena_printf(arena, "%s, %s", text_in(first, LANG_EN), text_in(second, LANG_EN))};
+}
+
+static struct incident make_empty(const char *topic, const char *ref)
+{
+    return (struct incident){.topic = topic,
+                             .ref = ref,
+                             .station = "",
+                             .kind = "",
+                             .title = {"", ""},
+                             .place = {"", ""},
+                             .number = "",
+                             .staff = "",
+                             .result = "",
+                             .owner = "",
+                             .grid = ""};
 }
 
 /* ---- alarms ---- */
@@ -170,6 +186,35 @@ static bool is_leisurely(const struct urgency *urgency)
     return !urgency->is_arrival && term->n > (term->unit == TERM_MINUTES ? HOUR_S / MINUTE_S : 1);
 }
 
+/* A request is urgent whatever its time limit is, if the night would otherwise use that up. */
+static void judge_urgency(struct store *store, const struct urgency *urgency, instant filed_at,
+                          instant due_at, struct incident *out)
+{
+    const struct escalation *settings =
+        catalogue_find_escalation(store_catalogue_locked(store), out->station);
+    instant now = store->env->wall(store->env->ctx);
+    /* If the content has lost the urgency, the time that was promised decides. */
+    struct urgency promised = {
+        .term = {.unit = TERM_MINUTES, .n = (int32_t)((due_at - filed_at) / MINUTE_S)}};
+    bool runs_at_night = urgency != NULL && settings->urgent_minutes > 0 &&
+                         (urgency->term.unit == TERM_MINUTES || urgency->term.unit == TERM_HOURS);
+    out->is_urgent = escalation_is_urgent(settings, urgency != NULL ? urgency : &promised) ||
+                     (runs_at_night && escalation_is_morning_late(settings, filed_at, due_at));
+    out->can_wait = out->is_urgent && !out->is_confidential && urgency != NULL &&
+                    !urgency->is_danger && is_leisurely(urgency) &&
+                    !escalation_is_morning_late(settings, now, due_at);
+}
+
+/* After a person has ended the danger, the rest of the work wakes nobody. */
+static void follow_alarms(struct store *store, struct arena *arena, struct incident *out)
+{
+    struct alarm *alarms = NULL;
+    if (life_list(store, out->ticket, arena, &alarms) > 0) {
+        out->has_alarm = out->is_urgent = alarms[0].closed_at == 0;
+        out->can_wait = false;
+    }
+}
+
 static void follow_job(struct store *store, struct incident *out)
 {
     instant since = out->is_urgent && out->state == INCIDENT_TAKEN
@@ -206,12 +251,6 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
         "SELECT at FROM ticket_event WHERE ticket = ?1 AND kind <> 'reply' ORDER BY turn DESC LIMIT 1",
         "s", out->ref);
     out->state = state_of_request(store, query_text(row, AT_STATE), out->owner);
-    /* If the content has lost the urgency, the time that was promised decides. */
-    struct urgency promised = {
-        .term = {.unit = TERM_MINUTES,
-                 .n = (int32_t)((query_int(row, AT_DUE) - query_int(row, AT_FILED)) / MINUTE_S)}};
-    out->is_urgent = escalation_is_urgent(catalogue_find_escalation(catalogue, out->station),
-                                          urgency != NULL ? urgency : &promised);
     /* Nobody knows whether a kind that the content has lost was confidential. */
     out->is_confidential = kind == NULL || request_is_discreet(catalogue, kind);
     if (out->is_confidential) {
@@ -219,11 +258,42 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
     } else {
         describe_request(catalogue, kind, row, arena, out);
     }
+    judge_urgency(store, urgency, query_int(row, AT_FILED), query_int(row, AT_DUE), out);
     query_end(row);
-    out->can_wait = out->is_urgent && !out->is_confidential && urgency != NULL &&
-                    is_leisurely(urgency) && !request_gist_tells_of_danger(store, out, kind, arena);
+    out->ticket = out->ref;
+    out->can_wait = out->can_wait && !request_gist_tells_of_danger(store, out, kind, arena);
+    follow_alarms(store, arena, out);
     follow_job(store, out);
     return true;
+}
+
+/* The alarm says how far staff have got, and its request says what may be told. A kiosk can send
+ * the alarm ahead of the request. */
+static void add_request(struct store *store, struct arena *arena, struct incident *out)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    const struct alarm *alarm = out->alarm;
+    struct incident request = make_empty(REACH_REQUEST, alarm->ticket);
+    number_show(alarm->ticket, number);
+    out->ticket = alarm->ticket;
+    out->number = arena_strdup(arena, number);
+    out->request_result = "";
+    out->is_repeat = life_is_repeat(store, alarm);
+    if (read_request(store, arena, &request)) {
+        out->is_confidential = request.is_confidential;
+        out->kind = request.kind;
+        out->title = request.title;
+        out->place = request.place;
+        out->number = request.number;
+        out->owner = request.owner;
+        out->grid = request.grid;
+        out->promised_at = request.due_at;
+        out->request_result = request.result;
+    }
+    if (out->is_confidential) {
+        out->raised_at = out->due_at = 0;
+        out->staff = out->result = "";
+    }
 }
 
 /* ---- care alerts ---- */
@@ -252,28 +322,24 @@ static void read_care(struct store *store, struct incident *out)
 
 enum notification_priority incident_priority(const struct incident *incident)
 {
-    return str_equal(incident->topic, REACH_ALARM) ? NOTIFICATION_ALARM : NOTIFICATION_URGENT;
+    return str_equal(incident->topic, REACH_ALARM) && !incident->is_repeat ? NOTIFICATION_ALARM
+                                                                           : NOTIFICATION_URGENT;
 }
 
 bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
                    struct incident *out)
 {
-    *out = (struct incident){.topic = topic,
-                             .ref = ref,
-                             .station = "",
-                             .kind = "",
-                             .title = {"", ""},
-                             .place = {"", ""},
-                             .number = "",
-                             .staff = "",
-                             .result = "",
-                             .owner = "",
-                             .grid = ""};
+    *out = make_empty(topic, ref);
     if (str_equal(topic, INCIDENT_CARE)) {
         read_care(store, out);
         return true;
     }
-    return str_equal(topic, REACH_ALARM)
-               ? read_alarm(store, arena, out)
-               : str_equal(topic, REACH_REQUEST) && read_request(store, arena, out);
+    if (!str_equal(topic, REACH_ALARM)) {
+        return str_equal(topic, REACH_REQUEST) && read_request(store, arena, out);
+    }
+    bool is_found = read_alarm(store, arena, out);
+    if (is_found && out->alarm->ticket[0] != '\0') {
+        add_request(store, arena, out);
+    }
+    return is_found;
 }

@@ -43,12 +43,19 @@ struct incident {
     bool is_job_back;          /* It has an owner, and is waiting because of its job. */
     instant moved_at;          /* when it was raised, or last changed hands; 0 for care alerts */
     const struct alarm *alarm; /* NULL unless it is one */
+
+    /* ---- a request that means danger to life climbs the ladder of its alarm ---- */
+    const char *ticket;  /* of a request, and of an alarm that a request has raised; else NULL */
+    instant promised_at; /* such an alarm: the due time of its request */
+    const char *request_result; /* such an alarm: the state of its request if that is closed */
+    bool is_repeat;             /* such an alarm: the public has reported an open danger again */
+    bool has_alarm;             /* a request: its group has an open alarm */
 };
 
 /* Returns false if there is no such record. Everything lies in the arena or in the catalogue. */
 bool incident_read(struct store *store, const char *topic, const char *ref, struct arena *arena,
                    struct incident *out);
-/* Only an alarm may use the room that the rate limits keep for alarms. */
+/* Only an alarm that is no repeat may use the room that the rate limits keep for alarms. */
 enum notification_priority incident_priority(const struct incident *incident);
 
 #endif

@@ -64,8 +64,8 @@ static void post_round(const struct recipients *to, const struct ladder *ladder)
 {
     const struct incident *incident = to->incident;
     /* The link of a request contains its number, which is not told of a confidential one. */
-    bool has_link = str_equal(incident->topic, REACH_ALARM) ||
-                    (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential);
+    bool has_link = !incident->is_confidential && (str_equal(incident->topic, REACH_ALARM) ||
+                                                   str_equal(incident->topic, REACH_REQUEST));
     struct message round = message_of_round(to->context, incident, &ladder->at);
     post(to->context, ladder, follow_message_add_reason(to->context, incident, round),
          (struct notification){.key = to->key,
@@ -410,6 +410,10 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     }
     bool is_known = ladder_read(store, topic, ref, &ladder);
     if (!incident_read(store, topic, ref, arena, &incident) || (!is_known && !incident.is_urgent)) {
+        return 0;
+    }
+    if (incident.has_alarm) { /* The alarm calls staff, and its end wakes this ladder again. */
+        notification_withdraw(store, topic, ref);
         return 0;
     }
     struct message_context context = message_begin(store, arena, incident.station, now);

@@ -8,7 +8,11 @@
  * An alarm is followed until it is closed. If the member who took it does not arrive in time, she
  * is asked once. Without an answer her taking is dropped, and the rounds begin again with round 1.
  *
- * In the quiet hours, a request that can wait is posted once and calls nobody until they end.
+ * A request that means danger to life has an alarm (features/emergency/life.h). While that is open,
+ * the requests of its group have no rounds of their own.
+ *
+ * In the quiet hours, a request that can wait is posted once and calls nobody until they end. It
+ * cannot wait if staff would then have less than an hour to keep its promise.
  *
  * A round goes further at once if it would reach nobody, or if none of its calls gets through. Ops
  * only wake the ladder. It then looks at the incident as it is now, so the order and the number of

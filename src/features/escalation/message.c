@@ -101,7 +101,7 @@ static const char *say_what(const struct message_context *context, const struct 
     const char *text = append(context, text_in(incident->title, lang), " · ",
                               gist.is_in_title ? "" : text_in(gist.answer, lang));
     text = append(context, text, " · ", text_in(gist.place, lang));
-    if (str_equal(incident->topic, REACH_REQUEST) && incident->number[0] != '\0') {
+    if (incident->ticket != NULL && incident->number[0] != '\0') {
         return append(context, text, " · ", FILL(context, MSG_ESCALATION_NUMBER, incident->number));
     }
     return text;
@@ -192,10 +192,16 @@ static enum msg find_advice(const struct message_context *context, const struct 
     if (incident->is_job_back && !incident->is_confidential) {
         return MSG_PARTY_DO_FOLLOW;
     }
-    bool has_link = str_equal(incident->topic, REACH_ALARM) &&
+    bool has_link = str_equal(incident->topic, REACH_ALARM) && !incident->is_confidential &&
                     store_setting_get(context->store, "public_url", url, sizeof url) &&
                     url[0] != '\0' && !str_equal(url, public_url_none);
     return has_link ? MSG_ESCALATION_DO_LINK : MSG_ESCALATION_DO_TAKE;
+}
+
+/* An alarm that a request has raised, and of which everybody may be told. */
+static bool is_open_danger(const struct incident *incident)
+{
+    return incident->alarm != NULL && incident->ticket != NULL && !incident->is_confidential;
 }
 
 static const char *say_round(const struct message_context *context, const struct incident *incident,
@@ -207,6 +213,9 @@ static const char *say_round(const struct message_context *context, const struct
                                                            : MSG_ESCALATION_TAG_ESCALATED);
     text = append(context, text, "\n", say_line(context, incident, PLACE_WITH_ESTATE));
     text = append(context, text, "\n", say_when(context, incident, round));
+    if (is_open_danger(incident)) {
+        text = append(context, text, "\n", SAY(context, MSG_DANGER_POST));
+    }
     if (str_equal(incident->topic, REACH_REQUEST) && !incident->is_confidential) {
         text = append(context, text, "\n",
                       job_back_say(context->store, incident->ref, context->settings->lang,
@@ -219,7 +228,7 @@ static const char *say_round(const struct message_context *context, const struct
     if (round->has_neighbours) {
         const char *phone = on_duty_phone(context->catalogue, context->station, context->now);
         /* Neighbours can take an alarm, but cannot open another station's requests or files. */
-        bool is_alarm = str_equal(incident->topic, REACH_ALARM);
+        bool is_alarm = str_equal(incident->topic, REACH_ALARM) && !incident->is_confidential;
         text = append(
             context, text, "\n",
             SAY(context, is_alarm ? MSG_ESCALATION_NEIGHBOURS : MSG_ESCALATION_NEIGHBOURS_CALL));
@@ -304,8 +313,14 @@ static json_t *make_data(const struct message_context *context, const struct inc
     set_text(data, "answer", gist.answer);
     set_text(data, "place", gist.place);
     set_time(context, data, "raised_at", incident->raised_at);
-    set_time(context, data, "due_at", incident->due_at);
-    set_string(data, "result", incident->result);
+    set_time(context, data, "due_at",
+             incident->promised_at != 0 ? incident->promised_at : incident->due_at);
+    set_string(data, "result",
+               incident->request_result != NULL ? incident->request_result : incident->result);
+    if (is_open_danger(incident)) {
+        json_object_set_new(data, "danger_to_life", json_true());
+        set_string(data, "danger_result", incident->result);
+    }
     struct member member; /* Staff may type any words for an office outside. */
     if (member_find(context->store, incident->staff, &member)) {
         set_string(data, "staff", member.id);
@@ -335,6 +350,21 @@ const char *message_dump(const struct message_context *context, json_t *value)
 
 /* ---- whole messages ---- */
 
+/* A request's alarm keeps the request's events. Where one of those would say something else of a
+ * request, it gets a name of its own. */
+const char *message_name_event(const struct message_context *context,
+                               const struct incident *incident, const char *event)
+{
+    if (incident->alarm == NULL || incident->ticket == NULL) {
+        return arena_printf(context->arena, "%s.%s", incident->topic, event);
+    }
+    bool is_own = str_equal(event, "overdue") || str_equal(event, "arrived") ||
+                  (str_equal(event, "closed") && incident->request_result[0] == '\0');
+    return is_own && incident->is_confidential ? REACH_REQUEST ".changed"
+                                               : arena_printf(context->arena, REACH_REQUEST ".%s%s",
+                                                              is_own ? "danger_" : "", event);
+}
+
 struct message message_of_round(const struct message_context *context,
                                 const struct incident *incident, const struct message_round *round)
 {
@@ -343,10 +373,10 @@ struct message message_of_round(const struct message_context *context,
     if (is_resumed(round)) {
         json_object_set_new(data, "resumed", json_true());
     }
-    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
-                                                 round->round == 0 ? "raised" : "escalated"),
-                            .text = say_round(context, incident, round),
-                            .data_json = message_dump(context, data)};
+    return (struct message){
+        .type = message_name_event(context, incident, round->round == 0 ? "raised" : "escalated"),
+        .text = say_round(context, incident, round),
+        .data_json = message_dump(context, data)};
 }
 
 struct message message_of_end(const struct message_context *context,
@@ -363,10 +393,10 @@ struct message message_of_end(const struct message_context *context,
                       job_standing_say(context->store, incident->ref, context->settings->lang,
                                        context->now, context->arena));
     }
-    return (struct message){.type = arena_printf(context->arena, "%s.%s", incident->topic,
-                                                 is_closed ? "closed" : "taken"),
-                            .text = text,
-                            .data_json = message_dump(context, data)};
+    return (struct message){
+        .type = message_name_event(context, incident, is_closed ? "closed" : "taken"),
+        .text = text,
+        .data_json = message_dump(context, data)};
 }
 
 /* ---- templates, which are registered in Chinese ---- */

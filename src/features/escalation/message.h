@@ -49,6 +49,9 @@ struct message {
 /* Calls somebody to a waiting incident. */
 struct message message_of_round(const struct message_context *context,
                                 const struct incident *incident, const struct message_round *round);
+/* The webhook's type for this event, such as "alarm.raised". */
+const char *message_name_event(const struct message_context *context,
+                               const struct incident *incident, const char *event);
 /* Says that the incident was taken or closed. */
 struct message message_of_end(const struct message_context *context,
                               const struct incident *incident, const struct message_round *round);

@@ -128,14 +128,19 @@ void reach_update(struct store *store, const char *topic, const char *ref, insta
     struct arena arena = {0};
     struct incident incident;
     if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
-        incident_read(store, topic, ref, &arena, &incident)) {
+        incident_read(store, topic, ref, &arena, &incident) && !incident.has_alarm) {
         struct notification_entry *entries = NULL;
         size_t n = list_of_last_ladder(store, topic, ref, &arena, &entries);
         struct reach reach = {.state = sum_up(entries, n), .at = now};
         for (int lang = 0; lang < LANG_COUNT; lang++) {
             put_names(store, entries, n, (enum lang)lang, &arena, reach.names[lang]);
         }
-        reach_set(store, topic, ref, incident.station, &reach);
+        if (incident.alarm != NULL && !incident.is_confidential) {
+            reach_set(store, topic, ref, incident.station, &reach);
+        }
+        if (incident.ticket != NULL) {
+            reach_set(store, REACH_REQUEST, incident.ticket, incident.station, &reach);
+        }
     }
     arena_fini(&arena);
 }

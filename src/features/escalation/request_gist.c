@@ -9,7 +9,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
-#include "features/escalation/reach.h"
+#include "features/emergency/alarm.h"
 
 /* An option of so few characters, such as 有 or 不清楚, needs its question. */
 enum { BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3 };
@@ -18,6 +18,7 @@ struct reading {
     struct arena *arena;
     const struct request_kind *kind;
     const char *sight; /* the id of the option that the title names */
+    bool has_danger;   /* The lead is an answer that means danger to life. */
     struct request_gist gist;
 };
 
@@ -64,15 +65,15 @@ static void add_option(struct reading *reading, const struct field *field, bool 
         said = pair(arena, MSG_OUTBOX_ANSWER, field->label, said);
         said.zh = statement != NULL ? statement : said.zh;
     }
-    if (!text_is_empty(gist->answer)) {
-        gist->answer = pair(arena, MSG_OUTBOX_ANSWERS, gist->answer, said);
-        gist->is_in_title = false;
-        return;
+    bool is_first = text_is_empty(gist->answer);
+    bool is_danger = option->urgency >= 0 && reading->kind->urgencies[option->urgency].is_danger;
+    gist->answer = is_first ? said : pair(arena, MSG_OUTBOX_ANSWERS, gist->answer, said);
+    gist->is_in_title = is_first && !is_bare && str_equal(option->id, reading->sight);
+    if (is_first || (is_danger && !reading->has_danger)) {
+        gist->lead = first_clause(arena, said.zh);
+        gist->kind = is_bare ? reading->kind->name.zh : "";
+        reading->has_danger = is_danger;
     }
-    gist->answer = said;
-    gist->is_in_title = !is_bare && str_equal(option->id, reading->sight);
-    gist->lead = first_clause(arena, said.zh);
-    gist->kind = is_bare ? reading->kind->name.zh : "";
 }
 
 static void add_place(struct reading *reading, const struct catalogue *catalogue,
@@ -120,18 +121,32 @@ static void read_answers(struct reading *reading, const json_t *answers)
     }
 }
 
+/* A call names the answer that means the danger, if there is one. That answer may be personal or
+ * gone from the content, or staff may have chosen the urgency. */
+static void add_danger(struct reading *reading, const struct incident *incident)
+{
+    struct request_gist *gist = &reading->gist;
+    const struct alarm *alarm = incident->alarm;
+    if (!reading->has_danger) {
+        gist->answer = (struct text){alarm->what[LANG_ZH], alarm->what[LANG_EN]};
+        gist->is_in_title = str_equal(gist->answer.zh, incident->title.zh);
+        gist->lead = text_get(LANG_ZH, MSG_DANGER_LIFE);
+        gist->kind = "";
+    }
+}
+
 struct request_gist request_gist_read(struct store *store, const struct incident *incident,
                                       struct arena *arena)
 {
     struct reading reading = {
         .arena = arena,
         .gist = {.answer = {"", ""}, .lead = "", .kind = "", .place = incident->place}};
-    if (!str_equal(incident->topic, REACH_REQUEST) || incident->is_confidential) {
+    if (incident->ticket == NULL || incident->is_confidential) {
         return reading.gist;
     }
     struct query *query = db_query(
         store->db, "SELECT o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1", "s",
-        incident->ref);
+        incident->ticket);
     json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
     reading.kind = retired_find_request(store, incident->kind, arena);
@@ -143,7 +158,12 @@ struct request_gist request_gist_read(struct store *store, const struct incident
         const json_t *answers = json_object_get(body, "fields");
         read_place(&reading, store_catalogue_locked(store), form != NULL ? form : reading.kind,
                    answers);
+        /* A danger stays what the resident has said, whatever kind staff have given it since. */
+        reading.kind = incident->alarm != NULL && form != NULL ? form : reading.kind;
         read_answers(&reading, answers);
+    }
+    if (incident->alarm != NULL) {
+        add_danger(&reading, incident);
     }
     json_decref(body);
     return reading.gist;

@@ -1,21 +1,52 @@
 #include "features/sensors/content.h"
 
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/inferred.h"
 #include "core/content/catalogue/part.h"
 
 #define MEANING_WORD(name, word) word,
 static const char *const meaning_list[] = {SENSOR_MEANING_LIST(MEANING_WORD)};
 static const struct words meanings = {meaning_list, SENSOR_MEANING_COUNT};
 
-static void read_event(struct reader *reader, const json_t *row, void *out)
+static bool is_named(const json_t *row, enum msg words)
 {
-    struct sensor_event *event = out;
+    return inferred_mentions(json_object_get(row, "id"), words) ||
+           inferred_mentions(json_object_get(row, "name"), words);
+}
+
+/* The editor of release 110ee341 put "no-" before the id when its box for a fire was cleared. */
+bool sensor_event_is_fire(const json_t *type, const json_t *event)
+{
+    const json_t *key = json_object_get(event, "fire");
+    const char *id = json_string_value(json_object_get(event, "id"));
+    if (key != NULL) {
+        return json_is_true(key);
+    }
+    if (id != NULL && sensor_event_id_is_fire(id)) {
+        return true;
+    }
+    if ((id != NULL && str_starts(id, "no-") && sensor_event_id_is_fire(id + strlen("no-"))) ||
+        is_named(event, MSG_DANGER_NO_FIRE_WORDS)) {
+        return false;
+    }
+    return is_named(event, MSG_DANGER_FIRE_WORDS) ||
+           (is_named(type, MSG_DANGER_FIRE_WORDS) && !is_named(type, MSG_DANGER_NO_FIRE_WORDS) &&
+            !is_named(event, MSG_DANGER_OTHER_ALARM_WORDS));
+}
+
+static void read_event(struct reader *reader, const json_t *type, const json_t *row,
+                       struct sensor_event *event)
+{
     event->id = read_string(reader, row, "id");
     event->name = read_text(reader, row, "name");
     event->field = read_string(reader, row, "field");
     event->is = read_string(reader, row, "is");
     event->below = read_int(reader, row, "below", 0, 0, INT32_MAX);
     event->meaning = (enum sensor_meaning)read_word(reader, row, "means", meanings, SENSOR_REQUEST);
+    event->is_fire = event->meaning == SENSOR_ALARM && sensor_event_is_fire(type, row);
+    event->is_fire_assumed = json_object_get(row, "fire") == NULL;
 }
 
 static void read_type(struct reader *reader, const json_t *row, void *out)
@@ -26,8 +57,16 @@ static void read_type(struct reader *reader, const json_t *row, void *out)
     type->name = read_text(reader, row, "name");
     type->silent_hours = read_int(reader, row, "silent_hours", 0, 0, SENSOR_HOURS_MAX);
     type->life_hours = read_int(reader, row, "life_hours", 0, 0, SENSOR_HOURS_MAX);
-    type->events = read_each(reader, row, "events", SENSOR_EVENTS_MAX, sizeof *type->events,
-                             read_event, &type->events_len);
+    const json_t *list = read_array(reader, row, "events", &type->events_len);
+    if (type->events_len > SENSOR_EVENTS_MAX) {
+        read_fail(reader, "events", "a shorter list");
+        type->events_len = 0;
+    }
+    struct sensor_event *events = arena_array(reader->arena, type->events_len, sizeof *events);
+    for (size_t i = 0; i < type->events_len; i++) {
+        read_event(reader, row, json_array_get(list, i), &events[i]);
+    }
+    type->events = events;
 }
 
 const struct sensor_type *catalogue_find_sensor_type(const struct catalogue *catalogue,

@@ -7,6 +7,8 @@
 #include "core/content/catalogue/text.h"
 #include "core/domain/content.h"
 
+struct json_t;
+
 #define SENSOR_MEANING_LIST(X)                                                                     \
     X(ALARM, "alarm")                                                                              \
     X(REQUEST, "request")                                                                          \
@@ -26,6 +28,8 @@ struct sensor_event {
     const char *is; /* "": any value */
     int32_t below;  /* 0: any value */
     enum sensor_meaning meaning;
+    bool is_fire;         /* an alarm for a fire or a gas leak */
+    bool is_fire_assumed; /* The content does not say whether, so the names decide. */
 };
 
 struct sensor_type {
@@ -46,7 +50,11 @@ const struct sensor_type *catalogue_find_sensor_type(const struct catalogue *cat
 extern const struct schema sensor_schema;
 extern const struct catalogue_part sensor_catalogue;
 
-/* An alarm is a fire or a gas leak if the id of its event says so. */
+/* Whether this event of this type, both as rows of the content, is a fire. Its key `fire` says so,
+ * or else the ids and names of both. */
+bool sensor_event_is_fire(const struct json_t *type, const struct json_t *event);
+
+/* Kiosks of release 110ee341 and before know a fire only by this. */
 static inline bool sensor_event_id_is_fire(const char *id)
 {
     return str_starts(id, "smoke") || str_starts(id, "fire") || str_starts(id, "gas");

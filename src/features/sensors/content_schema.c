@@ -20,6 +20,7 @@ static const struct rule sensor_event_rules[] = {
     {.key = "is", .type = VALUE_STRING, .presence = OPTIONAL, .max = FIELD_MAX},
     INT("below", OPTIONAL, 1, BELOW_MAX),
     VALUE_OF("means", REQUIRED, meaning),
+    FLAG("fire"),
 };
 SHAPE(sensor_event, "a sensor's event", check_event);
 static const struct rule event_item = {.type = VALUE_OBJECT, .shape = &sensor_event_shape};

@@ -7,18 +7,16 @@
 #include "features/sensors/content.h"
 #include "features/sensors/device.h"
 
-static bool is_fire(const struct sensor_event *event)
-{
-    return event->meaning == SENSOR_ALARM && sensor_event_id_is_fire(event->id);
-}
-
-/* Kiosks get only the event's name with an alarm, so the event is found by that. */
+/* Kiosks get only the device's type and the event's name with an alarm, so the event is found by
+ * those. Any type will do if the content has lost that one. */
 bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm *alarm)
 {
+    const struct sensor_type *own =
+        catalogue != NULL ? catalogue_find_sensor_type(catalogue, alarm->kind) : NULL;
     for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_SENSOR); i++) {
         const struct sensor_type *type = &catalogue_sensor_types(catalogue)[i];
-        for (size_t e = 0; e < type->events_len; e++) {
-            if (is_fire(&type->events[e]) &&
+        for (size_t e = 0; (own == NULL || own == type) && e < type->events_len; e++) {
+            if (type->events[e].is_fire &&
                 str_equal(text_in(type->events[e].name, LANG_ZH), alarm->what[LANG_ZH])) {
                 return true;
             }

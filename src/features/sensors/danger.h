@@ -5,9 +5,14 @@
 #include "core/pages/ledger.h"
 #include "features/emergency/alarm.h"
 
-/* Whether the alarm is for the fire brigade: the id of the sensor's event begins with smoke, fire
- * or gas. The catalogue may be NULL. */
+/* Whether the alarm is for a fire or a gas leak. The catalogue may be NULL. */
 bool sensor_alarm_is_fire(const struct catalogue *catalogue, const struct alarm *alarm);
+/* Whether 119 is offered before 120. The fire brigade also frees people who are trapped. */
+static inline bool sensor_alarm_needs_119(const struct catalogue *catalogue,
+                                          const struct alarm *alarm)
+{
+    return alarm->ticket[0] != '\0' || sensor_alarm_is_fire(catalogue, alarm);
+}
 /* Whether it is a fire alarm of a detector that is mounted in this station itself. */
 bool sensor_alarm_is_inside(const struct catalogue *catalogue, const struct alarm *alarm,
                             const char *station);

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "features/emergency/life.h"
 #include "features/stats/key_figures/cache.h"
 #include "hub/api/openapi.h"
 #include "hub/http/http_client.h"
@@ -130,6 +131,7 @@ static enum route_next read_call(struct route_call *route, struct store *reader)
         take_token(route, &state->keys, hash_text(HASH_BEGIN, call->key.id),
                    str_equal(call->path, FIGURES) ? FIGURES_KEY_RATE : KEY_RATE)) {
         api_read(call, reader);
+        route->raises_alarm = life_is_reported(store_catalogue(reader), call->op.jot.body.data);
     }
     return call->status != 0 ? answer(route) : ROUTE_CHANGES;
 }

@@ -58,6 +58,7 @@ struct route_call {
     struct route_value *query; /* see route_query */
     uint64_t client;           /* the client's address as a number, also behind a proxy */
     instant now;               /* is set anew before each step */
+    bool raises_alarm;         /* `read` sets it to have this change stored on a full disk. */
     enum route_outcome outcome;
     /* `type`, `policy` and `allow` must be constants or lie in `work`. The rest is copied. */
     struct http_answer answer;

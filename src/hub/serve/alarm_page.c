@@ -145,7 +145,7 @@ static void put_calls(struct link_page *page)
     if (phone[0] != '\0') {
         put_call(page, phone, MSG_ALARM_LINK_DUTY_PHONE);
     }
-    bool is_fire = sensor_alarm_is_fire(page->catalogue, &page->alarm);
+    bool is_fire = sensor_alarm_needs_119(page->catalogue, &page->alarm);
     put_call(page, is_fire ? "119" : "120", MSG_ALARM_LINK_CALL);
     put_call(page, is_fire ? "120" : "119", MSG_ALARM_LINK_CALL);
     html_write(&page->html, "</div>\n");

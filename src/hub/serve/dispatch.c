@@ -146,7 +146,8 @@ static void begin_change(struct passage *passage)
     passage->job =
         (struct shell_job){.request = {.change = run_change,
                                        .change_ctx = passage,
-                                       .needs_free_disk = !passage->route->service->raises_alarms},
+                                       .needs_free_disk = !passage->route->service->raises_alarms &&
+                                                          !passage->call.raises_alarm},
                            .done = on_committed};
     if (atomic_fetch_add(&passage->service->writing, 1) >= DISPATCH_WRITES_MAX ||
         shell_submit(passage->dispatch->setup.shell, &passage->job) != SHELL_TAKEN) {

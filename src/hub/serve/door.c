@@ -430,7 +430,7 @@ static void on_done(struct shell_job *job, const struct hub_answer *answer)
 static bool serves_alarms(const struct counter_job *job)
 {
     bool signs_in = job->steps != NULL && job->steps->unlock != NULL;
-    return signs_in || job->later.status != 0 || reserve_covers(job->kind);
+    return signs_in || job->raises_alarm || job->later.status != 0 || reserve_covers(job->kind);
 }
 
 static void begin_change(struct caller *caller)

@@ -8,6 +8,7 @@
 #include "core/pages/ringing.h"
 #include "core/store/retired.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/help_calls/call.h"
 #include "features/help_calls/rules.h"
@@ -142,6 +143,23 @@ static void put_reminders(const struct watcher *watcher, const struct outline *a
     put_bundle(watcher, kind, &bundle);
 }
 
+/* No list has these alarms, because kiosks show the lists too. */
+static void put_discreet(const struct watcher *watcher)
+{
+    struct html *html = watcher->html;
+    struct bundle bundle = {0};
+    struct alarm *alarms = NULL;
+    size_t n = life_list_discreet(html->store, watcher->member, html->arena, &alarms);
+    for (size_t i = 0; i < n; i++) {
+        if (alarms[i].taken_at == 0) {
+            bundle_add(
+                &bundle, html->arena, alarms[i].id,
+                arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", alarms[i].ticket));
+        }
+    }
+    put_bundle(watcher, ALERT_ALARM, &bundle);
+}
+
 static void put_calls(const struct watcher *watcher)
 {
     struct html *html = watcher->html;
@@ -177,6 +195,11 @@ static void put_urgent(const struct watcher *watcher)
     size_t n = untaken_list(html->store, watcher->member->station, html->now - URGENT_NEW_S,
                             is_urgent, html->arena, &rows);
     for (size_t i = 0; i < n; i++) {
+        struct alarm *alarms = NULL;
+        if (life_list(html->store, rows[i].ticket, html->arena, &alarms) > 0 &&
+            alarms[0].closed_at == 0) {
+            continue; /* Its alarm has a line. */
+        }
         bundle_add(&bundle, html->arena, rows[i].ticket,
                    arena_printf(html->arena, COUNTER_ROOT "/matter/%s#matter", rows[i].ticket));
     }
@@ -191,6 +214,7 @@ void alerts_put(const struct watcher *watcher)
     if (is_watching) {
         struct outline reminders = list_reminders(watcher);
         put_reminders(watcher, &reminders, ALERT_ALARM);
+        put_discreet(watcher);
         put_calls(watcher);
         put_reminders(watcher, &reminders, ALERT_CONFIRM);
         put_urgent(watcher);

@@ -168,7 +168,8 @@ struct counter_job {
     struct buf heard;           /* the answer to the question */
     struct jot jot;             /* OP_FILE, instead of all that */
     struct verdict verdict;
-    bool lacks_name; /* The booking was enlarged, but a child's name was not stored. */
+    bool raises_alarm; /* It reports danger to life, so it is stored even on a full disk. */
+    bool lacks_name;   /* The booking was enlarged, but a child's name was not stored. */
     /* of a ledger, with its op in `said` */
     bool is_deed;
     uint64_t form;       /* its hash */

@@ -54,5 +54,6 @@ bool sighting_tells_of_danger(const struct draft *draft, const struct request_ki
             return true;
         }
     }
-    return draft_urgency(draft, kind) < request_pick_urgency(kind, &seen.what, 1);
+    return draft_urgency(draft, kind)->is_danger ||
+           draft_urgency(draft, kind) < request_pick_urgency(kind, &seen.what, 1);
 }

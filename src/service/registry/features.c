@@ -55,9 +55,11 @@
     X(concern)                                                                                     \
     X(boards)                                                                                      \
     X(alarm)                                                                                       \
+    X(life)                                                                                        \
     X(response)                                                                                    \
     X(escalation)                                                                                  \
     X(absent_staff)                                                                                \
+    X(life_follow)                                                                                 \
     X(reach)                                                                                       \
     X(people)                                                                                      \
     X(register)                                                                                    \

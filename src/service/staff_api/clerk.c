@@ -203,6 +203,8 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     clerk->awaits_contact = row_int(matter, "awaits_contact") != 0;
     TAKE(clerk->promise_zh, row_text(matter, "promise"));
     TAKE(clerk->promise_en, row_text(matter, "promise_en"));
+    TAKE(clerk->danger_zh, row_text(matter, "danger"));
+    TAKE(clerk->danger_en, row_text(matter, "danger_en"));
     TAKE(clerk->taker, row_text(matter, "taker"));
     clerk->is_need = row_int(matter, "is_need") != 0;
     clerk->answers_n = take_pairs(json_object_get(matter, "answers"), clerk->answers);

@@ -103,6 +103,8 @@ struct clerk_session {
 struct clerk_pair {
     char question[96], answer[4 * 200 + 1]; /* the longest text answer */
 };
+enum { CLERK_DANGER_SIZE = 200 };
+
 /* The ledger's page of a matter that is_need, with its ticket. */
 #define CLERK_TO_NEED "matching/need/"
 struct clerk_event {
@@ -211,7 +213,8 @@ struct clerk {
     char promise_zh[160], promise_en[160]; /* which may be more than the due time */
     bool awaits_contact; /* The promise is only a contact, and nobody has made it. */
     char taker[96];
-    bool is_need; /* a taker may be looked for */
+    char danger_zh[CLERK_DANGER_SIZE], danger_en[CLERK_DANGER_SIZE]; /* of its open alarm, or "" */
+    bool is_need;                                                    /* a taker may be looked for */
     struct clerk_pair answers[CLERK_PAIRS_MAX];
     int answers_n;
     struct clerk_event events[CLERK_EVENTS_MAX]; /* the newest ones */

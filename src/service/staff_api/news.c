@@ -96,14 +96,15 @@ bool news_since(struct store *store, const char *station, int64_t after)
         return true;
     }
     (void)store_catalogue(store); /* Loading it must not interrupt the query. */
-    struct query *op =
-        db_query(store->db,
-                 "SELECT o.kind, o.body, (SELECT k.station FROM kiosk k WHERE k.id = o.kiosk),"
-                 " (SELECT max(k.station) FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
-                 "  WHERE t.number = o.ticket) FROM op o WHERE o.n > ?1 ORDER BY o.n",
-                 "i", after);
+    struct query *op = db_query(
+        store->db,
+        "SELECT o.kind, o.body, (SELECT k.station FROM kiosk k WHERE k.id = o.kiosk),"
+        " (SELECT max(k.station) FROM ticket t JOIN kiosk k ON k.id = t.kiosk"
+        "  WHERE t.number = o.ticket), o.data ->> 'danger' FROM op o WHERE o.n > ?1 ORDER BY o.n",
+        "i", after);
     while (!is_news && query_next(op)) {
-        enum reach reach = reach_of(store, query_text(op, 0));
+        enum reach reach =
+            query_is_null(op, 4) ? reach_of(store, query_text(op, 0)) : REACH_EVERYBODY;
         if (reach == REACH_ITS_STATIONS && station[0] != '\0') {
             json_t *body = json_loads(query_text(op, 1), 0, NULL);
             is_news = is_about(store, op, body, station);

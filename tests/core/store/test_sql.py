@@ -23,6 +23,7 @@ MAY_SCAN = [
     ("typed_keep.c", "FROM op ORDER BY n", "once after an upgrade"),
     ("typed_keep.c", "WHERE kind = 'erase'", "only for a kiosk's text about an erased record"),
     ("publish.c", "FROM session WHERE starts_at > ?1", "a new revision is rare"),
+    ("life.c", "AND is_discreet = 0", "a new revision or a new kind is rare"),
     ("pool.c", "AND p.recall = 0", "a new revision is rare"),
     ("", "FROM stage", "a snapshot replaces everything; rare"),
     ("merge.c", "", "a snapshot replaces everything; rare"),

@@ -274,7 +274,9 @@ static void test_a_danger_is_taken_at_night_and_left(void)
     stage_pass(&stage, 2 * HOUR_S - MINUTE_S);
     CHECK_SENT(&stage, "");
     stage_pass(&stage, 7 * MINUTE_S);
-    CHECK_SENT(&stage, "robot bundle, " TEXT(HEAD_MOBILE));
+    /* Both were promised for the night, so neither waits for the morning. */
+    CHECK_SENT(&stage, "robot bundle, robot bundle, " TEXT(HEAD_MOBILE) ", " TEXT(
+                           HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
     CHECK(stage_has_said(&stage, "已超时 · Stairs · Smoke"));
     stage_leap(&stage, 1, 7);
     CHECK_SENT(&stage, "");

@@ -197,10 +197,11 @@ static void test_clutter_waits_for_the_morning(void)
     stage_pass(&stage, 2 * MINUTE_S);
     stage_clear(&stage);
 
+    /* It is due at 09:00, so staff who are called at 08:00 can keep the promise. */
+    stage_leap(&stage, 1, 7);
     stage_report_stairs(&stage, "clutter", ticket);
     stage_sync(&stage);
     stage_pass(&stage, 20 * MINUTE_S);
-    stage_leap(&stage, 1, 7);
     /* The text is about the smoke, which the manager took and has left overdue. */
     CHECK_SENT(&stage, "robot request.raised, " TEXT(HEAD_MOBILE));
     CHECK(stage_has_said(&stage, "count=1") && !stage_has_said(&stage, "what="));

@@ -66,11 +66,24 @@ static void test_a_long_bundle_fits_a_robot(void)
     stage_stop(&stage);
 }
 
+/* Eight hours are too long to be urgent by day, but would be over before the morning. */
+static void test_a_promise_that_ends_at_night(void)
+{
+    struct stage stage;
+    char ticket[TICKET_SIZE];
+    start(&stage, "");
+    stage_leap(&stage, 0, 22);
+    stage_file(&stage, "flood", "usual", "", ticket);
+    stage_sync(&stage);
+    CHECK(strstr(stage_take_routes(&stage), "call " LIU_MOBILE) != NULL);
+    stage_stop(&stage);
+}
+
 static void test_quiet_hours(void)
 {
     struct stage stage;
     char ticket[TICKET_SIZE];
-    start(&stage, ",'texts':['overdue']");
+    start(&stage, ",'texts':['overdue'],'urgent_minutes':0");
     stage_leap(&stage, 0, 22);
     stage_file(&stage, "flood", "usual", "", ticket);
     stage_sync(&stage);
@@ -316,6 +329,7 @@ int main(void)
     test_news_is_bundled();
     test_a_withdrawal_is_an_event();
     test_a_long_bundle_fits_a_robot();
+    test_a_promise_that_ends_at_night();
     test_quiet_hours();
     test_the_course_of_a_request();
     test_a_concern_that_nobody_answers();

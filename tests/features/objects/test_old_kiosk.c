@@ -13,7 +13,8 @@
 static const char later_keys[] = " subjects urgency.before duty.member by_phone series.kiosk_places"
                                  " station.not_on_phone station.confirm_phones partner.routes"
                                  " field.weekdays urgency.as_chosen request.wording"
-                                 " urgency.days_after_contact station.no_phone_lookup ";
+                                 " urgency.days_after_contact station.no_phone_lookup"
+                                 " urgency.danger_to_life ";
 /* These texts were required then. Kiosks of every release read a missing text as an empty one. */
 static const char optional_since[] = " request.cost ";
 

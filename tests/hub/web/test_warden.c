@@ -309,6 +309,10 @@ static void test_findings(void)
     CHECK_INT(count(&stage, "care_entry WHERE result = 'seen'"), 1);
     post(&stage.zhou, "/building/report", "about=building&finding=unsafe&when=soon");
     CHECK_INT(count(&stage, "request WHERE kind = 'jot' AND grid = 'g1'"), 3);
+    CHECK_INT(count(&stage, "alarm"), 0);
+    post(&stage.zhou, "/building/report", "about=building&finding=other&when=danger");
+    CHECK_STR(stage.zhou.location, "/counter?done=alarmed");
+    CHECK_INT(count(&stage, "alarm JOIN request USING(ticket)"), 1);
 
     assign(&stage, "place=e%2F1");
     look(&stage.zhou, "");

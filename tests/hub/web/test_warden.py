@@ -93,6 +93,11 @@ class WardenTest(PageTest):
         self.check(browser, "report-en", (320, 900))
         owners = self.hub.rows("SELECT owner FROM request JOIN warden_report USING(op)")
         self.assertEqual([row["owner"] for row in owners], ["liu", "liu"])
+        for choice in ("building", "unsafe", "danger"):
+            browser.click("[value=%s]" % choice)
+        browser.follow(".dock .primary")
+        self.assertIn("Call 119 or 120 now", browser.text())
+        self.check(browser, "alarmed", (320, 900))
 
 
 if __name__ == "__main__":

@@ -217,7 +217,7 @@ static void act_book(struct act *act, const struct session_pick *wanted)
 
 static void act_file(struct act *act)
 {
-    struct request_pick pick = programme_pick_request(act->rng);
+    struct request_pick pick = programme_pick_request(act->rng, act->world->options.seed);
     act->kind = OP_FILE;
     seal(act);
     editors_offer_form(act->world, act->kiosk, &pick);

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "lib/sqlite/db.h"
 
+#include "features/notifications/notification.h"
 #include "trace.h"
 
 enum {
@@ -168,8 +169,9 @@ void calls_check(struct world *world, const struct calls *calls, instant now)
         db_query(store_db(world->hub.ctl),
                  "SELECT n.ref, min(n.created_at), (SELECT coalesce(min(e.created_at), ?1)"
                  "  FROM notification e WHERE e.topic = 'alarm_end' AND e.ref = n.ref)"
-                 " FROM notification n WHERE n.type = 'alarm.raised' GROUP BY n.ref ORDER BY n.ref",
-                 "i", now);
+                 " FROM notification n WHERE n.topic = 'alarm' AND n.priority = ?2"
+                 " AND n.type IN('alarm.raised', 'request.raised') GROUP BY n.ref ORDER BY n.ref",
+                 "ii", now, (int64_t)NOTIFICATION_ALARM);
     while (query_next(query)) {
         const char *alarm = query_text(query, 0);
         instant began_at = query_int(query, 1), until = began_at + WITHIN_S;

@@ -190,11 +190,12 @@ static bool is_modelled(const char *kind)
 /* Each op of the hub was made by somebody, and its verdict is what that one was told. */
 static void check_ops(struct world *world, struct db *db)
 {
-    /* The hub itself notes that a resident was told by a text. sensors.c checks sensors. */
+    /* The hub itself notes that a resident was told by a text, and takes a request for the
+     * member who took its alarm. sensors.c checks sensors. */
     struct query *query = db_query(db,
                                    "SELECT id, kiosk, kind, ticket, code FROM op"
                                    " WHERE (kind <> 'tell' OR body ->> 'by' IS NOT 'hub')"
-                                   " AND body ->> 'sensor' IS NULL",
+                                   " AND body ->> 'sensor' IS NULL AND body ->> 'alarm' IS NULL",
                                    "");
     while (query_next(query)) {
         size_t len = 0;

@@ -25,19 +25,61 @@ static void check_alarms(struct world *world, struct db *db)
                                            " (SELECT 1 FROM alarm a WHERE a.id = " ID
                                            " AND a.raised_at <> 0)",
                    "an alarm is lost");
-    expect_no_rows(world, db,
-                   "SELECT id, 'closed at ' || closed_at FROM alarm WHERE (closed_at <> 0) <>"
-                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'sos_off', 'alarm_close'") "))",
-                   "an alarm is not as staff left it");
-    expect_no_rows(world, db,
-                   "SELECT id, 'taken by ' || taken_by FROM alarm WHERE dropped_at = 0"
-                   " AND (taken_at <> 0) <>"
-                   " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'alarm_take', 'alarm_arrive'") "))",
-                   "an alarm rings or is silent for no reason");
+    expect_no_rows(
+        world, db,
+        "SELECT id, 'closed at ' || closed_at FROM alarm WHERE ticket = '' AND (closed_at <> 0) <>"
+        " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'sos_off', 'alarm_close'") "))",
+        "an alarm is not as staff left it");
+    expect_no_rows(
+        world, db,
+        "SELECT id, 'taken by ' || taken_by FROM alarm WHERE ticket = '' AND dropped_at = 0"
+        " AND (taken_at <> 0) <>"
+        " (id IN (SELECT o.body ->> 'op'" ACCEPTED("'alarm_take', 'alarm_arrive'") "))",
+        "an alarm rings or is silent for no reason");
     expect_no_rows(world, db,
                    "SELECT id, 'dropped at ' || dropped_at FROM alarm WHERE taken_at = 0"
                    " AND id IN (SELECT o.body ->> 'op'" ACCEPTED("'alarm_arrive'") ")",
                    "an alarm rings although somebody has arrived");
+}
+
+#define NAMES_ALARM " AND o.body ->> 'op' = a.id"
+/* A resident who withdraws stays in the group, so a group only grows. */
+#define LEAD(ticket)                                                                                \
+    "(SELECT coalesce(nullif(r.merged_into, ''), r.ticket) FROM request r WHERE r.ticket = " ticket \
+    ")"
+#define BY_PERSON(member)                                                                          \
+    " AND o.body ->> 'by' = " member " AND o.body ->> 'via' IS NULL"                               \
+    " AND " LEAD("o.ticket") " = " LEAD("a.ticket")
+#define HAS_OP(kinds, condition) " EXISTS (SELECT 1" ACCEPTED(kinds) condition ")"
+
+/* Requests that mean danger to life. Their alarms are also held to the checks of messages.h. */
+static void check_dangers(struct world *world, struct db *db)
+{
+    /* clang-format off */
+    expect_no_rows(world, db,
+        "SELECT " ID ", o.ticket" ACCEPTED("'file'") " AND (o.body ->> 'urgency' = 'rescue') <> EXISTS"
+        " (SELECT 1 FROM alarm a WHERE a.id = " ID " AND a.raised_at <> 0 AND a.ticket = o.ticket)",
+        "a request and its alarm disagree about danger to life");
+    expect_no_rows(world, db,
+        "SELECT id, 'closed by ' || closed_by FROM alarm a WHERE ticket <> '' AND closed_at <> 0"
+        " AND NOT" HAS_OP("'alarm_close'", NAMES_ALARM)
+        " AND NOT" HAS_OP("'done'", BY_PERSON("a.closed_by")),
+        "a danger has ended although no person said so");
+    expect_no_rows(world, db,
+        "SELECT id, ticket FROM alarm a WHERE ticket <> '' AND closed_at = 0"
+        " AND" HAS_OP("'alarm_close'", NAMES_ALARM),
+        "a danger goes on although staff have ended it");
+    expect_no_rows(world, db,
+        "SELECT id, 'taken by ' || taken_by FROM alarm a WHERE ticket <> '' AND taken_at <> 0"
+        " AND NOT" HAS_OP("'alarm_take', 'alarm_arrive'", NAMES_ALARM)
+        " AND NOT" HAS_OP("'take', 'work'", BY_PERSON("a.taken_by")),
+        "a danger is silent although no person has taken it");
+    expect_no_rows(world, db,
+        "SELECT n.ref, n.key FROM notification n JOIN alarm a ON a.id = n.ref WHERE a.ticket <> ''"
+        " AND (n.type LIKE 'alarm.%' OR (n.type = 'request.raised' AND n.priority <> 0 AND NOT EXISTS"
+        "  (SELECT 1 FROM alarm b WHERE b.id <> a.id AND b.kind = a.kind AND b.raised_at <= a.raised_at)))",
+        "the first report of a danger is not sent as a request with an alarm's priority");
+    /* clang-format on */
 }
 
 /* Each with the turn in which it was given up, if it was; but for those of which a restored hub has
@@ -156,6 +198,7 @@ void community_check(struct world *world, int64_t tally[TALLY_COUNT])
 #undef TALLY_SQL
     struct db *db = store_db(world->hub.ctl);
     check_alarms(world, db);
+    check_dangers(world, db);
     check_claims(world, db);
     check_visits(world, db);
     check_stewards(world, db);

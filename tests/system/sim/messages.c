@@ -323,7 +323,7 @@ static bool was_delivered(const struct world *world, const char *key, const char
     snprintf(wanted, sizeof wanted, key != NULL ? "[%s]" : "[alarm/%s/", key != NULL ? key : alarm);
     for (size_t i = 0; i < world->messages->len; i++) {
         const struct request *request = &world->messages->requests[i];
-        if (request->is_delivered && (key != NULL || request->priority == NOTIFICATION_ALARM) &&
+        if (request->is_delivered && (key != NULL || notification_is_pressing(request->priority)) &&
             strstr(request->keys, wanted) != NULL) {
             return true;
         }

@@ -34,9 +34,9 @@ static void want_place(struct world *world, struct rng *rng, struct intent *inte
     sign_as(rng, &intent->person);
 }
 
-static void want_help(struct rng *rng, struct intent *intent)
+static void want_help(const struct world *world, struct rng *rng, struct intent *intent)
 {
-    struct request_pick pick = programme_pick_request(rng);
+    struct request_pick pick = programme_pick_request(rng, world->options.seed);
     intent->kind = OP_FILE;
     str_copy(intent->file.request, sizeof intent->file.request, pick.kind);
     str_copy(intent->file.urgency, sizeof intent->file.urgency, pick.urgency);
@@ -141,7 +141,7 @@ void phones_act(struct world *world)
     struct intent *intent = memset(xalloc(sizeof *intent), 0, sizeof *intent);
     int64_t dice = rng_range(&rng, 0, 9);
     if (dice < 2) {
-        want_help(&rng, intent);
+        want_help(world, &rng, intent);
     } else if (dice > 3 || !want_to_cancel(world, &rng, intent)) {
         want_place(world, &rng, intent);
     }

@@ -83,6 +83,8 @@ static void put_request(struct buf *out, const char *id)
     buf_puts(&rest, str_equal(id, "question") ? "\"in_public\":{\"answer_hours\":1}," : "");
     buf_puts(&rest,
              "\"name\":\"诉求\",\"urgencies\":["
+             "{\"id\":\"rescue\",\"name\":\"有人困住\",\"arrival\":true,"
+             "\"within\":{\"unit\":\"minutes\",\"n\":10}},"
              "{\"id\":\"urgent\",\"name\":\"紧急\",\"within\":{\"unit\":\"minutes\",\"n\":30}},"
              "{\"id\":\"usual\",\"name\":\"一般\",\"within\":{\"unit\":\"hours\",\"n\":24}}],"
              "\"fields\":[{\"id\":\"what\",\"kind\":\"choice\",\"label\":\"事项\",\"options\":["
@@ -184,7 +186,14 @@ struct session_pick programme_scarce_session(uint64_t which, instant now)
     return pick;
 }
 
-struct request_pick programme_pick_request(struct rng *rng)
+/* Three histories in eight have dangers to life, and one of those has channels (messages.h). */
+struct request_pick programme_pick_request(struct rng *rng, uint64_t seed)
 {
-    return requests[rng_range(rng, 0, (int64_t)(sizeof requests / sizeof requests[0]) - 1)];
+    struct request_pick pick =
+        requests[rng_range(rng, 0, (int64_t)(sizeof requests / sizeof requests[0]) - 1)];
+    if (seed % 8 >= 3 && seed % 8 <= 5 && str_equal(pick.urgency, "urgent") &&
+        rng_chance(rng, 400)) {
+        pick.urgency = "rescue";
+    }
+    return pick;
 }

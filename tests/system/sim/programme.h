@@ -35,7 +35,7 @@ struct request_pick {
     const char *urgency;
     const char *grid;
 };
-struct request_pick programme_pick_request(struct rng *rng);
+struct request_pick programme_pick_request(struct rng *rng, uint64_t seed);
 
 /* What both stations lend. */
 enum { LENT_PICKS = 6 };

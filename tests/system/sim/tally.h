@@ -8,6 +8,7 @@
     X(ALARMS_LATE, "of them without a line",                                                       \
       "kind IN('sos', 'whistle') AND arrived_at > judged_at + 30")                                 \
     X(ALARMS_ENDED, "alarms ended", "kind IN('sos_off', 'alarm_close') AND code = 'accepted'")     \
+    X(DANGERS, "dangers to life", "kind = 'file' AND data ->> 'danger' IS NOT NULL")               \
     X(ALARMS_SENT, "alarms sent",                                                                  \
       "lower(hex(id)) IN (SELECT ref FROM notification WHERE state = 'sent')")                     \
     X(TEXTED, "tickets with a text",                                                               \

@@ -71,8 +71,7 @@ struct contact_policy {
     int32_t erase_days; /* after the ticket is closed */
 };
 
-/* What content says of a station's slip printers. Those of 58 mm have a cutter or not: without a
- * word nobody knows. */
+/* A station's slip printers. One of 58 mm may lack a cutter, unless the content says so. */
 enum cutter { CUTTER_UNKNOWN, CUTTER_MISSING, CUTTER_THERE };
 struct printer_facts {
     int32_t paper_mm; /* the roll's width: 58 or 80 */
@@ -228,7 +227,8 @@ struct urgency {
     struct text name, promise; /* promise: what happens by when, in words, for screen and slip */
     struct term term;
     bool is_arrival; /* it is kept when staff begin the work, not only when that is done */
-    int32_t days_after_contact; /* working days; 0: the promise is not just a contact */
+    bool is_danger, is_danger_assumed; /* to life; the content does not say (inferred.h) */
+    int32_t days_after_contact;        /* working days; 0: the promise is not just a contact */
 };
 
 struct request_kind {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/inferred.h"
 
 enum {
     SEATS_MAX = 100000,
@@ -198,6 +199,8 @@ static struct urgency *read_urgencies(struct reader *reader, const json_t *row,
         list[i].promise = read_text(reader, urgency, "promise");
         list[i].term = read_term(reader, urgency);
         list[i].is_arrival = read_bool(reader, urgency, "arrival");
+        list[i].is_danger = inferred_is_danger(urgency);
+        list[i].is_danger_assumed = json_object_get(urgency, KEY_DANGER_TO_LIFE) == NULL;
         list[i].days_after_contact =
             read_int(reader, urgency, "days_after_contact", 0, 0, UINT8_MAX);
     }
@@ -270,6 +273,11 @@ static void read_options(struct reader *reader, const json_t *object,
         }
         if (urgency[0] != '\0' && options[i].urgency < 0) {
             read_fail(reader, "urgency", "one of the urgencies");
+        }
+        if (options[i].urgency >= 0 && kind->urgencies[options[i].urgency].is_danger &&
+            text_is_empty(options[i].warning)) {
+            options[i].warning = (struct text){text_get(LANG_ZH, MSG_DANGER_WARNING),
+                                               text_get(LANG_EN, MSG_DANGER_WARNING)};
         }
     }
     field->options = options;

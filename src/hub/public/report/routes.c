@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/emergency/life.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/report/report.h"
 #include "service/public/attempt.h"
@@ -145,6 +146,19 @@ static enum route_next ask_for_code(struct report *report)
     return report_show_form(report, confirm_has_error(&report->confirm) ? HAS_MISTAKES : SHOWN);
 }
 
+static bool tells_of_new_danger(const struct report *report, const struct intent *intent)
+{
+    const struct html *html = &report->visit.html;
+    const struct request_kind *kind =
+        intent->kind == OP_FILE
+            ? catalogue_find_request(store_catalogue(html->store), intent->file.request)
+            : NULL;
+    const struct urgency *urgency =
+        kind != NULL ? request_find_urgency(kind, intent->file.urgency) : NULL;
+    return urgency != NULL && urgency->is_danger &&
+           !life_is_open(html->store, report->origin.station, kind->id, html->now);
+}
+
 static enum route_next prepare(struct report *report, struct intent *intent)
 {
     struct public_visit *visit = &report->visit;
@@ -170,6 +184,9 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     if (attempt == ATTEMPT_TOO_MANY) {
         return public_notice(visit, NOTICE_USED_UP);
     }
+    /* The first report of a danger waits for no code, and no limit holds it back. */
+    bool is_first_danger = tells_of_new_danger(report, intent);
+    visit->call->raises_alarm = is_first_danger;
     /* A form that is sent twice must neither be offered its own request nor be counted again. */
     if (attempt == ATTEMPT_NEW) {
         if (join[0] == '\0' && report->alike_n > 0) {
@@ -177,13 +194,16 @@ static enum route_next prepare(struct report *report, struct intent *intent)
         }
         /* Joining sends no phone number, so it needs no code. */
         enum confirm_next step =
-            confirm_check(&report->confirm, visit, intent->person.phone, CONFIRM_FOR_REPORT);
+            is_first_danger
+                ? CONFIRM_PASSED
+                : confirm_check(&report->confirm, visit, intent->person.phone, CONFIRM_FOR_REPORT);
         if (step != CONFIRM_PASSED) {
             return step == CONFIRM_SENDS ? ROUTE_CHANGES : ask_for_code(report);
         }
         struct public_use link = {report->origin.is_card ? LIMIT_CARD : LIMIT_POSTER,
                                   report->origin.code.id};
-        if (!public_allow_entry(visit, report->origin.station, link, intent->person.phone)) {
+        if (!public_allow_entry(visit, report->origin.station, link, intent->person.phone) &&
+            !is_first_danger) {
             return refuse(report, TOO_OFTEN, text_get(lang, MSG_REPORT_TOO_MANY));
         }
     }

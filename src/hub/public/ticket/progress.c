@@ -5,6 +5,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/passed_words.h"
+#include "features/emergency/life.h"
 #include "features/requests/photos.h"
 #include "features/wall/content.h"
 #include "hub/public/ticket/parts.h"
@@ -230,6 +231,11 @@ static void put_facts(struct html *html, const struct public_ticket *ticket)
     html_write(html, "</dl>");
     if (has_word) {
         html_notice(html, "warn", html_say(html, MSG_TICKET_DOOR_WORD_HINT));
+    }
+    struct alarm *alarms = NULL;
+    if (has_code && life_list(html->store, ticket->number, html->arena, &alarms) > 0 &&
+        alarms[0].closed_at == 0 && !alarms[0].is_discreet) {
+        html_notice(html, "bad", html_say(html, MSG_DANGER_WARNING));
     }
     if (ticket->phone_to_call != NULL) {
         const char *phone = ticket->phone_to_call;

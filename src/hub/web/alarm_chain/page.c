@@ -1,5 +1,6 @@
 /* The answer, the links, and tonight's ladder. */
 #include "base/str.h"
+#include "features/alarm_chain/assumed.h"
 #include "features/escalation/content.h"
 #include "features/notifications/pages.h"
 #include "features/publishing/publication.h"
@@ -138,6 +139,22 @@ static void put_ladder(struct html *html, const struct chain_question *question,
     html_card_end(html);
 }
 
+static void put_assumed(struct html *html, const struct chain_question *question)
+{
+    const struct assumption *one =
+        assumed_list(question->catalogue, question->station, html->lang, html->arena);
+    if (one == NULL) {
+        return;
+    }
+    html_card_begin(html, (struct web_card){html_say(html, MSG_ASSUMED_TITLE), .id = "assumed"});
+    html_write(html, "<ul class=\"rows\">\n");
+    for (; one != NULL; one = one->next) {
+        html_write(html, "<li><span class=\"grow\">%s</span></li>\n", one->text);
+    }
+    html_write(html, "</ul><footer class=\"small\">%s</footer>", html_say(html, MSG_ASSUMED_HINT));
+    html_card_end(html);
+}
+
 static void put_stations(struct html *html, const struct chain_question *question)
 {
     html_write(html,
@@ -187,6 +204,7 @@ enum counter_next alarm_chain_show(struct turn *turn)
                look->name, markup_icon(&html, look->icon), look->colour, chain.answer,
                chain.detail);
     put_links(turn, &html, &chain, question.station);
+    put_assumed(&html, &question);
     html_write(&html, "</div><div class=\"stack\">\n");
     put_ladder(&html, &question, &chain);
     chain_page_put_drill(turn, &html, &question);

@@ -16,7 +16,7 @@ static void fill_object(const struct sheet *sheet, json_t *values, const char *p
         sheet_fill_key(sheet, values, values_path(sheet->arena, path, rule->key), rule,
                        json_object_get(object, rule->key));
     }
-    sheet_fill_fire(sheet, values, path, shape, object);
+    sheet_fill_danger(sheet, values, path, shape, object);
 }
 
 static void fill_list(const struct sheet *sheet, json_t *values, const char *path,

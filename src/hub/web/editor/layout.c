@@ -88,20 +88,6 @@ static const char *noun_of(const struct sheet *sheet, const struct shape *shape)
     return noun != NULL ? noun : text_get(sheet->lang, MSG_EDITOR_ENTRY);
 }
 
-static void put_fire(const struct sheet *sheet, struct html *html, struct level entry)
-{
-    if (sheet_has_fire(entry.shape)) {
-        html_write(html, "<div data-on=\"" VALUES_PREFIX "%s\" data-words=\"alarm -\"%a>",
-                   sheet_path(sheet, entry, "means"),
-                   html_flag(sheet_value(sheet, entry, "means")[0] != '\0' &&
-                                 !str_equal(sheet_value(sheet, entry, "means"), "alarm"),
-                             "hidden"));
-        sheet_put_tick(sheet, html, sheet_path(sheet, entry, SHEET_FIRE), false,
-                       text_get(html->lang, MSG_EDITOR_IS_FIRE));
-        html_write(html, "</div>");
-    }
-}
-
 static void put_entry(struct sheet *sheet, struct html *html, struct level entry, size_t place,
                       size_t n)
 {
@@ -114,7 +100,6 @@ static void put_entry(struct sheet *sheet, struct html *html, struct level entry
                 sheet_value(sheet, entry, "id"));
     sheet_put_problems(sheet, html, entry.path, false);
     put_rows(sheet, html, entry);
-    put_fire(sheet, html, entry);
     struct fold fold = begin_fold(sheet, html, MSG_EDITOR_ENTRY_MORE);
     put_rest(sheet, html, entry);
     put_english(sheet, html, entry);

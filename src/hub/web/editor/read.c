@@ -175,7 +175,7 @@ static json_t *read_entries(struct sheet *sheet, struct level level, const struc
         if (entry.seen == NULL && id[0] != '\0') {
             json_object_set_new(object, "id", json_string(id));
         }
-        sheet_read_fire(sheet, entry, object);
+        sheet_read_danger(sheet, entry, object);
         json_array_append_new(list, object);
     }
     return list;

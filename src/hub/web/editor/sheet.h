@@ -120,12 +120,10 @@ void sheet_fill_texts(const struct sheet *sheet, json_t *values, const char *pat
 json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level level,
                          const struct rule *rule);
 
-/* ---- fire.c: the box that says whether a sensor's event is a fire ---- */
-#define SHEET_FIRE "fire"
-bool sheet_has_fire(const struct shape *shape);
-void sheet_fill_fire(const struct sheet *sheet, json_t *values, const char *path,
-                     const struct shape *shape, const json_t *object);
-void sheet_read_fire(const struct sheet *sheet, struct level entry, json_t *object);
+/* ---- dangers.c: the boxes for a fire and for danger to life ---- */
+void sheet_fill_danger(const struct sheet *sheet, json_t *values, const char *path,
+                       const struct shape *shape, const json_t *object);
+void sheet_read_danger(const struct sheet *sheet, struct level entry, json_t *object);
 
 /* ---- reword.c ---- */
 /* Returns the checker's message about this path, with labels in place of the keys it quotes. */

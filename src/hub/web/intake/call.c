@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/staff/stead.h"
+#include "features/emergency/life.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "service/staff_api/resident.h"
@@ -210,6 +211,7 @@ bool intake_send(struct intake *intake)
     }
     job->steps = &steps;
     job->kind = intake->call.kind != NULL ? OP_FILE : OP_BOOK;
+    job->raises_alarm = life_is_reported(intake->catalogue, job->jot.body.data);
     (void)str_copy(job->onward, sizeof job->onward, intake->staff->draft.link);
     (void)str_copy(job->then_query, sizeof job->then_query, intake->staff->carried);
     return true;

@@ -156,12 +156,15 @@ static void put_parts(const struct alarm_view *view)
     }
     for (size_t at = 0; at < outline->n; at++) {
         enum outline_part_kind kind = outline->parts[at].kind;
-        if (needs_buttons && kind != OUTLINE_NOTE && (has_door || kind != OUTLINE_FACT)) {
+        if (needs_buttons && kind != OUTLINE_NOTE && kind != OUTLINE_ROW &&
+            (has_door || kind != OUTLINE_FACT)) {
             put_buttons(view);
             needs_buttons = false;
         }
         if (kind == OUTLINE_NOTE) {
             put_note(view->html, &outline->parts[at]);
+        } else if (kind == OUTLINE_ROW) {
+            put_action(view, &outline->parts[at], "full");
         } else if (kind == OUTLINE_FACT) {
             at += put_facts(view, at) - 1;
         }
@@ -175,7 +178,7 @@ static void find_danger(struct turn *turn, const struct ledger_page *page, struc
     struct ledger_asker asker = {.store = turn->store,
                                  .keys = page->has_opened ? turn->counter->keys : NULL,
                                  .lang = turn->lang};
-    view->is_fire = sensor_alarm_is_fire(store_catalogue(turn->store), &view->alarm);
+    view->is_fire = sensor_alarm_needs_119(store_catalogue(turn->store), &view->alarm);
     if (view->alarm.closed_at == 0) {
         (void)sensor_alarm_find_door(&asker, view->alarm.id, turn->arena, &view->door);
     }

@@ -8,6 +8,8 @@
 #include "core/i18n/door.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
+#include "features/emergency/life.h"
+#include "features/emergency/pages.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -125,6 +127,36 @@ static void put_head(const struct request_view *view)
     html_write(html, "</div>\n");
 }
 
+/* The danger may have been reported by a duplicate, or under another kind. */
+static void put_dangers(const struct request_view *view)
+{
+    struct html *html = view->html;
+    struct alarm *alarms = NULL;
+    struct ledger_call call = {
+        .store = html->store, .arena = html->arena, .lang = html->lang, .now = html->now};
+    size_t n = life_list(html->store, view->summary.ticket, html->arena, &alarms);
+    html_write(html, "<div class=\"stack dangers\" id=\"dangers\" data-live>");
+    for (const struct alarm *one = alarms; n > 0 && one < alarms + n; one++) {
+        if (one->is_discreet && !alarm_may_answer(html->store, one, &view->turn->member)) {
+            continue;
+        }
+        bool is_open = one->closed_at == 0;
+        const char *words = one->is_discreet ? html_say(html, MSG_DANGER_LIFE)
+                                             : alarm_words(one, store_catalogue(html->store),
+                                                           one->station, html->lang, html->arena);
+        const char *hint = !request_is_open(view->summary.state)
+                               ? html_say(html, MSG_DANGER_REQUEST_ENDED)
+                               : html_say(html, MSG_DANGER_UNTIL_OVER);
+        struct markup content = html_format(
+            html, "<b>%s</b> %s <a href=\"%s\">%s</a>%s", words, alarm_say_state(&call, one),
+            ledger_link(html->arena, arena_printf(html->arena, "alarm/one/%s", one->id)),
+            html_say(html, MSG_DANGER_SEE_ALARM),
+            html_some(html, "<br><small>%s</small>", is_open ? hint : NULL));
+        html_notice_box(html, (struct web_notice){is_open ? "bad" : "", .content = content});
+    }
+    html_write(html, "</div>\n");
+}
+
 static void put_line(struct html *html, enum msg label, const char *text)
 {
     page_put_fact(html, html_say(html, label), html_format(html, "%s", text));
@@ -238,6 +270,7 @@ static void put_page(const struct request_view *view)
         (void)str_copy(session->outcome_word, sizeof session->outcome_word, JOB_EVENT_NOT_MENDED);
     }
     put_head(view);
+    put_dangers(view);
     page_outcome(html, view->turn->session, view->details);
     put_earlier_drafts(view);
     html_write(html, "<div class=\"split\"><div class=\"stack\">\n");
@@ -304,6 +337,7 @@ enum counter_next requests_show_one(struct turn *turn)
     view.steps_len = request_timeline_read(&view.reader, ticket, &view.steps);
     frame_begin(turn, &html, view.summary.kind, is_move ? "request column" : "request");
     if (is_move) {
+        put_dangers(&view);
         request_put_move_page(&view, (enum op_kind)move);
     } else {
         view.person = request_open_person(&view);

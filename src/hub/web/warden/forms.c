@@ -84,9 +84,15 @@ static bool sign_report(struct turn *turn, const struct warden_page *page,
     if (line == NULL || !jot_find_kiosk(turn->store, turn->member.station, kiosk)) {
         return false;
     }
-    bool is_soon = str_equal(answers->when, "soon");
+    bool is_soon = !str_equal(answers->when, "later");
     const struct urgency *urgency =
         is_soon ? &kind->urgencies[0] : request_pick_urgency(kind, NULL, 0);
+    /* She may say so with any content. An elder who is ill or unsafe, and needs somebody soon,
+     * counts too if the urgency for that means danger to life. */
+    bool is_at_risk =
+        str_equal(answers->finding, "unwell") || str_equal(answers->finding, "unsafe");
+    turn->job->raises_alarm =
+        str_equal(answers->when, "danger") || (is_at_risk && urgency->is_danger);
     put_json(json_pack("{sssssss{ss}s{s[s]}}", "name", elder != NULL ? elder->name : "", "phone",
                        elder != NULL ? elder->phone : "", "finding", answers->finding, "fields",
                        line->id, describe(turn, page, elder, answers), "shown", line->id,
@@ -94,10 +100,11 @@ static bool sign_report(struct turn *turn, const struct warden_page *page,
              &turn->job->personal);
     turn->job->erase_days = kind->contact.erase_days;
     sign(turn, OP_WARDEN_REPORT,
-         json_pack("{ss*sssssssisis{}s{}}", "person", elder != NULL ? elder->file->person.id : NULL,
-                   "request", kind->id, "urgency", urgency->id, "kiosk", kiosk, "soon",
-                   (int)is_soon, "door", (int)str_equal(answers->finding, "door"), "fields",
-                   "shown"));
+         json_pack("{ss*sssssssisisis{}s{}}", "person",
+                   elder != NULL ? elder->file->person.id : NULL, "request", kind->id, "urgency",
+                   urgency->id, "kiosk", kiosk, "soon", (int)is_soon, "danger",
+                   (int)turn->job->raises_alarm, "door", (int)str_equal(answers->finding, "door"),
+                   "fields", "shown"));
     return true;
 }
 
@@ -131,7 +138,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
     uint64_t state = is_stored ? job->form : 0;
-    const char *query = (state & REPORT_IS_IN) != 0   ? "done=reported"
+    const char *query = (state & REPORT_IS_IN) != 0
+                            ? (job->verdict.is_danger ? "done=alarmed" : "done=reported")
                         : (state & ENTRY_IS_IN) == 0  ? "why=failed"
                         : (state & NEEDS_REPORT) != 0 ? "why=untold"
                         : job->kind == OP_CARE_UNDO   ? "done=undone"
@@ -191,7 +199,8 @@ enum counter_next warden_take_report(struct turn *turn)
         str_equal(answers.about, WARDEN_ABOUT_BUILDING) && page->charge.estate != NULL;
     if ((elder == NULL && !is_of_building) ||
         text_word(LANG_ZH, "warden_finding", answers.finding) == NULL ||
-        !(str_equal(answers.when, "soon") || str_equal(answers.when, "later")) ||
+        !(str_equal(answers.when, "danger") || str_equal(answers.when, "soon") ||
+          str_equal(answers.when, "later")) ||
         utf8_count(answers.words) > LEDGER_TEXT_MOST) {
         return warden_show_answers(turn, &answers, text_get(turn->lang, MSG_WARDEN_INCOMPLETE));
     }

@@ -207,7 +207,8 @@ static void put_top(const struct turn *turn, struct html *html, const struct war
         page->building[0] != '\0' ? page->building : html_say(html, MSG_WARDEN_HOME),
         text_date(html->arena, html->lang, html->now),
         html_some(html, " · %s", due > 0 ? html_say(html, MSG_WARDEN_TO_SEE, due) : NULL));
-    html_outcome(html, "good", done != NULL ? text_word(html->lang, "warden_done", done) : NULL);
+    html_outcome(html, done != NULL && str_equal(done, "alarmed") ? "bad" : "good",
+                 done != NULL ? text_word(html->lang, "warden_done", done) : NULL);
     html_outcome(html, "bad", why != NULL ? text_word(html->lang, "warden_why", why) : NULL);
     html_notice(html, "warn",
                 page->charge.estate == NULL ? html_say(html, MSG_WARDEN_NO_BUILDING) : NULL);
@@ -299,7 +300,10 @@ static void put_questions(struct html *html, const struct warden_page *page,
                    answers->finding);
     }
     html_write(html, "</div></fieldset>\n");
-    begin_choices(html, MSG_WARDEN_WHEN, "pair");
+    begin_choices(html, MSG_WARDEN_WHEN, "three");
+    put_choice(html,
+               (struct web_choice){html_say(html, MSG_DANGER_LIFE), "when", .value = "danger"},
+               answers->when);
     put_choice(html, (struct web_choice){html_say(html, MSG_WARDEN_SOON), "when", .value = "soon"},
                answers->when);
     put_choice(html,

@@ -365,6 +365,11 @@ static void body(const struct canvas *canvas, struct column *column)
                      due[0] != '\0' ? arena_printf(canvas->arena, "%s · %s", number, due) : number,
                      &tag);
     work_put_news(canvas, column);
+    if (staff->clerk.danger_zh[0] != '\0') {
+        struct text danger = {staff->clerk.danger_zh, staff->clerk.danger_en};
+        column_banner(column, &(struct banner){TONE_RED, "whistle", canvas_text(canvas, danger),
+                                               T(canvas, MSG_DANGER_UNTIL_OVER)});
+    }
     if (one->is_public && !has_page(staff->wants)) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "eye", T(canvas, MSG_STAFF_IS_PUBLIC), NULL});

@@ -284,6 +284,12 @@ static void describe(const struct request_reader *reader, const struct request_k
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
     out->what = say_what(&answers, kind, form);
+    /* A merge passes this urgency on, although the answer that chose it stays with its ticket. */
+    const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
+    if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {
+        out->what =
+            arena_printf(reader->arena, "%s · %s", out->what, text_in(urgency->name, reader->lang));
+    }
     out->where = say_where(&answers, catalogue, form);
     out->agreed_at = query_int(row, AT_AGREED);
     out->agreed_until = query_int(row, AT_AGREED_UNTIL);

@@ -215,7 +215,7 @@ class FormsTest(ReportTest):
         send("nobody")
         first, = self.filed()
         self.assertIn(("join", first), send("nobody").forms[0].buttons)
-        self.assertIn("/T/", send("somebody").location)
+        self.assertIn("请马上打 119", self.follow(send("somebody")).text)
         self.assertIn("/T/", send("somebody", join=first).location)
         self.assertCountEqual([row["urgency"] for row in self.hub.report("request")
                                if row["kind"] == "flood"], ["now", "rescue", "rescue"])

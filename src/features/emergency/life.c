@@ -1,0 +1,358 @@
+#include "features/emergency/life.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/inferred.h"
+#include "core/domain/passed.h"
+#include "core/domain/request_sql.h"
+#include "core/store/internal.h"
+#include "core/store/query.h"
+#include "core/store/retired.h"
+#include "features/emergency/alarm_row.h"
+#include "features/emergency/life_words.h"
+
+#define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
+
+/* ---- reading ---- */
+
+static size_t read_all(struct query *query, struct arena *arena, struct alarm **out)
+{
+    struct buf rows = {0};
+    struct alarm alarm;
+    while (query_next(query)) {
+        alarm_row_read(query, &alarm);
+        buf_append(&rows, &alarm, sizeof alarm);
+    }
+    size_t n = rows.len / sizeof alarm;
+    *out = n > 0 ? memcpy(arena_array(arena, n, sizeof alarm), rows.data, rows.len) : NULL;
+    buf_fini(&rows);
+    return n;
+}
+
+size_t life_list(struct store *store, const char *ticket, struct arena *arena, struct alarm **out)
+{
+    return read_all(
+        db_query(store->db,
+                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE ticket <> '' AND ticket IN"
+                 " (" REQUEST_GROUP_TICKETS ")"
+                 " ORDER BY CASE WHEN closed_at = 0 THEN 0 ELSE 1 END, raised_at DESC, id",
+                 "s", ticket),
+        arena, out);
+}
+
+size_t life_list_discreet(struct store *store, const struct member *member, struct arena *arena,
+                          struct alarm **out)
+{
+    size_t kept = 0;
+    size_t n = read_all(db_query(store->db,
+                                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at = 0"
+                                 " AND is_discreet <> 0 ORDER BY raised_at DESC, id",
+                                 ""),
+                        arena, out);
+    for (size_t i = 0; i < n; i++) {
+        if (alarm_may_answer(store, &(*out)[i], member)) {
+            (*out)[kept++] = (*out)[i];
+        }
+    }
+    return kept;
+}
+
+/* An alarm that staff have forgotten to close must not make tomorrow's danger a repeat. */
+#define OPEN_OF_KIND                                                                               \
+    "SELECT 1 FROM alarm WHERE closed_at = 0 AND ticket <> '' AND station = ?1 AND kind = ?2"      \
+    " AND raised_at > ?3"
+
+bool life_is_open(struct store *store, const char *station, const char *kind, instant now)
+{
+    return db_int(store->db, 0, OPEN_OF_KIND " LIMIT 1", "ssi", station, kind, now - DAY_S) != 0;
+}
+
+/* Two reports in one second count in the order in which the hub has stored their requests. */
+bool life_is_repeat(struct store *store, const struct alarm *alarm)
+{
+    return alarm->ticket[0] != '\0' && alarm->raised_by[0] == '\0' && !alarm->is_discreet &&
+           db_int(store->db, 0,
+                  OPEN_OF_KIND " AND (raised_at < ?4 OR (raised_at = ?4 AND"
+                               " (SELECT r.op FROM request r WHERE r.ticket = alarm.ticket) <"
+                               " (SELECT r.op FROM request r WHERE r.ticket = ?5))) LIMIT 1",
+                  "ssiis", alarm->station, alarm->kind, alarm->raised_at - DAY_S, alarm->raised_at,
+                  alarm->ticket) != 0;
+}
+
+/* ---- raising ---- */
+
+static bool is_danger(const struct request_kind *kind, const char *id)
+{
+    const struct urgency *urgency = kind != NULL ? request_find_urgency(kind, id) : NULL;
+    return urgency != NULL && urgency->is_danger;
+}
+
+bool life_is_reported(const struct catalogue *catalogue, const char *body)
+{
+    json_t *json = catalogue != NULL && body != NULL ? json_loads(body, 0, NULL) : NULL;
+    bool is_so =
+        json != NULL && is_danger(catalogue_find_request(catalogue, row_text(json, "request")),
+                                  row_text(json, "urgency"));
+    json_decref(json);
+    return is_so;
+}
+
+#define REPORT_ROW                                                                                 \
+    "SELECT r.ticket, r.kiosk, r.kind, r.urgency, r.grid, o.body FROM request r"                   \
+    " JOIN op o ON o.n = r.op WHERE "
+
+static bool read_report(struct query *row, struct arena *arena, struct life_report *out)
+{
+    const char **columns[] = {&out->ticket,  &out->kiosk, &out->kind,
+                              &out->urgency, &out->grid,  &out->body};
+    if (!query_next(row)) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof columns / sizeof columns[0]; i++) {
+        *columns[i] = arena_strdup(arena, query_text(row, (int)i));
+    }
+    query_end(row);
+    return true;
+}
+
+/* A building head's report names no ticket, because its effect makes one. */
+static bool find_report(struct application *a, struct arena *arena, struct life_report *out)
+{
+    return read_report(a->body.ticket[0] != '\0'
+                           ? db_query(a->store->db, REPORT_ROW "r.ticket = ?1", "s", a->body.ticket)
+                           : db_query(a->store->db, REPORT_ROW "r.op = ?1", "i", a->n),
+                       arena, out);
+}
+
+/* Returns "" for the public. */
+static const char *name_reporter(const json_t *body)
+{
+    const char *by = row_text(body, "by"), *helper = row_text(body, "helper");
+    return by[0] != '\0'                             ? by
+           : helper[0] != '\0'                       ? helper
+           : str_equal(row_text(body, "via"), "api") ? "API"
+                                                     : "";
+}
+
+static struct alarm make_alarm(struct store *store, const struct op *op,
+                               const struct life_report *report, instant at, instant due_at)
+{
+    struct kiosk_row kiosk;
+    struct alarm alarm = {.raised_at = at, .due_at = at + ALARM_SOS_MINUTES * (instant)MINUTE_S};
+    json_t *body = json_loads(op->body, 0, NULL);
+    alarm.due_at = due_at > at && due_at < alarm.due_at ? due_at : alarm.due_at;
+    hex_encode(op->id.bytes, sizeof op->id.bytes, alarm.id);
+    TAKE(alarm.ticket, report->ticket);
+    TAKE(alarm.kiosk, op->kiosk);
+    TAKE(alarm.station, query_kiosk(store, report->kiosk, &kiosk) ? kiosk.station : "");
+    TAKE(alarm.raised_by, name_reporter(body));
+    life_words_fill(store, report, &alarm);
+    json_decref(body);
+    return alarm;
+}
+
+static void add(struct store *store, const struct alarm *news)
+{
+    alarm_row_add(store, news);
+    alarm_row_mark(store, news->id);
+}
+
+/* The visitor who joins has answered only the first choice of the form. */
+static bool joins_danger(struct application *a, const struct request_kind *kind)
+{
+    const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
+    struct query *row =
+        db_query(a->store->db, "SELECT what FROM sighting WHERE op = ?1", "i", a->n);
+    const struct option *option =
+        query_next(row) && field != NULL ? field_find_option(field, query_text(row, 0)) : NULL;
+    query_end(row);
+    return option != NULL && option->urgency >= 0 && kind->urgencies[option->urgency].is_danger;
+}
+
+/* The content has changed since the visitor's kiosk last heard of it, so the promise decides. */
+static bool was_danger(const struct application *a, const struct request_kind *kind)
+{
+    return (kind == NULL || request_find_urgency(kind, a->body.urgency) == NULL) &&
+           a->verdict.due_at > a->judged_at &&
+           a->verdict.due_at - a->judged_at <= INFERRED_DANGER_MINUTES * (instant)MINUTE_S;
+}
+
+/* A sensor's task and a building head's report take the first urgency only to be done soon. */
+static bool decide(struct application *a, const struct life_report *report, struct arena *arena)
+{
+    struct alarm *known = NULL;
+    const struct request_kind *kind = retired_find_request(a->store, report->kind, arena);
+    if (a->kind == OP_WARDEN_REPORT) {
+        return row_int(a->body.json, "danger") != 0;
+    }
+    if (a->kind == OP_FILE || a->kind == OP_CARE_WISH) {
+        return !str_equal(row_text(a->body.json, "via"), "sensor") &&
+               (is_danger(kind, report->urgency) || was_danger(a, kind));
+    }
+    size_t n = life_list(a->store, report->ticket, arena, &known);
+    if (n > 0 && known[0].closed_at == 0) {
+        return false;
+    }
+    return a->kind == OP_JOIN         ? kind != NULL && joins_danger(a, kind)
+           : a->kind == OP_RECLASSIFY ? is_danger(kind, report->urgency)
+                                      : n > 0;
+}
+
+static void raise_at_hub(struct application *a, struct arena *arena)
+{
+    struct life_report report;
+    if ((a->store->is_rebuilding && !a->verdict.is_danger) || !find_report(a, arena, &report)) {
+        return;
+    }
+    bool has_sounded = a->verdict.is_danger && !str_equal(a->op->kiosk, "hub") &&
+                       a->op->revision != store_catalogue_locked(a->store)->revision;
+    a->verdict.is_danger = a->verdict.is_danger || decide(a, &report, arena);
+    if (!a->verdict.is_danger) {
+        return;
+    }
+    struct alarm alarm =
+        make_alarm(a->store, a->op, &report, alarm_time_of(a, a->judged_at), a->verdict.due_at);
+    if (retired_is_discreet(a->store, true, report.kind)) {
+        if (has_sounded) { /* The kiosk had older content, and must be told to fall silent. */
+            add(a->store, &alarm);
+        }
+        life_words_hide(&alarm);
+    }
+    add(a->store, &alarm);
+}
+
+static void mark_verdict(struct application *a)
+{
+    if (!is_hub(a->store) && a->kind == OP_FILE) {
+        a->verdict.is_danger = life_is_reported(store_catalogue_locked(a->store), a->op->body) &&
+                               !retired_is_discreet(a->store, true, a->body.request);
+    }
+}
+
+static void raise_at_kiosk(struct store *store, const struct op *op, enum op_kind kind,
+                           const struct verdict *verdict)
+{
+    struct arena arena = {0};
+    struct life_report report;
+    if (!is_hub(store) && kind == OP_FILE && verdict->is_danger &&
+        read_report(
+            db_query(store->db, REPORT_ROW "o.id = ?1", "b", op->id.bytes, sizeof op->id.bytes),
+            &arena, &report)) {
+        struct alarm alarm = make_alarm(store, op, &report, verdict->judged_at, verdict->due_at);
+        add(store, &alarm);
+    }
+    arena_fini(&arena);
+}
+
+/* ---- moves ---- */
+
+static bool may_raise(enum op_kind kind)
+{
+    return kind == OP_FILE || kind == OP_CARE_WISH || kind == OP_WARDEN_REPORT || kind == OP_JOIN ||
+           kind == OP_REOPEN || kind == OP_REDO || kind == OP_RECLASSIFY;
+}
+
+static bool may_move(enum op_kind kind)
+{
+    return kind == OP_TAKE || kind == OP_WORK || kind == OP_DONE || kind == OP_TRANSFER;
+}
+
+static void move_alarm(struct application *a, const struct alarm *alarm)
+{
+    instant at = alarm_time_of(a, a->judged_at);
+    struct alarm news = {.raised_at = 0};
+    TAKE(news.id, alarm->id);
+    if (a->kind == OP_DONE) {
+        news.closed_at = at;
+        TAKE(news.closed_by, a->body.by);
+        TAKE(news.result, ALARM_SETTLED);
+    } else if (a->kind != OP_TRANSFER) {
+        news.taken_at = at > alarm->dropped_at ? at : alarm->dropped_at + 1;
+        news.arrived_at = a->kind == OP_WORK ? at : 0;
+        TAKE(news.taken_by, a->body.by);
+    } else if (alarm->arrived_at == 0 && str_equal(alarm->taken_by, a->body.by)) {
+        news.dropped_at = alarm_last_taking(alarm);
+    }
+    add(a->store, &news);
+    a->verdict.is_danger = true;
+}
+
+static void move_alarms(struct application *a, struct arena *arena)
+{
+    struct alarm *alarms = NULL;
+    size_t n = life_list(a->store, a->body.ticket, arena, &alarms);
+    for (size_t i = 0; i < n && alarms[i].closed_at == 0; i++) {
+        /* A kiosk without a network may have made the move before the danger was reported. */
+        if (str_equal(a->op->kiosk, "hub") || alarms[i].raised_at <= a->judged_at ||
+            str_equal(alarms[i].ticket, a->body.ticket)) {
+            move_alarm(a, &alarms[i]);
+        }
+    }
+}
+
+/* A request can become confidential by a new kind, or by new content. */
+static void hide_discreet(struct store *store, struct arena *arena)
+{
+    struct alarm *alarms = NULL;
+    struct life_report report;
+    size_t n = read_all(db_query(store->db,
+                                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE ticket <> ''"
+                                 " AND is_discreet = 0 ORDER BY id",
+                                 ""),
+                        arena, &alarms);
+    for (size_t i = 0; i < n; i++) {
+        if (read_report(db_query(store->db, REPORT_ROW "r.ticket = ?1", "s", alarms[i].ticket),
+                        arena, &report) &&
+            retired_is_discreet(store, true, report.kind)) {
+            alarm_row_strip_link(&alarms[i]);
+            life_words_hide(&alarms[i]);
+            add(store, &alarms[i]);
+        }
+    }
+}
+
+static void after_apply(struct application *a)
+{
+    struct arena arena = {0};
+    if (may_raise(a->kind)) {
+        raise_at_hub(a, &arena);
+    } else if (may_move(a->kind) && passed_measure_system(a->body.by) == 0) {
+        move_alarms(a, &arena);
+    }
+    if (a->kind == OP_RECLASSIFY || a->kind == OP_PUBLISH || a->kind == OP_EDIT ||
+        a->kind == OP_EDIT_BACK || a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END) {
+        hide_discreet(a->store, &arena);
+    }
+    arena_fini(&arena);
+}
+
+size_t life_list_moved(struct application *a, struct arena *arena, struct alarm **out)
+{
+    struct life_report report;
+    return a->verdict.is_danger && find_report(a, arena, &report)
+               ? life_list(a->store, report.ticket, arena, out)
+               : 0;
+}
+
+/* A kiosk shows this above the request's answers. */
+static void describe_request(struct store *store, const char *ticket,
+                             const struct request_kind *kind, struct buf *out)
+{
+    struct arena arena = {0};
+    struct alarm *alarms = NULL;
+    (void)kind;
+    if (life_list(store, ticket, &arena, &alarms) > 0 && alarms[0].closed_at == 0 &&
+        !alarms[0].is_discreet) {
+        put_text(out, "danger", alarms[0].what[LANG_ZH]);
+        put_text(out, "danger_en", alarms[0].what[LANG_EN]);
+    }
+    arena_fini(&arena);
+}
+
+const struct mechanism mechanism_life = {.vet = mark_verdict,
+                                         .made = raise_at_kiosk,
+                                         .attend = after_apply,
+                                         .describe_request = describe_request};

@@ -1,0 +1,32 @@
+/* A request whose urgency means danger to life raises an alarm (alarm.h), whose id is that of the
+ * op that reported it. The alarm then sounds, calls staff and is followed like any other. A kiosk
+ * raises it without a network, and the hub also raises it for kiosks of earlier releases. The
+ * verdict records this, so a rebuild raises the same alarms, and none for an older log.
+ *
+ * The alarm belongs to the request's whole group, if duplicates are merged. These moves of a person
+ * act on it: `take` takes it, `work` is the arrival, `done` closes it, and `transfer` by its taker
+ * makes it ring again. No other move does, and no move of a partner or a system. A request that is
+ * opened again, or is given such an urgency, raises a new one. */
+#ifndef FEATURES_EMERGENCY_LIFE_H
+#define FEATURES_EMERGENCY_LIFE_H
+
+#include "base/arena.h"
+#include "features/emergency/alarm.h"
+
+/* Whether an op `file` with this body reports danger to life. The body may be any text. */
+bool life_is_reported(const struct catalogue *catalogue, const char *body);
+
+/* The alarms of the request's group, open ones first and then the newest. Returns how many. */
+size_t life_list(struct store *store, const char *ticket, struct arena *arena, struct alarm **out);
+/* Hub: the open alarms that alarm_list leaves out, as far as this member may answer them. */
+size_t life_list_discreet(struct store *store, const struct member *member, struct arena *arena,
+                          struct alarm **out);
+/* Hub, after an op's effect: the alarms that it may have raised or moved through a request. */
+size_t life_list_moved(struct application *a, struct arena *arena, struct alarm **out);
+
+/* Whether a request of this kind has an open alarm at the station, which is less than a day old. */
+bool life_is_open(struct store *store, const char *station, const char *kind, instant now);
+/* Whether the public has raised this alarm after such an alarm, which is still open. */
+bool life_is_repeat(struct store *store, const struct alarm *alarm);
+
+#endif

@@ -1,0 +1,115 @@
+#include "features/emergency/life_words.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+
+#define NEUTRAL_KIND "request"
+
+static struct text say(enum msg msg)
+{
+    return (struct text){text_get(LANG_ZH, msg), text_get(LANG_EN, msg)};
+}
+
+static struct text join(struct arena *arena, struct text first, struct text second)
+{
+    return (struct text){
+        arena_printf(arena, "%s %s", text_in(first, LANG_ZH), text_in(second, LANG_ZH)),
+        arena_printf(arena, "%s, %s", text_in(first, LANG_EN), text_in(second, LANG_EN))};
+}
+
+static void set_words(char out[LANG_COUNT][ALARM_WORDS_SIZE], struct text text)
+{
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        (void)str_copy(out[lang], ALARM_WORDS_SIZE, text_in(text, (enum lang)lang));
+    }
+}
+
+/* The form of staff has a name that says nothing, so the answer speaks for it. */
+static struct text say_what(const struct request_kind *kind, const struct urgency *urgency,
+                            const json_t *answers, struct arena *arena)
+{
+    if (kind != NULL && kind->visitors != 0) {
+        struct text why = urgency != NULL ? urgency->name : say(MSG_DANGER_LIFE);
+        return (struct text){
+            arena_printf(arena, "%s · %s", text_in(kind->name, LANG_ZH), text_in(why, LANG_ZH)),
+            arena_printf(arena, "%s · %s", text_in(kind->name, LANG_EN), text_in(why, LANG_EN))};
+    }
+    for (size_t i = 0; kind != NULL && i < kind->fields_len; i++) {
+        const struct field *field = &kind->fields[i];
+        const struct option *option = field_find_option(field, row_text(answers, field->id));
+        if (field->class != FIELD_CLASS_PERSONAL && option != NULL && option->urgency >= 0 &&
+            &kind->urgencies[option->urgency] == urgency) {
+            return option->name;
+        }
+    }
+    return say(MSG_DANGER_LIFE);
+}
+
+/* Only an answer that is open to everybody gives the building. */
+static struct text say_place(const struct catalogue *catalogue, const struct field *field,
+                             const json_t *place, struct arena *arena)
+{
+    const struct estate *estate = catalogue_find_estate(catalogue, row_text(place, "estate"));
+    const struct road *road = catalogue_find_road(catalogue, row_text(place, "road"));
+    const struct landmark *landmark =
+        road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
+    if (estate != NULL && field->class == FIELD_CLASS_OPEN && row_int(place, "building") > 0) {
+        const char *number = text_number(arena, row_int(place, "building"));
+        return join(arena, estate->name,
+                    (struct text){text_fmt(arena, LANG_ZH, MSG_ALARM_BUILDING, number),
+                                  text_fmt(arena, LANG_EN, MSG_ALARM_BUILDING, number)});
+    }
+    return estate != NULL     ? estate->name
+           : landmark != NULL ? join(arena, road->name, landmark->name)
+           : road != NULL     ? road->name
+                              : (struct text){"", ""};
+}
+
+static struct text say_where(const struct catalogue *catalogue, const struct request_kind *form,
+                             const json_t *answers, const char *grid, struct arena *arena)
+{
+    struct text where = {"", ""};
+    for (size_t i = 0; form != NULL && i < form->fields_len; i++) {
+        const struct field *field = &form->fields[i];
+        if (field->kind == FIELD_PLACE && field->class != FIELD_CLASS_PERSONAL) {
+            where = say_place(catalogue, field, json_object_get(answers, field->id), arena);
+        }
+    }
+    for (size_t i = 0; text_is_empty(where) && i < catalogue->grids_len; i++) {
+        where = str_equal(catalogue->grids[i].id, grid) ? catalogue->grids[i].name : where;
+    }
+    return text_is_empty(where) ? say(MSG_DANGER_SEE_PLACE) : where;
+}
+
+void life_words_fill(struct store *store, const struct life_report *report, struct alarm *alarm)
+{
+    struct arena arena = {0};
+    json_t *body = json_loads(report->body, 0, NULL);
+    const json_t *answers = json_object_get(body, "fields");
+    const struct request_kind *kind = retired_find_request(store, report->kind, &arena);
+    /* Staff may have given it another kind than that of the form. */
+    const struct request_kind *form =
+        retired_find_request(store, row_text(body, "request"), &arena);
+    const struct urgency *urgency =
+        kind != NULL ? request_find_urgency(kind, report->urgency) : NULL;
+    (void)str_copy(alarm->kind, sizeof alarm->kind, report->kind);
+    set_words(alarm->what, say_what(kind, urgency, answers, &arena));
+    set_words(alarm->where,
+              say_where(store_catalogue_locked(store), form, answers, report->grid, &arena));
+    json_decref(body);
+    arena_fini(&arena);
+}
+
+void life_words_hide(struct alarm *alarm)
+{
+    alarm->is_discreet = true;
+    (void)str_copy(alarm->kind, sizeof alarm->kind, NEUTRAL_KIND);
+    set_words(alarm->what, say(MSG_DANGER_DISCREET));
+    set_words(alarm->where, say(MSG_DANGER_SEE_PLACE));
+}

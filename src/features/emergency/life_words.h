@@ -1,0 +1,19 @@
+#ifndef FEATURES_EMERGENCY_LIFE_WORDS_H
+#define FEATURES_EMERGENCY_LIFE_WORDS_H
+
+#include "core/content/catalogue/catalogue.h"
+#include "features/emergency/alarm.h"
+
+/* A request that reports danger to life. */
+struct life_report {
+    const char *ticket, *kiosk, *kind, *urgency, *grid;
+    const char *body; /* of the op that filed it */
+};
+
+/* Fills in the alarm's kind, what has happened and where. Every visitor can read those, so they are
+ * names from the content, and no personal answer chooses them. */
+void life_words_fill(struct store *store, const struct life_report *report, struct alarm *alarm);
+/* Makes the alarm discreet, and replaces its words by neutral ones. */
+void life_words_hide(struct alarm *alarm);
+
+#endif

@@ -1,0 +1,117 @@
+/* Makes a request and its alarm (features/emergency/life.h) one incident for staff. A move of the
+ * request wakes the alarm's ladder. A member who takes or ends the alarm has taken the request, and
+ * her arrival begins the work, so the hub makes those moves for her. */
+#include "base/str.h"
+#include "core/domain/request.h"
+#include "core/domain/request_sql.h"
+#include "core/staff/member.h"
+#include "core/store/internal.h"
+#include "features/emergency/life.h"
+#include "features/escalation/ladder.h"
+#include "features/escalation/reach.h"
+#include "features/escalation/watch.h"
+
+#define DUE_REQUEST "alarm_request"
+
+/* The job runs before the ladder, whose jobs have the same time and a later name. */
+enum { AT_ONCE = 2 };
+
+static void move_request(struct store *store, const struct alarm *alarm, enum op_kind kind,
+                         const char *member, instant now)
+{
+    struct buf body = {0};
+    buf_printf(&body, "{\"ticket\":\"%s\"", alarm->ticket);
+    put_text(&body, "by", member);
+    put_text(&body, "alarm", alarm->id);
+    buf_putc(&body, '}');
+    due_submit(store, kind, alarm->id, now, body.data, now);
+    buf_fini(&body);
+}
+
+static bool is_in_state(struct store *store, const char *ticket, enum request_state state,
+                        const char *owner)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request WHERE ticket = ?1 AND state = ?2 AND ?3 IN('', owner)",
+                  "sss", ticket, request_state_word(state), owner) != 0;
+}
+
+/* A neighbour can take the alarm, but not the request. Taking the request of a group would also
+ * take its other alarms, to which nobody has said that she is going. */
+static void follow_alarm(struct store *store, const struct alarm *alarm, instant now)
+{
+    struct arena arena = {0};
+    struct alarm *group = NULL;
+    struct member member;
+    bool is_taken = alarm->taken_at != 0 && !alarm->is_by_link;
+    size_t n = life_list(store, alarm->ticket, &arena, &group);
+    bool has_others = false;
+    for (size_t i = 0; i < n; i++) {
+        has_others = has_others || (group[i].closed_at == 0 && !str_equal(group[i].id, alarm->id));
+    }
+    arena_fini(&arena);
+    if (has_others || !member_find(store, is_taken ? alarm->taken_by : alarm->closed_by, &member) ||
+        !member.is_active || !alarm_may_have_request(store, alarm, &member)) {
+        return;
+    }
+    if (is_in_state(store, alarm->ticket, REQUEST_FILED, "")) {
+        move_request(store, alarm, OP_TAKE, member.id, now);
+    }
+    if (alarm->arrived_at != 0 && is_in_state(store, alarm->ticket, REQUEST_TAKEN, member.id)) {
+        move_request(store, alarm, OP_WORK, member.id, now);
+    }
+}
+
+static void run(struct store *store, const struct due_row *due, instant now)
+{
+    struct alarm alarm;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    if (alarm_find(store, due->key, &alarm)) {
+        follow_alarm(store, &alarm, now);
+    }
+}
+
+/* Any of them may have had a ladder before its group got the alarm. */
+static void wake_group(struct store *store, const char *ticket)
+{
+    struct query *row = db_query(store->db, REQUEST_GROUP_TICKETS, "s", ticket);
+    while (query_next(row)) {
+        ladder_wake_known(store, REACH_REQUEST, query_text(row, 0));
+    }
+}
+
+static void hear_alarm(struct application *a)
+{
+    char id[ALARM_ID_SIZE];
+    struct alarm alarm;
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    if (alarm_find(a->store, id, &alarm) && alarm.ticket[0] != '\0') {
+        due_set(a->store, DUE_REQUEST, id, AT_ONCE);
+        if (alarm.closed_at != 0 && watch_has_channels(a->store)) {
+            wake_group(a->store, alarm.ticket);
+        }
+    }
+}
+
+static void after_live_apply(struct application *a)
+{
+    if (a->kind == OP_ALARM_TAKE || a->kind == OP_ALARM_ARRIVE || a->kind == OP_ALARM_CLOSE) {
+        hear_alarm(a);
+        return;
+    }
+    struct arena arena = {0};
+    struct alarm *alarms = NULL;
+    for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
+        if (a->kind == OP_FILE) { /* Its alarm may have come ahead, and been taken already. */
+            due_set(a->store, DUE_REQUEST, alarms[i].id, AT_ONCE);
+        }
+        if (watch_has_channels(a->store)) {
+            (alarms[i].closed_at == 0 ? ladder_wake : ladder_wake_known)(a->store, REACH_ALARM,
+                                                                         alarms[i].id);
+        }
+    }
+    arena_fini(&arena);
+}
+
+static const struct due_kind due[] = {{DUE_REQUEST, run}, {0}};
+const struct mechanism mechanism_life_follow = {.due = due, .heard = after_live_apply};

@@ -1,0 +1,60 @@
+/* A fire and a danger to life are inferred where the content lacks their keys. Their boxes show
+ * what is in force, and an entry that is saved unchanged gains no key. */
+#include "base/str.h"
+#include "core/content/catalogue/inferred.h"
+#include "core/content/diff/copy.h"
+#include "features/sensors/content.h"
+#include "hub/web/editor/sheet.h"
+
+static bool is_event(const struct shape *shape)
+{
+    return str_equal(shape->word, "sensor_event");
+}
+
+/* NULL: the shape has no such box. */
+static const char *find_key(const struct shape *shape)
+{
+    return is_event(shape) ? "fire" : str_equal(shape->word, "urgency") ? KEY_DANGER_TO_LIFE : NULL;
+}
+
+static bool is_in_force(const struct sheet *sheet, const struct shape *shape, const json_t *object)
+{
+    if (!is_event(shape)) {
+        return inferred_is_danger(object);
+    }
+    return str_equal(json_word(object, "means"), "alarm") &&
+           sensor_event_is_fire(sheet_top(sheet).seen, object);
+}
+
+void sheet_fill_danger(const struct sheet *sheet, json_t *values, const char *path,
+                       const struct shape *shape, const json_t *object)
+{
+    if (find_key(shape) != NULL && is_in_force(sheet, shape, object)) {
+        values_set(values, values_path(sheet->arena, path, find_key(shape)), "1");
+    }
+}
+
+void sheet_read_danger(const struct sheet *sheet, struct level entry, json_t *object)
+{
+    const char *key = find_key(entry.shape);
+    if (key == NULL) {
+        return;
+    }
+    bool is_ticked = json_is_true(json_object_get(object, key));
+    bool was_ticked = is_in_force(sheet, entry.shape, entry.seen);
+    if (is_ticked && was_ticked && json_object_get(entry.seen, key) == NULL) {
+        json_object_del(object, key);
+        if (json_equal(object, entry.seen)) {
+            return;
+        }
+    }
+    if (is_ticked || was_ticked) {
+        json_object_set_new(object, key, json_boolean(is_ticked));
+    }
+    /* Older kiosks know a fire only by the event's id, which editors never see. */
+    const char *id = json_word(object, "id");
+    if (is_event(entry.shape) && is_ticked != was_ticked &&
+        is_ticked != sensor_event_id_is_fire(id)) {
+        json_object_set_new(object, "id", json_sprintf("%s-%.26s", is_ticked ? key : "no", id));
+    }
+}

@@ -1,0 +1,335 @@
+/* Every way to report a danger to life, crossed with every move that can follow, is held to the
+ * rules of an SOS. The SOS is the first way, so the rules are those that it really has. */
+#include "base/str.h"
+#include "core/content/catalogue/inferred.h"
+#include "core/store/internal.h"
+#include "features/alarm_chain/assumed.h"
+#include "features/emergency/life.h"
+#include "features/emergency/life_scene.h"
+#include "features/notifications/notification.h"
+#include "features/requests/matter.h"
+#include "features/sensors/content.h"
+#include "support/check.h"
+
+#define HUB(scene) ((scene)->stage.world.hub.store)
+#define KIOSK(scene) ((scene)->stage.world.kiosks[0].store)
+
+struct play {
+    struct scene *scene;
+    const char *content;
+    const struct way *way;
+    const struct move *move;
+    bool is_discreet;
+};
+
+#define HOLD(play, condition) hold((play), (condition), #condition, __LINE__)
+static void hold(const struct play *play, bool is_so, const char *rule, int line)
+{
+    if (!is_so) {
+        check_fail("%s: %s, then %s: line %d: %s\n%s", play->content, play->way->name,
+                   play->move->name, line, rule, play->scene->stage.routes.data);
+    }
+}
+
+static int count(const struct scene *scene, const char *route)
+{
+    int n = 0;
+    for (const char *at = scene->stage.routes.data; (at = strstr(at, route)) != NULL; at++) {
+        n++;
+    }
+    return n;
+}
+
+static int count_sounding(struct store *kiosk)
+{
+    struct alarm open[4];
+    int n = 0;
+    for (size_t i = alarm_list(kiosk, "demo", 0, open, 4); i-- > 0;) {
+        n += open[i].taken_at == 0;
+    }
+    return n;
+}
+
+static struct alarm read_alarm(const struct scene *scene)
+{
+    struct alarm alarm;
+    CHECK(alarm_find(HUB(scene), scene->alarm, &alarm));
+    return alarm;
+}
+
+static bool is_in_state(const struct scene *scene, const char *state)
+{
+    return db_int(store_db(HUB(scene)), 0,
+                  "SELECT 1 FROM report_request WHERE ticket = ?1 AND state = ?2", "ss",
+                  scene->lead, state) != 0;
+}
+
+static bool does_request_tell(struct scene *scene)
+{
+    struct buf json = {0};
+    bool tells = matter_put(HUB(scene), &scene->stage.head.member, scene->lead, &json) &&
+                 strstr(json.data, "\"danger\":") != NULL;
+    buf_fini(&json);
+    return tells;
+}
+
+static void hold_report(struct play *play)
+{
+    struct scene *scene = play->scene;
+    if (play->way->is_at_kiosk) { /* The hub has not heard of it yet. */
+        HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
+    }
+    stage_sync(&scene->stage);
+    struct query *row =
+        db_query(store_db(HUB(scene)), "SELECT id FROM alarm WHERE closed_at = 0", "");
+    HOLD(play, query_next(row) && str_copy(scene->alarm, ALARM_ID_SIZE, query_text(row, 0)) &&
+                   !query_next(row));
+    query_end(row);
+    CHECK(str_copy(scene->lead, sizeof scene->lead, scene->ticket));
+    HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
+    HOLD(play, count(scene, "call ") > 0);
+    HOLD(play, count(scene, "robot ") == 1);
+    HOLD(play,
+         count(scene, play->way->is_request ? "hook request.raised" : "hook alarm.raised") == 1);
+    HOLD(play, !play->way->is_request || is_in_state(scene, "filed"));
+}
+
+static void hold_ringing(struct play *play)
+{
+    struct scene *scene = play->scene;
+    struct alarm alarm = read_alarm(scene);
+    HOLD(play, alarm.closed_at == 0 && alarm.taken_at == 0);
+    HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
+    HOLD(play, count(scene, "closed") == 0);
+    stage_clear(&scene->stage);
+    stage_pass(&scene->stage, 3 * MINUTE_S + 30);
+    HOLD(play, count(scene, play->way->is_request ? "robot request.escalated"
+                                                  : "robot alarm.escalated") == 1);
+    HOLD(play, count(scene, "closed") + count(scene, "taken") + count(scene, "raised") == 0);
+}
+
+static void hold_taken(struct play *play, bool has_arrived)
+{
+    struct scene *scene = play->scene;
+    struct alarm alarm = read_alarm(scene);
+    HOLD(play, alarm.closed_at == 0 && str_equal(alarm.taken_by, "head"));
+    HOLD(play, count_sounding(KIOSK(scene)) == 0 && count(scene, "robot ") == 1);
+    HOLD(play,
+         count(scene, play->way->is_request ? "hook request.taken" : "hook alarm.taken") == 1);
+    HOLD(play, !play->way->is_request || is_in_state(scene, has_arrived ? "working" : "taken"));
+    stage_clear(&scene->stage);
+    stage_pass(&scene->stage, 14 * MINUTE_S);
+    stage_sync(&scene->stage);
+    HOLD(play, (count(scene, "escalated") == 0) == has_arrived);
+    HOLD(play, count_sounding(KIOSK(scene)) == (!has_arrived && !play->is_discreet));
+}
+
+static void hold_over(struct play *play)
+{
+    struct scene *scene = play->scene;
+    HOLD(play, read_alarm(scene).closed_at != 0 && count_sounding(KIOSK(scene)) == 0);
+    HOLD(play, count(scene, "robot ") == 1);
+    stage_clear(&scene->stage);
+    stage_pass(&scene->stage, 4 * MINUTE_S);
+    HOLD(play, count(scene, "robot ") + count(scene, "call ") == 0);
+}
+
+/* Returns whether the content has this way. */
+static bool play_case(struct play *play)
+{
+    struct scene *scene = play->scene;
+    enum outcome outcome = play->move->outcome;
+    scene_reset(scene);
+    if (!play->way->report(scene)) {
+        return false;
+    }
+    hold_report(play);
+    stage_clear(&scene->stage);
+    /* Confidential requests are neither merged nor passed on, and get no kind that shows more. */
+    bool is_made = play->move->make(scene);
+    HOLD(play, is_made || (play->is_discreet && outcome <= HIDDEN));
+    play->is_discreet = play->is_discreet || outcome == HIDDEN;
+    stage_sync(&scene->stage);
+    if (play->way->is_request) {
+        HOLD(play, count(scene, "alarm.") == 0);
+        HOLD(play, does_request_tell(scene) == (outcome != OVER && !play->is_discreet));
+    }
+    if (outcome == OVER) {
+        hold_over(play);
+    } else if (outcome == FOLLOWED || outcome == THERE) {
+        hold_taken(play, outcome == THERE);
+    } else {
+        hold_ringing(play);
+    }
+    HOLD(play, !play->way->is_discreet ||
+                   db_int(store_db(KIOSK(scene)), 0, "SELECT 1 FROM alarm WHERE id = ?1", "s",
+                          scene->alarm) == 0);
+    return true;
+}
+
+/* With a stride of n, each way meets every n-th move, and the next way meets the next ones. The
+ * stage's end checks that a rebuild gives the same tables. */
+static void test_table(const char *content, size_t stride)
+{
+    static struct scene scene;
+    int played = 0;
+    scene_start(&scene, content);
+    for (size_t w = 0; ways[w].name != NULL; w++) {
+        for (size_t m = 0; moves[m].name != NULL; m++) {
+            struct play play = {&scene, content, &ways[w], &moves[m], ways[w].is_discreet};
+            if ((w + m) % stride == 0 && (ways[w].is_request || !moves[m].needs_request)) {
+                played += play_case(&play);
+            }
+        }
+    }
+    CHECK((size_t)played * stride > 200);
+    scene_stop(&scene);
+}
+
+/* ---- the reserve of calls ---- */
+
+static bool is_pressing(struct scene *scene, const char *ticket)
+{
+    return db_int(store_db(HUB(scene)), 0,
+                  "SELECT 1 FROM notification n JOIN alarm a ON a.id = n.ref WHERE a.ticket = ?1"
+                  " AND n.way = 'call' AND n.priority = ?2",
+                  "si", ticket, (int64_t)NOTIFICATION_ALARM) != 0;
+}
+
+static void test_only_further_public_reports_spare_the_reserve(struct scene *scene)
+{
+    char first[TICKET_SIZE], second[TICKET_SIZE], noted[TICKET_SIZE], other[TICKET_SIZE];
+    scene_reset(scene);
+    scene_file(scene, "flood", "now", ",\"via\":\"phone\"", other);
+    stage_pass(&scene->stage, 17 * MINUTE_S);
+    CHECK_INT(count(scene, "call "), 0);
+    scene_file(scene, "flood", scene->rescue,
+               ",\"via\":\"phone\",\"fields\":{\"trapped\":\"somebody\"}", first);
+    scene_file(scene, "flood", scene->rescue, ",\"via\":\"phone\"", second);
+    scene_file(scene, "flood", scene->rescue, ",\"helper\":\"head\"", noted);
+    scene_file(scene, "other", "now", ",\"via\":\"phone\"", other);
+    stage_clear(&scene->stage);
+    stage_sync(&scene->stage);
+    CHECK(count(scene, "call ") > 0 && stage_has_said(&scene->stage, "有人困住"));
+    CHECK(is_pressing(scene, first) && is_pressing(scene, noted) && is_pressing(scene, other));
+    CHECK(!is_pressing(scene, second));
+    CHECK_INT(count(scene, "hook request.raised"), 4);
+    CHECK_INT(count_sounding(KIOSK(scene)), 4);
+    CHECK(stage_has_said(&scene->stage, "119"));
+}
+
+/* The restored copy knows nothing of the report, and the kiosk sends it again. */
+static void test_a_report_after_the_copy(struct scene *scene)
+{
+    char ticket[TICKET_SIZE];
+    scene_reset(scene);
+    world_copy(&scene->stage.world, "hub");
+    stage_file(&scene->stage, "flood", scene->rescue, "", ticket);
+    stage_sync(&scene->stage);
+    stage_restore(&scene->stage);
+    stage_clear(&scene->stage);
+    stage_sync(&scene->stage);
+    stage_pass(&scene->stage, MINUTE_S);
+    CHECK_INT(count_sounding(KIOSK(scene)), 1);
+    CHECK_INT(count(scene, "robot request.raised"), 1);
+}
+
+/* ---- content without the keys ---- */
+
+/* It is promised within two hours, and has neither a warning nor the key `arrival`. */
+static void test_a_promise_at_night_calls_staff(const char *content)
+{
+    static struct scene scene;
+    char ticket[TICKET_SIZE];
+    scene_start(&scene, content);
+    stage_add_channel(&scene.stage, "more-calls", MESSAGING_ALIYUN, "demo");
+    struct verdict verdict;
+    CHECK_INT(channel_remove(HUB(&scene), "phones", &verdict), OK);
+    stage_clear(&scene.stage);
+    scene_file(&scene, "fire-risk", "now", ",\"fields\":{\"what\":\"blocked\"}", ticket);
+    stage_sync(&scene.stage);
+    CHECK(count(&scene, "call ") > 0);
+    CHECK_INT(world_int(HUB(&scene), "SELECT count(*) FROM alarm"), 0);
+    const struct assumption *one = NULL;
+    struct arena arena = {0};
+    bool has_flood = false;
+    for (one = assumed_list(store_catalogue(HUB(&scene)), "demo", LANG_EN, &arena); one != NULL;
+         one = one->next) {
+        has_flood =
+            has_flood || (str_starts(one->key, "flood.") && strstr(one->key, "true") != NULL);
+    }
+    CHECK(has_flood == !str_equal(content, "kiosk-config"));
+    arena_fini(&arena);
+    scene_stop(&scene);
+}
+
+static void test_danger_is_inferred(void)
+{
+    static const struct {
+        int minutes;
+        const char *promise, *key;
+        bool value, is_danger;
+    } rows[] = {{15, "-", "arrival", true, true},
+                {16, "16 分钟内有人来", "arrival", true, false},
+                {10, "10 分钟内到场", "x", true, true},
+                {10, "On site in 10 minutes", "x", true, true},
+                {10, "10 分钟内回电", "x", true, false},
+                {10, "10 分钟内到场", "danger_to_life", false, false},
+                {600, "-", "danger_to_life", true, true}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        json_t *urgency =
+            json_pack("{s{sssi} s{ss} sb}", "within", "unit", "minutes", "n", rows[i].minutes,
+                      "promise", "zh", rows[i].promise, rows[i].key, rows[i].value);
+        CHECK_INT(inferred_is_danger(urgency), rows[i].is_danger);
+        json_decref(urgency);
+    }
+}
+
+static void test_fire_is_inferred(void)
+{
+    static const struct {
+        const char *type, *id, *name;
+        int key; /* -1: the event has none */
+        bool is_fire;
+    } rows[] = {{"设备", "smoke", "报警", -1, true},
+                {"设备", "yangan", "报警", -1, true},
+                {"设备", "e1", "燃气泄漏", -1, true},
+                {"烟感", "e1", "报警", -1, true},
+                {"Smoke Detector", "e1", "Alarm", -1, true},
+                {"烟感", "e1", "设备被拆下", -1, false},
+                {"烟感", "e1", "有人按铃求助", -1, false},
+                {"灭火器箱", "e1", "报警", -1, false},
+                {"水浸", "e1", "报警", -1, false},
+                {"烟感", "no-smoke", "烟感报警", -1, false},
+                {"水浸", "e1", "报警", 1, true},
+                {"烟感", "smoke", "烟感报警", 0, false}};
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        json_t *type = json_pack("{ss s{ss}}", "id", "t1", "name", "zh", rows[i].type);
+        json_t *event = json_pack("{ss s{ss} so*}", "id", rows[i].id, "name", "zh", rows[i].name,
+                                  "fire", rows[i].key >= 0 ? json_boolean(rows[i].key) : NULL);
+        if (sensor_event_is_fire(type, event) != rows[i].is_fire) {
+            check_fail("row %zu of the fires is wrong", i);
+        }
+        json_decref(type);
+        json_decref(event);
+    }
+}
+
+/* The arguments are a content directory and the stride. */
+int main(int argc, char **argv)
+{
+    static struct scene scene;
+    int64_t stride = 1;
+    if (argc == 3 && str_to_int(argv[2], 1, 99, &stride)) {
+        test_table(argv[1], (size_t)stride);
+        test_a_promise_at_night_calls_staff(argv[1]);
+        return check_done();
+    }
+    test_danger_is_inferred();
+    test_fire_is_inferred();
+    scene_start(&scene, "kiosk-config");
+    test_only_further_public_reports_spare_the_reserve(&scene);
+    test_a_report_after_the_copy(&scene);
+    scene_stop(&scene);
+    return check_done();
+}
