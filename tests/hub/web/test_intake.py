@@ -111,8 +111,9 @@ class Intake(Station):
                          (1, "g3", 30 * 60))
         self.assertEqual(self.count("form_draft"), 0)
         robot.wait_for(1, lambda message: "记一笔" in message.text, PATIENCE_S)
-        self.assertEqual(self.hub.rows("SELECT ref FROM ladder"), [{"ref": row["ticket"]}])
-        self.assertIn("有急事，还没人接", text(self.clerk.get("/counter/alerts")))
+        self.assertEqual(self.hub.rows("SELECT ticket FROM ladder LEFT JOIN alarm ON id = ref"),
+                         [{"ticket": row["ticket"]}])
+        self.assertIn("有危险，如燃气味、漏电", text(self.clerk.get("/counter/alerts")))
 
     def the_old_form_is_taken(self):
         form = next(one for one in self.clerk.get("/counter/jot").forms if "what" in one.fields)
