@@ -42,9 +42,9 @@ MAY_READ = {
 # Not even a manager is shown these: a provider's account, and numbers that are only compared.
 NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")
 
-# Fields that make no op, as patterns for "PAGE FIELD": searches, and a robot's form, whose address
-# must be on its provider's host.
+# Fields that make no op, as patterns for "PAGE FIELD": searches, a robot's form, whose address
+# must be on its provider's host, and a card's code and number, which are only compared.
 NOT_STORED = ("* find", "* filter.find", "* who", "/counter/rights* *",
               "/counter/ledger/messages/* secret.url",
               "/counter/ledger/messages/*/dingtalk* *", "/counter/ledger/messages/*/feishu* *",
-              "/counter/shelf* code")
+              "/counter/shelf* code", "/counter/ledger/cards* *")
