@@ -69,7 +69,9 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
     if (query_next(last)) {
         int result = care_result_parse(query_text(last, 1));
         if (result == CARE_NO_ANSWER) {
-            visits.knocked_at = instant_of_day((day_number)query_int(last, 3), 0);
+            day_number day = (day_number)query_int(last, 3);
+            visits.has_only_day = day_of_instant(query_int(last, 2)) != day;
+            visits.knocked_at = visits.has_only_day ? instant_of_day(day, 0) : query_int(last, 2);
         } else if (result == CARE_SEEN && query_int(last, 3) == today && !visits.has_alert) {
             visits.seen_at = query_int(last, 2);
             str_copy(visits.own_entry, sizeof visits.own_entry,

@@ -10,6 +10,8 @@
 #include "core/pages/ledger.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"
+#include "features/escalation/incident.h"
+#include "features/escalation/reach.h"
 #include "features/residents/enter.h"
 #include "features/wardens/warden.h"
 #include "hub/web/browser.h"
@@ -242,6 +244,37 @@ static void read_last_ticket(struct stage *stage)
     query_end(query);
 }
 
+static const char *read_announcement(struct stage *stage)
+{
+    struct incident incident;
+    read_last_ticket(stage);
+    return incident_read(stage->hub, REACH_REQUEST, stage->home.ticket, &stage->arena, &incident)
+               ? incident.title.zh
+               : "";
+}
+
+/* Staff may enter yesterday's visit, whose hour nobody has given. */
+static void test_a_door_has_its_time(void)
+{
+    static struct stage stage;
+    begin(&stage);
+    instant now = stage.home.world.clock.wall;
+    care(&stage, OP_CARE_ENTER, stage.mine,
+         json_pack("{sssssi}", "way", "visit", "result", "no_answer", "day",
+                   (int)day_of_instant(now) - 1));
+    look(&stage.zhou, "");
+    CHECK(says(&stage.zhou,
+               TEXT(&stage, "%s: no answer", text_day(&stage.arena, LANG_EN, now - DAY_S))));
+    tap(&stage, "value=\"seen\"", "result=no_answer");
+    CHECK(says(&stage.zhou, TEXT(&stage, "oday %s: no answer", text_clock(&stage.arena, now))));
+    CHECK_STR(read_announcement(&stage), "老人没开门");
+    look(&stage.zhou, "/building/report");
+    submit(&stage.zhou, "name=\"about\"",
+           TEXT(&stage, "about=%s&finding=pills&when=soon", stage.mine));
+    CHECK_STR(read_announcement(&stage), "楼栋长报的情况");
+    end(&stage);
+}
+
 static void test_an_unanswered_door_reaches_the_steward(void)
 {
     static struct stage stage;
@@ -266,7 +299,7 @@ static void test_an_unanswered_door_reaches_the_steward(void)
     struct browser liu = {.home = &stage.home};
     sign_in(&liu, stage.liu_badge, pin);
     look(&liu, "");
-    CHECK(says(&liu, stage.home.ticket));
+    CHECK(says(&liu, stage.home.ticket) && says(&liu, "没开门"));
     move(&liu, "transfer", TEXT(&stage, "&note=n&to=%s", stage.id));
     CHECK_INT(count(&stage, "request WHERE owner = 'liu'"), 1);
     move(&liu, "take", "");
@@ -462,6 +495,7 @@ int main(void)
     test_she_sees_her_elders_and_public_requests();
     test_a_visit_is_noted_once_and_undone();
     test_an_unanswered_door_reaches_the_steward();
+    test_a_door_has_its_time();
     test_findings();
     test_everything_else_is_refused();
     test_she_is_no_colleague();

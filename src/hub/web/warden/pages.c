@@ -1,5 +1,6 @@
 /* 我的楼 and 报个情况. */
 #include "base/str.h"
+#include "core/content/catalogue/staffing.h"
 #include "hub/web/warden/warden.h"
 
 /* ---- what both pages have ---- */
@@ -50,17 +51,19 @@ static const struct station *find_station(const struct turn *turn)
     return catalogue != NULL ? catalogue_find_station(catalogue, turn->member.station) : NULL;
 }
 
-/* It rings the grid's officer, as the content names her, or else the station. */
+/* It rings the grid's officer, as the content names her, or else the phone that the station answers
+ * now. */
 static void put_call(const struct turn *turn, struct html *html, const struct estate *estate)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station = find_station(turn);
-    const char *phone = station != NULL ? station->phone : "";
+    const char *phone =
+        station != NULL ? staffing_find_phone(catalogue, station, html->now).number : "";
     const char *label = html_say(html, MSG_WARDEN_CALL_STATION);
     for (size_t i = 0; estate != NULL && i < catalogue->grids_len; i++) {
         const struct grid *grid = &catalogue->grids[i];
         if (str_equal(grid->id, estate->grid) && grid->steward_phone[0] != '\0' &&
-            !str_equal(grid->steward_phone, phone)) {
+            (station == NULL || !str_equal(grid->steward_phone, station->phone))) {
             phone = grid->steward_phone;
             label = html_say(html, MSG_WARDEN_CALL, text_in(grid->steward, html->lang));
         }
@@ -84,7 +87,9 @@ static struct markup markup_standing(struct html *html, const struct warden_elde
         words = html_say(html, MSG_WARDEN_HOSPITAL);
     } else if (visits->knocked_at != 0) {
         words = html_say(html, MSG_WARDEN_KNOCKED,
-                         text_moment(html->arena, html->lang, visits->knocked_at, html->now));
+                         visits->has_only_day
+                             ? text_day_near(html->arena, html->lang, visits->knocked_at, html->now)
+                             : text_moment(html->arena, html->lang, visits->knocked_at, html->now));
     } else if (visits->is_due) {
         words = html_say(html, visits->has_alert ? MSG_WARDEN_ALERT : MSG_WARDEN_DUE);
     } else if (visits->next_on != 0) {
