@@ -13,7 +13,7 @@
 #include "features/data_rights/erase.h"
 #include "features/residents/people.h"
 
-enum { DB, BY, KEY, LANG, COPY, ERASE, LEN, MARK_LEN = 8 };
+enum { DB, BY, KEY, LANG, COPY, ERASE, KEEP, LEN, MARK_LEN = 8 };
 
 static const struct program_option options[LEN] = {
     {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
@@ -21,12 +21,15 @@ static const struct program_option options[LEN] = {
     {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
     CTL_OPTION_LANG,
     {"--copy", "MARKS", "print these records, without photos and recordings", OPTION_OPTIONAL},
-    {"--erase", "MARKS", "erase these records for good", OPTION_OPTIONAL}};
+    {"--erase", "MARKS", "erase these records for good", OPTION_OPTIONAL},
+    {"--keep-devices", "NUMBERS", "with --erase: keep these devices, and detach only the others",
+     OPTION_OPTIONAL}};
 static const struct program program = {
     .name = "yizhanctl person",
     .translate = ctl_translate,
-    .purpose = "Lists the records about one person, each with a mark. WHO is a phone number, a "
-               "ticket number, a\nfull name or a resident's id. MARKS has commas between them.",
+    .purpose =
+        "Lists the records about one person, each with a mark. WHO is a phone number, a "
+        "ticket number, a\nfull name or a resident's id. MARKS and NUMBERS have commas between them.",
     .options = options,
     .options_len = LEN,
     .arguments = "WHO",
@@ -46,6 +49,11 @@ static void print_record(struct ledger_call *call, const struct rights_record *r
         if (notes[i] != NULL) {
             printf("          %s\n", notes[i]);
         }
+    }
+    for (size_t i = 0; i < record->devices_len; i++) {
+        printf("          %s\n            --keep-devices %s: %s\n            %s: %s\n",
+               record->devices[i].label, record->devices[i].code, record->devices[i].if_kept,
+               LT(call, MSG_RIGHTS_DEVICE_DETACH), LT(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
     }
 }
 
@@ -89,6 +97,25 @@ static bool choose(struct rights_found *found, const char *marks)
         n += found->records[i].is_chosen;
     }
     return n == asked;
+}
+
+/* False: a number is not that of a device of the chosen resident, whose record is the first. */
+static bool keep_devices(struct ledger_call *call, struct rights_record *first, const char *numbers)
+{
+    for (const char *at = numbers; at != NULL && *at != '\0';) {
+        size_t len = strcspn(at, ",");
+        bool is_known = false;
+        for (size_t i = 0; first->is_chosen && i < first->devices_len; i++) {
+            if (str_equal(first->devices[i].code, arena_strndup(call->arena, at, len))) {
+                is_known = first->devices[i].is_kept = true;
+            }
+        }
+        if (!is_known) {
+            return false;
+        }
+        at += len + (at[len] == ',');
+    }
+    return true;
 }
 
 static int copy(struct ledger_call *call, const struct rights_found *found)
@@ -140,6 +167,12 @@ static int erase(struct ledger_call *call, const struct rights_found *found)
     if (erased.unended > 0) {
         puts(LF(call, MSG_RIGHTS_UNENDED, LN(call, (int64_t)erased.unended)));
     }
+    for (size_t i = 0; i < found->records[0].devices_len; i++) {
+        const char *detached = rights_tell_detached(call, found->records[0].devices[i].id);
+        if (detached != NULL) {
+            puts(detached);
+        }
+    }
     return EXIT_SUCCESS;
 }
 
@@ -180,6 +213,10 @@ static int answer(struct ledger_call *call, const char *const *values, const cha
     }
     if (!choose(&found, marks)) {
         return ctl_fail(&program, "“%s”: expected marks from this person's list", marks);
+    }
+    if (!keep_devices(call, found.records, values[KEEP])) {
+        return ctl_fail(&program, "“%s”: expected numbers of the chosen resident's devices",
+                        values[KEEP]);
     }
     return values[COPY] != NULL ? copy(call, &found) : erase(call, &found);
 }
@@ -228,6 +265,9 @@ int ctl_person(int argc, char **argv)
     }
     if (values[COPY] != NULL && values[ERASE] != NULL) {
         return options_complain(&program, "expected either --copy or --erase");
+    }
+    if (values[KEEP] != NULL && values[ERASE] == NULL) {
+        return options_complain(&program, "expected --erase with --keep-devices");
     }
     int wrong = ctl_take_lang(&program, values[LANG], &lang);
     if (wrong == 0) {

@@ -24,11 +24,15 @@ void rights_put_plan(const struct rights_found *found, struct buf *out)
         for (size_t i = 0; i < one->envelopes_len; i++) {
             json_array_append_new(envelopes, json_integer(one->envelopes[i]));
         }
-        json_array_append_new(plan,
-                              json_pack("{sI si ss ss ss so}", "op", (json_int_t)one->op, "fate",
-                                        (int)one->fate, "person",
-                                        str_equal(one->kind, "resident") ? one->id : "", "author",
-                                        one->author, "form", one->form, "envelopes", envelopes));
+        json_t *devices = json_object();
+        for (size_t i = 0; i < one->devices_len; i++) {
+            json_object_set_new(devices, one->devices[i].id, json_boolean(one->devices[i].is_kept));
+        }
+        json_array_append_new(plan, json_pack("{sI si ss ss ss so so}", "op", (json_int_t)one->op,
+                                              "fate", (int)one->fate, "person",
+                                              str_equal(one->kind, "resident") ? one->id : "",
+                                              "author", one->author, "form", one->form, "envelopes",
+                                              envelopes, "devices", devices));
     }
     char *text = json_dumps(plan, JSON_COMPACT);
     buf_puts(out, text);
@@ -43,6 +47,9 @@ static bool prepare(struct store *store, json_t *record, instant now)
     const char *id = row_text(record, "person");
     json_t *endings = json_array();
     json_object_set_new(record, "endings", endings);
+    if (!rights_end_devices(store, id, json_object_get(record, "devices"), endings)) {
+        return false;
+    }
     enum rights_fate fate = rights_fate_find(store, row_int(record, "op"), id, now, endings);
     return (int64_t)fate == row_int(record, "fate") && !rights_fate_holds(fate) &&
            (id[0] == '\0' ||

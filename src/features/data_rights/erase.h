@@ -1,5 +1,5 @@
-/* Erasure on request. The hub first makes the ops that end whatever is open (fate.h), then an
- * `erase` for each envelope, and last this op, which is the record of it all:
+/* Erasure on request. The hub first makes the ops that end whatever is open (fate.h, devices.h),
+ * then an `erase` for each envelope, and last this op, which is the record of it all:
  *
  *   person_erase  by station path records [person] [drafts [[member, form]…]]
  *

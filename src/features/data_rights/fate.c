@@ -49,13 +49,6 @@ static enum rights_fate find_of_resident(struct store *store, const char *person
                "s", person) != 0) {
         return FATE_ALERT;
     }
-    struct query *query =
-        db_query(store_db(store),
-                 "SELECT id FROM sensor_device WHERE person = ?1 AND detached_at = 0 ORDER BY id",
-                 "s", person);
-    while (query_next(query)) {
-        add_ending(endings, OP_SENSOR_DETACH, json_pack("{ss}", "op", query_text(query, 0)));
-    }
     if (!file.is_over) {
         add_ending(endings, OP_CARE_CLOSE, json_pack("{ss}", "person", person));
     }

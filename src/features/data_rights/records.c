@@ -385,6 +385,8 @@ static void hand_out_records(struct rights_search *search)
         }
         record.fate =
             rights_fate_find(call->store, record.op, is_resident ? record.id : "", call->now, NULL);
+        record.devices_len =
+            is_resident ? rights_list_devices(call, record.id, &record.devices) : 0;
         record.is_chosen = record.whose == WHOSE_THEIRS && !record.is_confidential;
         found->records[found->n++] = record;
     }

@@ -9,6 +9,7 @@
 
 #include "core/crypto/personal.h"
 #include "core/pages/ledger.h"
+#include "features/data_rights/devices.h"
 #include "features/data_rights/fate.h"
 
 /* Exactly one member is not "". */
@@ -40,6 +41,8 @@ struct rights_record {
     bool is_chosen;       /* At first, only what is surely theirs and not confidential is. */
     int64_t *envelopes;   /* the rows of their ops, ascending */
     size_t envelopes_len;
+    struct rights_device *devices; /* of a resident */
+    size_t devices_len;
     /* private */
     const char *station; /* that holds it, if the member does not work there */
     bool is_by_phone, is_relayed;

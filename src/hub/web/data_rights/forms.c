@@ -127,6 +127,13 @@ static enum counter_next begin_erasure(struct rights_page *page)
     } else {
         buf_puts(&job->draft, job->personal.data);
     }
+    const char *separator = strchr(job->draft.data, '?') != NULL ? "&detached=" : "?detached=";
+    for (size_t i = 0; first->is_chosen && i < first->devices_len; i++) {
+        if (!first->devices[i].is_kept) {
+            buf_printf(&job->draft, "%s%s", separator, first->devices[i].id);
+            separator = ".";
+        }
+    }
     rights_put_plan(&page->found, &job->said);
     job->member = page->turn->member;
     (void)str_copy(job->origin, sizeof job->origin, page->call.station);
@@ -145,13 +152,28 @@ static size_t count_ticks(const char *form)
     return n;
 }
 
+/* False: the form does not say what becomes of one of the record's devices. */
+static bool take_devices(const struct rights_page *page, struct rights_record *record)
+{
+    for (size_t i = 0; i < record->devices_len; i++) {
+        const char *choice = form_take_pasted(page->turn->request->form,
+                                              rights_name_device(page, &record->devices[i]), false,
+                                              page->turn->arena);
+        record->devices[i].is_kept = str_equal(choice, "keep");
+        if (!record->devices[i].is_kept && !str_equal(choice, "detach")) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Chooses the ticked records. Returns why the form cannot be carried out, or NULL. */
 static const char *take_ticks(struct rights_page *page, bool is_erasure)
 {
     const char *form = page->turn->request->form;
     char value[WORD_SIZE];
     size_t n = 0;
-    bool has_changed = false, is_held = false;
+    bool has_changed = false, is_held = false, is_decided = true;
     for (size_t i = 0; i < page->found.n; i++) {
         struct rights_record *record = &page->found.records[i];
         record->is_chosen = form_take(form, rights_name_tick(page, record), value, sizeof value) &&
@@ -160,12 +182,14 @@ static const char *take_ticks(struct rights_page *page, bool is_erasure)
             n++;
             has_changed = has_changed || !str_equal(value, rights_fate_word(record->fate));
             is_held = is_held || rights_fate_holds(record->fate);
+            is_decided = is_decided && take_devices(page, record);
         }
     }
     bool is_sure = form_take(form, "sure", value, sizeof value) && value[0] != '\0';
     return n != count_ticks(form) || (is_erasure && has_changed) ? "changed"
            : n == 0                                              ? "none"
            : is_erasure && is_held                               ? "held"
+           : is_erasure && !is_decided                           ? "devices"
            : is_erasure && !is_sure                              ? "unsure"
                                                                  : NULL;
 }

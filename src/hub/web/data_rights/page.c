@@ -1,7 +1,10 @@
 /* The page that lists a person's records, and says what erasing them does. */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/erasure.h"
+#include "hub/form/form.h"
 #include "hub/web/data_rights/parts.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"
@@ -11,6 +14,11 @@ enum group { GROUP_PLAIN, GROUP_OPEN, GROUP_SECRET };
 const char *rights_name_tick(const struct rights_page *page, const struct rights_record *record)
 {
     return arena_printf(page->turn->arena, "r.%.12s", record->id);
+}
+
+const char *rights_name_device(const struct rights_page *page, const struct rights_device *device)
+{
+    return arena_printf(page->turn->arena, "d.%.12s", device->id);
 }
 
 static enum group find_group(const struct rights_record *record)
@@ -115,6 +123,55 @@ static void put_records(struct rights_page *page, struct html *html)
     put_secrets(page, html);
 }
 
+/* ---- a resident's devices ---- */
+
+static void put_device_choice(struct rights_page *page, struct html *html,
+                              const struct rights_device *device, bool keeps)
+{
+    const char *name = rights_name_device(page, device), *value = keeps ? "keep" : "detach";
+    const char *form = page->turn->request->form;
+    bool is_chosen =
+        form != NULL && str_equal(form_take_pasted(form, name, false, html->arena), value);
+    html_write(html,
+               "<label class=\"check\"><input type=\"radio\" name=\"%s\" value=\"%s\"%a>"
+               "<span class=\"grow\"><b>%s</b> <small>%s</small></span></label>",
+               name, value, html_flag(is_chosen, "checked"),
+               html_say(html, keeps ? MSG_RIGHTS_DEVICE_KEEP : MSG_RIGHTS_DEVICE_DETACH),
+               keeps ? device->if_kept : html_say(html, MSG_RIGHTS_DEVICE_DETACH_LINE));
+}
+
+/* Neither choice is made in advance. */
+static void put_devices(struct rights_page *page, struct html *html)
+{
+    const struct rights_record *resident = page->found.records;
+    if (page->found.n == 0 || resident->devices_len == 0) {
+        return;
+    }
+    html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_DEVICES), .id = "devices"});
+    html_write(html, "<div class=\"body stack\"><p class=\"muted\">%s</p>",
+               html_say(html, MSG_RIGHTS_DEVICES_HELP));
+    for (size_t i = 0; i < resident->devices_len; i++) {
+        html_write(html, "<fieldset class=\"stack close\"><legend>%s</legend>",
+                   resident->devices[i].label);
+        put_device_choice(page, html, &resident->devices[i], true);
+        put_device_choice(page, html, &resident->devices[i], false);
+        html_write(html, "</fieldset>\n");
+    }
+    html_write(html, "</div>");
+    html_card_end(html);
+}
+
+/* The erasure lists the devices' ids in the query, with dots between them. */
+static void put_detached(struct rights_page *page, struct html *html)
+{
+    for (const char *at = turn_query(page->turn, "detached"); at != NULL && *at != '\0';) {
+        size_t len = strcspn(at, ".");
+        html_notice(html, "warn",
+                    rights_tell_detached(&page->call, arena_strndup(html->arena, at, len)));
+        at += len + (at[len] == '.');
+    }
+}
+
 /* ---- around them ---- */
 
 static void put_residents(struct rights_page *page, struct html *html, bool is_as_contact)
@@ -158,7 +215,7 @@ static struct markup format_deed(struct html *html, enum msg label, const char *
 }
 
 /* The copy's button comes first, so the Enter key never erases. */
-static void put_deeds(struct html *html)
+static void put_deeds(struct rights_page *page, struct html *html)
 {
     html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_COPY), .id = "copy"});
     html_write(html,
@@ -169,6 +226,7 @@ static void put_deeds(struct html *html)
                format_deed(html, MSG_RIGHTS_DOWNLOAD, "doc", "", "file"));
     html_card_end(html);
     put_stays(html);
+    put_devices(page, html);
     html_card_begin(html, (struct web_card){html_say(html, MSG_RIGHTS_ERASE), .id = "erase"});
     html_write(html,
                "<div class=\"body stack close\"><label class=\"check\">"
@@ -203,6 +261,7 @@ static void put_outcome(struct rights_page *page, struct html *html, const char 
     if (unended != NULL && str_to_int(unended, 1, INT32_MAX, &n)) {
         html_notice(html, "warn", html_say(html, MSG_RIGHTS_UNENDED, n));
     }
+    put_detached(page, html);
     if (page->subject.person != NULL && erasure_bars_person(html->store, page->subject.person)) {
         html_notice(html, "", html_say(html, MSG_RIGHTS_WAS_ERASED));
     }
@@ -238,7 +297,7 @@ static void put_found(struct rights_page *page, struct html *html)
     html_form(html, page->path, "stack");
     html_hidden(html, "q", page->encrypted);
     put_records(page, html);
-    put_deeds(html);
+    put_deeds(page, html);
     html_write(html, "</form>");
     describe_reading(page);
 }

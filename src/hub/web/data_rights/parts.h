@@ -21,5 +21,7 @@ const char *rights_name_tick(const struct rights_page *page, const struct rights
 enum counter_next rights_put_page(struct rights_page *page, const char *why);
 /* Returns the whole copy of the chosen records, as a staff page or as a file of its own. */
 const char *rights_make_copy(struct rights_page *page, bool is_file);
+/* The name of the form's field that says what becomes of a device: "keep" or "detach". */
+const char *rights_name_device(const struct rights_page *page, const struct rights_device *device);
 
 #endif
