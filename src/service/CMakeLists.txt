@@ -1,4 +1,13 @@
-yizhan_library(service LINKS features tones ${STEMMER_LIBRARY} m)
+# The words of a crisis are compiled in, so that the search knows them with any content.
+set(crisis_words ${PROJECT_SOURCE_DIR}/assets/search/crisis.txt)
+set(crisis_table ${PROJECT_BINARY_DIR}/generated/service/crisis_table.c)
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/service)
+add_custom_command(OUTPUT ${crisis_table}
+  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/search/crisis_table.py
+    ${crisis_words} ${crisis_table}
+  DEPENDS search/crisis_table.py ${crisis_words}
+  VERBATIM)
+yizhan_library(service SOURCES ${crisis_table} LINKS features tones ${STEMMER_LIBRARY} m)
 
 # A new station is made from these examples, which the programs look for beside themselves.
 set(examples ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/examples)

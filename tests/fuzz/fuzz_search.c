@@ -5,6 +5,7 @@
 
 #include "fuzz.h"
 #include "service/registry/features.h"
+#include "service/search/crisis.h"
 #include "service/search/search.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -30,6 +31,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     for (size_t i = 0; i < n; i++) {
         assert(isfinite(hits[i].score) && (i == 0 || hits[i].score <= hits[i - 1].score));
     }
+    assert(crisis_find(text) < CRISIS_COUNT);
     search_destroy(search);
     arena_fini(&arena);
     return 0;

@@ -7,6 +7,7 @@
 #include <stddef.h>
 
 #include "kiosk/app/missed.h"
+#include "service/search/crisis.h"
 #include "service/search/search.h"
 
 struct app;
@@ -31,6 +32,8 @@ struct finder {
     struct search_hit hits[FINDER_HITS_MAX];
     size_t n;
     size_t more; /* how many further items fit, less well */
+    enum crisis crisis;
+    bool is_private; /* The text has told of a crisis since the field was last empty. */
     struct missed_search missed;
 };
 

@@ -11,10 +11,16 @@ void missed_note_text(struct app *app)
 {
     struct finder *finder = &app->visit.finder;
     wipe_memory(&finder->missed, sizeof finder->missed);
-    if (!missed_words_clean(finder->asked, finder->missed.words)) {
+    if (finder->is_private || !missed_words_clean(finder->asked, finder->missed.words)) {
         wipe_memory(finder->missed.words, sizeof finder->missed.words);
     }
     finder->missed.is_missed = finder->state == FINDER_NOTHING;
+}
+
+void missed_note_crisis(struct app *app)
+{
+    app->visit.finder.is_private = true;
+    wipe_memory(&app->visit.finder.missed, sizeof app->visit.finder.missed);
 }
 
 void missed_note_opened(struct app *app)

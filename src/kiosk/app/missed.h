@@ -39,6 +39,8 @@ struct missed_report {
 
 /* The finder has a new text, which is not just a shortened one. */
 void missed_note_text(struct app *app);
+/* The text tells of a crisis, so nothing is reported until the field has been emptied. */
+void missed_note_crisis(struct app *app);
 /* The visitor has opened one of the results. */
 void missed_note_opened(struct app *app);
 /* The visitor has opened this request's form with the words in it. */

@@ -7,6 +7,8 @@
  *   match.c   finds the phrases, or parts of them, that the typed text contains
  *   rank.c    splits the typed text into words, and adds up what they say about each item
  *
+ * crisis.h is asked beside it, and changes no result.
+ *
  * The first query builds the index in memory and search_rest frees it, so an unused search costs
  * nothing. The search never logs or keeps the typed text. Only one thread at a time may use a
  * search. */

@@ -9,7 +9,6 @@
 
 enum {
     CHARACTER_WIDTH = 3,
-    SPELT_MAX = 7,   /* letters of the longest syllable with one too many */
     TYPO_LEAST = 4,  /* letters of an English word in which a typo is forgiven */
     LONG_WORD = 6,   /* … and from which the word is hardly in doubt */
     BEGUN_LEAST = 3, /* letters of an unfinished word that follows other words */
@@ -53,24 +52,6 @@ static void add_sound_step(struct lattice *lattice, size_t sound, size_t start, 
 
 /* ---- pinyin ---- */
 
-/* Spells a syllable so that the sounds which many speakers do not tell apart are the same. */
-static void spell_plainly(const char *letters, size_t len, char out[SPELT_MAX + 1])
-{
-    size_t n = 0;
-    memset(out, 0, SPELT_MAX + 1);
-    for (size_t i = 0; i < len; i++) {
-        bool is_retroflex = i == 1 && letters[i] == 'h' && strchr("zcs", letters[0]) != NULL;
-        bool is_nasal = i > 1 && i + 1 == len && letters[i] == 'g' && letters[i - 1] == 'n';
-        if (i == 0 && letters[i] == 'n') {
-            out[n++] = 'l';
-        } else if (letters[i] == 'v') {
-            out[n++] = 'u';
-        } else if (!is_retroflex && !is_nasal) {
-            out[n++] = letters[i];
-        }
-    }
-}
-
 static bool are_neighbours(char a, char b)
 {
     enum { ROW = 11 };
@@ -92,25 +73,14 @@ static enum slip typo_kind(const char *typed, size_t len, const char *name)
     return is_swap || are_neighbours(typed[at], name[at]) ? SLIP_NEXT_KEY : SLIP_TYPO;
 }
 
-static bool is_syllable(const char *letters, size_t len)
-{
-    for (size_t i = 0; len < TONE_NAME_SIZE && i < tone_names_len; i++) {
-        if (tone_names[i][0] == letters[0] && tone_names[i][len] == '\0' &&
-            memcmp(tone_names[i], letters, len) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void read_syllable(struct lattice *lattice, size_t start, size_t len)
 {
     struct typed *typed = lattice->typed;
     const char *letters = typed->letters + start;
     char plain[SPELT_MAX + 1];
     size_t end = start + len;
-    bool is_whole = is_syllable(letters, len), is_pinyin = typed->lang == LANG_ZH;
-    spell_plainly(letters, len, plain);
+    bool is_whole = words_is_syllable(letters, len), is_pinyin = typed->lang == LANG_ZH;
+    words_spell_plainly(letters, len, plain);
     typed->syllable_ends[start] |= is_whole ? position_bit(end) : 0;
     for (size_t sound = 0; sound < tone_names_len; sound++) {
         const char *name = tone_names[sound];
@@ -243,7 +213,7 @@ struct typed *typed_scan(struct arena *arena, const struct search_index *index, 
                               arena_array(arena, tone_names_len, sizeof *lattice.sound_starts),
                               arena_array(arena, tone_names_len, sizeof *lattice.plain_sounds)};
     for (size_t i = 0; i < tone_names_len; i++) {
-        spell_plainly(tone_names[i], strlen(tone_names[i]), lattice.plain_sounds[i]);
+        words_spell_plainly(tone_names[i], strlen(tone_names[i]), lattice.plain_sounds[i]);
     }
     lay_out(typed, text);
     read_tokens(&lattice, text);

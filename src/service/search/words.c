@@ -2,9 +2,12 @@
 
 #include <assert.h>
 #include <libstemmer.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/utf8.h"
+#include "base/wipe.h"
+#include "lib/ime/tones.h"
 
 /* Returns the ASCII letter or digit that a code point counts as, or 0. */
 static char plain_letter(uint32_t point)
@@ -112,4 +115,38 @@ bool words_differ_by_one(const char *a, size_t a_len, const char *b, size_t b_le
     }
     bool is_swap = a_len == 2 && b_len == 2 && a[0] == b[1] && a[1] == b[0];
     return is_swap || (a_len <= 1 && b_len <= 1 && a_len + b_len > 0);
+}
+
+void words_spell_plainly(const char *letters, size_t len, char out[SPELT_MAX + 1])
+{
+    size_t n = 0;
+    memset(out, 0, SPELT_MAX + 1);
+    for (size_t i = 0; i < len; i++) {
+        bool is_retroflex = i == 1 && letters[i] == 'h' && strchr("zcs", letters[0]) != NULL;
+        bool is_nasal = i > 1 && i + 1 == len && letters[i] == 'g' && letters[i - 1] == 'n';
+        if (i == 0 && letters[i] == 'n') {
+            out[n++] = 'l';
+        } else if (letters[i] == 'v') {
+            out[n++] = 'u';
+        } else if (!is_retroflex && !is_nasal) {
+            out[n++] = letters[i];
+        }
+    }
+}
+
+static int compare_names(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+bool words_is_syllable(const char *letters, size_t len)
+{
+    char name[TONE_NAME_SIZE] = "";
+    if (len >= TONE_NAME_SIZE) {
+        return false;
+    }
+    memcpy(name, letters, len);
+    bool is_known = bsearch(name, tone_names, tone_names_len, sizeof name, compare_names) != NULL;
+    wipe_memory(name, sizeof name);
+    return is_known;
 }

@@ -31,4 +31,10 @@ void stemmer_stem(struct sb_stemmer *stemmer, const char *word, char out[TOKEN_S
 /* Whether one changed, added, missing or swapped letter turns a into b. */
 bool words_differ_by_one(const char *a, size_t a_len, const char *b, size_t b_len);
 
+enum { SPELT_MAX = 7 }; /* letters of the longest syllable with one too many */
+
+bool words_is_syllable(const char *letters, size_t len);
+/* Spells a syllable so that the sounds which many speakers do not tell apart are the same. */
+void words_spell_plainly(const char *letters, size_t len, char out[SPELT_MAX + 1]);
+
 #endif

@@ -1,4 +1,5 @@
 #include "features/help_calls/call.h"
+#include "kiosk/screens/browse/results.h"
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>
@@ -171,6 +172,12 @@ static void look_at_search(struct walk *walk)
     walk_start(walk);
     app_go(app, SCREEN_MY_DATA, ""); /* Only typed words lead there. */
     walk_look_through(walk);
+    for (int is_red = 0; is_red <= 1; is_red++) {
+        walk_start(walk);
+        app_go(app, SCREEN_SEARCH, "");
+        finder_set(app, is_red ? "出车祸了" : "不想活了");
+        walk_look_through(walk);
+    }
     for (int i = 1;; i++) {
         char word[24];
         (void)snprintf(word, sizeof word, "#word.%d", i);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/url.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/notices.h"
@@ -67,17 +68,15 @@ static const char *first_line(const struct station_visit *page, const char *text
 static void put_search_form(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
-    html_write(html, "<form class=\"search\" role=\"search\" action=\"%s\">",
-               public_link(&page->visit, STATION_PATH(page, "%s", "services")));
-    if (html->lang == LANG_EN) {
-        html_hidden(html, "lang", "en");
-    }
+    html_write(html, "<div role=\"search\">");
+    public_put_form(&page->visit, STATION_PATH(page, "%s", "services"), "search", false);
     html_write(html,
                "<input type=\"search\" name=\"q\" maxlength=\"60\" aria-label=\"%s\""
-               " placeholder=\"%s\"%a>",
+               " autocomplete=\"off\" placeholder=\"%s\"%a>",
                SAY(page, MSG_SEARCH_FIELD), SAY(page, MSG_SEARCH_HINT),
                html_attribute(html, "value", typed));
     html_submit(html, SAY(page, MSG_SEARCH_TITLE), "primary");
+    html_write(html, "</div>");
 }
 
 static void put_category(struct station_visit *page, const struct category *category)
@@ -127,7 +126,7 @@ static bool is_listed(const char *const *titles, size_t n, const char *title)
     return false;
 }
 
-static void put_hits(struct station_visit *page, const char *typed)
+static void put_hits(struct station_visit *page, const char *typed, bool is_crisis)
 {
     struct html *html = &page->visit.html;
     struct search_question question = {page->catalogue, page->visit.station->id, html->lang, typed};
@@ -146,7 +145,8 @@ static void put_hits(struct station_visit *page, const char *typed)
         const char *path = item != NULL && is_current(page, item)
                                ? station_path_of(page, item->kind, item->id)
                                : NULL;
-        if (path == NULL || is_listed(titles, listed, first_line(page, item->title))) {
+        if (path == NULL || (is_crisis && hits[i].is_only_related) ||
+            is_listed(titles, listed, first_line(page, item->title))) {
             continue;
         }
         titles[listed] = first_line(page, item->title);
@@ -164,7 +164,7 @@ static void put_hits(struct station_visit *page, const char *typed)
     }
     if (listed > 0) {
         station_end_rows(page);
-    } else {
+    } else if (!is_crisis) {
         html_notice(&page->visit.html, "warn", SAY(page, MSG_STATION_PAGE_NOTHING_FOUND));
     }
     station_begin_rows(page, NULL);
@@ -173,12 +173,41 @@ static void put_hits(struct station_visit *page, const char *typed)
     station_end_rows(page);
 }
 
+/* The help is shown also to a visitor who has searched too often. */
+static enum route_next show_crisis(struct station_visit *page, const char *typed,
+                                   enum crisis crisis)
+{
+    struct public_visit *visit = &page->visit;
+    const struct public_use uses[] = {{LIMIT_ADDRESS_SEARCHES, public_address(visit)},
+                                      {LIMIT_SEARCHES, "hub"}};
+    visit->holds_answers = visit->is_post;
+    station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
+    put_search_form(page, typed);
+    station_put_crisis(page, crisis);
+    if (public_limits_take(visit->call->ctx, uses, sizeof uses / sizeof uses[0]) == 0) {
+        put_hits(page, typed, true);
+    }
+    return station_end(page);
+}
+
+/* The form is posted, so that a crisis reaches neither the browser's history nor a proxy's log. Any
+ * other search goes on to an address of its own, to which Back can return. */
 static enum route_next show_list(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;
-    const char *typed = route_query(visit->call, "q");
+    struct arena *arena = visit->html.arena;
+    const char *typed = visit->is_post ? public_posted_text(&visit->form, "q", arena)
+                                       : route_query(visit->call, "q");
     if (strlen(typed) > TYPED_BYTES_MAX || !utf8_is_valid(typed, strlen(typed))) {
         return public_notice_with(visit, 400, MSG_SEARCH_NONE, MSG_STATION_PAGE_BAD_WORDS);
+    }
+    enum crisis crisis = typed[0] != '\0' ? crisis_find(typed) : CRISIS_NONE;
+    if (crisis != CRISIS_NONE) {
+        return show_crisis(page, typed, crisis);
+    }
+    if (visit->is_post) {
+        return public_redirect(visit,
+                               STATION_PATH(page, "services?q=%s", url_encode(arena, typed, "")));
     }
     /* Each search builds its own index, so it costs more than any other page. */
     if (typed[0] != '\0' && !(public_allow(visit, LIMIT_ADDRESS_SEARCHES, public_address(visit)) &&
@@ -188,7 +217,7 @@ static enum route_next show_list(struct station_visit *page)
     station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
     put_search_form(page, typed);
     if (typed[0] != '\0') {
-        put_hits(page, typed);
+        put_hits(page, typed, false);
     }
     for (size_t i = 0; typed[0] == '\0' && i < page->catalogue->categories_len; i++) {
         put_category(page, &page->catalogue->categories[i]);

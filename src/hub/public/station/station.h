@@ -16,6 +16,7 @@
 #include "hub/public/form/form.h"
 #include "hub/public/frame/page.h"
 #include "service/public/station_pages.h"
+#include "service/search/crisis.h"
 #include "service/staff_api/agenda.h"
 
 struct station_visit {
@@ -72,6 +73,10 @@ void station_put_facts(struct station_visit *page, const struct facts *facts);
 /* The page about an object of the content. NULL: the content hides that page. */
 const char *station_path_of(const struct station_visit *page, enum content_kind kind,
                             const char *id);
+
+/* ---- crisis.c ---- */
+
+void station_put_crisis(struct station_visit *page, enum crisis crisis);
 
 /* ---- guide.c ---- */
 

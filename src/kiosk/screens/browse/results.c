@@ -153,9 +153,15 @@ void finder_refresh(struct app *app)
     finder->lang = app->visit.lang;
     finder->n = finder->more = 0;
     finder->state = FINDER_EMPTY;
+    finder->crisis = CRISIS_NONE;
     app->is_stale = true;
     if (finder->asked[strspn(finder->asked, " ")] == '\0') {
+        finder->is_private = false;
         return;
+    }
+    finder->crisis = crisis_find(finder->asked);
+    if (finder->crisis != CRISIS_NONE) {
+        missed_note_crisis(app);
     }
     finder->state = FINDER_NOTHING;
     if (app->setup.search != NULL && app->setup.catalogue != NULL) {
@@ -166,13 +172,21 @@ void finder_refresh(struct app *app)
 void finder_follow(struct app *app, struct effects *effects)
 {
     (void)effects;
-    const struct finder *finder = &app->visit.finder;
+    struct finder *finder = &app->visit.finder;
     char now[FINDER_ASKED_SIZE];
     whole(app, now);
     /* What the visitor deletes was searched for all the same, and its beginning was not. */
     bool is_new_text = !str_starts(finder->asked, now);
     if (!str_equal(now, finder->asked) || finder->lang != app->visit.lang) {
+        /* A wrong candidate for the pinyin must not take the help away. */
+        bool is_converted = is_new_text && !str_starts(now, finder->asked);
+        enum crisis before = is_converted ? finder->crisis : CRISIS_NONE;
         finder_refresh(app);
+        finder->crisis = finder->crisis != CRISIS_NONE ? finder->crisis : before;
+        /* The help is on the first page. */
+        if (finder->crisis != CRISIS_NONE) {
+            app_location_mutable(app)->page = 0;
+        }
     }
     if (is_new_text) {
         missed_note_text(app);
@@ -183,6 +197,7 @@ void finder_follow(struct app *app, struct effects *effects)
 void finder_set(struct app *app, const char *text)
 {
     wipe_memory(app->visit.finder.typed, sizeof app->visit.finder.typed);
+    app->visit.finder.is_private = false;
     (void)str_copy(app->visit.finder.typed, sizeof app->visit.finder.typed, text);
     finder_refresh(app);
     missed_note_text(app);

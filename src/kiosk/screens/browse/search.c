@@ -1,7 +1,9 @@
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
+#include "kiosk/screens/browse/crisis_panel.h"
 #include "kiosk/screens/browse/found.h"
 #include "kiosk/screens/browse/results.h"
+#include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/forms/flow.h"
 
 #include <string.h>
@@ -302,8 +304,79 @@ static void body_low(const struct canvas *canvas, struct column *column)
     column_chips(column, &(struct chip){rows[0].tap, rows[0].title, rows[0].icon}, 1);
 }
 
+/* ---- a crisis ---- */
+
+/* Otherwise the button is in the bottom bar, which leaves the room to the numbers. */
+static bool has_button_in_panel(const struct canvas *canvas)
+{
+    return canvas->app->visit.type_scale == SCALE_NORMAL && !chrome_is_low(canvas) &&
+           canvas->app->style.orientation == PORTRAIT;
+}
+
+/* The first page has room below the help for the best result or for a pager, but not for both. A
+ * button in the bottom bar then leads to the other results. */
+static bool shows_only_best(const struct canvas *canvas)
+{
+    return has_button_in_panel(canvas) && app_location(canvas->app)->page == 0 &&
+           canvas->app->visit.finder.state == FINDER_FOUND;
+}
+
+/* A visitor in a crisis is not told that the station lacks something. */
+static void body_crisis(const struct canvas *canvas, struct column *column)
+{
+    struct crisis_panel panel = {canvas, column_room(column), has_button_in_panel(canvas)};
+    struct row *rows;
+    column->is_changing = true;
+    column_put(column, crisis_panel_put, &panel);
+    if (shows_only_best(canvas) && found_rows(canvas, &rows) > 0) {
+        column_rows(column, rows, 1);
+    } else if (canvas->app->visit.finder.state == FINDER_FOUND) {
+        put_found(canvas, column);
+    }
+}
+
+static void body_crisis_low(const struct canvas *canvas, struct column *column)
+{
+    if (canvas->app->visit.finder.state == FINDER_FOUND) {
+        body_low(canvas, column);
+    }
+}
+
+static void view_crisis(const struct app *app, struct canvas *canvas)
+{
+    canvas->has_keys = true;
+    struct box rest = chrome_begin(canvas);
+    bool is_low = chrome_is_low(canvas);
+    int least = app->visit.type_scale == SCALE_LARGE ? FOUND_LEAST_LARGE_PX : FOUND_LEAST_PX;
+    struct button mains[] = {
+        {.tap = {.id = "crisis.results", .action = {ACT_PAGE, 1, NULL}},
+         .label = T(canvas, MSG_CRISIS_RESULTS)},
+        {.tap = {.id = "crisis.clear", .action = {.kind = ACT_END}},
+         .label = T(canvas, MSG_CRISIS_CLEAR),
+         .icon = "exit"},
+    };
+    size_t n = shows_only_best(canvas) && app->visit.finder.n > 1 ? 2 : 1;
+    mains[1] = has_button_in_panel(canvas) ? mains[1] : crisis_panel_button(canvas);
+    chrome_bottom(canvas, &rest, mains + 2 - n, n);
+    if (is_low) {
+        struct box room =
+            box_inset(chrome_reading_room(canvas), app->style.margin_px, app->style.gap_px);
+        crisis_panel_put(&canvas->ui, room, &(struct crisis_panel){canvas, room.h, false});
+    }
+    writing_put(canvas, &rest, style_px(&app->style, least), TYPING_WITHOUT_DONE, NULL);
+    put_field(canvas, &rest);
+    chrome_column(canvas, rest, "list.found", T(canvas, MSG_SEARCH_TITLE),
+                  is_low ? body_crisis_low : body_crisis);
+}
+
+/* ---- what the screen does ---- */
+
 static void view(const struct app *app, struct canvas *canvas)
 {
+    if (app->visit.finder.crisis != CRISIS_NONE) {
+        view_crisis(app, canvas);
+        return;
+    }
     canvas->has_keys = !is_list_down(canvas);
     struct box rest = chrome_begin(canvas);
     bool is_above = canvas->has_keys && chrome_is_low(canvas);
@@ -392,6 +465,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         return false;
     case ACT_WRITE:
         send_words(app);
+        return true;
+    case ACT_SOS:
+        sos_raise(app, effects);
         return true;
     case ACT_CHOOSE:
         choose(app, (size_t)action->arg);

@@ -221,6 +221,14 @@ static void submit(struct app *app, enum op_kind kind, struct effects *effects)
     }
 }
 
+void sos_raise(struct app *app, struct effects *effects)
+{
+    app_go(app, SCREEN_SOS, "");
+    if (can_raise(app)) {
+        submit(app, OP_SOS, effects);
+    }
+}
+
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     switch ((enum action_kind)action->kind) {

@@ -139,7 +139,8 @@ class BrowserTest(StationTest):
         self.browser = Browser(SIZE, os.path.join(self.stage.folder, "chromium.log"))
         self.addCleanup(self.browser.close)
         for name, path in (("home", ""), ("notices", "/notices?lang=en"),
-                           ("search", "/services?q=lifa"), ("days", "/activities?day=2027-01-13"),
+                           ("search", "/services?q=lifa"), ("crisis", "/services?q=laogongdawo"),
+                           ("days", "/activities?day=2027-01-13"),
                            ("later", "/activities?day=later&lang=en"),
                            ("session", "/activities/micro-class.2027-01-20"),
                            ("emergency", "/services/page/urgent-help"),

@@ -66,6 +66,19 @@ class PagesTest(StationTest):
         self.assertIn(words, answer.text.partition("<body")[2])
         self.assertEqual(answer.status, status)
 
+    def check_a_crisis(self):
+        """Only an ordinary search gets an address, and no limit withholds the help."""
+        path, phone = "/S/demo/services", {"X-Forwarded-For": "10.9.9.9"}
+        form = self.ask(path).hidden()
+        self.assertRegex(self.ask(path, {**form, "q": "防骗 &"}).location,
+                         r"services\?q=%E9%98%B2%E9%AA%97%20%26$")
+        help_page = self.ask(path, {**form, "q": "不想活了"})
+        self.assertRegex(help_page.text, '(?s)"tel:12356".*"tel:120".*叫值班员')
+        self.assertNotRegex(help_page.text, "%E4%B8%8D|没有找到|本站没有")
+        self.assertEqual((help_page.status, help_page.cache), (200, "no-store"))
+        self.assertTrue(any(self.ask(path + "?q=x", **phone).status == 429 for _ in range(60)))
+        self.assert_says(self.ask(path + "?q=laogongdawo", **phone), '"tel:12338"')
+
     def assert_ticket(self, answer):
         self.assertEqual(answer.status, 303, answer.text.partition("<body")[2])
         self.assertRegex(answer.location, r"/T/\w{10}\.\w+\?new=1")
@@ -134,6 +147,7 @@ class PagesTest(StationTest):
         for typed in ("理发", "lifa", "haircut"):
             self.assert_says(self.ask("/S/demo/services?q=" + urllib.parse.quote(typed)),
                              "/service/haircut")
+        self.check_a_crisis()
         self.assert_says(self.ask("/S/demo/services?q=jiebing"), "#notice-icy-roads")
         self.assertNotIn("#notice-choir-away", self.ask("/S/demo/services?q=hechangpailian").text)
         self.assert_says(self.ask("/S/demo/services?q=qqqqzz"), "没有找到")

@@ -1,0 +1,259 @@
+#include "service/search/crisis.h"
+
+#include <assert.h>
+
+#include "service/search/crisis_words.h"
+
+/* How many characters, syllables or English words may be between two slots that ~ joins. */
+enum { NEAR_UNITS = 6 };
+
+struct reading {
+    struct crisis_spans *spans;
+    bool *has_set;         /* by set: one of its words was found */
+    uint64_t after_things; /* the positions that follow a word of SET_THING */
+};
+
+static const uint16_t *sets_of(const struct crisis_word *word)
+{
+    return crisis_numbers + word->first + word->symbols_len;
+}
+
+static bool is_in_set(const struct crisis_span *span, size_t set)
+{
+    for (size_t i = 0; i < span->word->sets_len; i++) {
+        if (sets_of(span->word)[i] == set) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- words that do not count ---- */
+
+static bool hides(const struct crisis_span *other, const struct crisis_span *span)
+{
+    bool overlaps = other->start < span->end && span->start < other->end;
+    bool is_inside = span->start <= other->start && other->end <= span->end;
+    return overlaps && !is_inside && !other->is_faint && is_in_set(other, SET_HARMLESS);
+}
+
+/* A syllable within the text may be the end of another word, as fang is in chufang. */
+static bool negates(const struct crisis_span *other, const struct crisis_span *span)
+{
+    return other->end == span->start && (!other->is_faint || other->start == 0) &&
+           is_in_set(other, SET_NEGATION) && !is_in_set(span, SET_TALK) &&
+           !is_in_set(span, SET_SETTLED);
+}
+
+static void drop_spans(struct crisis_spans *spans,
+                       bool (*drops)(const struct crisis_span *, const struct crisis_span *))
+{
+    bool is_dropped[CRISIS_SPANS_MAX] = {0};
+    size_t kept = 0;
+    for (size_t i = 0; i < spans->n; i++) {
+        is_dropped[i] = spans->all[i].is_spelt && is_in_set(&spans->all[i], SET_WRITTEN);
+        for (size_t k = 0; k < spans->n && !is_dropped[i]; k++) {
+            is_dropped[i] = drops(&spans->all[k], &spans->all[i]);
+        }
+    }
+    for (size_t i = 0; i < spans->n; i++) {
+        if (!is_dropped[i]) {
+            spans->all[kept++] = spans->all[i];
+        }
+    }
+    spans->n = kept;
+}
+
+/* ---- rules ---- */
+
+/* Returns the ends of the set's words that begin at one of these positions. */
+static uint64_t follow_set(const struct reading *reading, size_t set, uint64_t starts,
+                           bool may_be_faint)
+{
+    uint64_t ends = 0;
+    for (size_t i = 0; reading->has_set[set] && i < reading->spans->n; i++) {
+        const struct crisis_span *span = &reading->spans->all[i];
+        if ((starts & position_bit(span->start)) != 0 && (may_be_faint || !span->is_faint) &&
+            is_in_set(span, set)) {
+            ends |= position_bit(span->end);
+        }
+    }
+    return ends;
+}
+
+static uint64_t skip_fillers(const struct reading *reading, uint64_t positions)
+{
+    for (uint64_t before = 0; before != positions;) {
+        before = positions;
+        positions |= follow_set(reading, SET_FILLER, positions, true);
+    }
+    return positions;
+}
+
+static uint64_t skip_units(const struct crisis_spans *spans, uint64_t positions)
+{
+    uint64_t near = 0;
+    int limit = -1;
+    for (size_t at = 0; at <= spans->len; at++) {
+        limit = (positions & position_bit(at)) != 0 ? spans->units_before[at] + NEAR_UNITS : limit;
+        near |= spans->units_before[at] <= limit ? position_bit(at) : 0;
+    }
+    return near;
+}
+
+/* Returns the starts of the single syllables of pinyin that no word of SET_DONE follows. */
+static uint64_t find_bare_syllables(const struct reading *reading, size_t set)
+{
+    uint64_t bare = 0, other = 0;
+    for (size_t i = 0; i < reading->spans->n; i++) {
+        const struct crisis_span *span = &reading->spans->all[i];
+        if (is_in_set(span, set)) {
+            bool is_bare = span->is_faint && span->word->symbols_len == 1 &&
+                           follow_set(reading, SET_DONE, position_bit(span->end), true) == 0;
+            *(is_bare ? &bare : &other) |= position_bit(span->start);
+        }
+    }
+    return bare & ~other;
+}
+
+/* Returns the positions at which the chain ends. A faint word is no reason to withhold help. A bare
+ * syllable says too little to end a chain, unless it directly follows the word before it. */
+static uint64_t follow_chain(const struct reading *reading, const struct crisis_rule *rule,
+                             const struct crisis_slot *chain, size_t len)
+{
+    bool is_whole = chain->join == JOIN_WHOLE, is_veto = chain->join == JOIN_UNLESS;
+    uint64_t allowed = rule->is_of_people && !is_veto ? ~reading->after_things : UINT64_MAX;
+    uint64_t at = is_whole ? position_bit(0) : UINT64_MAX;
+    for (size_t i = 0; i < len && at != 0; i++) {
+        if (!reading->has_set[chain[i].set]) {
+            return 0;
+        }
+        at = i > 0 ? skip_fillers(reading, at) : at;
+        at = chain[i].join == JOIN_NEAR ? skip_units(reading->spans, at) : at;
+        if (i + 1 == len && chain[i].join != JOIN_NEXT) {
+            at &= ~find_bare_syllables(reading, chain[i].set);
+        }
+        at = follow_set(reading, chain[i].set, at & allowed, !is_veto && !rule->is_loose);
+    }
+    return is_whole ? at & position_bit(reading->spans->len) : at;
+}
+
+static bool has_word(const struct reading *reading, size_t set)
+{
+    return follow_set(reading, set, UINT64_MAX, false) != 0;
+}
+
+/* Whether the text only names the crisis, whose words end at these positions, as a subject. */
+static bool is_only_subject(const struct reading *reading, uint64_t ends)
+{
+    bool has_happened = follow_set(reading, SET_DONE, ends, true) != 0 ||
+                        (follow_set(reading, SET_DONE, UINT64_MAX, true) & ends) != 0;
+    return !has_word(reading, SET_NOW) &&
+           (has_word(reading, SET_SETTLED) || (has_word(reading, SET_TALK) && !has_happened));
+}
+
+static bool rule_holds(const struct reading *reading, const struct crisis_rule *rule)
+{
+    const struct crisis_slot *slots = crisis_slots + rule->first;
+    uint64_t all_ends = 0;
+    for (size_t first = 0, last = 1; first < rule->len; first = last++) {
+        while (last < rule->len && slots[last].join >= JOIN_NEXT) {
+            last++;
+        }
+        uint64_t ends = follow_chain(reading, rule, slots + first, last - first);
+        if ((ends != 0) == (slots[first].join == JOIN_UNLESS)) {
+            return false;
+        }
+        all_ends |= ends;
+    }
+    return rule->is_sure || !is_only_subject(reading, all_ends);
+}
+
+enum crisis crisis_find(const char *typed)
+{
+    struct arena arena = {0};
+    struct reading reading = {crisis_words_find(&arena, typed),
+                              arena_array(&arena, crisis_sets_len, sizeof(bool)), 0};
+    enum crisis crisis = CRISIS_NONE;
+    drop_spans(reading.spans, hides);
+    drop_spans(reading.spans, negates);
+    for (size_t i = 0; i < reading.spans->n; i++) {
+        const struct crisis_word *word = reading.spans->all[i].word;
+        for (size_t k = 0; k < word->sets_len; k++) {
+            reading.has_set[sets_of(word)[k]] = true;
+        }
+    }
+    reading.after_things =
+        skip_fillers(&reading, follow_set(&reading, SET_THING, UINT64_MAX, false));
+    for (size_t i = 0; i < crisis_rules_len && crisis == CRISIS_NONE; i++) {
+        crisis = rule_holds(&reading, &crisis_rules[i]) ? crisis_rules[i].crisis : CRISIS_NONE;
+    }
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return crisis;
+}
+
+/* ---- the help ---- */
+
+/* Only 110, 119 and 120 are answered at all hours, so every crisis has one of them. */
+const struct crisis_help *crisis_find_help(enum crisis crisis)
+{
+    static const struct crisis_help helps[CRISIS_COUNT] = {
+        [CRISIS_SELF_HARM] = {"self_harm",
+                              MSG_CRISIS_NOT_ALONE,
+                              {{"12356", MSG_CRISIS_COUNSELLING}, {"120", MSG_CRISIS_LIFE}},
+                              2,
+                              MSG_CRISIS_ALSO_DUTY,
+                              false},
+        [CRISIS_ABUSE] = {"abuse",
+                          MSG_CRISIS_NOT_YOUR_FAULT,
+                          {{"110", MSG_CRISIS_DANGER}, {"12338", MSG_CRISIS_WOMEN}},
+                          2,
+                          MSG_CRISIS_BY_TEXT,
+                          false},
+        [CRISIS_CHILD_ABUSE] = {"child_abuse",
+                                MSG_CRISIS_NOT_YOUR_FAULT,
+                                {{"110", MSG_CRISIS_DANGER}, {"12355", MSG_CRISIS_YOUTH}},
+                                2,
+                                MSG_CRISIS_BY_TEXT,
+                                false},
+        [CRISIS_ATTACK] = {"attack",
+                           MSG_CRISIS_GET_SAFE,
+                           {{"110", MSG_CRISIS_POLICE}, {"120", MSG_CRISIS_AMBULANCE}},
+                           2,
+                           MSG_CRISIS_BY_TEXT,
+                           false},
+        [CRISIS_ILLNESS] = {"illness",
+                            MSG_CRISIS_CALL_NOW,
+                            {{"120", MSG_CRISIS_AMBULANCE}},
+                            1,
+                            MSG_CRISIS_HERE,
+                            true},
+        [CRISIS_ACCIDENT] = {"accident",
+                             MSG_CRISIS_CALL_NOW,
+                             {{"120", MSG_CRISIS_AMBULANCE}, {"110", MSG_CRISIS_POLICE}},
+                             2,
+                             MSG_CRISIS_HERE,
+                             true},
+        [CRISIS_RESCUE] = {"rescue",
+                           MSG_CRISIS_CALL_NOW,
+                           {{"119", MSG_CRISIS_RESCUE}, {"120", MSG_CRISIS_AMBULANCE}},
+                           2,
+                           MSG_CRISIS_HERE,
+                           true},
+        [CRISIS_MISSING] = {"missing",
+                            MSG_CRISIS_REPORT_MISSING,
+                            {{"110", MSG_CRISIS_POLICE}},
+                            1,
+                            MSG_CRISIS_DESCRIBE,
+                            false},
+        [CRISIS_FRAUD] = {"fraud",
+                          MSG_CRISIS_DO_NOT_PAY,
+                          {{"110", MSG_CRISIS_PAID}, {"96110", MSG_CRISIS_FRAUD_ADVICE}},
+                          2,
+                          MSG_CRISIS_BANK,
+                          false},
+    };
+    assert(crisis > CRISIS_NONE && crisis < CRISIS_COUNT);
+    return &helps[crisis];
+}

@@ -1,0 +1,49 @@
+/* Recognises a search that tells of a crisis, and says what help to offer. The words and rules are
+ * in assets/search/crisis.txt, which is compiled into the program, so no content is needed. Nothing
+ * is logged or kept. Any thread may call these functions. */
+#ifndef SERVICE_SEARCH_CRISIS_H
+#define SERVICE_SEARCH_CRISIS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "core/i18n/text.h"
+
+enum crisis {
+    CRISIS_NONE,
+    CRISIS_SELF_HARM,
+    CRISIS_ABUSE,
+    CRISIS_CHILD_ABUSE,
+    CRISIS_ATTACK,
+    CRISIS_ILLNESS,
+    CRISIS_ACCIDENT,
+    CRISIS_RESCUE, /* fire, gas, or a trapped person */
+    CRISIS_MISSING,
+    CRISIS_FRAUD,
+    CRISIS_COUNT
+};
+
+/* The text may be any bytes. */
+enum crisis crisis_find(const char *typed);
+
+enum { CRISIS_LINES_MAX = 2 };
+#define CRISIS_POLICE_BY_TEXT "12110"
+
+struct crisis_help {
+    const char *word; /* the name of its section in crisis.txt */
+    enum msg title;
+    struct crisis_line {
+        const char *number;
+        enum msg purpose;
+    } lines[CRISIS_LINES_MAX];
+    size_t lines_len;
+    /* The sentence below the numbers. The page completes MSG_CRISIS_ALSO_DUTY with the duty phone,
+     * MSG_CRISIS_BY_TEXT with CRISIS_POLICE_BY_TEXT, and MSG_CRISIS_HERE with the address. */
+    enum msg note;
+    bool is_red; /* Bystanders notice red, so the more private crises are shown calmly. */
+};
+
+/* Not for CRISIS_NONE. */
+const struct crisis_help *crisis_find_help(enum crisis crisis);
+
+#endif

@@ -1,0 +1,58 @@
+/* assets/search/crisis.txt as crisis_table.py compiles it. That file explains the terms. Private to
+ * this folder. */
+#ifndef SERVICE_SEARCH_CRISIS_TABLE_H
+#define SERVICE_SEARCH_CRISIS_TABLE_H
+
+#include <stdint.h>
+
+#include "service/search/crisis.h"
+
+/* A Chinese character, or a run of letters or digits. */
+struct crisis_symbol {
+    uint32_t point;   /* 0 for a run */
+    uint16_t letters; /* an offset in crisis_letters */
+    bool is_prefix;
+};
+
+/* The numbers of its symbols begin at crisis_numbers[first], and those of its sets follow them. */
+struct crisis_word {
+    uint32_t first;
+    uint8_t symbols_len, sets_len;
+};
+
+/* The classes that have a meaning of their own are the first sets. */
+enum {
+    SET_HARMLESS,
+    SET_NEGATION,
+    SET_FILLER,
+    SET_TALK,
+    SET_SETTLED,
+    SET_NOW,
+    SET_DONE,
+    SET_WRITTEN,
+    SET_THING
+};
+
+/* How a slot is joined to the one before it. The first three begin a chain. */
+enum crisis_join { JOIN_AND, JOIN_UNLESS, JOIN_WHOLE, JOIN_NEXT, JOIN_NEAR };
+
+struct crisis_slot {
+    uint16_t set;
+    enum crisis_join join;
+};
+
+struct crisis_rule {
+    enum crisis crisis;
+    uint16_t first, len; /* in crisis_slots */
+    bool is_sure, is_loose, is_of_people;
+};
+
+extern const char crisis_letters[];
+extern const uint16_t crisis_numbers[];
+extern const struct crisis_symbol crisis_symbols[];
+extern const struct crisis_word crisis_words[];
+extern const struct crisis_slot crisis_slots[];
+extern const struct crisis_rule crisis_rules[];
+extern const size_t crisis_symbols_len, crisis_words_len, crisis_sets_len, crisis_rules_len;
+
+#endif
