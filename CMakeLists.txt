@@ -48,7 +48,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
     list(APPEND less_optimised --param=asan-instrumentation-with-call-threshold=0)
   endif()
 elseif(YIZHAN_DEMO)
-  set(less_optimised -O1)
+  set(less_optimised -Og)
 endif()
 
 find_package(PkgConfig REQUIRED)
