@@ -61,7 +61,8 @@ bool member_may(enum member_role role, enum right right, const struct right_matt
         right = RIGHT_TAKE;
     }
     if (!matter->is_confidential || right == RIGHT_LIST) {
-        return covers(rights[right][role], matter);
+        return covers(rights[right][role], matter) ||
+               (right == RIGHT_OPEN_REQUEST && matter->is_answering);
     }
     enum extent readable = rights[RIGHT_OPEN_CONFIDENTIAL][role];
     if (right == RIGHT_OPEN_REQUEST || right == RIGHT_OPEN_BOOKING) {

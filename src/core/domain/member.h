@@ -53,6 +53,7 @@ struct right_matter {
     bool is_of_own_grid; /* … looks after its grid */
     bool is_of_station;  /* … works where it is settled */
     bool is_confidential; /* by its kind, or as a twin (core/staff/twin.h) */
+    bool is_answering;    /* The member has taken its open alarm, and works at its station. */
     bool is_booking;      /* nobody takes those: they are everybody's at the counter */
 };
 

@@ -248,11 +248,13 @@ bool member_matter(struct store *store, const struct member *member, const char 
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state FROM request r"
+                 "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state, (SELECT count(*)"
+                 "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> '' AND a.closed_at = 0"
+                 "  AND a.taken_by = ?2 AND a.is_by_link = 0) FROM request r"
                  " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
-                 " UNION ALL SELECT 1, b.programme, '', '', '', '' FROM booking b"
+                 " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"
                  " WHERE b.ticket = ?1",
-                 "s", ticket);
+                 "ss", ticket, member->id);
     if (!query_next(query)) {
         return false;
     }
@@ -266,6 +268,7 @@ bool member_matter(struct store *store, const struct member *member, const char 
             member->station[0] == '\0' || str_equal(query_text(query, 4), member->station),
     };
     str_copy(programme, sizeof programme, query_text(query, 1));
+    out->is_answering = out->is_of_station && query_int(query, 6) != 0;
     out->is_anothers = !out->is_own && query_text(query, 2)[0] != '\0';
     out->is_waiting = str_equal(query_text(query, 5), request_state_word(REQUEST_FILED));
     if (!out->is_booking && !is_hub(store)) {
@@ -418,7 +421,8 @@ static void open_judge(struct application *a)
     } else if (!member_may(member.role, matter.is_booking ? RIGHT_OPEN_BOOKING : RIGHT_OPEN_REQUEST,
                            &matter)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
-    } else if (!matter.is_own && !matter.is_booking && a->body.note[0] == '\0') {
+    } else if (!matter.is_own && !matter.is_answering && !matter.is_booking &&
+               a->body.note[0] == '\0') {
         verdict_set(a, VERDICT_REFUSED, REASON_NEEDS_NOTE);
     } else if (!is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);

@@ -93,6 +93,9 @@ static void put_raised(const struct alarm *alarm, struct buf *out)
     if (alarm->ticket[0] != '\0') {
         put_text(out, "request_ticket", alarm->ticket);
     }
+    if (alarm->is_discreet) {
+        put_int(out, "discreet", 1);
+    }
 }
 
 static bool take_raised(const json_t *body, struct alarm *out)
@@ -127,6 +130,7 @@ static bool news_of_raising(struct application *a, struct alarm *out)
             out->due_at - out->raised_at > ALARM_MINUTES_MAX * (instant)MINUTE_S) {
             return false;
         }
+        out->is_discreet = row_int(a->body.json, "discreet") != 0;
         instant span = out->due_at - out->raised_at;
         out->raised_at = alarm_time_of(a, out->raised_at);
         out->due_at = out->raised_at + span;
@@ -336,18 +340,23 @@ bool alarm_put_ahead(struct store *store, struct buf *out)
     return n > 0;
 }
 
+void alarm_raise_ahead(struct store *store, const struct alarm *alarm, instant now)
+{
+    struct buf body = {0};
+    put_raised(alarm, &body);
+    buf_putc(&body, '}');
+    due_submit(store, OP_ALARM_AHEAD, alarm->id, 0, body.data, now);
+    buf_fini(&body);
+}
+
 void alarm_hear_ahead(struct store *store, const char *kiosk, const json_t *ahead, instant now)
 {
     struct alarm said, known;
     for (size_t i = 0; i < json_array_size(ahead) && i < AHEAD_MAX; i++) {
-        struct buf body = {0};
         if (take_raised(json_array_get(ahead, i), &said) && str_equal(said.kiosk, kiosk) &&
             !alarm_find(store, said.id, &known)) {
-            put_raised(&said, &body);
-            buf_putc(&body, '}');
-            due_submit(store, OP_ALARM_AHEAD, said.id, 0, body.data, now);
+            alarm_raise_ahead(store, &said, now);
         }
-        buf_fini(&body);
     }
 }
 
@@ -383,9 +392,6 @@ static void put_alarm(struct store *store, const char *key)
         retract(&alarm);
     }
     put_raised(&alarm, &body);
-    if (alarm.is_discreet) {
-        put_int(&body, "discreet", 1);
-    }
     put_text(&body, "station", alarm.station);
     put_text(&body, "raised_by", alarm.raised_by);
     put_int(&body, "taken_at", alarm.taken_at);

@@ -7,10 +7,11 @@
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
  *   alarm_take    op by [to link_at] [after]    alarm_arrive  op by    alarm_close  op by result
- *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket]   (the hub's:
- * alarm_hear_ahead) alarm_take_by_link  op member             (the hub's: the holder of a link
- * chose this name) alarm_link_lapse    op [after]            (the hub's: nobody confirmed that in
- * time; with `after`, nobody arrived)
+ *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket] [discreet]
+ *                                             (the hub's: alarm_raise_ahead)
+ *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
+ *   alarm_link_lapse    op [after]            (the hub's: nobody confirmed that in time;
+ *                                             with `after`, nobody arrived)
  *
  * A taking by link counts until it lapses, or until a signed-in member takes the alarm or confirms
  * the taking (alarm_take with `to`, the member who is going, and the time of that taking). A lapse
@@ -30,6 +31,7 @@
 #include "core/store/store.h"
 
 struct application;
+struct catalogue;
 struct json_t;
 struct member;
 
@@ -85,6 +87,9 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
 /* Whether other terminals and the counter can know of it. */
 bool alarm_is_told(struct store *store, const struct alarm *alarm);
 
+/* False if its words give no more than a grid, and only its request can say where to go. */
+bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue);
+
 /* When the member who has taken it must have arrived. */
 instant alarm_arrive_by(const struct alarm *alarm);
 /* Whether the account of the member who has taken it has ended. */
@@ -109,5 +114,7 @@ instant alarm_time_of(const struct application *application, instant told);
 bool alarm_put_ahead(struct store *store, struct buf *out);
 void alarm_hear_ahead(struct store *store, const char *kiosk, const struct json_t *ahead,
                       instant now);
+/* Hub, in a batch. Raises this alarm by the op alarm_ahead. */
+void alarm_raise_ahead(struct store *store, const struct alarm *alarm, instant now);
 
 #endif

@@ -9,6 +9,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/name.h"
 #include "core/pages/ringing.h"
@@ -272,9 +273,25 @@ static bool find_concerning(struct ledger_call *call, const char *id, struct ala
 }
 
 /* Staff of a neighbouring station cannot open the request. */
+static void put_whom_to_ask(struct ledger_call *call, const struct alarm *alarm)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, alarm->station);
+    const char *name = station != NULL ? text_in(station->name, call->lang) : alarm->station;
+    const char *phone =
+        station != NULL ? staffing_find_phone(call->catalogue, station, call->now).number : "";
+    if (alarm->closed_at == 0) {
+        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_DANGER_ASK_STATION, name),
+                    phone[0] != '\0' ? LF(call, MSG_ESCALATION_PHONE, phone) : NULL);
+    }
+}
+
 static void put_request(struct ledger_call *call, const struct alarm *alarm)
 {
-    if (alarm->ticket[0] == '\0' || !str_equal(alarm->station, call->station)) {
+    if (alarm->ticket[0] == '\0') {
+        return;
+    }
+    if (!str_equal(alarm->station, call->station)) {
+        put_whom_to_ask(call, alarm);
         return;
     }
     if (alarm->closed_at == 0 &&

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -23,6 +24,16 @@ bool alarm_may_have_request(struct store *store, const struct alarm *alarm,
     return member_matter(store, member, alarm->ticket, &request) &&
            right_to_have(store, alarm->ticket, member) == REASON_NONE &&
            (request.is_own || member_may(member->role, right_of_move(OP_TAKE), &request));
+}
+
+bool alarm_has_place(const struct alarm *alarm, const struct catalogue *catalogue)
+{
+    const char *where = alarm->where[LANG_ZH];
+    bool is_vague = str_equal(where, text_get(LANG_ZH, MSG_DANGER_SEE_PLACE));
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        is_vague = is_vague || str_equal(where, text_in(catalogue->grids[i].name, LANG_ZH));
+    }
+    return alarm->ticket[0] == '\0' || !is_vague;
 }
 
 instant alarm_arrive_by(const struct alarm *alarm)

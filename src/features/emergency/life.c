@@ -14,6 +14,7 @@
 #include "features/emergency/alarm_row.h"
 #include "features/emergency/life_words.h"
 
+#define DUE_UPGRADE "life_upgrade" /* Format 36 sets it. */
 #define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
 
 /* ---- reading ---- */
@@ -180,6 +181,50 @@ static bool was_danger(const struct application *a, const struct request_kind *k
            a->verdict.due_at - a->judged_at <= INFERRED_DANGER_MINUTES * (instant)MINUTE_S;
 }
 
+/* Whether the request itself tells of a danger. A merge gives a whole group its highest urgency, so
+ * the form must have said so too, unless staff have changed the kind. */
+static bool is_own_danger(struct store *store, const struct life_report *report,
+                          struct arena *arena)
+{
+    json_t *body = json_loads(report->body, 0, NULL);
+    const struct request_kind *kind = retired_find_request(store, report->kind, arena);
+    bool is_so = is_danger(kind, report->urgency);
+    if (str_equal(row_text(body, "request"), report->kind)) {
+        bool is_of_warden =
+            row_text(body, "by")[0] != '\0' && json_object_get(body, "soon") != NULL;
+        is_so = is_of_warden ? row_int(body, "danger") != 0
+                             : is_so && is_danger(kind, row_text(body, "urgency")) &&
+                                   !str_equal(row_text(body, "via"), "sensor");
+    }
+    json_decref(body);
+    return is_so;
+}
+
+/* Finds an open danger of the group that has never had an alarm, if the group has no open one. */
+static bool find_unalarmed(struct store *store, const char *ticket, struct arena *arena,
+                           struct life_report *out)
+{
+    struct alarm *known = NULL;
+    if (life_list(store, ticket, arena, &known) > 0 && known[0].closed_at == 0) {
+        return false;
+    }
+    const char *after = "";
+    while (read_report(db_query(store->db,
+                                REPORT_ROW "r.ticket IN (" REQUEST_GROUP_TICKETS ")"
+                                           " AND r.ticket > ?2 AND " REQUEST_IS_AWAITED
+                                           " AND NOT EXISTS"
+                                           " (SELECT 1 FROM alarm a WHERE a.ticket = r.ticket"
+                                           " AND a.ticket <> '') ORDER BY r.ticket LIMIT 1",
+                                "ss", ticket, after),
+                       arena, out)) {
+        if (is_own_danger(store, out, arena)) {
+            return true;
+        }
+        after = out->ticket;
+    }
+    return false;
+}
+
 /* A sensor's task and a building head's report take the first urgency only to be done soon. */
 static bool decide(struct application *a, const struct life_report *report, struct arena *arena)
 {
@@ -198,7 +243,8 @@ static bool decide(struct application *a, const struct life_report *report, stru
     }
     return a->kind == OP_JOIN         ? kind != NULL && joins_danger(a, kind)
            : a->kind == OP_RECLASSIFY ? is_danger(kind, report->urgency)
-                                      : n > 0;
+                                      : (n > 0 && !str_equal(known[0].result, ALARM_FALSE)) ||
+                                            is_own_danger(a->store, report, arena);
 }
 
 static void raise_at_hub(struct application *a, struct arena *arena)
@@ -224,12 +270,56 @@ static void raise_at_hub(struct application *a, struct arena *arena)
     add(a->store, &alarm);
 }
 
-static void mark_verdict(struct application *a)
+static void raise_on_merge(struct application *a, struct arena *arena)
 {
-    if (!is_hub(a->store) && a->kind == OP_FILE) {
-        a->verdict.is_danger = life_is_reported(store_catalogue_locked(a->store), a->op->body) &&
-                               !retired_is_discreet(a->store, true, a->body.request);
+    struct life_report report;
+    if ((!a->store->is_rebuilding || a->verdict.is_danger) &&
+        find_unalarmed(a->store, a->body.ticket, arena, &report)) {
+        struct alarm alarm =
+            make_alarm(a->store, a->op, &report, alarm_time_of(a, a->judged_at), 0);
+        add(a->store, &alarm);
+        a->verdict.is_danger = true;
     }
+}
+
+static void raise_after_upgrade(struct store *store, const char *lead, struct arena *arena,
+                                instant now)
+{
+    struct life_report report;
+    if (!find_unalarmed(store, lead, arena, &report)) {
+        return;
+    }
+    struct op op = {.body = report.body};
+    op_id_of_due(store->env, DUE_UPGRADE, report.ticket, 0, &op.id);
+    TAKE(op.kiosk, report.kiosk);
+    struct alarm alarm = make_alarm(store, &op, &report, now, 0);
+    if (retired_is_discreet(store, true, report.kind)) {
+        life_words_hide(&alarm);
+    }
+    alarm_raise_ahead(store, &alarm, now);
+}
+
+/* Nobody is rung for a request that a member has in hand, or that is more than a day old. */
+static void run_upgrade(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    struct buf leads = {0};
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT r.ticket FROM request r WHERE " REQUEST_IS_OPEN " AND " REQUEST_BEGAN_AT
+                 " > ?1 AND NOT (" REQUEST_IS_IN_HAND " AND r.owner IN (SELECT id FROM member))"
+                 " ORDER BY +r.op",
+                 "i", now - DAY_S);
+    while (query_next(row)) {
+        buf_puts(&leads, query_text(row, 0));
+        buf_putc(&leads, '\0');
+    }
+    for (size_t at = 0; is_hub(store) && at < leads.len; at += strlen(leads.data + at) + 1) {
+        raise_after_upgrade(store, leads.data + at, &arena, now);
+    }
+    buf_fini(&leads);
+    arena_fini(&arena);
 }
 
 static void raise_at_kiosk(struct store *store, const struct op *op, enum op_kind kind,
@@ -257,7 +347,7 @@ static bool may_raise(enum op_kind kind)
 
 static bool may_move(enum op_kind kind)
 {
-    return kind == OP_TAKE || kind == OP_WORK || kind == OP_DONE || kind == OP_TRANSFER;
+    return kind == OP_TAKE || kind == OP_WORK || kind == OP_DONE;
 }
 
 static void move_alarm(struct application *a, const struct alarm *alarm)
@@ -269,12 +359,10 @@ static void move_alarm(struct application *a, const struct alarm *alarm)
         news.closed_at = at;
         TAKE(news.closed_by, a->body.by);
         TAKE(news.result, ALARM_SETTLED);
-    } else if (a->kind != OP_TRANSFER) {
+    } else {
         news.taken_at = at > alarm->dropped_at ? at : alarm->dropped_at + 1;
         news.arrived_at = a->kind == OP_WORK ? at : 0;
         TAKE(news.taken_by, a->body.by);
-    } else if (alarm->arrived_at == 0 && str_equal(alarm->taken_by, a->body.by)) {
-        news.dropped_at = alarm_last_taking(alarm);
     }
     add(a->store, &news);
     a->verdict.is_danger = true;
@@ -290,6 +378,87 @@ static void move_alarms(struct application *a, struct arena *arena)
             str_equal(alarms[i].ticket, a->body.ticket)) {
             move_alarm(a, &alarms[i]);
         }
+    }
+}
+
+/* ---- a request leaves the member who is going ---- */
+
+static bool may_pass_one(enum op_kind kind)
+{
+    return kind == OP_TRANSFER || kind == OP_JOB_PASS || kind == OP_MERGE;
+}
+
+static bool is_awaited(const struct alarm *alarm)
+{
+    return alarm->closed_at == 0 && alarm->taken_at != 0 && alarm->arrived_at == 0;
+}
+
+/* The rest of a group follows the request that an op has moved only after this mechanism. */
+static bool is_with_taker(struct application *a, const struct alarm *alarm)
+{
+    return db_int(a->store->db, 0,
+                  "SELECT 1 FROM request r JOIN request l"
+                  " ON l.ticket = coalesce(nullif(?3, ''), " MERGED_LEAD ")"
+                  " WHERE r.ticket = ?1 AND l.owner = ?2",
+                  "sss", alarm->ticket, alarm->taken_by, a->body.ticket) != 0;
+}
+
+/* The effect cannot know who had the request before, so the verdict records that its taker did. */
+static bool passes_from_taker(struct application *a)
+{
+    struct arena arena = {0};
+    struct alarm *alarms = NULL;
+    bool is_so = false;
+    for (size_t i = life_list(a->store, a->body.ticket, &arena, &alarms); i-- > 0;) {
+        bool is_hers = a->kind == OP_TRANSFER && str_equal(alarms[i].taken_by, a->body.by);
+        is_so = is_so || (is_awaited(&alarms[i]) && (is_hers || is_with_taker(a, &alarms[i])));
+    }
+    arena_fini(&arena);
+    return is_so;
+}
+
+static void drop_takings(struct application *a, const struct alarm *alarms, size_t n)
+{
+    for (const struct alarm *alarm = alarms; n-- > 0; alarm++) {
+        if (is_awaited(alarm) && !is_with_taker(a, alarm)) {
+            struct alarm news = {.dropped_at = alarm_last_taking(alarm)};
+            TAKE(news.id, alarm->id);
+            add(a->store, &news);
+            a->verdict.is_danger = true;
+        }
+    }
+}
+
+static void follow_passing(struct application *a, struct arena *arena)
+{
+    struct alarm *alarms = NULL;
+    size_t n = a->verdict.is_danger ? life_list(a->store, a->body.ticket, arena, &alarms) : 0;
+    drop_takings(a, alarms, n);
+}
+
+/* Each request that the op has taken from the member has an event in this turn. */
+static void follow_hand_over(struct application *a, const char *member, struct arena *arena)
+{
+    struct alarm *alarms = NULL;
+    size_t n = read_all(db_query(a->store->db,
+                                 "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at = 0"
+                                 " AND taken_by = ?1 AND EXISTS (SELECT 1 FROM request r"
+                                 " JOIN ticket_event e ON e.ticket = " MERGED_LEAD
+                                 " WHERE r.ticket = alarm.ticket AND e.turn = ?2) ORDER BY id",
+                                 "si", member, a->turn),
+                        arena, &alarms);
+    drop_takings(a, alarms, n);
+}
+
+/* ---- the mechanism ---- */
+
+static void mark_verdict(struct application *a)
+{
+    if (!is_hub(a->store) && a->kind == OP_FILE) {
+        a->verdict.is_danger = life_is_reported(store_catalogue_locked(a->store), a->op->body) &&
+                               !retired_is_discreet(a->store, true, a->body.request);
+    } else if (is_hub(a->store) && may_pass_one(a->kind)) {
+        a->verdict.is_danger = passes_from_taker(a);
     }
 }
 
@@ -321,6 +490,13 @@ static void after_apply(struct application *a)
         raise_at_hub(a, &arena);
     } else if (may_move(a->kind) && passed_measure_system(a->body.by) == 0) {
         move_alarms(a, &arena);
+    } else if (may_pass_one(a->kind)) {
+        follow_passing(a, &arena);
+    } else if (life_is_hand_over(a->kind)) {
+        follow_hand_over(a, a->kind == OP_HAND_OVER ? a->body.by : a->body.member, &arena);
+    }
+    if (a->kind == OP_MERGE) {
+        raise_on_merge(a, &arena);
     }
     if (a->kind == OP_RECLASSIFY || a->kind == OP_PUBLISH || a->kind == OP_EDIT ||
         a->kind == OP_EDIT_BACK || a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END) {
@@ -352,7 +528,9 @@ static void describe_request(struct store *store, const char *ticket,
     arena_fini(&arena);
 }
 
-const struct mechanism mechanism_life = {.vet = mark_verdict,
+static const struct due_kind due[] = {{DUE_UPGRADE, run_upgrade}, {0}};
+const struct mechanism mechanism_life = {.due = due,
+                                         .vet = mark_verdict,
                                          .made = raise_at_kiosk,
                                          .attend = after_apply,
                                          .describe_request = describe_request};

@@ -4,9 +4,10 @@
  * verdict records this, so a rebuild raises the same alarms, and none for an older log.
  *
  * The alarm belongs to the request's whole group, if duplicates are merged. These moves of a person
- * act on it: `take` takes it, `work` is the arrival, `done` closes it, and `transfer` by its taker
- * makes it ring again. No other move does, and no move of a partner or a system. A request that is
- * opened again, or is given such an urgency, raises a new one. */
+ * act on it: `take` takes it, `work` is the arrival, and `done` closes it. No move of a partner
+ * or a system does so. It rings again if the request leaves its taker before she has arrived.
+ * A request that is opened again, or is given such an urgency, raises a new one. A danger that an
+ * earlier release has left open gets its alarm after the upgrade, or else when it is merged. */
 #ifndef FEATURES_EMERGENCY_LIFE_H
 #define FEATURES_EMERGENCY_LIFE_H
 
@@ -21,6 +22,11 @@ size_t life_list(struct store *store, const char *ticket, struct arena *arena, s
 /* Hub: the open alarms that alarm_list leaves out, as far as this member may answer them. */
 size_t life_list_discreet(struct store *store, const struct member *member, struct arena *arena,
                           struct alarm **out);
+/* Whether such an op can take any number of requests from one member. */
+static inline bool life_is_hand_over(enum op_kind kind)
+{
+    return kind == OP_HAND_OVER || kind == OP_MEMBER || kind == OP_RELEASE;
+}
 /* Hub, after an op's effect: the alarms that it may have raised or moved through a request. */
 size_t life_list_moved(struct application *a, struct arena *arena, struct alarm **out);
 

@@ -51,6 +51,29 @@ static struct text say_what(const struct request_kind *kind, const struct urgenc
     return say(MSG_DANGER_LIFE);
 }
 
+static struct text say_building(const struct estate *estate, int64_t building, struct arena *arena)
+{
+    const char *number = text_number(arena, building);
+    return join(arena, estate->name,
+                (struct text){text_fmt(arena, LANG_ZH, MSG_ALARM_BUILDING, number),
+                              text_fmt(arena, LANG_EN, MSG_ALARM_BUILDING, number)});
+}
+
+/* It is empty unless a building head reports from her own building. */
+static struct text say_charge(struct store *store, const json_t *body, struct arena *arena)
+{
+    struct query *row = db_query(store->db, "SELECT estate, building FROM warden WHERE member = ?1",
+                                 "s", row_text(body, "by"));
+    const struct estate *estate =
+        query_next(row) && row_int(body, "away") == 0
+            ? catalogue_find_estate(store_catalogue_locked(store), query_text(row, 0))
+            : NULL;
+    struct text where =
+        estate != NULL ? say_building(estate, query_int(row, 1), arena) : (struct text){"", ""};
+    query_end(row);
+    return where;
+}
+
 /* Only an answer that is open to everybody gives the building. */
 static struct text say_place(const struct catalogue *catalogue, const struct field *field,
                              const json_t *place, struct arena *arena)
@@ -60,10 +83,7 @@ static struct text say_place(const struct catalogue *catalogue, const struct fie
     const struct landmark *landmark =
         road != NULL ? road_find_landmark(road, row_text(place, "landmark")) : NULL;
     if (estate != NULL && field->class == FIELD_CLASS_OPEN && row_int(place, "building") > 0) {
-        const char *number = text_number(arena, row_int(place, "building"));
-        return join(arena, estate->name,
-                    (struct text){text_fmt(arena, LANG_ZH, MSG_ALARM_BUILDING, number),
-                                  text_fmt(arena, LANG_EN, MSG_ALARM_BUILDING, number)});
+        return say_building(estate, row_int(place, "building"), arena);
     }
     return estate != NULL     ? estate->name
            : landmark != NULL ? join(arena, road->name, landmark->name)
@@ -100,8 +120,10 @@ void life_words_fill(struct store *store, const struct life_report *report, stru
         kind != NULL ? request_find_urgency(kind, report->urgency) : NULL;
     (void)str_copy(alarm->kind, sizeof alarm->kind, report->kind);
     set_words(alarm->what, say_what(kind, urgency, answers, &arena));
-    set_words(alarm->where,
-              say_where(store_catalogue_locked(store), form, answers, report->grid, &arena));
+    struct text charge = say_charge(store, body, &arena);
+    set_words(alarm->where, !text_is_empty(charge) ? charge
+                                                   : say_where(store_catalogue_locked(store), form,
+                                                               answers, report->grid, &arena));
     json_decref(body);
     arena_fini(&arena);
 }

@@ -226,7 +226,12 @@ static void judge_urgency(struct store *store, const struct urgency *urgency, in
 static void follow_alarms(struct store *store, struct arena *arena, struct incident *out)
 {
     struct alarm *alarms = NULL;
-    if (life_list(store, out->ticket, arena, &alarms) > 0) {
+    size_t n = life_list(store, out->ticket, arena, &alarms);
+    for (size_t i = 0; i < n && alarms[i].closed_at == 0; i++) {
+        out->is_owner_going = out->is_owner_going || (str_equal(alarms[i].ticket, out->ticket) &&
+                                                      str_equal(alarms[i].taken_by, out->owner));
+    }
+    if (n > 0) {
         out->has_alarm = out->is_urgent = alarms[0].closed_at == 0;
         out->can_wait = false;
     }
@@ -285,6 +290,24 @@ static bool read_request(struct store *store, struct arena *arena, struct incide
     return true;
 }
 
+/* A duplicate has no course of its own, but it is closed with its lead. */
+static const char *read_result(struct store *store, const char *ticket, struct arena *arena)
+{
+    struct query *row = db_query(
+        store->db, "SELECT state FROM request r WHERE ticket = ?1 AND NOT " REQUEST_IS_AWAITED, "s",
+        ticket);
+    const char *result = query_next(row) ? arena_strdup(arena, query_text(row, 0)) : "";
+    query_end(row);
+    return result;
+}
+
+/* A building head's report has no place, but its alarm names her building. */
+static bool is_of_warden(struct store *store, const struct alarm *alarm)
+{
+    struct member member;
+    return member_find(store, alarm->raised_by, &member) && member.role == MEMBER_WARDEN;
+}
+
 /* The alarm says how far staff have got, and its request says what may be told. A kiosk can send
  * the alarm ahead of the request. */
 static void add_request(struct store *store, struct arena *arena, struct incident *out)
@@ -301,12 +324,14 @@ static void add_request(struct store *store, struct arena *arena, struct inciden
         out->is_confidential = request.is_confidential;
         out->kind = request.kind;
         out->title = request.title;
-        out->place = request.place;
+        out->place =
+            !request.is_confidential && is_of_warden(store, alarm) ? out->place : request.place;
         out->number = request.number;
         out->owner = request.owner;
         out->grid = request.grid;
         out->promised_at = request.due_at;
-        out->request_result = request.result;
+        out->request_result =
+            request.is_confidential ? "" : read_result(store, alarm->ticket, arena);
     }
     if (out->is_confidential) {
         out->raised_at = out->due_at = 0;

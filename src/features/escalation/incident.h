@@ -50,6 +50,7 @@ struct incident {
     const char *request_result; /* such an alarm: the state of its request if that is closed */
     bool is_repeat;             /* such an alarm: the public has reported an open danger again */
     bool has_alarm;             /* a request: its group has an open alarm */
+    bool is_owner_going;        /* a request: its owner has taken the alarm that it has raised */
 };
 
 /* Returns false if there is no such record. Everything lies in the arena or in the catalogue. */

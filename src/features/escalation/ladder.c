@@ -154,6 +154,8 @@ static void send_end(const struct message_context *context, const struct inciden
                                .topic = arena_printf(context->arena, "%s_end", incident->topic),
                                .ref = incident->ref,
                                .priority = NOTIFICATION_ROUTINE,
+                               .audience =
+                                   incident->has_alarm ? NOTIFICATION_WEBHOOKS : NOTIFICATION_ALL,
                                .happened_at = is_old ? ladder->written_at : context->now};
     struct message message = message_of_end(context, incident, &ladder->at);
     if (taken != NULL && taken->arrived_at != 0) {
@@ -164,7 +166,7 @@ static void send_end(const struct message_context *context, const struct inciden
     }
     post(context, ladder, message, end);
     /* Nobody should go back to sleep on a taking that is not confirmed. */
-    if (incident->state != INCIDENT_UNCONFIRMED && !is_old) {
+    if (incident->state != INCIDENT_UNCONFIRMED && !is_old && !incident->has_alarm) {
         follow_phones_give_all_clear(context, incident, key);
     }
 }
@@ -400,6 +402,25 @@ static instant follow(const struct message_context *context, const struct incide
     return ladder->next_at;
 }
 
+/* An alarm calls staff for this request, and its end wakes this ladder again. Other systems still
+ * hear when the request stops waiting, unless the alarm's ladder tells them of the same taking. */
+static void stand_by(const struct message_context *context, const struct incident *incident,
+                     struct ladder *ladder)
+{
+    notification_withdraw(context->store, incident->topic, incident->ref);
+    if (ladder->state == incident->state) {
+        return;
+    }
+    bool is_told = incident->state == INCIDENT_TAKEN && incident->is_owner_going;
+    if (ladder->state == INCIDENT_WAITING && !is_told) {
+        struct ladder wait = *ladder;
+        wait.at.began_at = ladder->written_at; /* Each wait needs a key of its own. */
+        send_end(context, incident, &wait);
+    }
+    *ladder = (struct ladder){.state = incident->state, .at = ladder->at};
+    ladder_write(context->store, incident, ladder, context->now);
+}
+
 static instant look(struct store *store, const char *topic, const char *ref, struct arena *arena,
                     instant now)
 {
@@ -408,15 +429,17 @@ static instant look(struct store *store, const char *topic, const char *ref, str
     if (str_equal(topic, INCIDENT_CARE)) {
         care_alert_verify(store, ref, now);
     }
-    bool is_known = ladder_read(store, topic, ref, &ladder);
+    /* A request that has only stood by has had no ladder of its own. */
+    bool is_known = ladder_read(store, topic, ref, &ladder) &&
+                    (ladder.at.began_at != 0 || !str_equal(topic, REACH_REQUEST));
     if (!incident_read(store, topic, ref, arena, &incident) || (!is_known && !incident.is_urgent)) {
         return 0;
     }
-    if (incident.has_alarm) { /* The alarm calls staff, and its end wakes this ladder again. */
-        notification_withdraw(store, topic, ref);
+    struct message_context context = message_begin(store, arena, incident.station, now);
+    if (incident.has_alarm) {
+        stand_by(&context, &incident, &ladder);
         return 0;
     }
-    struct message_context context = message_begin(store, arena, incident.station, now);
     instant next_at = 0;
     if (incident.state == INCIDENT_WAITING) {
         next_at = climb(&context, &incident, &ladder);
@@ -572,9 +595,4 @@ void ladder_adopt(struct store *store, instant now)
                        "s", INCIDENT_CARE));
     buf_fini(&ids);
     arena_fini(&arena);
-}
-
-void ladder_forget(struct store *store, instant before)
-{
-    db_run(store->db, "DELETE FROM ladder WHERE written_at < ?1", "i", before);
 }

@@ -1,6 +1,7 @@
 #include "features/escalation/ladder_row.h"
 
 #include "core/store/internal.h"
+#include "features/escalation/ladder.h"
 
 bool ladder_read(struct store *store, const char *topic, const char *ref, struct ladder *out)
 {
@@ -38,4 +39,9 @@ void ladder_write(struct store *store, const struct incident *incident, const st
            "ssiiiiiiiii", incident->topic, incident->ref, (int64_t)ladder->state, ladder->at.round,
            ladder->at.began_at, (int64_t)ladder->at.has_lapsed, (int64_t)ladder->at.has_neighbours,
            ladder->next_at, now, ladder->taken_at, (int64_t)ladder->step);
+}
+
+void ladder_forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM ladder WHERE written_at < ?1", "i", before);
 }

@@ -99,6 +99,9 @@ static void after_live_apply(struct application *a)
         hear_alarm(a);
         return;
     }
+    if (a->verdict.is_danger && life_is_hand_over(a->kind) && watch_has_channels(a->store)) {
+        ladder_wake_taken(a->store); /* A member has handed over all her requests. */
+    }
     struct arena arena = {0};
     struct alarm *alarms = NULL;
     for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {

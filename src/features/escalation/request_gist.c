@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/emergency/alarm.h"
+#include "lib/messaging/variable.h"
 
 /* An option of so few characters, such as 有 or 不清楚, needs its question. */
 enum { BARE_FIRST_MAX = 2, BARE_LATER_MAX = 3 };
@@ -41,10 +42,16 @@ static const char *affirm(const char *question, const char *answer)
     return str_starts(rest + bytes, answer) ? rest + bytes : NULL;
 }
 
-static const char *first_clause(struct arena *arena, const char *text)
+/* A call has room for few words. It keeps what follows the comma if the first clause is as bare as
+ * 有危险, and for a danger whenever it fits. */
+static const char *say_briefly(struct arena *arena, const char *text, bool is_danger)
 {
     const char *comma = strstr(text, text_get(LANG_ZH, MSG_OUTBOX_COMMA));
-    return comma != NULL ? arena_strndup(arena, text, (size_t)(comma - text)) : text;
+    if (comma == NULL || (is_danger && utf8_count(text) <= VARIABLE_NAME_MAX)) {
+        return text;
+    }
+    const char *clause = arena_strndup(arena, text, (size_t)(comma - text));
+    return utf8_count(clause) <= BARE_LATER_MAX ? text : clause;
 }
 
 static void add_option(struct reading *reading, const struct field *field, bool is_first_choice,
@@ -70,7 +77,7 @@ static void add_option(struct reading *reading, const struct field *field, bool 
     gist->answer = is_first ? said : pair(arena, MSG_OUTBOX_ANSWERS, gist->answer, said);
     gist->is_in_title = is_first && !is_bare && str_equal(option->id, reading->sight);
     if (is_first || (is_danger && !reading->has_danger)) {
-        gist->lead = first_clause(arena, said.zh);
+        gist->lead = say_briefly(arena, said.zh, is_danger);
         gist->kind = is_bare ? reading->kind->name.zh : "";
         reading->has_danger = is_danger;
     }

@@ -27,13 +27,17 @@ bool sensor_event_is_fire(const json_t *type, const json_t *event)
     if (id != NULL && sensor_event_id_is_fire(id)) {
         return true;
     }
-    if ((id != NULL && str_starts(id, "no-") && sensor_event_id_is_fire(id + strlen("no-"))) ||
-        is_named(event, MSG_DANGER_NO_FIRE_WORDS)) {
+    if (id != NULL && str_starts(id, "no-") && sensor_event_id_is_fire(id + strlen("no-"))) {
         return false;
     }
+    /* A battery that is on fire is a fire, but a smoke detector's flat battery is not. */
+    if (is_named(event, MSG_DANGER_NO_FIRE_WORDS)) {
+        return is_named(event, MSG_DANGER_SURE_FIRE_WORDS) &&
+               !is_named(event, MSG_DANGER_EQUIPMENT_WORDS);
+    }
     return is_named(event, MSG_DANGER_FIRE_WORDS) ||
-           (is_named(type, MSG_DANGER_FIRE_WORDS) && !is_named(type, MSG_DANGER_NO_FIRE_WORDS) &&
-            !is_named(event, MSG_DANGER_OTHER_ALARM_WORDS));
+           (is_named(type, MSG_DANGER_DETECTOR_WORDS) &&
+            inferred_says_only(json_object_get(event, "name"), MSG_DANGER_GENERIC_WORDS));
 }
 
 static void read_event(struct reader *reader, const json_t *type, const json_t *row,

@@ -4,10 +4,12 @@
  * Ops:
  *   warden_assign  member estate building people   The hub makes it for a manager (`by`). `people`
  *                  is a list of ids, and replaces the one before.
- *   warden_report  by request urgency kiosk [person] [soon] [danger] [door]   A finding about one
- * of the warden's elders, or else about the building. It files a request as care_wish does, with
- * the same envelope and its `finding`, and passes it to the elder's steward or the grid's officer.
- * `door`: nobody answered the door. `danger`: a life is in danger (features/emergency/life.h).
+ *   warden_report  by request urgency kiosk [person] [soon] [danger] [door] [away]
+ *                  A finding about one of the warden's elders, or else about the building. It files
+ *                  a request as care_wish does, with the same envelope and its `finding`, and
+ *                  passes it to the elder's steward or the grid's officer. `door`: nobody answered
+ *                  the door. `danger`: a life is in danger (features/emergency/life.h). `away`: the
+ *                  elder lives in another building, so the alarm must not name the warden's.
  *
  * A warden may also enter today's visit to one of her elders with the result `seen` or `no_answer`
  * (care_enter), and take back her own `seen` of today (care_undo). Every other op is refused. */

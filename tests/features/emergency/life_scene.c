@@ -452,6 +452,22 @@ static bool take_and_pass_on(struct scene *scene)
     return take(scene) && pass_to_office(scene);
 }
 
+static bool take_and_lose(struct scene *scene)
+{
+    return take(scene) &&
+           say(scene, OP_TRANSFER, scene->lead, ",\"by\":\"boss\",\"note\":\"N\",\"to\":\"liu\"");
+}
+
+/* The ladder has followed her taking by then. */
+static bool take_and_hand_over(struct scene *scene)
+{
+    CHECK(take(scene));
+    stage_sync(&scene->stage);
+    stage_clear(&scene->stage);
+    return submit(HUB(scene), NOW(scene), OP_HAND_OVER, "{\"by\":\"head\",\"to\":\"liu\"}").code ==
+           VERDICT_ACCEPTED;
+}
+
 static bool take_by_system(struct scene *scene)
 {
     return say(scene, OP_TAKE, scene->lead, BY_SYSTEM) &&
@@ -532,6 +548,8 @@ const struct move moves[] = {
     {"a partner takes and finishes it", pass_to_partner, RINGS, true},
     {"it is passed to an office", pass_to_office, RINGS, true},
     {"its taker passes it on", take_and_pass_on, RINGS, true},
+    {"a manager takes it from its taker", take_and_lose, RINGS, true},
+    {"its taker hands over her shift", take_and_hand_over, RINGS, true},
     {"a system takes it", take_by_system, RINGS, true},
     {"a system says that it is done", finish_by_system, RINGS, true},
     {"it is referred", refer, RINGS, true},

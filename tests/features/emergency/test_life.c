@@ -2,6 +2,8 @@
  * rules of an SOS. The SOS is the first way, so the rules are those that it really has. */
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
+#include "core/migrations/migrations.h"
+#include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/assumed.h"
 #include "features/emergency/life.h"
@@ -87,6 +89,12 @@ static void hold_report(struct play *play)
     query_end(row);
     CHECK(str_copy(scene->lead, sizeof scene->lead, scene->ticket));
     HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
+    struct alarm alarm = read_alarm(scene);
+    if (play->way->is_request) { /* No form of the scene gives a place. */
+        bool is_of_warden = str_equal(alarm.raised_by, "warden");
+        HOLD(play, alarm_has_place(&alarm, store_catalogue(HUB(scene))) == is_of_warden);
+        HOLD(play, !is_of_warden || stage_has_said(&scene->stage, "77"));
+    }
     HOLD(play, count(scene, "call ") > 0);
     HOLD(play, count(scene, "robot ") == 1);
     HOLD(play,
@@ -100,7 +108,9 @@ static void hold_ringing(struct play *play)
     struct alarm alarm = read_alarm(scene);
     HOLD(play, alarm.closed_at == 0 && alarm.taken_at == 0);
     HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
-    HOLD(play, count(scene, "closed") == 0);
+    HOLD(play, count(scene, "robot request.closed") + count(scene, "_closed") +
+                       count(scene, "alarm.closed") ==
+                   0);
     stage_clear(&scene->stage);
     stage_pass(&scene->stage, 3 * MINUTE_S + 30);
     HOLD(play, count(scene, play->way->is_request ? "robot request.escalated"
@@ -234,6 +244,145 @@ static void test_a_report_after_the_copy(struct scene *scene)
     CHECK_INT(count(scene, "robot request.raised"), 1);
 }
 
+/* ---- a request and its alarm go different ways ---- */
+
+#define BY(member) ",\"by\":\"" member "\",\"note\":\"N\""
+#define BY_SYSTEM BY("12345 (API)") ",\"via\":\"api\""
+
+/* Afterwards the stage has only the messages that this move has caused. */
+static void move(struct scene *scene, enum op_kind kind, const char *ticket, const char *members)
+{
+    stage_sync(&scene->stage);
+    stage_clear(&scene->stage);
+    CHECK_INT(
+        world_do(HUB(scene), &scene->stage.world.hub.env, kind, ticket, members, PROOF_GENUINE)
+            .code,
+        VERDICT_ACCEPTED);
+    stage_sync(&scene->stage);
+}
+
+static void merge(struct scene *scene, const char *ticket, const char *lead)
+{
+    char members[100];
+    snprintf(members, sizeof members, ",\"by\":\"head\",\"into\":\"%s\"", lead);
+    move(scene, OP_MERGE, ticket, members);
+}
+
+static void answer(struct scene *scene, enum op_kind kind, const char *ticket, const char *by)
+{
+    char body[200];
+    struct arena arena = {0};
+    struct alarm *alarms = NULL;
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = scene->stage.world.clock.wall, .by_staff = true};
+    for (size_t i = life_list(HUB(scene), ticket, &arena, &alarms); i-- > 0;) {
+        snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"%s\",\"result\":\"false\"}",
+                 alarms[i].id, by);
+        CHECK_INT(store_submit(HUB(scene), kind, body, NULL, &context, NULL, &verdict), OK);
+        CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    }
+    arena_fini(&arena);
+    stage_sync(&scene->stage);
+}
+
+static bool may_read(struct scene *scene, const struct member *member, const char *ticket)
+{
+    struct right_matter matter;
+    return member_matter(HUB(scene), member, ticket, &matter) &&
+           member_may(member->role, RIGHT_OPEN_REQUEST, &matter);
+}
+
+static void test_the_taker_reads_the_contact(struct scene *scene)
+{
+    char ticket[TICKET_SIZE];
+    struct clerk li;
+    scene_reset(scene);
+    hire_alone(&scene->stage.world, "li", MEMBER_GREETER, "demo", &li);
+    scene_file(scene, "flood", scene->rescue, "", ticket);
+    move(scene, OP_TAKE, ticket, BY_SYSTEM);
+    CHECK_INT(count(scene, "hook request.taken"), 1);
+    CHECK_INT(count(scene, "robot "), 0);
+    CHECK(!may_read(scene, &li.member, ticket));
+    answer(scene, OP_ALARM_TAKE, ticket, "li");
+    CHECK(may_read(scene, &li.member, ticket));
+    /* The request was never hers, so she is still going. */
+    move(scene, OP_TRANSFER, ticket, BY("head") ",\"to\":\"liu\"");
+    CHECK_INT(count_sounding(KIOSK(scene)), 0);
+    move(scene, OP_TAKE, ticket, BY("liu"));
+    answer(scene, OP_ALARM_CLOSE, ticket, "li");
+    CHECK(!may_read(scene, &li.member, ticket));
+}
+
+static void test_systems_hear_of_a_group(struct scene *scene)
+{
+    char lead[TICKET_SIZE], trapped[TICKET_SIZE];
+    scene_reset(scene);
+    scene_file(scene, "flood", "now", "", lead);
+    scene_file(scene, "flood", scene->rescue, "", trapped);
+    merge(scene, trapped, lead);
+    CHECK_STR(stage_take_routes(&scene->stage), "hook request.closed");
+    CHECK_INT(count_sounding(KIOSK(scene)), 1);
+    move(scene, OP_TAKE, lead, BY("head"));
+    CHECK_INT(count(scene, "hook request.taken"), 2);
+    CHECK_INT(count(scene, "robot "), 1);
+    move(scene, OP_DONE, lead, BY("head"));
+    CHECK_INT(count(scene, "hook request.closed"), 1);
+    CHECK_INT(count(scene, "danger_closed"), 0);
+}
+
+static void test_a_false_alarm_is_not_reopened(struct scene *scene)
+{
+    char lead[TICKET_SIZE], trapped[TICKET_SIZE];
+    scene_reset(scene);
+    scene_file(scene, "flood", "now", "", lead);
+    scene_file(scene, "flood", scene->rescue, "", trapped);
+    merge(scene, trapped, lead);
+    move(scene, OP_TAKE, lead, BY("head"));
+    answer(scene, OP_ALARM_CLOSE, trapped, "head");
+    for (int is_own = 0; is_own <= 1; is_own++) {
+        move(scene, OP_DONE, lead, BY("head"));
+        move(scene, OP_REOPEN, is_own ? trapped : lead, ",\"note\":\"N\"");
+        CHECK_INT(count_sounding(KIOSK(scene)), is_own);
+        if (!is_own) {
+            move(scene, OP_TAKE, lead, BY("head"));
+        }
+    }
+}
+
+/* It leaves what an earlier release would have left of this report. */
+static void file_before_upgrade(struct scene *scene, const char *kind, const char *urgency,
+                                char ticket[TICKET_SIZE])
+{
+    struct db *db = store_db(HUB(scene));
+    scene_file(scene, kind, urgency, "", ticket);
+    db_run(db,
+           "DELETE FROM feed WHERE tbl = 'alarm' AND substr(key, 1, 32) IN"
+           " (SELECT id FROM alarm WHERE ticket = ?1)",
+           "s", ticket);
+    db_run(db, "DELETE FROM alarm WHERE ticket = ?1", "s", ticket);
+    db_run(db, "UPDATE op SET data = json_remove(data, '$.danger') WHERE ticket = ?1", "s", ticket);
+}
+
+static void test_dangers_of_an_earlier_release(struct scene *scene)
+{
+    char held[TICKET_SIZE], waiting[TICKET_SIZE], secret[TICKET_SIZE], lead[TICKET_SIZE];
+    scene_reset(scene);
+    file_before_upgrade(scene, "flood", scene->rescue, held);
+    file_before_upgrade(scene, "flood", scene->rescue, waiting);
+    file_before_upgrade(scene, "abuse", "now", secret);
+    scene_file(scene, "flood", "now", "", lead);
+    move(scene, OP_TAKE, held, BY("head"));
+    move(scene, OP_TAKE, lead, BY("liu"));
+    db_script(store_db(HUB(scene)), strstr(format_36_danger, "INSERT"));
+    stage_sync(&scene->stage);
+    CHECK(is_pressing(scene, waiting) && is_pressing(scene, secret) && !is_pressing(scene, held));
+    CHECK_INT(count_sounding(KIOSK(scene)), 1);
+    merge(scene, held, lead);
+    CHECK_INT(count_sounding(KIOSK(scene)), 2);
+    CHECK_INT(count(scene, "robot request.raised"), 1);
+    CHECK_INT(count(scene, "robot request.closed"), 0);
+}
+
 /* ---- content without the keys ---- */
 
 /* It is promised within two hours, and has neither a warning nor the key `arrival`. */
@@ -296,6 +445,14 @@ static void test_fire_is_inferred(void)
                 {"设备", "e1", "燃气泄漏", -1, true},
                 {"烟感", "e1", "报警", -1, true},
                 {"Smoke Detector", "e1", "Alarm", -1, true},
+                {"充电棚", "e1", "电池起火", -1, true},
+                {"充电棚", "e1", "Battery fire", -1, true},
+                {"设备", "yangan-smoking", "烟雾报警", -1, true},
+                {"独立烟感（电池款）", "e1", "报警", -1, true},
+                {"烟感", "e1", "欠压报警", -1, false},
+                {"烟感", "e1", "失联", -1, false},
+                {"烟感", "e1", "信号弱", -1, false},
+                {"烟感", "e1", "烟雾报警器电量低", -1, false},
                 {"烟感", "e1", "设备被拆下", -1, false},
                 {"烟感", "e1", "有人按铃求助", -1, false},
                 {"灭火器箱", "e1", "报警", -1, false},
@@ -329,6 +486,10 @@ int main(int argc, char **argv)
     test_fire_is_inferred();
     scene_start(&scene, "kiosk-config");
     test_only_further_public_reports_spare_the_reserve(&scene);
+    test_the_taker_reads_the_contact(&scene);
+    test_systems_hear_of_a_group(&scene);
+    test_a_false_alarm_is_not_reopened(&scene);
+    test_dangers_of_an_earlier_release(&scene);
     test_a_report_after_the_copy(&scene);
     scene_stop(&scene);
     return check_done();

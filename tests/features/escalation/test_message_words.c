@@ -80,8 +80,8 @@ static void test_a_danger_that_staff_noted(void)
     struct stage stage;
     start_and_file(&stage, "note", "{'how':'danger','words':'" MARKER "','place':" HOME "}", "");
     EXPECT(&stage, "记一笔 · 有危险，如燃气味 · 纺机新村 · 单号");
-    EXPECT(&stage, "what=有危险 纺机新村\n");
-    EXPECT(&stage, "what=有危险，纺机新村\n");
+    EXPECT(&stage, "what=有危险，如燃气味 纺机新村\n");
+    EXPECT(&stage, "what=有危险，如燃气味，纺机新村\n");
     stage_stop(&stage);
 }
 

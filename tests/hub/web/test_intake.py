@@ -111,7 +111,8 @@ class Intake(Station):
                          (1, "g3", 30 * 60))
         self.assertEqual(self.count("form_draft"), 0)
         robot.wait_for(1, lambda message: "记一笔" in message.text, PATIENCE_S)
-        self.assertEqual(self.hub.rows("SELECT ticket FROM ladder LEFT JOIN alarm ON id = ref"),
+        self.assertEqual(self.hub.rows("SELECT ticket FROM ladder LEFT JOIN alarm ON id = ref"
+                                       " WHERE began_at <> 0"),
                          [{"ticket": row["ticket"]}])
         self.assertIn("有危险，如燃气味、漏电", text(self.clerk.get("/counter/alerts")))
 

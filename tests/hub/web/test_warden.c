@@ -346,6 +346,7 @@ static void test_findings(void)
     post(&stage.zhou, "/building/report", "about=building&finding=other&when=danger");
     CHECK_STR(stage.zhou.location, "/counter?done=alarmed");
     CHECK_INT(count(&stage, "alarm JOIN request USING(ticket)"), 1);
+    CHECK_INT(count(&stage, "alarm WHERE where_zh LIKE '%号楼'"), 1);
 
     assign(&stage, "place=e%2F1");
     look(&stage.zhou, "");

@@ -7,16 +7,25 @@
 
 #include "base/str.h"
 
-static bool has_any_word(const char *text, const char *words)
+/* Returns the length of the word with which the text begins, or 0. */
+static size_t measure_word(const char *text, const char *words)
 {
-    for (const char *word = words; text != NULL && *word != '\0'; word += strspn(word, " ")) {
+    for (const char *word = words; *word != '\0'; word += strspn(word, " ")) {
         size_t len = strcspn(word, " ");
-        for (const char *at = text; len > 0 && *at != '\0'; at++) {
-            if (strncasecmp(at, word, len) == 0) {
-                return true;
-            }
+        if (strncasecmp(text, word, len) == 0) {
+            return len;
         }
         word += len;
+    }
+    return 0;
+}
+
+static bool has_any_word(const char *text, const char *words)
+{
+    for (const char *at = text; at != NULL && *at != '\0'; at++) {
+        if (measure_word(at, words) > 0) {
+            return true;
+        }
     }
     return false;
 }
@@ -32,6 +41,19 @@ bool inferred_mentions(const json_t *value, enum msg words)
         }
     }
     return false;
+}
+
+bool inferred_says_only(const json_t *value, enum msg words)
+{
+    const char *text =
+        json_string_value(json_is_object(value) ? json_object_get(value, "zh") : value);
+    for (size_t len = 1; text != NULL && len > 0; text += len) {
+        len = strspn(text, " ");
+        for (int lang = 0; len == 0 && lang < LANG_COUNT; lang++) {
+            len = measure_word(text, text_get((enum lang)lang, words));
+        }
+    }
+    return text != NULL && *text == '\0';
 }
 
 /* The first release had no key `arrival`, and later ones do not require it. */

@@ -23,8 +23,10 @@
     X(CARD, 30, 20)                                                                                \
     X(PHONE, 10, 2)                                                                                \
     X(STATION, 600, 400)                                                                           \
-    X(TICKET, 20, 10)         /* actions on one ticket */                                          \
-    X(ADDRESS_CODES, 60, 120) /* confirmation codes that are sent */                               \
+    X(ADDRESS_DANGERS, 60, 120) /* reports of danger to life, which count only here */             \
+    X(DANGERS, 300, 300)        /* and here, for each station */                                   \
+    X(TICKET, 20, 10)           /* actions on one ticket */                                        \
+    X(ADDRESS_CODES, 60, 120)   /* confirmation codes that are sent */                             \
     X(PHONE_CODES, 5, 5)                                                                           \
     X(PHONE_TRIES, 6, 6)     /* wrong codes */                                                     \
     X(PHONE_LOOKUPS, 30, 60) /* lists of a confirmed number's bookings */

@@ -146,7 +146,7 @@ static enum route_next ask_for_code(struct report *report)
     return report_show_form(report, confirm_has_error(&report->confirm) ? HAS_MISTAKES : SHOWN);
 }
 
-static bool tells_of_new_danger(const struct report *report, const struct intent *intent)
+static bool tells_of_danger(const struct report *report, const struct intent *intent)
 {
     const struct html *html = &report->visit.html;
     const struct request_kind *kind =
@@ -155,8 +155,22 @@ static bool tells_of_new_danger(const struct report *report, const struct intent
             : NULL;
     const struct urgency *urgency =
         kind != NULL ? request_find_urgency(kind, intent->file.urgency) : NULL;
-    return urgency != NULL && urgency->is_danger &&
-           !life_is_open(html->store, report->origin.station, kind->id, html->now);
+    return urgency != NULL && urgency->is_danger;
+}
+
+/* Ordinary reports cannot use up the limits of dangers, and none holds back the first danger. */
+static bool allow_entry(struct report *report, const struct intent *intent, bool is_danger)
+{
+    struct public_visit *visit = &report->visit;
+    const char *station = report->origin.station;
+    if (is_danger) {
+        return !life_is_open(visit->html.store, station, intent->file.request, visit->html.now) ||
+               (public_allow(visit, LIMIT_ADDRESS_DANGERS, public_address(visit)) &&
+                public_allow(visit, LIMIT_DANGERS, station));
+    }
+    struct public_use link = {report->origin.is_card ? LIMIT_CARD : LIMIT_POSTER,
+                              report->origin.code.id};
+    return public_allow_entry(visit, station, link, intent->person.phone);
 }
 
 static enum route_next prepare(struct report *report, struct intent *intent)
@@ -184,26 +198,22 @@ static enum route_next prepare(struct report *report, struct intent *intent)
     if (attempt == ATTEMPT_TOO_MANY) {
         return public_notice(visit, NOTICE_USED_UP);
     }
-    /* The first report of a danger waits for no code, and no limit holds it back. */
-    bool is_first_danger = tells_of_new_danger(report, intent);
-    visit->call->raises_alarm = is_first_danger;
+    bool is_danger = tells_of_danger(report, intent);
+    visit->call->raises_alarm = is_danger;
     /* A form that is sent twice must neither be offered its own request nor be counted again. */
     if (attempt == ATTEMPT_NEW) {
         if (join[0] == '\0' && report->alike_n > 0) {
             return report_show_form(report, SHOWN);
         }
-        /* Joining sends no phone number, so it needs no code. */
+        /* Joining sends no phone number, so it needs no code, and a danger waits for none. */
         enum confirm_next step =
-            is_first_danger
+            is_danger
                 ? CONFIRM_PASSED
                 : confirm_check(&report->confirm, visit, intent->person.phone, CONFIRM_FOR_REPORT);
         if (step != CONFIRM_PASSED) {
             return step == CONFIRM_SENDS ? ROUTE_CHANGES : ask_for_code(report);
         }
-        struct public_use link = {report->origin.is_card ? LIMIT_CARD : LIMIT_POSTER,
-                                  report->origin.code.id};
-        if (!public_allow_entry(visit, report->origin.station, link, intent->person.phone) &&
-            !is_first_danger) {
+        if (!allow_entry(report, intent, is_danger)) {
             return refuse(report, TOO_OFTEN, text_get(lang, MSG_REPORT_TOO_MANY));
         }
     }

@@ -115,8 +115,9 @@ static void put_opening(const struct request_view *view)
 json_t *request_open_person(const struct request_view *view)
 {
     const char *ticket = view->summary.ticket;
-    bool is_asked_for = str_equal(view->turn->session->opened, ticket) ||
-                        (view->rights.is_own && !view->rights.is_confidential);
+    bool is_asked_for =
+        str_equal(view->turn->session->opened, ticket) ||
+        ((view->rights.is_own || view->rights.is_answering) && !view->rights.is_confidential);
     return is_asked_for && member_may(view->turn->member.role, RIGHT_OPEN_REQUEST, &view->rights)
                ? request_reader_open(&view->reader, ticket, view->summary.op)
                : NULL;

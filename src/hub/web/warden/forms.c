@@ -98,13 +98,14 @@ static bool sign_report(struct turn *turn, const struct warden_page *page,
                        line->id, describe(turn, page, elder, answers), "shown", line->id,
                        text_in(line->label, LANG_ZH)),
              &turn->job->personal);
+    bool is_away = elder != NULL && !str_equal(elder->building, page->building);
     turn->job->erase_days = kind->contact.erase_days;
     sign(turn, OP_WARDEN_REPORT,
-         json_pack("{ss*sssssssisisis{}s{}}", "person",
+         json_pack("{ss*sssssssisisisis{}s{}}", "person",
                    elder != NULL ? elder->file->person.id : NULL, "request", kind->id, "urgency",
                    urgency->id, "kiosk", kiosk, "soon", (int)is_soon, "danger",
                    (int)turn->job->raises_alarm, "door", (int)str_equal(answers->finding, "door"),
-                   "fields", "shown"));
+                   "away", (int)is_away, "fields", "shown"));
     return true;
 }
 

@@ -207,6 +207,17 @@ struct stack {
     int len;
 };
 
+static void drop_part(struct stack *stack, enum part part)
+{
+    int kept = 0;
+    for (int i = 0; i < stack->len; i++) {
+        if (stack->parts[i] != part) {
+            stack->parts[kept++] = stack->parts[i];
+        }
+    }
+    stack->len = kept;
+}
+
 /* Returns the height that is left over, which is negative if the parts do not fit. The parts share
  * spare_px between them. */
 static int put_stack(const struct painter *painter, const struct stack *stack,
@@ -257,6 +268,9 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
             (struct stack){box_column(box, 0, 2, style.gap_px), {PART_MESSAGE, PART_PHONE}, 2};
         stacks[len++] = (struct stack){
             box_column(box, 1, 2, style.gap_px), {PART_NUMBERS, PART_ADDRESS, PART_NOTE}, 3};
+    }
+    if (panel->about != NULL && !alarm_has_place(panel->about, canvas->app->setup.catalogue)) {
+        drop_part(&stacks[len - 1], PART_ADDRESS);
     }
     put_buttons(canvas, &stacks[0].box, panel);
     for (int i = 0; i < len; i++) {

@@ -269,6 +269,18 @@ class FormsTest(ReportTest):
         self.assertEqual((len(self.filed()), len(texts.tries)), (3, 1))
         self.assertIn("验证码短信现在发不出去", self.staff.ask("/counter/ledger/phone-pages")[1])
 
+    def test_a_danger_needs_no_code(self):
+        """The reports are more than one phone number may make of other things."""
+        texts = self.ask_for_codes()
+        flood = {"f.a.place.at": HOLE["f.a.place.at"], "f.a.depth": "knee", "f.name": "王",
+                 "phone": "13800001234", "f.consent": "1", "join": "own"}
+        for count in range(1, 13):
+            page = self.post({**flood, "f.a.trapped": "somebody"}, path=self.path + "/flood")
+            self.assertEqual((page.status, len(self.filed())), (303, count))
+        self.assertEqual(texts.tries, [])
+        page = self.post({**flood, "f.a.trapped": "nobody"}, path=self.path + "/flood")
+        self.assertIn('name="code"', page.text)
+
     def test_confirmation_code(self):
         texts = self.ask_for_codes()
         self.assertEqual(self.post(HOLE).status, 303)
