@@ -89,7 +89,8 @@ class CounterTest(PageTest):
         content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
                                   os.path.join(self.stage.folder, "content"))
         forms = pathlib.Path(content, "requests.yaml")  # The visitor files the first of them.
-        text = forms.read_text("utf-8").replace("n: 2}}", "n: 2}, days_after_contact: 5}", 1)
+        limit = "within: {unit: hours, n: 2}"
+        text = forms.read_text("utf-8").replace(limit, limit + ", days_after_contact: 5", 1)
         forms.write_text(text, "utf-8")
         self.begin(count=1, content=content)
         before, = self.hub.report("request")

@@ -148,6 +148,7 @@ class OperatingTest(StageTest):
         psql(self.url, "ALTER TABLE sensor_alarm DROP COLUMN is_own_time;"
              "DROP INDEX sensor_task_ticket; DROP TABLE sensor_push;"
              "ALTER TABLE alarm DROP COLUMN dropped_at CASCADE;"
+             "ALTER TABLE alarm DROP COLUMN ticket CASCADE, DROP COLUMN is_discreet CASCADE;"
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"
              "ALTER TABLE care_entry DROP COLUMN back_on CASCADE;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
