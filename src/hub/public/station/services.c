@@ -182,6 +182,9 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
                                       {LIMIT_SEARCHES, "hub"}};
     visit->holds_answers = visit->is_post;
     station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
+    if (visit->is_post) { /* The tab's history would keep the posted words for Back and Reload. */
+        visit->script = "history.replaceState(null, '', location.href)";
+    }
     put_search_form(page, typed);
     station_put_crisis(page, crisis);
     if (public_limits_take(visit->call->ctx, uses, sizeof uses / sizeof uses[0]) == 0) {

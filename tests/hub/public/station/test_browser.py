@@ -132,6 +132,19 @@ class BrowserTest(StationTest):
         browser.follow("#cancel button")
         self.assertEqual((self.booked(), len(texts.messages)), (0, 1))
 
+    def search_in_a_crisis(self):
+        """The next holder of the phone cannot bring her words back."""
+        browser = self.browser
+        self.open("/S/demo/services")
+        browser.click("[name=q]")
+        browser.type("不想活了")
+        browser.follow("form.search button")
+        self.assertIn("12356", browser.text())
+        browser.value("window.isLeft = true")
+        browser.ask("Page.reload")
+        browser.wait("!window.isLeft && document.querySelector('[name=q]')")
+        self.assertEqual(browser.value("document.querySelector('[name=q]').value"), "")
+
     def test_the_station_on_a_phone(self):
         self.begin(capacity=1, contact="{phone: none, name: none}", station="confirm_phones: true")
         wish, texts = self.post_wish(self.sign_in()), self.add_texts()
@@ -148,6 +161,7 @@ class BrowserTest(StationTest):
                            ("wall", "/walls/wish-wall?lang=en")):
             self.open("/S/demo" + path)
             self.check(name)
+        self.search_in_a_crisis()
         self.race(kiosk, 1, has_scripts=True)
         self.race(kiosk, 2, has_scripts=False)
         self.race(kiosk, 3, has_scripts=False, is_kiosk_first=True)
