@@ -28,9 +28,14 @@ def choose_browser(profile: Path) -> list[str] | None:
         return [word for word in chosen if word != "%s"]
     if os.geteuid() == 0 and shutil.which("chromium"):
         # Chromium does not start as root with its sandbox, so the demo gets a profile of its own.
+        # Its offer to translate would cover the buttons at the top of the staff page.
+        settings = profile / "Default/Preferences"
+        if not settings.exists():
+            settings.parent.mkdir(parents=True, exist_ok=True)
+            settings.write_text('{"translate": {"enabled": false}}')
         return ["chromium", "--no-sandbox", f"--user-data-dir={profile}", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync",
-                "--disable-quic", "--disable-features=Translate", "--start-maximized"]
+                "--disable-quic", "--start-maximized"]
     return next(([name] for name in ("xdg-open", "x-www-browser") if shutil.which(name)), None)
 
 
