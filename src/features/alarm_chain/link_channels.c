@@ -1,4 +1,5 @@
 /* The link "channels": whether the ways that an alarm takes have been seen to work. */
+#include "core/store/internal.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/notification.h"
@@ -18,6 +19,22 @@ static const char *name_way(const struct chain_question *question, const struct 
                : text_word(question->lang, "chain_way", notification_way_name(way));
 }
 
+/* Whether all texts with a known outcome failed, for the latest matter that staff were texted
+ * about. One resident's dead number says nothing of the channel. */
+static bool are_texts_lost(const struct chain_question *question, const struct channel *channel)
+{
+    return db_int(question->store->db, 0,
+                  "SELECT CASE WHEN EXISTS (SELECT 1 FROM notification d WHERE d.topic = n.topic"
+                  " AND d.ref = n.ref AND d.channel = n.channel AND d.code = ?4"
+                  " AND d.created_at > n.created_at - ?6) THEN 0 ELSE 1 END"
+                  " FROM notification n WHERE n.created_at > ?1 AND n.channel = ?2"
+                  " AND n.priority <> ?3 AND n.code IN(?4, ?5)"
+                  " ORDER BY n.created_at DESC, n.id DESC LIMIT 1",
+                  "isissi", question->now - CHAIN_PROOF_S, channel->id,
+                  (int64_t)NOTIFICATION_RESIDENT, NOTIFICATION_DELIVERED, NOTIFICATION_UNDELIVERED,
+                  (int64_t)DAY_S) != 0;
+}
+
 static void survey_way(struct survey *survey, const struct channel *channel, enum messaging_way way)
 {
     const struct chain_question *question = survey->question;
@@ -33,6 +50,12 @@ static void survey_way(struct survey *survey, const struct channel *channel, enu
             CHAIN_BROKEN,  CHAIN_FILL(question, MSG_CHAIN_CHANNELS_FAILING, name, advice.problem),
             advice.remedy, REMEDY_CHANNEL,
             channel->id,   CHAIN_SAY(question, MSG_CHAIN_DO_MEND)};
+    } else if (way == MESSAGING_TEXT && survey->worst.state < CHAIN_WEAK &&
+               are_texts_lost(question, channel)) {
+        struct advice advice = advice_for(question->lang, NOTIFICATION_UNDELIVERED);
+        survey->worst = (struct chain_link){
+            CHAIN_WEAK,     advice.problem, advice.remedy,
+            REMEDY_CHANNEL, channel->id,    CHAIN_SAY(question, MSG_CHAIN_DO_TRY_AGAIN)};
     } else if (level == HEALTH_WARNING && survey->worst.state < CHAIN_UNTRIED) {
         survey->worst =
             (struct chain_link){CHAIN_UNTRIED,

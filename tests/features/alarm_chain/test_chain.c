@@ -342,6 +342,20 @@ static void test_channels(void)
     stop(&test);
 }
 
+static void test_texts_that_all_fail_are_not_green(void)
+{
+    struct test test;
+    start(&test, NULL, MESSAGING_ALIYUN);
+    for (int day = 0; day < 3; day++) {
+        test.stage.receipt = day == 1 ? MESSAGING_UNDELIVERED : MESSAGING_DELIVERED;
+        stage_leap(&test.stage, day, 23);
+        hold_drill(&test.stage, text_number(&test.arena, day));
+        stage_pass(&test.stage, 5 * MINUTE_S);
+        CHECK_INT(judge(&test, CHAIN_CHANNELS), day == 1 ? CHAIN_WEAK : CHAIN_GOOD);
+    }
+    stop(&test);
+}
+
 static void test_limits(void)
 {
     struct test test;
@@ -419,6 +433,7 @@ int main(void)
     test_the_remedy_for_an_untried_number();
     test_a_drill_without_a_call_is_not_green();
     test_channels();
+    test_texts_that_all_fail_are_not_green();
     test_limits();
     test_the_manager_is_told_once_in_the_afternoon();
     test_a_kiosk_falls_silent_at_night(",'open':{'from':'06:00','until':'02:00'}",

@@ -142,6 +142,7 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
         enum messaging_pickup missed =
             stage->reply != MESSAGING_PICKUP_UNKNOWN ? stage->reply : MESSAGING_UNANSWERED;
         struct messaging_result reply = {.pickup = is_asleep ? missed : MESSAGING_ANSWERED};
+        reply.pickup = message->way == MESSAGING_TEXT ? stage->receipt : reply.pickup;
         stage->questions++;
         notification_settle(stage->world.hub.store, delivery->row, &reply, stage->world.clock.wall);
         return;
@@ -179,7 +180,9 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
     }
     if (fails && stage->refusal != NULL) {
         result = *stage->refusal;
-    } else if (!fails && stage->asleep != NULL && message->way == MESSAGING_CALL) {
+    } else if (!fails &&
+               ((stage->asleep != NULL && message->way == MESSAGING_CALL) ||
+                (stage->receipt != MESSAGING_PICKUP_UNKNOWN && message->way == MESSAGING_TEXT))) {
         str_copy(result.call_id, sizeof result.call_id, message->phone);
     }
     notification_settle(stage->world.hub.store, delivery->row, &result, stage->world.clock.wall);

@@ -30,7 +30,8 @@ struct stage {
     bool is_unreachable;    /* Such a message gets no connection instead. */
     const struct messaging_result *refusal; /* If it is set, such a message gets this instead. */
     const char *asleep; /* If it is set, calls are asked about, and this phone does not answer. */
-    enum messaging_pickup reply; /* If it is set, this is the reply about that phone instead. */
+    enum messaging_pickup reply;   /* If it is set, this is the reply about that phone instead. */
+    enum messaging_pickup receipt; /* If it is set, texts are asked about, and get this reply. */
     int questions;
     bool hears_chain; /* Otherwise the news of a broken alarm chain is accepted without a note. */
 };

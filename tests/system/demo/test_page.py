@@ -386,7 +386,7 @@ class PageTest(DemoBrowserTest):
         self.assertEqual(self.browser.value("""[...document.querySelectorAll("#health li")].map(
             row => /backups/.test(row.textContent))"""), [True])
         for path, words, fault in (("", "Hall kiosk", "broken"),
-                                   ("/alarm_chain", "In order", "Broken|Untried|doubt"),
+                                   ("/alarm_chain", "In order", "Broken|Untried|Unproven|doubt"),
                                    ("/ledger/rota", "Mr Li", "Nobody"),
                                    ("/ledger/care", "Weekly visit", "Nothing is due"),
                                    ("/ledger/concerns", "Public results", "Not written"),
