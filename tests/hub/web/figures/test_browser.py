@@ -58,7 +58,7 @@ class FiguresTest(PageTest):
         self.check_printing(browser, "figures-station", pages=1)
         self.numbers_lead_to_their_rows(browser)
 
-        browser.run("document.querySelector('[name=station]').value = 's3';"
+        browser.run("document.querySelector('.head [name=station]').value = 's3';"
                     "document.querySelector('[name=period]').value = '2026-q4'")
         browser.follow(".head form button")
         self.assertIn("这段时间还没有记录", browser.text())
