@@ -92,7 +92,7 @@ static const char work_views[] =
     "CREATE VIEW report_alarm AS SELECT station, kind, " ISO("raised_at") " AS raised_at,"
     " " ISO("due_at") " AS due_at, " ISO("nullif(taken_at, 0)") " AS taken_at,"
     " " ISO("nullif(arrived_at, 0)") " AS arrived_at, " ISO("nullif(closed_at, 0)") " AS closed_at,"
-    " result, id FROM alarm WHERE raised_at <> 0;"
+    " result, id FROM alarm WHERE raised_at <> 0 AND ticket = '';"
 
     /* What was done with the help of staff (帮办); helper is a staff id. */
     "DROP VIEW IF EXISTS report_helped;"

@@ -5,9 +5,10 @@
 #include "core/store/measure_sql.h"
 #include "features/emergency/alarm.h"
 
+/* The alarm of a request is left out, because the request is counted. */
 #define ALARMS                                                                                     \
     "SELECT " DAY("raised_at") ", 1, '', kind, id, what_zh" NOWHERE                                \
-                               " FROM alarm WHERE station = ?1" WITHIN(                            \
+                               " FROM alarm WHERE station = ?1 AND ticket = ''" WITHIN(            \
                                    "raised_at") " AND result <> '" ALARM_FALSE "'"
 
 #define IN_TIME " AND coalesce(nullif(arrived_at, 0), nullif(closed_at, 0)) <= due_at"
