@@ -71,7 +71,7 @@ file(WRITE ${PROJECT_BINARY_DIR}/on-both-engines.regex "^(${on_both_engines})$")
 # An option they do not know is no folder's name.
 foreach(tool yizhan-gallery yizhan-transcripts run_screens walk yizhan-monkey)
   add_test(NAME options_${tool} COMMAND sh -c
-    "$1 --help && { $1 --no-such-option there x; test $? -eq 2; } && { $1 --also; test $? -eq 2; }"
+    [["$1" --help && { "$1" --no-such-option there x; test $? -eq 2; } && { "$1" --also; test $? -eq 2; }]]
     - $<TARGET_FILE:${tool}>)
   yizhan_long_tests(options_${tool})
 endforeach()

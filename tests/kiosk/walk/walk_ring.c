@@ -141,6 +141,22 @@ static bool are_like_records(const struct app *app, const struct draw_node *a,
            b->role == ROLE_ITEM && str_equal(a->name, b->name) && str_equal(a->value, b->value);
 }
 
+/* A loudspeaker calls every confidential result by the neutral title, so that bystanders cannot
+ * tell which one is chosen. With headphones they must differ. */
+static bool is_disguised(const struct app *app, const struct draw_node *node)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    for (size_t i = 0; app_location(app)->screen == SCREEN_SEARCH && i < catalogue->requests_len;
+         i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if (kind->is_confidential &&
+            strstr(node->name, text_in(kind->name, app->visit.lang)) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Without headphones the keys that write are all one. */
 static void hear_stops(struct walk *walk, const struct draw_list *list, bool has_headphones)
 {
@@ -159,7 +175,8 @@ static void hear_stops(struct walk *walk, const struct draw_list *list, bool has
         narrate_node(&listener, list, cmd, &said);
         names[i] = hash_text(HASH_BEGIN, said.text);
         bool is_key = stops_is_key(&cmd->node) && !has_headphones;
-        for (int k = 0; k < i && !is_key; k++) {
+        bool may_be_alike = is_key || (!has_headphones && is_disguised(app, &cmd->node));
+        for (int k = 0; k < i && !may_be_alike; k++) {
             if (names[k] == names[i] && !are_like_records(app, &stops.at[k]->node, &cmd->node) &&
                 !action_equal(&stops.at[k]->node.action, &cmd->node.action)) {
                 walk_tell(walk, "two things are said alike", said.text, cmd->seen);
