@@ -46,7 +46,7 @@ def copy_database():
 
 
 class KeptTest(MemberTest):
-    # A release's hubs all send to the one address in its channels. A test that listens there holds
+    # The hubs of all releases send to one address of their channels. A test that listens there holds
     # this lock alone, so that it gets no other hub's messages.
     channels_lock = fcntl.LOCK_SH
     # Where the facts say when the data ended, the programs go on a minute after that.
@@ -55,7 +55,7 @@ class KeptTest(MemberTest):
 
     def run(self, result=None):
         """The lock is held until the stage has stopped its hubs."""
-        with open(os.path.join(os.path.dirname(KEPT), FACTS["commit"] + ".lock"), "a") as lock:
+        with open(os.path.join(os.path.dirname(KEPT), "channels.lock"), "a") as lock:
             fcntl.flock(lock, self.channels_lock)
             return super().run(result)
 
