@@ -73,9 +73,11 @@ static void check_joins(struct world *world, struct db *db)
                         " ON e.ticket = s.ticket AND e.kind = 'withdraw' AND e.turn > s.turn"
                         " WHERE s.kind = 'join'",
                    "others were waiting for a report");
+    /* A merged report ends with its lead, and only the lead has that event. */
     expect_no_rows(world, db,
                    "SELECT ticket, reason FROM op o WHERE kind = 'join' AND code = 'refused'"
-                   " AND NOT EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = o.ticket"
+                   " AND NOT EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket IN(o.ticket,"
+                   "  (SELECT r.merged_into FROM request r WHERE r.ticket = o.ticket))"
                    "  AND e.kind IN('done', 'refuse', 'withdraw') AND e.at <= o.judged_at)",
                    "an open report could not be joined");
 }
