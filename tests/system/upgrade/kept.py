@@ -46,7 +46,7 @@ def copy_database():
 
 
 class KeptTest(MemberTest):
-    # The hubs of all releases send to one address of their channels. A test that listens there holds
+    # The channels of all releases have the same address. A test that listens there holds
     # this lock alone, so that it gets no other hub's messages.
     channels_lock = fcntl.LOCK_SH
     # Where the facts say when the data ended, the programs go on a minute after that.
