@@ -40,7 +40,7 @@ static void test_nothing_is_stored_or_sent(struct world *world)
     CHECK(world_tap(world, "#crisis.clear"));
     CHECK_STR(world->app.visit.finder.asked, "");
 
-    /* What is left of it tells as much, although it is no crisis. */
+    /* The remaining words reveal as much, although they are no crisis. */
     search(world, "buxianghuo");
     CHECK(world_tap(world, "#key.delete"));
     world_type(world, "qq", 100);

@@ -11,7 +11,7 @@ extern const struct ledger alarm_ledger, response_ledger;
 /* “积水 · 纺机新村 3 号楼”, and before it the station where that is not `here`. */
 const char *alarm_words(const struct alarm *alarm, const struct catalogue *catalogue,
                         const char *here, enum lang lang, struct arena *arena);
-/* Who is going and by when, or how it has ended. */
+/* Names the taker and the due time, or says how the alarm has ended. */
 const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm);
 /* All that alarm_list finds, however many there are. */
 size_t alarm_list_all(struct store *store, const char *station, instant since, struct arena *arena,
