@@ -258,7 +258,8 @@
     X(LOAN_EXTEND, "loan_extend")                                                                  \
     X(LOAN_UNDO, "loan_undo")                                                                      \
     X(CARD_END, "card_end")                                                                        \
-    X(CARD_CONFIRM, "card_confirm")
+    X(CARD_CONFIRM, "card_confirm")                                                                \
+    X(CARE_RESTORE, "care_restore")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -14,9 +14,6 @@
 #include "core/pages/steps.h"
 #include "core/store/internal.h"
 
-/* Of the page of all ledgers, for who works at all stations. */
-#define AT_STATION "at/"
-
 /* False: there is no content yet, or none of the member's station. */
 static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
                   const struct ledger_place *place, const char *station, struct arena *arena)
@@ -69,7 +66,7 @@ static void show_all(struct ledger_call *call)
                              .label = arena_strdup(call->arena, text_in(station->name, call->lang)),
                              .state = str_equal(station->id, call->station) ? OUTLINE_CHOSEN
                                                                             : OUTLINE_PLAIN,
-                             .go = LP(call, AT_STATION "%s", station->id)});
+                             .go = LP(call, LEDGER_AT_STATION "%s", station->id)});
     }
     for (const struct mechanism *const *one = call->store->mechanisms; *one != NULL; one++) {
         if ((*one)->ledger != NULL) {
@@ -130,9 +127,14 @@ static void make(struct ledger_call *call, const struct ledger_asker *asker,
                  const struct ledger_place *place, const struct ledger_memory *memory,
                  struct arena *arena)
 {
-    bool is_choice = str_starts(place->path, AT_STATION);
-    const char *station = is_choice ? place->path + strlen(AT_STATION) : place->station;
-    char *path = arena_strdup(arena, is_choice ? "" : place->path);
+    const char *station = place->station;
+    char *path = arena_strdup(arena, place->path);
+    if (str_starts(path, LEDGER_AT_STATION)) {
+        path += strlen(LEDGER_AT_STATION);
+        station = arena_strndup(arena, path, strcspn(path, "/"));
+        path += strlen(station);
+        path += path[0] == '/';
+    }
     struct ledger_steps steps = steps_take(path);
     cut_to_steps(path, 1 + LEDGER_ARGS_MAX);
     /* A ledger may read the whole register before it finds that a path leads nowhere. */
@@ -257,12 +259,27 @@ struct outline ledger_list_ringing(const struct ledger_asker *asker, const char 
     return call.page.outline;
 }
 
+/* Moves the rows that sound, or else the urgent ones, to the front of those from `first` on.
+ * Returns where the others begin. */
+static size_t move_forward(struct ledger_call *call, size_t first, bool only_sounding)
+{
+    for (size_t i = first; i < call->page.outline.n; i++) {
+        struct outline_part part = call->parts[i];
+        if (only_sounding ? ledger_reminder_sounds(&part) : part.tone == OUTLINE_WRONG) {
+            memmove(&call->parts[first + 1], &call->parts[first], (i - first) * sizeof part);
+            call->parts[first++] = part;
+        }
+    }
+    return first;
+}
+
 void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out)
 {
     struct arena arena = {0};
     struct ledger_call call;
     gather_reminders(&call, asker, station, false, &arena);
     if (call.page.outline.n > LEDGER_REMINDERS_MAX) {
+        (void)move_forward(&call, move_forward(&call, 0, true), false);
         int64_t more = (int64_t)call.page.outline.n - (LEDGER_REMINDERS_MAX - 1);
         call.page.outline.n = LEDGER_REMINDERS_MAX - 1;
         ledger_add(&call, (struct outline_part){

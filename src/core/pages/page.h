@@ -36,6 +36,9 @@ enum {
 #define LEDGER_TO_HAND_OVER "out/hand_over"
 #define LEDGER_TO_CONTENT "out/content/" /* and a page of the content editor, in a browser */
 #define LEDGER_TO_MATTER "out/matter/"   /* and its ticket */
+/* For staff of all stations: and a station's id, which a slash and a path at that station may
+ * follow. */
+#define LEDGER_AT_STATION "at/"
 /* In a deed's `then`: the id of its op, hexadecimal. */
 #define LEDGER_OP "{op}"
 /* … at its beginning: the deed is done in the middle of an entry, whose typing stays. */

@@ -2,6 +2,7 @@
 
 #include "core/store/internal.h"
 #include "core/store/vault.h"
+#include "features/care/alarm.h"
 #include "features/care/content.h"
 #include "features/care/entry.h"
 #include "features/care/pages.h"
@@ -26,6 +27,7 @@ static void attend(struct application *a)
 {
     care_erase_findings(a);
     care_merge_follow(a);
+    care_alarm_note(a);
 }
 
 static const struct op_row ops[] = {
@@ -39,6 +41,7 @@ static const struct op_row ops[] = {
     {OP_CARE_STOP, BY_STAFF, "by person care", care_file_judge, care_file_effect},
     {OP_CARE_ENTER, BY_STAFF, "by person way result day", care_enter_judge, care_enter_effect},
     {OP_CARE_UNDO, BY_STAFF, "by person op", care_undo_judge, care_undo_effect},
+    {OP_CARE_RESTORE, BY_STAFF, "by person op", care_restore_judge, care_restore_effect},
     {OP_CARE_WISH, BY_STAFF, "by person request urgency kiosk", care_wish_judge, care_wish_effect},
     {0},
 };
@@ -55,8 +58,9 @@ static const struct derived_row derived[] = {
     {0},
 };
 static const enum op_kind vault_ops[] = {
-    OP_CARE_OPEN,  OP_CARE_CLOSE, OP_CARE_LOOK,  OP_CARE_ASSESS, OP_CARE_SIGN, OP_CARE_STEWARD,
-    OP_CARE_BEGIN, OP_CARE_STOP,  OP_CARE_ENTER, OP_CARE_UNDO,   OP_CARE_WISH, OP_KIND_COUNT};
+    OP_CARE_OPEN,    OP_CARE_CLOSE,   OP_CARE_LOOK, OP_CARE_ASSESS, OP_CARE_SIGN,
+    OP_CARE_STEWARD, OP_CARE_BEGIN,   OP_CARE_STOP, OP_CARE_ENTER,  OP_CARE_UNDO,
+    OP_CARE_WISH,    OP_CARE_RESTORE, OP_KIND_COUNT};
 static const struct vault_table vault_tables[] = {
     {"care_file", {"care_file", "care_rhythm"}, "SELECT person FROM care_file", NULL},
     {"care_entry", {"care_entry"}, "SELECT id FROM care_entry", care_entry_over_at},
@@ -70,6 +74,7 @@ const struct mechanism mechanism_care = {.schema = &care_schema,
                                          .derived = derived,
                                          .charges = &care_charges,
                                          .ledger = &care_ledger,
+                                         .describe_alarm = care_alarm_describe,
                                          .judge_load = judge_load,
                                          .vault = &vault,
                                          .vet = care_merge_vet,

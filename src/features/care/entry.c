@@ -14,9 +14,10 @@ bool care_may_enter(const struct member *member, const struct care_file *file,
                     const struct care_standing *standing, enum care_way way,
                     enum care_result result)
 {
-    bool is_called_for = way == CARE_BY_CURTAIN ? standing->is_unseen
-                                                : standing->alert != CARE_CALM &&
-                                                      result != CARE_MOVED && result != CARE_LATER;
+    bool is_called_for = way == CARE_BY_CURTAIN
+                             ? standing->is_unseen
+                             : standing->alert != CARE_CALM && result != CARE_MOVED &&
+                                   result != CARE_LATER && result != CARE_HOME;
     return care_may(member, file) || (is_called_for && care_works_at(member, file->person.station));
 }
 
@@ -77,7 +78,7 @@ static void tell_register(struct application *a, const struct person *person)
     struct query *query =
         db_query(a->store->db,
                  "SELECT result FROM care_entry WHERE person = ?1 AND undone = ''"
-                 " AND result IN('seen', 'hospital', 'moved') ORDER BY day DESC, at DESC, turn DESC"
+                 " AND result IN" CARE_REGISTER_RESULTS " ORDER BY day DESC, at DESC, turn DESC"
                  " LIMIT 1",
                  "s", person->id);
     if (query_next(query)) {
@@ -106,7 +107,7 @@ void care_enter_effect(struct application *a)
            a->judged_at, a->turn, row_text(a->body.json, "way"), word,
            result == CARE_UNSEEN ? "" : a->body.by, file.person.grid, read_back(a));
     feed_mark(a->store, "care_entry", id);
-    if (has_file && (result == CARE_SEEN || result == CARE_HOSPITAL || result == CARE_MOVED)) {
+    if (has_file && care_result_tells_register(result)) {
         tell_register(a, &file.person);
     }
 }
@@ -136,9 +137,9 @@ static bool has_bearing(struct store *store, const struct person *person, const 
 {
     return db_int(store->db, 0,
                   "SELECT 1 FROM care_entry e WHERE e.id = ?1"
-                  " AND e.result IN('seen', 'hospital', 'moved') AND (e.at <= ?2 OR EXISTS"
+                  " AND e.result IN" CARE_REGISTER_RESULTS " AND (e.at <= ?2 OR EXISTS"
                   " (SELECT 1 FROM care_entry o WHERE o.person = e.person AND o.turn > e.turn"
-                  "  AND o.undone = '' AND o.result IN('seen', 'hospital', 'moved')))",
+                  "  AND o.undone = '' AND o.result IN" CARE_REGISTER_RESULTS "))",
                   "si", entry, person->state_at) != 0;
 }
 
@@ -165,7 +166,7 @@ static void restore_register(struct application *a, const struct person *person)
         "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
         "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
         " UNION ALL SELECT turn, at, day, result FROM care_entry WHERE person = ?1 AND undone = ''"
-        "  AND result IN('seen', 'hospital', 'moved') ORDER BY 1",
+        "  AND result IN" CARE_REGISTER_RESULTS " ORDER BY 1",
         "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
     while (query_next(query)) {
         instant at = query_int(query, 1);
@@ -199,16 +200,20 @@ void care_undo_effect(struct application *a)
     if (db_changes(a->store->db) == 0) {
         staff_add(a, "excess", own, op_kind_word(a->kind));
     }
-    /* What was noted may be of somebody else. */
+    bool keeps = row_int(a->body.json, "keeps") != 0;
     if (is_hub(a->store)) {
         db_run(a->store->db,
                "UPDATE envelope SET erase_at = ?2 WHERE box IS NOT NULL"
+               " AND (erase_at IS NULL OR erase_at > ?2)"
                " AND op = (SELECT op FROM care_entry WHERE id = ?1)",
-               "si", id, a->judged_at);
+               "si", id, a->judged_at + (keeps ? CARE_UNDONE_DAYS * (instant)DAY_S : 0));
     }
     feed_mark(a->store, "care_entry", id);
     if (care_file_named(a, &file) != REASON_NONE) {
         return;
+    }
+    if (keeps && is_hub(a->store)) {
+        care_event_add(a, file.person.id, OP_CARE_UNDO, id);
     }
     if (row_int(a->body.json, "restores") != 0) {
         if (is_hub(a->store) && has_bearing(a->store, &file.person, id)) {
@@ -224,6 +229,57 @@ void care_undo_effect(struct application *a)
     if (db_int(a->store->db, 0, "SELECT 1 FROM care_entry WHERE id = ?1 AND result = ?2", "ss", id,
                care_result_word(told)) != 0) {
         tell_register(a, &file.person);
+    }
+}
+
+/* ---- restore ---- */
+
+/* The result of the entry that the op names, if it was taken back; else -1. */
+static int find_undone(struct application *a, char id[ID_SIZE])
+{
+    int result = -1;
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT result FROM care_entry WHERE id = ?1 AND person = ?2 AND undone <> ''",
+                 "ss", id, row_text(a->body.json, "person"));
+    while (query_next(query)) {
+        result = care_result_parse(query_text(query, 0));
+    }
+    return result;
+}
+
+void care_restore_judge(struct application *a)
+{
+    struct care_file file;
+    char id[ID_SIZE];
+    enum reason reason = care_file_named(a, &file);
+    int result = find_undone(a, id);
+    bool is_possible = result >= 0 && result != CARE_MOVED && !file.is_over;
+    verdict_set_by_hub(a, reason != REASON_NONE         ? reason
+                          : !care_right_holds(a, &file) ? REASON_NO_RIGHT
+                          : !is_possible                ? REASON_NOT_ALLOWED_NOW
+                                                        : REASON_NONE);
+}
+
+void care_restore_effect(struct application *a)
+{
+    struct care_file file;
+    char id[ID_SIZE];
+    int result = find_undone(a, id);
+    db_run(a->store->db, "UPDATE care_entry SET undone = '' WHERE id = ?1", "s", id);
+    feed_mark(a->store, "care_entry", id);
+    if (!is_hub(a->store) || result < 0 || care_file_named(a, &file) != REASON_NONE) {
+        return;
+    }
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = erase_days * 86400"
+           " + (SELECT at FROM care_entry WHERE id = ?1)"
+           " WHERE box IS NOT NULL AND op = (SELECT op FROM care_entry WHERE id = ?1)",
+           "s", id);
+    care_event_add(a, file.person.id, OP_CARE_RESTORE, id);
+    if (care_result_tells_register(result)) {
+        restore_register(a, &file.person);
     }
 }
 

@@ -4,8 +4,10 @@
  *   care_enter  way result day   words of CARE_WAY_LIST and CARE_RESULT_LIST; the day that it tells
  *               of, at most CARE_LATE_DAYS ago. Envelope, if any: {notes: {zh, en}, words}
  *               With the result `away`, `back` may give the day of the return.
- *   care_undo   op [restores]    of the entry. With `restores`, which earlier releases do not send,
- *               the register's state and its time become what they would be without the entry.
+ *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its
+ *               time become what they would be without the entry. With `keeps`, the file's history
+ *               records it, and the notes stay for CARE_UNDONE_DAYS. Early releases send neither.
+ *   care_restore  op             An entry that was taken back counts again, unless it says `moved`.
  *   care_wish   request urgency kiosk   as of a request that is noted at the desk
  * (features/requests/jot.h), with the same envelope; the hub gives it its number */
 #ifndef FEATURES_CARE_ENTRY_H
@@ -15,6 +17,9 @@
 
 /* As long as a terminal whose clock nobody trusts may be without a network. */
 enum { CARE_LATE_DAYS = 31 };
+/* The notes of an entry that was taken back may be about somebody else, so they do not stay long.
+ */
+enum { CARE_UNDONE_DAYS = 30 };
 
 /* Beside who has RIGHT_CARE, anybody of the station tells what was found after an alert, and looks
  * at a curtain that nobody has looked at. */
@@ -28,6 +33,8 @@ void care_enter_judge(struct application *a);
 void care_enter_effect(struct application *a);
 void care_undo_judge(struct application *a);
 void care_undo_effect(struct application *a);
+void care_restore_judge(struct application *a);
+void care_restore_effect(struct application *a);
 void care_wish_judge(struct application *a);
 void care_wish_effect(struct application *a);
 

@@ -3,7 +3,6 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/pages/row.h"
 #include "core/store/internal.h"
 
 enum { LOOK_LASTS_S = 30 * MINUTE_S };
@@ -92,9 +91,14 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     if (back_on != 0) {
         json_object_set_new(body, "back", json_integer(back_on));
     }
-    struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then,
-                                           LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
-                                              care_result_words_with(call, way, result, back_on)));
+    const char *said = LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
+                          care_result_words_with(call, way, result, back_on));
+    const struct care_standing *standing = &one->standing;
+    if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM && standing->stay.since == 0 &&
+        standing->away_on == 0) {
+        said = LF(call, MSG_CARE_RING_NEXT, said);
+    }
+    struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then, said);
     deed->erase_days = one->plan->erase_days;
     return deed;
 }
@@ -227,51 +231,4 @@ const char *care_read_notes(struct ledger_call *call, int64_t op)
         row_text(sealed, "words"));
     json_decref(sealed);
     return notes;
-}
-
-void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
-                      bool with_notes)
-{
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT id, op, day, way, result, member, back_on FROM care_entry"
-                 " WHERE person = ?1"
-                 " AND undone = '' ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
-                 "si", one->file.person.id, most);
-    for (int n = 0; query_next(query);) {
-        int way = care_way_parse(query_text(query, 3));
-        int result = care_result_parse(query_text(query, 4));
-        const char *by = query_text(query, 5);
-        if (way < 0 || result < 0 || !(one->may || str_equal(by, call->member->id))) {
-            continue;
-        }
-        if (n++ == 0) {
-            ledger_heading(call, LT(call, MSG_CARE_ENTRIES));
-            ROW_HEADS(call, MSG_CARE_RESULT, MSG_CARE_HOW, MSG_RECAP_BY);
-            if (with_notes) {
-                ROW_HEADS(call, MSG_CARE_FOUND);
-            }
-        }
-        ledger_add(
-            call, (struct outline_part){
-                      .kind = OUTLINE_ROW,
-                      .label = care_join(
-                          call, care_day_words(call, (day_number)query_int(query, 2)),
-                          care_result_words_with(call, (enum care_way)way, (enum care_result)result,
-                                                 (day_number)query_int(query, 6))),
-                      .is_personal = true});
-        ledger_value(call, text_word(call->lang, "care_way", query_text(query, 3)));
-        ledger_value(call, by[0] != '\0' ? ledger_member_name(call, by) : "");
-        if (with_notes) {
-            ledger_value(call, care_read_notes(call, query_int(query, 1)));
-        }
-        json_t *body = json_pack("{sssssi}", "person", one->file.person.id, "op",
-                                 query_text(query, 0), "restores", 1);
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
-                                               .id = LP(call, "undo.%d", n),
-                                               .label = LT(call, MSG_CARE_UNDO),
-                                               .deed = ledger_deed(call, OP_CARE_UNDO, body, NULL,
-                                                                   NULL, LT(call, MSG_CARE_UNDONE)),
-                                               .is_personal = true});
-    }
 }

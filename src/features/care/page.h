@@ -4,6 +4,7 @@
 #define FEATURES_CARE_PAGE_H
 
 #include "core/pages/ledger.h"
+#include "features/care/concern.h"
 #include "features/care/entry.h"
 
 /* Somebody, as this member may know them. */
@@ -72,9 +73,51 @@ void care_head_building(struct ledger_call *call, const struct care_case *one, c
 void care_put_new(struct ledger_call *call);
 /* Returns the notes of the entry that this op made, or "". The caller has checked the right. */
 const char *care_read_notes(struct ledger_call *call, int64_t op);
-/* Their last entries, the latest first, each with a button that takes it back. */
+
+/* ---- page_entries.c ---- */
+
+/* Their last entries, the latest first, each with a button that takes it back. With the notes come
+ * the entries that were taken back. */
 void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
                       bool with_notes);
+/* The day and result of the entry with this id; "" if it is erased. */
+const char *care_say_entry(struct ledger_call *call, const struct care_case *one, const char *id);
+bool care_page_undo(struct ledger_call *call, const struct care_case *one);
+
+/* ---- page_follow.c: failed visits, unkept watches and stays in hospital ---- */
+
+/* The follow-ups (enum care_concern) that this member is asked for. */
+unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one);
+struct care_follow_up {
+    enum care_concern concern;
+    const char *tag, *what, *advice;
+    bool is_late; /* It is on the manager's list. */
+};
+/* The most pressing one of a set that is not empty. */
+struct care_follow_up care_describe_follow_up(struct ledger_call *call, const struct care_case *one,
+                                              unsigned follow_ups);
+const char *care_say_last_contact(struct ledger_call *call, const struct care_case *one);
+/* Since when the resident is in hospital or away; "" if she is at home. */
+const char *care_say_absence(struct ledger_call *call, const struct care_standing *standing);
+/* Since when a check has been left undone; "" if none has. */
+const char *care_say_unkept(struct ledger_call *call, const struct care_case *one);
+/* For a page about the resident. False: there is nothing to follow up. */
+bool care_note_follow_up(struct ledger_call *call, const struct care_case *one);
+/* Under the row of a visit that has failed: the numbers to ring. */
+void care_remark_failure(struct ledger_call *call, const struct care_case *one);
+/* Whether care_put_follow_ups lists the resident. An unchecked curtain has its own row. */
+bool care_has_follow_up(const struct ledger_call *call, const struct care_case *one);
+/* Adds a heading and the rows, and returns their number. */
+size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases);
+
+/* ---- page_remind.c ---- */
+
+/* Asks the colleague on duty to go. */
+const char *care_duty_words(struct ledger_call *call);
+/* Adds a row for each kind of trouble, which leads to the residents concerned. */
+void care_put_troubles(struct ledger_call *call, struct care_cases cases);
+/* For staff of all stations: adds a row for each other station that has any. */
+void care_put_other_stations(struct ledger_call *call);
 
 /* ---- page_table.c: the columns that lists of people have in a browser ---- */
 

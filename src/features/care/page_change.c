@@ -46,6 +46,7 @@ bool care_page_close(struct ledger_call *call, const struct care_case *one)
                                                .go = care_path(call, "enter", one)});
         return true;
     }
+    (void)care_note_follow_up(call, one);
     ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_CLOSE_ASK),
                 LF(call, MSG_CARE_CLOSE_HINT, LN(call, one->plan->erase_days)));
     put_main(call, "care.closed", MSG_CARE_CLOSE,

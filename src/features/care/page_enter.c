@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/pages/privacy.h"
 #include "core/pages/table.h"
+#include "features/care/alarm.h"
 #include "features/requests/jot.h"
 
 enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
@@ -220,12 +221,15 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
                         const struct choices *chosen, const char *here)
 {
     for (enum care_result result = 0; result < CARE_RESULT_COUNT; result++) {
-        if (!care_result_fits(result, chosen->way) ||
+        bool is_in_hospital = one->standing.stay.since != 0;
+        if (!care_result_fits(result, chosen->way) || (result == CARE_HOME && !is_in_hospital) ||
             !care_may_enter(call->member, &one->file, &one->standing, chosen->way, result)) {
             continue;
         }
         const char *id = LP(call, "result.%s", care_result_word(result));
-        const char *label = care_result_words(call, chosen->way, result);
+        const char *label = result == CARE_HOSPITAL && is_in_hospital
+                                ? LT(call, MSG_CARE_STILL_HOSPITAL)
+                                : care_result_words(call, chosen->way, result);
         /* A resident who has moved is on no list any more; in the file it can be taken back. */
         const char *then = result == CARE_MOVED ? care_path(call, "file", one) : call->page.up;
         if (result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) {
@@ -273,14 +277,10 @@ static void put_return(struct ledger_call *call, const struct care_case *one, st
                   make_entry(call, one, &chosen, CARE_AWAY, today + (day_number)back_in, then));
 }
 
-static void put_alert(struct ledger_call *call, const struct care_case *one)
+static void put_phones(struct ledger_call *call, const struct care_case *one)
 {
     const struct person_details *details = one->details;
-    bool has_knocked = one->standing.knocked_at != 0;
-    ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing),
-                has_knocked
-                    ? care_door_advice(call, &one->standing)
-                    : LT(call, details != NULL ? MSG_CARE_GO_AND_TELL : MSG_CARE_ASK_STEWARD));
+    bool has_knocked = one->standing.knocked_at != 0 || one->standing.failed_on != 0;
     if (details != NULL) {
         const char *family =
             care_join(call, details->contact, text_phone(call->arena, details->contact_phone));
@@ -288,8 +288,32 @@ static void put_alert(struct ledger_call *call, const struct care_case *one)
         ledger_fact(call, LT(call, MSG_CARE_CONTACT),
                     has_knocked && family[0] == '\0' ? LT(call, MSG_FOLLOW_NO_FAMILY) : family);
     }
+}
+
+static void put_alert(struct ledger_call *call, const struct care_case *one)
+{
+    ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing),
+                one->standing.knocked_at != 0
+                    ? care_door_advice(call, &one->standing)
+                    : LT(call, one->details != NULL ? MSG_CARE_GO_AND_TELL : MSG_CARE_ASK_STEWARD));
+    put_phones(call, one);
     if (one->file.steward[0] != '\0') {
         ledger_fact(call, LT(call, MSG_CARE_STEWARD), ledger_member_name(call, one->file.steward));
+    }
+}
+
+static void put_situation(struct ledger_call *call, const struct care_case *one, enum care_way way)
+{
+    if (one->standing.alert != CARE_CALM) {
+        put_alert(call, one);
+    } else if (way != CARE_BY_CURTAIN && care_note_follow_up(call, one)) {
+        put_phones(call, one);
+        ledger_fact(call, LT(call, MSG_CARE_LAST_CONTACT), care_say_last_contact(call, one));
+        if (one->standing.failed_on != 0) {
+            ledger_add(call, care_alarm_make_button(call, one));
+        }
+    } else if (way == CARE_BY_CALL && one->details != NULL) {
+        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
     }
 }
 
@@ -318,19 +342,16 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     bool is_own = str_equal(one->file.steward, call->member->id);
-    call->page.up = is_alert || (one->standing.is_unseen && !is_own)
-                        ? "care/alerts"
-                        : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all",
-                             care_way_word(chosen.way), (int)one->file.person.number);
+    call->page.up =
+        is_alert || (!is_own && (one->standing.is_unseen || care_has_follow_up(call, one)))
+            ? "care/alerts"
+            : LP(call, "care/day/%s/%s/%d", is_own ? "mine" : "all", care_way_word(chosen.way),
+                 (int)one->file.person.number);
     if (str_equal(call->args[5], "away") && !is_curtain) {
         put_return(call, one, chosen);
         return true;
     }
-    if (is_alert) {
-        put_alert(call, one);
-    } else if (chosen.way == CARE_BY_CALL && one->details != NULL) {
-        ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, one->details->phone));
-    }
+    put_situation(call, one, chosen.way);
     put_tabs(call, one, chosen);
     struct choices found = ask_findings(call, one, chosen);
     put_results(call, one, &found, path_of(call, one, chosen));

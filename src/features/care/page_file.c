@@ -72,7 +72,7 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
 {
     const struct care_file *file = &one->file;
     call->page.up = file->is_over ? "care/files/over" : "care/files";
-    if (file->is_over || file->person.state != PERSON_HERE) {
+    if (file->is_over) {
         ledger_note(call, OUTLINE_CAUTION,
                     file->closed_at != 0
                         ? LF(call, MSG_CARE_CLOSED_ON, date_of(call, file->closed_at))
@@ -82,6 +82,11 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
     if (one->standing.alert != CARE_CALM) {
         ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing), NULL);
     }
+    const char *absence = care_say_absence(call, &one->standing);
+    if (!care_note_follow_up(call, one) && absence[0] != '\0') {
+        ledger_note(call, OUTLINE_CAUTION, absence, NULL);
+    }
+    ledger_fact(call, LT(call, MSG_CARE_LAST_CONTACT), care_say_last_contact(call, one));
     ledger_fact(call, LT(call, MSG_CARE_STEWARD),
                 file->steward[0] != '\0' ? ledger_member_name(call, file->steward)
                                          : LT(call, MSG_CARE_NO_STEWARD));
@@ -134,6 +139,10 @@ static const char *event_words(struct ledger_call *call, const struct care_case 
     case OP_CARE_WISH:
         number_show(ref, number);
         return care_join(call, LT(call, MSG_CARE_WISH), number);
+    case OP_CARE_UNDO:
+    case OP_CARE_RESTORE:
+        return care_join(call, text_word(call->lang, "care_event", word),
+                         care_say_entry(call, one, ref));
     default:
         return text_word(call->lang, "care_event", word);
     }
@@ -197,13 +206,44 @@ static void put_term(struct ledger_call *call, const char *label, const char *te
     (void)ledger_print(call, label, text);
 }
 
+/* Today's terms must not stand under the date on which other ones were signed. Returns whether they
+ * have changed since then. */
+static bool note_changes(struct ledger_call *call, const struct care_file *file)
+{
+    const char *steward = "", *signer = "";
+    bool has_changed = false;
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT kind, ref FROM care_event WHERE person = ?1"
+        " AND kind IN('care_sign', 'care_steward', 'care_begin', 'care_stop') ORDER BY turn",
+        "s", file->person.id);
+    while (query_next(query)) {
+        int kind = op_kind_parse(query_text(query, 0));
+        if (kind == OP_CARE_STEWARD) {
+            steward = arena_strdup(call->arena, query_text(query, 1));
+        } else {
+            has_changed = kind != OP_CARE_SIGN;
+            signer = kind == OP_CARE_SIGN ? steward : signer;
+        }
+    }
+    if (file->signed_at == 0 || (!has_changed && str_equal(signer, file->steward))) {
+        return false;
+    }
+    ledger_note(
+        call, OUTLINE_CAUTION, LT(call, MSG_CARE_CHANGED_SINCE_SIGNING),
+        LF(call, MSG_CARE_SIGNED_WITH, date_of(call, file->signed_at),
+           signer[0] != '\0' ? ledger_member_name(call, signer) : LT(call, MSG_CARE_NO_STEWARD)));
+    return true;
+}
+
 bool care_page_agreement(struct ledger_call *call, const struct care_case *one)
 {
     const struct care_file *file = &one->file;
     const char *blank = "\n________________";
+    bool is_signed = !note_changes(call, file) && file->signed_at != 0;
     ledger_title(call, LT(call, MSG_CARE_AGREEMENT),
-                 file->signed_at != 0 ? LF(call, MSG_CARE_SIGNED_ON, date_of(call, file->signed_at))
-                                      : LT(call, MSG_CARE_AGREEMENT_HINT));
+                 is_signed ? LF(call, MSG_CARE_SIGNED_ON, date_of(call, file->signed_at))
+                           : LT(call, MSG_CARE_AGREEMENT_HINT));
     call->page.paper.title = LT(call, MSG_CARE_AGREEMENT_TITLE);
     call->page.paper.foot = LT(call, MSG_CARE_AGREEMENT_FOOT);
     put_term(call, LT(call, MSG_CARE_RESIDENT), care_join(call, one->label, one->address));
@@ -219,7 +259,7 @@ bool care_page_agreement(struct ledger_call *call, const struct care_case *one)
                          .kind = OUTLINE_MAIN,
                          .id = "care.sign",
                          .label = LT(call, MSG_CARE_SIGN),
-                         .is_aside = file->signed_at != 0,
+                         .is_aside = is_signed,
                          .deed = ledger_deed(call, OP_CARE_SIGN, care_body(one), NULL,
                                              call->page.up, LT(call, MSG_CARE_EVENT_CARE_SIGN))});
     return true;

@@ -1,6 +1,4 @@
-/* Many people at once: the day's list, who must be looked for, and the desk's reminders.
- */
-#include "core/store/vault.h"
+/* Many people at once: the day's list, and who must be looked for. */
 #include "features/care/page.h"
 
 #include "base/str.h"
@@ -32,89 +30,6 @@ void care_head_building(struct ledger_call *call, const struct care_case *one, c
         ledger_heading(call, one->building);
         *last = one->building;
     }
-}
-
-static const char *duty_words(struct ledger_call *call)
-{
-    const struct duty *duty = catalogue_find_duty(call->catalogue, call->station, call->now);
-    return duty != NULL ? LF(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
-                        : LT(call, MSG_CARE_ANYBODY_GOES);
-}
-
-/* ---- reminders ---- */
-
-struct counts {
-    int64_t alerts, unseen, due, without, lost;
-};
-
-static struct counts count(struct ledger_call *call, struct care_cases cases)
-{
-    struct counts n = {0};
-    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
-        n.alerts += one->standing.alert != CARE_CALM;
-        n.unseen += one->standing.is_unseen;
-        n.without += one->may && one->file.steward[0] == '\0';
-        n.lost += one->may && one->standing.lost[0] != '\0';
-        n.due += care_is_mine(call, one) &&
-                 (due_in(call, one, CARE_BY_VISIT) || due_in(call, one, CARE_BY_CURTAIN) ||
-                  due_in(call, one, CARE_BY_CALL));
-    }
-    return n;
-}
-
-static void put_count(struct ledger_call *call, int64_t n, enum msg msg, struct outline_part part)
-{
-    if (n > 0) {
-        part.kind = OUTLINE_ROW;
-        part.label = LF(call, msg, LN(call, n));
-        ledger_add(call, part);
-    }
-}
-
-static void put_alerts(struct ledger_call *call, struct counts n)
-{
-    put_count(call, n.alerts, MSG_CARE_ALERTS_N,
-              (struct outline_part){.id = "care.alerts",
-                                    .tone = OUTLINE_WRONG,
-                                    .icon = "alert",
-                                    .line = LT(call, MSG_CARE_ALERTS_LINE),
-                                    .go = "care/alerts"});
-    put_count(call, n.unseen, MSG_CARE_UNSEEN_N,
-              (struct outline_part){.id = "care.unseen",
-                                    .tone = OUTLINE_CAUTION,
-                                    .icon = "window",
-                                    .line = duty_words(call),
-                                    .go = "care/alerts"});
-}
-
-void care_remind(struct ledger_call *call)
-{
-    if (catalogue_find_care(call->catalogue, call->station) == NULL) {
-        return;
-    }
-    struct counts n = count(call, care_cases_of(call, false));
-    put_alerts(call, n);
-    if (vault_has_gaps(call->store)) {
-        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .id = "care.gaps",
-                                               .tone = OUTLINE_CAUTION,
-                                               .icon = "alert",
-                                               .label = LT(call, MSG_VAULT_GAPS),
-                                               .go = "care/alerts"});
-    }
-    put_count(call, n.without, MSG_CARE_WITHOUT_N,
-              (struct outline_part){.id = "care.without",
-                                    .tone = OUTLINE_CAUTION,
-                                    .icon = "steward",
-                                    .go = "care/files/without"});
-    put_count(call, n.lost, MSG_CARE_LOST_N,
-              (struct outline_part){.id = "care.lost",
-                                    .tone = OUTLINE_CAUTION,
-                                    .icon = "calendar",
-                                    .line = LT(call, MSG_CARE_LOST_LINE),
-                                    .go = "care/files/lost"});
-    put_count(call, n.due, MSG_CARE_DUE_N,
-              (struct outline_part){.id = "care.today", .icon = "visit", .go = "care"});
 }
 
 void care_offer(struct ledger_call *call)
@@ -177,7 +92,9 @@ static void put_due(struct ledger_call *call, struct care_case *one, enum care_w
     row.go = LP(call, "%s/%s", care_path(call, "enter", one),
                 care_way_word(due != NULL ? due->kind->way : list));
     ledger_add(call, row);
-    if (due != NULL && list != CARE_BY_VISIT) {
+    if (list == CARE_BY_VISIT) {
+        care_remark_failure(call, one);
+    } else if (due != NULL) {
         enum care_result well = list == CARE_BY_CALL ? CARE_PHONED : CARE_OPEN;
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_BUTTON,
@@ -245,7 +162,7 @@ static bool show_lists(struct ledger_call *call)
     int64_t n[CARE_WAY_COUNT] = {0};
     ledger_title(call, LT(call, MSG_CARE_TITLE), NULL);
     call->page.up = "";
-    put_alerts(call, count(call, cases));
+    care_put_troubles(call, cases);
     for (size_t i = 0; i < cases.n; i++) {
         if (is_all ? cases.all[i].may : care_is_mine(call, &cases.all[i])) {
             shown.all[shown.n++] = cases.all[i];
@@ -320,9 +237,10 @@ static void put_views(struct ledger_call *call, struct care_cases cases, const s
                 {"care.week", LP(call, "care/week/%s", whose), MSG_CARE_TAB_WEEK},
                 {"care.alerts", "care/alerts", MSG_CARE_TAB_ALERTS},
                 {"care.files", "care/files", MSG_CARE_TAB_FILES}};
-    int64_t n[VIEW_FILES + 1] = {0};
+    int64_t n[VIEW_FILES + 1] = {0}, follow_ups = 0;
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
         n[VIEW_ALERTS] += is_sought(one);
+        follow_ups += care_has_follow_up(call, one);
         n[VIEW_FILES] += one->may;
         for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
             bool is_in = is_in_scope(call, one, scope, way);
@@ -332,6 +250,7 @@ static void put_views(struct ledger_call *call, struct care_cases cases, const s
     }
     n[VIEW_TODAY] += n[VIEW_ALERTS];
     n[VIEW_WEEK] += n[VIEW_ALERTS];
+    n[VIEW_ALERTS] += follow_ups;
     for (enum view view = 0; view <= VIEW_FILES; view++) {
         care_tab(call, tabs[view].id,
                  LP(call, "%s %s", LT(call, tabs[view].label), LN(call, n[view])), view == shown,
@@ -398,6 +317,9 @@ static void put_task(struct ledger_call *call, struct care_case *one, enum care_
     care_table_add(call, one, row, due != NULL ? say_when(call, due) : when, how);
     care_table_add_actions(call, one, row.id, next != NULL ? way : CARE_BY_VISIT,
                            due != NULL && due->day <= day_of_instant(call->now));
+    if (list_of(way) == CARE_BY_VISIT) {
+        care_remark_failure(call, one);
+    }
 }
 
 /* Those who are sought come first, whatever the filters say. The others stay in the order of their
@@ -488,22 +410,22 @@ static size_t put_sought(struct ledger_call *call, struct care_cases cases, bool
             continue;
         }
         if (n++ == 0) {
-            ledger_heading(call, is_alert ? LT(call, MSG_CARE_ALERTS_LINE) : duty_words(call));
+            ledger_heading(call, is_alert ? LT(call, MSG_CARE_ALERTS_LINE) : care_duty_words(call));
         }
         care_case_open(call, one);
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_ROW,
-                       .id = LP(call, "sought.%d", one->file.person.number),
-                       .label = one->label,
-                       /* A look that was left out is nobody's fault. */
-                       .line = care_join(call, one->address,
-                                         is_alert ? care_steward_words(call, &one->file) : ""),
-                       .tag = care_alert_words(call, &one->standing),
-                       .tone = is_alert ? OUTLINE_WRONG : OUTLINE_CAUTION,
-                       .go = LP(call, "%s/%s", care_path(call, "enter", one),
-                                care_way_word(is_alert ? CARE_BY_VISIT : CARE_BY_CURTAIN)),
-                       .is_personal = true});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "sought.%d", one->file.person.number),
+                             .label = one->label,
+                             /* A look that was left out is nobody's fault. */
+                             .line = care_join(call, one->address,
+                                               is_alert ? care_steward_words(call, &one->file)
+                                                        : care_say_unkept(call, one)),
+                             .tag = care_alert_words(call, &one->standing),
+                             .tone = is_alert ? OUTLINE_WRONG : OUTLINE_CAUTION,
+                             .go = LP(call, "%s/%s", care_path(call, "enter", one),
+                                      care_way_word(is_alert ? CARE_BY_VISIT : CARE_BY_CURTAIN)),
+                             .is_personal = true});
     }
     return n;
 }
@@ -519,10 +441,12 @@ bool care_page_alerts(struct ledger_call *call)
     }
     size_t n = call->is_browser ? put_tasks(call, cases, &own, 0) : put_sought(call, cases, true);
     n += call->is_browser ? 0 : put_sought(call, cases, false);
+    n += care_put_follow_ups(call, cases);
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NO_ALERTS), NULL);
     } else if (call->keys == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_MAY_BE_OLD), NULL);
     }
+    care_put_other_stations(call);
     return true;
 }

@@ -25,10 +25,11 @@ static const char *shorten(struct ledger_call *call, const char *text)
 }
 
 /* The last entry. If it has no notes, those of the last visit follow with their day, so that a
- * daily call does not hide them. */
+ * daily call does not hide them. If it reached nobody, the day of the last contact follows. */
 static struct outline_part read_last(struct ledger_call *call, const struct care_case *one)
 {
     struct outline_part value = {.kind = OUTLINE_VALUE, .is_personal = true};
+    bool is_contact = false;
     struct query *query = db_query(
         call->store->db,
         "SELECT op, day, way, result, back_on FROM care_entry WHERE person = ?1 AND undone = ''"
@@ -49,6 +50,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
                           care_result_words_with(call, (enum care_way)way, (enum care_result)result,
                                                  (day_number)query_int(query, 4)));
             value.line = notes;
+            is_contact = result == CARE_SEEN || result == CARE_PHONED;
         } else if (notes[0] != '\0') {
             value.line = LP(call, "(%s) %s", day, notes);
         }
@@ -57,6 +59,11 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         }
     }
     query_end(query);
+    const char *contact = is_contact ? "" : care_say_last_contact(call, one);
+    if (contact[0] != '\0') {
+        value.line = care_join(call, LF(call, MSG_CARE_LAST_CONTACT_ON, contact),
+                               value.line != NULL ? value.line : "");
+    }
     return value;
 }
 
@@ -128,6 +135,10 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
                                                .tone = OUTLINE_WRONG,
                                                .label = care_door_advice(call, &one->standing)});
+    } else if (!is_alert && care_say_unkept(call, one)[0] != '\0') {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
+                                               .tone = OUTLINE_CAUTION,
+                                               .label = care_say_unkept(call, one)});
     }
 }
 

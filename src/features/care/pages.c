@@ -20,6 +20,7 @@ static const struct page_row {
     bool (*show)(struct ledger_call *call, const struct care_case *one);
 } pages[] = {
     {"enter", NEEDS_OPEN, care_page_enter},
+    {"undo", NEEDS_FILE, care_page_undo},
     {"wish", NEEDS_RIGHT | NEEDS_OPEN, care_page_wish},
     {"file", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_file},
     {"history", NEEDS_RIGHT | NEEDS_FILE | NEEDS_LOOK, care_page_history},
@@ -46,9 +47,12 @@ static bool show_about(struct ledger_call *call, const struct page_row *page)
 {
     struct care_file file;
     bool has_file = care_file_find(call->store, call->args[1], &file);
-    if (!str_equal(file.person.station, call->station)) {
+    if (!care_works_at(call->member, file.person.station) ||
+        catalogue_find_care(call->catalogue, file.person.station) == NULL) {
         return false;
     }
+    /* A link opens the file, whichever station the member has chosen last. */
+    call->station = call->page.station = arena_strdup(call->arena, file.person.station);
     struct care_case one = care_case_of(call, &file);
     one.has_file = has_file;
     unsigned has = (one.may ? NEEDS_RIGHT : 0U) | (has_file ? NEEDS_FILE : 0U) |
@@ -72,14 +76,14 @@ static bool show_about(struct ledger_call *call, const struct page_row *page)
 static bool show(struct ledger_call *call)
 {
     const char *word = call->args[0];
-    if (catalogue_find_care(call->catalogue, call->station) == NULL) {
-        return false;
-    }
     ledger_note_gaps(call);
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (str_equal(word, pages[i].word)) {
             return show_about(call, &pages[i]);
         }
+    }
+    if (catalogue_find_care(call->catalogue, call->station) == NULL) {
+        return false;
     }
     if (str_equal(word, "alerts")) {
         return care_page_alerts(call);

@@ -69,11 +69,28 @@ static bool find_entry(struct ledger_call *call, const struct care_case *residen
     return result >= 0;
 }
 
+/* A failed visit, or the question about a hospital, takes the place of the visit that is due. */
+static bool add_follow_up(struct ledger_call *call, struct candidates *list,
+                          struct care_case *resident)
+{
+    unsigned asked = care_pick_follow_ups(call, resident) & ~(unsigned)CARE_CONCERN_UNKEPT;
+    if (asked == 0) {
+        return false;
+    }
+    struct care_follow_up follow_up = care_describe_follow_up(call, resident, asked);
+    add(call, list, resident,
+        (struct care_stop){.state = CARE_STOP_DUE,
+                           .way = CARE_BY_VISIT,
+                           .due_at = instant_of_day(day_of_instant(call->now), 0),
+                           .what = follow_up.what,
+                           .advice = follow_up.advice});
+    return true;
+}
+
 static void add_stops(struct ledger_call *call, struct candidates *list, struct care_case *resident)
 {
     const struct care_standing *standing = &resident->standing;
-    const char *steward = resident->file.steward;
-    bool is_mine = steward[0] == '\0' || str_equal(steward, call->member->id);
+    bool is_mine = care_is_mine(call, resident);
     if (standing->alert != CARE_CALM) {
         /* A visit settles whatever else is due. */
         add(call, list, resident,
@@ -82,14 +99,16 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
                                .what = care_alert_words(call, standing)});
         return;
     }
+    bool has_visit = add_follow_up(call, list, resident);
     for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
         const struct care_due *due = care_due_by(standing, way);
         struct care_stop stop = {.state = CARE_STOP_DONE, .way = way};
-        if (due == NULL || !(is_mine || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
+        bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
+        if (due == NULL || (has_visit && !has_hour) ||
+            !(is_mine || (way == CARE_BY_CURTAIN && standing->is_unseen))) {
             continue;
         }
         if (due->day <= day_of_instant(call->now)) {
-            bool has_hour = way == CARE_BY_CURTAIN || way == CARE_BY_CALL;
             stop.state = has_hour ? CARE_STOP_TIMED : CARE_STOP_DUE;
             stop.due_at = has_hour ? instant_of_day(day_of_instant(call->now), due->kind->until_s)
                                    : instant_of_day(due->day, 0);
@@ -104,12 +123,19 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
 static void add_station(struct ledger_call *call, struct candidates *list)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
+    const struct duty *duty = catalogue_find_duty(call->catalogue, call->station, call->now);
+    bool is_on_duty = duty != NULL && str_equal(duty->member, call->member->id) &&
+                      care_may_be_steward(call->member, call->station);
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
-        bool is_near = str_equal(file->steward, call->member->id) ||
-                       member_has_grid(call->member, file->person.grid);
-        if (is_near && care_may(call->member, file)) {
-            struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
-            *resident = care_case_of(call, file);
+        bool is_near = (str_equal(file->steward, call->member->id) ||
+                        member_has_grid(call->member, file->person.grid)) &&
+                       care_may(call->member, file);
+        if (!is_near && !is_on_duty) {
+            continue;
+        }
+        struct care_case *resident = arena_alloc(call->arena, sizeof *resident);
+        *resident = care_case_of(call, file);
+        if (is_near || resident->standing.alert != CARE_CALM || resident->standing.is_unseen) {
             add_stops(call, list, resident);
         }
     }
@@ -133,6 +159,11 @@ static void offer_results(struct ledger_call *call, const struct care_case *resi
 {
     static const enum care_result usual[] = {
         CARE_SEEN, CARE_NO_ANSWER, CARE_PHONED, CARE_UNANSWERED, CARE_AWAY, CARE_OPEN, CARE_SHUT};
+    if (stop->state == CARE_STOP_DUE && resident->standing.stay.since != 0) {
+        stop->results[0] = (struct care_offered){CARE_HOSPITAL, LT(call, MSG_CARE_STILL_HOSPITAL)};
+        stop->results[1] = (struct care_offered){CARE_HOME, LT(call, MSG_CARE_RESULT_HOME)};
+        stop->results_len = 2;
+    }
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
         if (stop->results_len < CARE_STOP_RESULTS_MAX && care_result_fits(usual[i], stop->way) &&
             care_may_enter(call->member, &resident->file, &resident->standing, stop->way,
@@ -162,10 +193,9 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     stop.building = resident->building;
     stop.door = resident->door;
     stop.phone = resident->details != NULL ? resident->details->phone : "";
-    stop.advice = care_door_advice(&call, &resident->standing);
-    stop.family_phone = resident->details != NULL && resident->standing.knocked_at != 0
-                            ? resident->details->contact_phone
-                            : "";
+    stop.advice = stop.advice != NULL ? stop.advice : care_door_advice(&call, &resident->standing);
+    stop.family_phone =
+        resident->details != NULL && stop.advice[0] != '\0' ? resident->details->contact_phone : "";
     if (stop.state != CARE_STOP_DONE) {
         offer_results(&call, resident, &stop);
     }
@@ -211,6 +241,7 @@ struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
     if (resident.plan == NULL) {
         return NULL;
     }
+    care_stand(asker->store, &resident.file, asker->now, &resident.standing);
     json_t *sealed = entry->words[0] == '\0' ? NULL
                                              : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
                                                          "words", entry->words);

@@ -21,8 +21,8 @@ enum { CARE_STOP_RESULTS_MAX = 4 };
 struct care_stop {
     const char *person, *station;
     const char *name, *door, *phone; /* personal */
-    const char *family_phone;        /* personal; only after an unanswered door */
-    const char *advice;              /* what to do after an unanswered door */
+    const char *family_phone;        /* personal; only with advice */
+    const char *advice;              /* what to do after an unanswered door, or about a hospital */
     const char *building;
     const char *what; /* the alert, the kind of care, or what came of it */
     enum care_stop_state state;
@@ -44,8 +44,9 @@ struct care_round {
 };
 
 /* Lists at most `limit` stops: for the member's own residents, and in her grids for those who have
- * no steward or are being looked for. It adds the named residents to `shown`, which the caller must
- * record, and for which `limit` must leave room. The arena receives personal data. */
+ * no steward or are being looked for. While she is on duty, that holds in all grids. It adds the
+ * named residents to `shown`, which the caller must record, and for which `limit` must leave room.
+ * The arena receives personal data. */
 struct care_round care_round_list(const struct ledger_asker *asker, size_t limit,
                                   struct access_shown *shown, struct arena *arena);
 

@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2 };
+enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2, UNKEPT_VISIT_DAYS = 7 };
 
 #define CARE_RESULT_WORD(name, word) word,
 static const char *const words[] = {CARE_RESULT_LIST(CARE_RESULT_WORD)};
@@ -37,10 +37,25 @@ bool care_result_fits(enum care_result result, enum care_way way)
     case CARE_PHONED:
     case CARE_AWAY:
     case CARE_HOSPITAL:
+    case CARE_HOME:
         return way != CARE_BY_CURTAIN;
     default:
         return is_at_door;
     }
+}
+
+bool care_result_tells_register(int result)
+{
+    return result == CARE_SEEN || result == CARE_HOME || result == CARE_HOSPITAL ||
+           result == CARE_MOVED;
+}
+
+day_number care_find_last_contact(struct store *store, const char *person)
+{
+    return (day_number)db_int(store->db, 0,
+                              "SELECT day FROM care_entry WHERE person = ?1 AND undone = ''"
+                              " AND result IN('seen', 'phoned') ORDER BY day DESC LIMIT 1",
+                              "s", person);
 }
 
 /* ---- entry by entry, the oldest first ---- */
@@ -55,6 +70,10 @@ struct entry {
 
 struct tally {
     struct care_standing *out;
+    const struct care_file *file;
+    day_number failed_on, away_on, back_on;
+    struct care_stay stay;
+    unsigned spent; /* a bit for each way in which the visit cannot be put off any more */
     day_number seen_on, looked_on, unseen_on, rests_until;
     int shut, shut_before; /* looks in a row; … before the day of the last one */
     bool has_no_reply;
@@ -78,8 +97,15 @@ static day_number end_of_absence(const struct entry *entry)
     return entry->back_on != 0 ? entry->back_on + 1 : entry->day + AWAY_DAYS;
 }
 
-static day_number next_due(const struct care_due *due, const struct entry *entry, bool is_resting)
+static bool is_absent(const struct tally *tally, day_number day)
 {
+    return day < tally->rests_until || tally->stay.since != 0;
+}
+
+static day_number next_due(const struct tally *tally, const struct care_due *due,
+                           const struct entry *entry)
+{
+    bool is_resting = entry->day < tally->rests_until;
     enum care_way way = due->kind->way;
     int32_t every = due->kind->every_days;
     bool is_same = way == entry->way;
@@ -93,9 +119,13 @@ static day_number next_due(const struct care_due *due, const struct entry *entry
                : is_same           ? later_of(back, entry->day + (every + 1) / 2)
                                    : back;
     case CARE_NO_ANSWER:
-        return is_same ? entry->day + 1 : due->day;
+        return is_same && !is_absent(tally, entry->day) ? least(due->day, entry->day) : due->day;
     case CARE_LATER:
-        return is_same ? entry->day + least(every, LATER_DAYS) : due->day;
+        return is_same && (tally->spent >> way & 1U) == 0 ? entry->day + least(every, LATER_DAYS)
+                                                          : due->day;
+    case CARE_HOME:
+        return way == CARE_BY_CALL || way == CARE_BY_CURTAIN ? entry->day + 1
+                                                             : least(due->day, entry->day + 1);
     case CARE_AWAY:
         return later_of(back, end_of_absence(entry));
     case CARE_HOSPITAL:
@@ -131,16 +161,63 @@ static bool is_in_watch(const struct care_standing *standing, const struct entry
            (standing->lost[0] != '\0' && entry->day >= standing->lost_since);
 }
 
+static void count_failure(struct tally *tally, const struct entry *entry)
+{
+    if (tally->failed_on == 0 && !is_absent(tally, entry->day)) {
+        tally->failed_on = entry->day;
+    }
+}
+
+static void count_sign(struct care_stay *stay, enum care_sign sign, instant at)
+{
+    if (stay->since != 0 && (stay->sign == CARE_SIGN_NONE || at < stay->sign_at)) {
+        stay->sign = sign;
+        stay->sign_at = at;
+    }
+}
+
+static struct care_stay begin_stay(day_number day, instant at)
+{
+    return (struct care_stay){.since = day, .told_on = day, .told_at = at};
+}
+
+/* The entry says how or where the resident is, which ends every doubt but that about a hospital. */
+static void count_news(struct tally *tally, const struct entry *entry)
+{
+    struct tally next = {.out = tally->out, .file = tally->file, .seen_on = tally->seen_on};
+    if (entry->result == CARE_SEEN) {
+        next.seen_on = entry->day;
+    } else if (entry->result == CARE_PHONED) {
+        next.stay = tally->stay;
+        count_sign(&next.stay, CARE_SIGN_PHONE, entry->at);
+    } else if (entry->result == CARE_AWAY) {
+        next.stay = tally->stay;
+        next.rests_until = end_of_absence(entry);
+        next.away_on =
+            entry->day < tally->rests_until && tally->away_on != 0 ? tally->away_on : entry->day;
+        next.back_on = entry->back_on;
+    } else if (entry->result == CARE_HOSPITAL) {
+        bool goes_on = tally->stay.since != 0 && entry->at > tally->file->person.state_at;
+        next.stay = begin_stay(entry->day, entry->at);
+        next.stay.since = goes_on ? tally->stay.since : entry->day;
+        next.rests_until = entry->day + HOSPITAL_DAYS;
+    }
+    *tally = next;
+}
+
 static void count_entry(struct tally *tally, const struct entry *entry)
 {
     bool is_resting = entry->day < tally->rests_until;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
-        tally->out->dues[i].day = next_due(&tally->out->dues[i], entry, is_resting);
+        tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
     }
     bool is_watched = is_in_watch(tally->out, entry) && !is_resting;
     switch (entry->result) {
     case CARE_OPEN:
     case CARE_SHUT:
+        if (entry->result == CARE_OPEN) {
+            count_sign(&tally->stay, CARE_SIGN_CURTAIN, entry->at);
+        }
         if (is_watched && entry->day != tally->seen_on) {
             count_look(tally, entry);
         }
@@ -150,20 +227,19 @@ static void count_entry(struct tally *tally, const struct entry *entry)
         return;
     case CARE_UNANSWERED:
         tally->has_no_reply = tally->has_no_reply || is_watched;
+        count_failure(tally, entry);
         return;
     case CARE_NO_ANSWER:
         tally->knock = *entry;
         tally->is_knock_in_alert = tally->shut >= SHUT_LOOKS || tally->has_no_reply;
+        tally->spent |= 1U << entry->way;
+        count_failure(tally, entry);
         return;
     case CARE_LATER:
+        tally->spent |= 1U << entry->way;
         return;
-    default: /* it is known how they are */
-        *tally = (struct tally){.out = tally->out,
-                                .seen_on = entry->result == CARE_SEEN ? entry->day : tally->seen_on,
-                                .rests_until = entry->result == CARE_AWAY ? end_of_absence(entry)
-                                               : entry->result == CARE_HOSPITAL
-                                                   ? entry->day + HOSPITAL_DAYS
-                                                   : 0};
+    default:
+        count_news(tally, entry);
     }
 }
 
@@ -201,6 +277,11 @@ static void count_register(struct tally *tally, const struct person *person,
                            enum person_state by_entries)
 {
     day_number day = day_of_instant(person->state_at);
+    if (person->state_at > tally->file->opened_at) {
+        tally->failed_on = 0;
+    }
+    tally->stay = person->state == PERSON_IN_HOSPITAL ? begin_stay(day, person->state_at)
+                                                      : (struct care_stay){.since = 0};
     if (person->state == by_entries) {
         return;
     }
@@ -209,21 +290,35 @@ static void count_register(struct tally *tally, const struct person *person,
     }
     tally->rests_until = 0;
     if (person->state == PERSON_IN_HOSPITAL) {
-        count_entry(tally, &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL, 0, 0});
+        count_entry(tally, &(struct entry){day, CARE_BY_VISIT, CARE_HOSPITAL, person->state_at, 0});
     }
 }
 
-/* What came before the last visit that found them has no bearing. */
+/* What came before the last visit that found them has no bearing. Without a recent one, a failed
+ * visit or a stay in hospital must not be forgotten merely because it is old. */
+static int64_t find_first_day(struct store *store, const struct person *person, day_number today)
+{
+    day_number reach = today - CARE_REACH_DAYS;
+    int64_t seen_on =
+        db_int(store->db, 0,
+               "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND way = 'visit'"
+               " AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
+               "si", person->id, (int64_t)reach);
+    if (seen_on != 0) {
+        return seen_on;
+    }
+    if (person->state == PERSON_IN_HOSPITAL) {
+        reach = least(reach, day_of_instant(person->state_at));
+    }
+    return least(reach, care_find_last_contact(store, person->id));
+}
+
 static void read_entries(struct store *store, const struct person *person, day_number today,
                          struct tally *tally)
 {
     enum person_state by_entries = PERSON_HERE;
     bool is_register_due = true; /* its word is not counted yet, and came of no entry */
-    int64_t first = today - CARE_REACH_DAYS;
-    first = db_int(store->db, first,
-                   "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND way = 'visit'"
-                   " AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
-                   "si", person->id, first);
+    int64_t first = find_first_day(store, person, today);
     struct query *query = db_query(store->db,
                                    "SELECT day, way, result, at, back_on FROM care_entry"
                                    " WHERE person = ?1"
@@ -234,7 +329,7 @@ static void read_entries(struct store *store, const struct person *person, day_n
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
         bool is_later = query_int(query, 3) >= person->state_at;
-        if (result == CARE_SEEN || result == CARE_HOSPITAL || result == CARE_MOVED) {
+        if (care_result_tells_register(result)) {
             is_register_due = is_register_due && query_int(query, 3) != person->state_at &&
                               !(is_later && by_entries == person->state);
         }
@@ -242,10 +337,10 @@ static void read_entries(struct store *store, const struct person *person, day_n
             count_register(tally, person, by_entries);
             is_register_due = false;
         }
-        by_entries = result == CARE_SEEN       ? PERSON_HERE
-                     : result == CARE_HOSPITAL ? PERSON_IN_HOSPITAL
-                     : result == CARE_MOVED    ? PERSON_MOVED
-                                               : by_entries;
+        by_entries = result == CARE_SEEN || result == CARE_HOME ? PERSON_HERE
+                     : result == CARE_HOSPITAL                  ? PERSON_IN_HOSPITAL
+                     : result == CARE_MOVED                     ? PERSON_MOVED
+                                                                : by_entries;
         if (way >= 0 && result >= 0) { /* else a later release's */
             count_entry(tally,
                         &(struct entry){day, (enum care_way)way, (enum care_result)result,
@@ -271,7 +366,7 @@ static bool is_missed(const struct care_due *due, instant now)
 /* When the hub found a sign of life overdue, if nobody has learnt since then how they are; or 0. */
 static instant find_silence(struct store *store, const struct care_file *file)
 {
-    if (file->is_over || file->person.state != PERSON_HERE) {
+    if (file->person.state != PERSON_HERE) {
         return 0;
     }
     return db_int(store->db, 0,
@@ -295,19 +390,62 @@ static instant find_knock(const struct tally *tally, instant silent_at)
     return tally->out->alert != CARE_CALM && counts ? knock->at : 0;
 }
 
+/* The register decides. Only a kiosk may hold an entry that the register has not heard of. */
+static struct care_stay find_stay(struct store *store, const struct tally *tally)
+{
+    const struct person *person = &tally->file->person;
+    struct care_stay stay = tally->stay;
+    if (person->state != PERSON_IN_HOSPITAL || (stay.since == 0 && !is_hub(store))) {
+        return (struct care_stay){.since = 0};
+    }
+    if (stay.since == 0) {
+        stay = begin_stay(day_of_instant(person->state_at), person->state_at);
+    }
+    instant at = db_int(store->db, 0,
+                        "SELECT at FROM care_event WHERE person = ?1 AND kind = 'sensor_event'"
+                        " AND at > ?2 ORDER BY turn LIMIT 1",
+                        "si", person->id, stay.told_at);
+    if (at != 0) {
+        count_sign(&stay, CARE_SIGN_SENSOR, at);
+    }
+    return stay;
+}
+
+/* A curtain counts once its day is over. A visit counts when nobody has tried it for a whole
+ * further interval, and for a week at least. A missed call is an alert. */
+static day_number find_unkept(const struct tally *tally, day_number today)
+{
+    const struct care_standing *standing = tally->out;
+    day_number first = 0, home_on = day_of_instant(tally->file->person.state_at);
+    for (size_t i = 0; standing->stay.since == 0 && i < standing->dues_len; i++) {
+        const struct care_due *due = &standing->dues[i];
+        bool is_curtain = due->kind->way == CARE_BY_CURTAIN;
+        day_number day = is_curtain ? later_of(day_of_instant(missed_at(due)), home_on + 1)
+                                    : later_of(due->day, home_on);
+        bool is_unkept = is_curtain ? today > day
+                                    : due->kind->way != CARE_BY_CALL && standing->failed_on == 0 &&
+                                          today - day > UNKEPT_VISIT_DAYS &&
+                                          today - day > due->kind->every_days;
+        first = is_unkept && (first == 0 || day < first) ? day : first;
+    }
+    return first;
+}
+
 static void stand_under(struct store *store, const struct care_file *file,
                         const struct care_plan *plan, instant now, struct care_standing *out)
 {
-    struct tally tally = {.out = out};
+    struct tally tally = {.out = out, .file = file};
     *out = (struct care_standing){.alert = CARE_CALM};
-    if (!file->is_over) {
-        read_rhythms(store, file, plan, out);
+    if (file->is_over) {
+        return;
     }
+    read_rhythms(store, file, plan, out);
     instant silent_at = find_silence(store, file);
     bool lacks_sign = silent_at != 0;
-    /* Without a plan there is no page on which an alert of a lost kind could be settled. */
-    bool has_lost = plan != NULL && out->lost[0] != '\0';
-    if (out->dues_len == 0 && !has_lost && !lacks_sign) {
+    /* Without a plan there is no page on which anything could be settled. */
+    if (plan == NULL && !lacks_sign) {
+        tally.stay = begin_stay(day_of_instant(file->person.state_at), file->person.state_at);
+        out->stay = find_stay(store, &tally);
         return;
     }
     read_entries(store, &file->person, day_of_instant(now), &tally);
@@ -324,6 +462,13 @@ static void stand_under(struct store *store, const struct care_file *file,
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
+    out->stay = find_stay(store, &tally);
+    out->failed_on = out->stay.since == 0 ? tally.failed_on : 0;
+    out->unkept_on = find_unkept(&tally, day_of_instant(now));
+    if (day_of_instant(now) < tally.rests_until) {
+        out->away_on = tally.away_on;
+        out->back_on = tally.back_on;
+    }
 }
 
 void care_stand(struct store *store, const struct care_file *file, instant now,

@@ -8,16 +8,17 @@
 
 #define CARE_RESULT_LIST(X)                                                                        \
     X(SEEN, "seen")             /* 见到了 */                                                    \
-    X(NO_ANSWER, "no_answer")   /* 没开门: again the next day */                                \
+    X(NO_ANSWER, "no_answer")   /* 没开门: the visit stays due */                               \
     X(PHONED, "phoned")         /* 电话; in a visit's place it counts for half its rhythm */     \
     X(UNANSWERED, "unanswered") /* 没人接 */                                                    \
-    X(LATER, "later")           /* 改天 */                                                       \
+    X(LATER, "later")           /* 改天: it counts once between two contacts */                  \
     X(AWAY, "away")             /* known to be elsewhere: all rests */                             \
     X(HOSPITAL, "hospital")     /* 住院: for longer */                                           \
     X(MOVED, "moved")           /* 搬走: so says the register then */                            \
     X(OPEN, "open")             /* 拉开 */                                                       \
     X(SHUT, "shut")             /* 未拉开 */                                                    \
-    X(UNSEEN, "unseen")         /* 没去看 */
+    X(UNSEEN, "unseen")         /* 没去看 */                                                    \
+    X(HOME, "home")             /* 出院回家了: somebody has said so, which is no contact */
 #define CARE_RESULT_ENUM(name, word) CARE_##name,
 enum care_result { CARE_RESULT_LIST(CARE_RESULT_ENUM) CARE_RESULT_COUNT };
 #undef CARE_RESULT_ENUM
@@ -27,8 +28,11 @@ const char *care_result_word(enum care_result result);
 int care_result_parse(const char *word);
 /* Whether that can come of going about it in this way. */
 bool care_result_fits(enum care_result result, enum care_way way);
+/* Whether it sets the resident's state in the register; and the same results as a list in SQL. */
+bool care_result_tells_register(int result);
+#define CARE_REGISTER_RESULTS "('seen', 'home', 'hospital', 'moved')"
 
-/* Entries older than this count for nothing that is due. */
+/* A kiosk forgets older entries. The hub reads them only if nothing has been learnt since. */
 enum { CARE_REACH_DAYS = CARE_EVERY_DAYS_MAX + 8 };
 
 /* Each stands until somebody has seen or heard them, or knows where they are. */
@@ -44,6 +48,17 @@ enum care_alert {
  */
 enum { CARE_DOOR_MINUTES = 30 };
 
+/* What suggests that a resident is home from hospital. Only staff decide whether that is so. */
+enum care_sign { CARE_SIGN_NONE, CARE_SIGN_SENSOR, CARE_SIGN_PHONE, CARE_SIGN_CURTAIN };
+
+struct care_stay {
+    day_number since;   /* 0: the resident is not in hospital */
+    day_number told_on; /* the last day of which staff have said so */
+    instant told_at;
+    enum care_sign sign; /* the first one after that */
+    instant sign_at;
+};
+
 struct care_standing {
     struct care_due {
         const struct care_kind *kind; /* of the store's catalogue */
@@ -57,10 +72,18 @@ struct care_standing {
     enum care_alert alert;
     instant knocked_at; /* the last unanswered door since the alert began, or 0 */
     bool is_unseen;     /* nobody has looked at the curtain in time */
+    /* The first attempt that reached nobody since the last news of the resident, or 0. An attempt
+     * during a known absence does not count. */
+    day_number failed_on;
+    day_number unkept_on; /* when a check was due that has been left undone for too long, or 0 */
+    struct care_stay stay;
+    day_number away_on, back_on; /* 0: the resident is not away; the return is not known */
 };
 
 void care_stand(struct store *store, const struct care_file *file, instant now,
                 struct care_standing *out);
+/* The last day on which somebody saw or heard the resident; 0: never. */
+day_number care_find_last_contact(struct store *store, const char *person);
 /* Whether putting this content in force would end an open alert, forget its unanswered door, or
  * remove the pages on which staff settle it. */
 bool care_would_lose_alert(struct store *store, const struct catalogue *next, instant now);

@@ -364,7 +364,10 @@ static void add_care(struct copying *copying, const struct care_file *file)
             LP(call, "%s · %s %s", say_word(copying, "care_way", query_text(query, 1)),
                say_word(copying, "care_result", query_text(query, 2)),
                query_text(query, 3)[0] != '\0' ? LT(call, MSG_RIGHTS_UNDONE) : ""));
-        add_envelope_of(copying, query_int(query, 4), false);
+        /* The notes of an entry that was taken back may be about somebody else. */
+        if (query_text(query, 3)[0] == '\0') {
+            add_envelope_of(copying, query_int(query, 4), false);
+        }
     }
 }
 

@@ -9,7 +9,7 @@
 
 #include "base/str.h"
 #include "features/care/care.h"
-#include "features/care/file.h"
+#include "features/care/page.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
 #include "features/residents/people.h"
@@ -48,6 +48,7 @@ struct ward {
     const struct person *person;
     enum care_escape escape;
     struct response_word said; /* "": nobody has tried yet */
+    const char *absence;       /* since when she is in hospital or away; "" if she is at home */
 };
 
 /* While a response is on, whoever cares for one grid helps in all. */
@@ -59,15 +60,20 @@ static bool may_see(struct ledger_call *call, const struct person *person)
 static struct ward ward_of(struct ledger_call *call, const struct person *person)
 {
     struct response_word on = response_read(call->store, call->station, OP_RESPOND, "");
+    struct care_file file;
+    struct care_standing standing;
+    (void)care_file_find(call->store, person->id, &file);
+    care_stand(call->store, &file, call->now, &standing);
     struct ward ward = {person, care_escape_of(call->store, person->id),
-                        response_read(call->store, call->station, OP_REACH, person->id)};
+                        response_read(call->store, call->station, OP_REACH, person->id),
+                        care_say_absence(call, &standing)};
     if (ward.said.at < (on.word[0] != '\0' ? on.at : call->now) - REACHED_BEFORE_S) {
         ward.said = (struct response_word){.at = 0};
     }
     return ward;
 }
 
-/* Everybody with a care file who is at home, by estate and building; returns how many. */
+/* Everybody with a care file, by estate and building; returns how many. */
 static size_t list_wards(struct ledger_call *call, const struct ward **out)
 {
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
@@ -75,7 +81,7 @@ static size_t list_wards(struct ledger_call *call, const struct ward **out)
     size_t n = 0;
     for (size_t i = 0; i < files.n; i++) {
         const struct person *person = &files.all[i].person;
-        if (person->state == PERSON_HERE && may_see(call, person)) {
+        if (may_see(call, person)) {
             wards[n++] = ward_of(call, person);
         }
     }
@@ -90,18 +96,27 @@ static bool is_safe(const struct ward *ward)
            (ward->escape == CARE_CALL && str_equal(ward->said.word, "reached"));
 }
 
+static bool is_absent(const struct ward *ward)
+{
+    return ward->absence[0] != '\0';
+}
+
 static const char *wards_words(struct ledger_call *call, const struct ward *wards, size_t n)
 {
-    int64_t left = 0;
+    int64_t at_home = 0, left = 0;
     for (size_t i = 0; i < n; i++) {
-        left += !is_safe(&wards[i]);
+        at_home += !is_absent(&wards[i]);
+        left += !is_absent(&wards[i]) && !is_safe(&wards[i]);
     }
     if (n == 0) {
         return LT(call, MSG_RESPONSE_NOBODY);
     }
-    return response_on(call) == NULL
-               ? LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)n))
-               : LF(call, MSG_RESPONSE_WARDS, LN(call, (int64_t)n), LN(call, left));
+    int64_t absent = (int64_t)n - at_home;
+    return care_join(call,
+                     response_on(call) == NULL
+                         ? LF(call, MSG_PEOPLE_COUNT, LN(call, at_home))
+                         : LF(call, MSG_RESPONSE_WARDS, LN(call, at_home), LN(call, left)),
+                     absent > 0 ? LF(call, MSG_RESPONSE_ABSENT_N, LN(call, absent)) : "");
 }
 
 static struct person_details details_of(struct ledger_call *call, const struct person *person)
@@ -120,32 +135,33 @@ static const char *escape_words(struct ledger_call *call, const struct ward *war
     return LT(call, ward->escape == CARE_CARRY ? MSG_RESPONSE_CARRY : MSG_RESPONSE_CALL);
 }
 
-static const char *parted(struct ledger_call *call, const char *first, const char *second)
-{
-    return LP(call, "%s%s%s", first, first[0] != '\0' && second[0] != '\0' ? " · " : "", second);
-}
-
 /* Returns its lines on paper. */
 static const char *put_ward(struct ledger_call *call, const struct ward *ward, size_t number)
 {
     struct person_details details = details_of(call, ward->person);
     const char *door = people_door_words(&details, call->lang, call->arena);
+    if (is_absent(ward)) {
+        const char *building = people_building_words(
+            call->catalogue, call->lang, ward->person->estate, ward->person->building, call->arena);
+        door = care_join(call, ward->absence, LP(call, "%s %s", building, door));
+    }
     const char *phone = text_phone(call->arena, details.phone);
     const char *tag = text_word(call->lang, "response_word", ward->said.word);
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = LP(call, "ward.%zu", number),
-                         .icon = ward->escape == CARE_CARRY ? "wheelchair" : "phone",
-                         .label = details.name,
-                         .line = parted(call, escape_words(call, ward), parted(call, door, phone)),
-                         .tag = tag,
-                         .tone = is_safe(ward) ? OUTLINE_GOOD : OUTLINE_CAUTION,
-                         .is_personal = true,
-                         .go = LP(call, "response/one/%s", ward->person->id)});
+    ledger_add(call,
+               (struct outline_part){
+                   .kind = OUTLINE_ROW,
+                   .id = LP(call, "ward.%zu", number),
+                   .icon = ward->escape == CARE_CARRY ? "wheelchair" : "phone",
+                   .label = details.name,
+                   .line = care_join(call, escape_words(call, ward), care_join(call, door, phone)),
+                   .tag = tag,
+                   .tone = is_safe(ward) ? OUTLINE_GOOD : OUTLINE_CAUTION,
+                   .is_personal = true,
+                   .go = LP(call, "response/one/%s", ward->person->id)});
     const char *other =
-        parted(call, details.contact, text_phone(call->arena, details.contact_phone));
+        care_join(call, details.contact, text_phone(call->arena, details.contact_phone));
     return LP(call, "%s\n%s%s%s\n%s",
-              parted(call, parted(call, details.name, door), escape_words(call, ward)), phone,
+              care_join(call, care_join(call, details.name, door), escape_words(call, ward)), phone,
               phone[0] != '\0' && other[0] != '\0' ? " / " : "", other,
               tag != NULL && is_safe(ward) ? tag : LT(call, MSG_RESPONSE_BOXES));
 }
@@ -178,6 +194,31 @@ static void put_estates(struct ledger_call *call, const struct ward *wards, size
     }
 }
 
+static const char *name_section(struct ledger_call *call, const struct ward *ward)
+{
+    return is_absent(ward)
+               ? LT(call, MSG_RESPONSE_ABSENT)
+               : people_building_words(call->catalogue, call->lang, ward->person->estate,
+                                       ward->person->building, call->arena);
+}
+
+/* One building, or the residents who are recorded as absent. Returns where the next one begins. */
+static size_t put_section(struct ledger_call *call, const struct ward *wards, size_t at, size_t to)
+{
+    const char *lines = "", *name = name_section(call, &wards[at]);
+    size_t end = at;
+    ledger_heading(call, name);
+    if (is_absent(&wards[at])) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_RESPONSE_ABSENT_HINT), NULL);
+    }
+    for (; end < to && str_equal(name_section(call, &wards[end]), name); end++) {
+        lines =
+            LP(call, "%s%s%s", lines, end > at ? "\n\n" : "", put_ward(call, &wards[end], end + 1));
+    }
+    (void)ledger_print(call, name, lines);
+    return end;
+}
+
 static void show_who(struct ledger_call *call)
 {
     const struct ward *wards = NULL;
@@ -191,27 +232,20 @@ static void show_who(struct ledger_call *call)
         return;
     }
     put_estates(call, wards, n);
-    for (size_t i = 0; i < n; i++) {
-        people[wanted] = wards[i].person;
-        wanted += is_of_all(call) || str_equal(call->args[1], wards[i].person->estate);
+    struct ward *listed = arena_array(call->arena, n + 1, sizeof *listed);
+    for (int absent = 0; absent <= 1; absent++) {
+        for (size_t i = 0; i < n; i++) {
+            listed[wanted] = wards[i];
+            people[wanted] = wards[i].person;
+            wanted += is_absent(&wards[i]) == absent &&
+                      (is_of_all(call) || str_equal(call->args[1], wards[i].person->estate));
+        }
     }
     struct slice slice = people_slice(
         call, people, wanted, LP(call, "response/who/%s", is_of_all(call) ? "_" : call->args[1]),
         call->args[2]);
-    for (size_t at = slice.from, end; at < slice.to; at = end) {
-        const struct person *first = people[at];
-        const char *lines = "",
-                   *building = people_building_words(call->catalogue, call->lang, first->estate,
-                                                     first->building, call->arena);
-        ledger_heading(call, building);
-        for (end = at; end < slice.to && people[end]->building == first->building &&
-                       str_equal(people[end]->estate, first->estate);
-             end++) {
-            struct ward ward = ward_of(call, people[end]);
-            lines =
-                LP(call, "%s%s%s", lines, end > at ? "\n\n" : "", put_ward(call, &ward, end + 1));
-        }
-        (void)ledger_print(call, building, lines);
+    for (size_t at = slice.from; at < slice.to;) {
+        at = put_section(call, listed, at, slice.to);
     }
     ledger_note(call, OUTLINE_INFO, LT(call, MSG_RESPONSE_WHO_HINT), NULL);
     call->page.paper.title = LT(call, MSG_RESPONSE_WHO);
@@ -231,15 +265,15 @@ static bool show_one(struct ledger_call *call)
     struct person_details details = details_of(call, person);
     call->page.up = LP(call, "response/who/_/%d", (int)person->number);
     ledger_title(call, LT(call, MSG_RESPONSE_WHO), escape_words(call, &ward));
-    ledger_fact(call, LT(call, MSG_RESPONSE_NAME), details.name);
+    ledger_fact(call, LT(call, MSG_RESPONSE_NAME), care_join(call, details.name, ward.absence));
     ledger_fact(call, LT(call, MSG_RESPONSE_HOME),
-                parted(call,
-                       people_building_words(call->catalogue, call->lang, person->estate,
-                                             person->building, call->arena),
-                       people_door_words(&details, call->lang, call->arena)));
+                care_join(call,
+                          people_building_words(call->catalogue, call->lang, person->estate,
+                                                person->building, call->arena),
+                          people_door_words(&details, call->lang, call->arena)));
     ledger_fact(call, LT(call, MSG_RESPONSE_PHONE), text_phone(call->arena, details.phone));
     ledger_fact(call, LT(call, MSG_RESPONSE_CONTACT),
-                parted(call, details.contact, text_phone(call->arena, details.contact_phone)));
+                care_join(call, details.contact, text_phone(call->arena, details.contact_phone)));
     for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
         bool is_so = str_equal(ward.said.word, results[i]);
         ledger_add(
@@ -282,8 +316,8 @@ static void show_reserve(struct ledger_call *call, const struct reserve *reserve
 {
     static const char *const results[] = {"good", "short"};
     ledger_title(call, words(call, reserve->name),
-                 parted(call, LF(call, MSG_RESPONSE_SHOULD, LN(call, reserve->count)),
-                        words(call, reserve->where)));
+                 care_join(call, LF(call, MSG_RESPONSE_SHOULD, LN(call, reserve->count)),
+                           words(call, reserve->where)));
     for (size_t i = 0; i < sizeof results / sizeof results[0]; i++) {
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_CHOICE,
@@ -315,8 +349,8 @@ static bool show_stock(struct ledger_call *call, const struct emergency *emergen
                        .kind = OUTLINE_ROW,
                        .id = LP(call, "reserve.%s", reserve->id),
                        .label = LP(call, "%s × %d", words(call, reserve->name), reserve->count),
-                       .line = parted(call, words(call, reserve->where),
-                                      said.at != 0 ? said_when(call, &said) : ""),
+                       .line = care_join(call, words(call, reserve->where),
+                                         said.at != 0 ? said_when(call, &said) : ""),
                        .tag = LT(call, is_short ? MSG_RESPONSE_SHORT
                                        : is_due ? MSG_RESPONSE_DUE
                                                 : MSG_RESPONSE_GOOD),
@@ -379,7 +413,7 @@ static void put_duties(struct ledger_call *call)
         ledger_fact(
             call,
             text_span(call->arena, midnight + duties[i]->starts_s, midnight + duties[i]->ends_s),
-            parted(call, words(call, duties[i]->name), duties[i]->phone));
+            care_join(call, words(call, duties[i]->name), duties[i]->phone));
     }
     ledger_fact(call, LT(call, MSG_RESPONSE_OTHERWISE),
                 station->night_phone[0] != '\0' ? station->night_phone : station->phone);

@@ -11,6 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/care/concern.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -20,6 +21,8 @@
 enum {
     BUNDLE_BYTES_MAX = 1700, /* 企业微信 takes 2,048 bytes */
     NAMES_MAX = 3,
+    CARE_FROM_S = 9 * HOUR_S, /* or from the end of the quiet hours */
+    CARE_SPAN_S = 9 * HOUR_S,
 };
 
 #define TOPIC "staff_news"
@@ -365,13 +368,13 @@ static void gather(struct bundle *bundle)
     json_decref(listed);
 }
 
-/* `name` tells it from other bundles of the same second. */
-static void send_bundle(struct bundle *bundle, const char *name)
+/* A bundle is sent once under the same `name` and `at`. */
+static void send_bundle(struct bundle *bundle, const char *name, instant at)
 {
     const struct message_context *context = &bundle->context;
     enum lang lang = context->settings->lang;
     struct notification common = {
-        .key = arena_printf(context->arena, "news/%s/%" PRId64, name, context->now),
+        .key = arena_printf(context->arena, "news/%s/%" PRId64, name, at),
         .station = context->station,
         .topic = TOPIC,
         .ref = context->station,
@@ -412,9 +415,68 @@ static void send_alone(const struct message_context *context, const char *ticket
     struct bundle bundle = begin_bundle(context);
     bundle.texted_kinds = 1U << NEWS_OVERDUE;
     if (add_request(&bundle, NEWS_OVERDUE, ticket)) {
-        send_bundle(&bundle, ticket);
+        send_bundle(&bundle, ticket, context->now);
     }
     buf_fini(&bundle.lines);
+}
+
+/* Returns the number of files. */
+static int64_t add_care(struct bundle *bundle)
+{
+    static const struct {
+        enum care_concern concern;
+        enum msg line;
+    } lines[] = {{CARE_CONCERN_FAILED, MSG_CARE_FAILED_N},
+                 {CARE_CONCERN_UNKEPT, MSG_CARE_UNKEPT_N},
+                 {CARE_CONCERN_HOSPITAL, MSG_CARE_HOSPITAL_N}};
+    const struct message_context *context = &bundle->context;
+    struct care_concerns list =
+        care_list_concerns(context->store, context->station, context->now, context->arena);
+    unsigned counted = 0;
+    int64_t total = 0;
+    for (size_t k = 0; k < sizeof lines / sizeof lines[0]; k++) {
+        int64_t n = 0;
+        for (size_t i = 0; i < list.n; i++) {
+            n += (list.all[i].concerns & (counted | lines[k].concern)) == lines[k].concern;
+        }
+        if (n > 0) {
+            name_managers(bundle);
+            add_item(bundle, NEWS_CARE,
+                     text_fmt(context->arena, context->settings->lang, lines[k].line,
+                              text_number(context->arena, n)),
+                     true);
+        }
+        counted |= lines[k].concern;
+        total += n;
+    }
+    return total;
+}
+
+void news_send_care(struct store *store, const char *station, instant now)
+{
+    struct arena arena = {0};
+    struct message_context context = message_begin(store, &arena, station, now);
+    instant midnight = instant_of_day(day_of_instant(now), 0);
+    instant from = escalation_after_quiet(context.settings, midnight + CARE_FROM_S);
+    if (now < from || now >= from + CARE_SPAN_S ||
+        escalation_after_quiet(context.settings, now) > now) {
+        return;
+    }
+    struct bundle bundle = begin_bundle(&context);
+    bundle.texted_kinds = 1U << NEWS_CARE;
+    int64_t count = add_care(&bundle);
+    if (count > 0) {
+        struct event event = {.word = "care",
+                              .ref = station,
+                              .type = "care.overdue",
+                              .number = midnight,
+                              .data = message_data(&context, NULL)};
+        json_object_set_new(event.data, "count", json_integer(count));
+        post_event(&context, &event);
+        send_bundle(&bundle, arena_printf(&arena, "care_list/%s", station), midnight);
+    }
+    buf_fini(&bundle.lines);
+    arena_fini(&arena);
 }
 
 void news_run(struct store *store, const struct due_row *due, instant now)
@@ -428,7 +490,7 @@ void news_run(struct store *store, const struct due_row *due, instant now)
     }
     struct bundle bundle = begin_bundle(&context);
     gather(&bundle);
-    send_bundle(&bundle, due->key);
+    send_bundle(&bundle, due->key, now);
     db_run(store->db, "DELETE FROM staff_news WHERE station = ?1", "s", due->key);
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     buf_fini(&bundle.lines);

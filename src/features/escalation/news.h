@@ -21,6 +21,10 @@ void news_add_outcome(struct store *store, const char *word, const char *ticket,
 void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
                       instant now);
 
+/* Tells the station's managers how many care files wait to be followed up
+ * (features/care/concern.h). It does so by day only, and once a day however often it is called. */
+void news_send_care(struct store *store, const char *station, instant now);
+
 /* Sends the bundle of the station that the job's key names. */
 void news_run(struct store *store, const struct due_row *due, instant now);
 

@@ -149,7 +149,12 @@ void watch_run(struct store *store, const struct due_row *due, instant now)
     }
     /* A resident who is still not heard of matters after a restore too; a reminder does not. */
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_CARE); i++) {
-        next_at = watch_calls(&window, &catalogue_care_plans(catalogue)[i], next_at);
+        const struct care_plan *plan = &catalogue_care_plans(catalogue)[i];
+        next_at = watch_calls(&window, plan, next_at);
+        /* It reads every file, so it looks only once an hour. */
+        if (watched_at / HOUR_S != now / HOUR_S) {
+            news_send_care(store, plan->station, now);
+        }
     }
     window.from = restored_at > window.from ? restored_at : window.from;
     if (window.from < now) {

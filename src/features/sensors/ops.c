@@ -2,9 +2,10 @@
  *
  *   sensor_attach  [by] station source code type [person | estate building]
  *   sensor_detach  by op [person]
- *   sensor_event   sensor event at [person]    The hub makes it. `event` is no_life, or life.
+ *   sensor_event   sensor event at [person]    The hub makes it. `event` is no_life, life or home.
  *
- * The op `life` only ends a silence. Other signs of life make no op, because ops are kept for good.
+ * The op `life` only ends a silence, and `home` has staff asked whether a stay in hospital is over.
+ * Other signs of life make no op, because ops are kept for good.
  * Kiosks receive only the table care_silence: the residents whose sign of life is overdue. They
  * never learn when somebody opens a door. */
 #include <stdio.h>
@@ -144,7 +145,12 @@ static instant find_silence(struct store *store, const char *person)
 static void apply_event(struct application *a)
 {
     struct sensor_device device;
-    if (find_named(a, &device)) {
+    if (!find_named(a, &device)) {
+        return;
+    }
+    if (str_equal(row_text(a->body.json, "event"), SENSOR_EVENT_HOME)) {
+        care_event_add(a, device.person, OP_SENSOR_EVENT, "");
+    } else {
         bool is_silent = str_equal(row_text(a->body.json, "event"), "no_life");
         set_silence(a->store, device.person, is_silent ? row_int(a->body.json, "at") : 0);
         feed_mark(a->store, "silence", device.person);
@@ -180,14 +186,15 @@ static void link_to_device(struct application *a)
 static void notice_late_sign(struct application *a)
 {
     char id[SENSOR_ID_SIZE];
-    if ((a->kind != OP_CARE_ENTER && a->kind != OP_RESIDENT_STATE) || !is_hub(a->store) ||
-        a->store->is_rebuilding) {
+    if ((a->kind != OP_CARE_ENTER && a->kind != OP_RESIDENT_STATE && a->kind != OP_CARE_RESTORE) ||
+        !is_hub(a->store) || a->store->is_rebuilding) {
         return;
     }
     const char *person = row_text(a->body.json, "person");
     hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
-    if (a->judged_at < find_silence(a->store, person) &&
-        (a->kind == OP_RESIDENT_STATE ||
+    instant made_at = a->kind == OP_CARE_RESTORE ? 0 : a->judged_at;
+    if (made_at < find_silence(a->store, person) &&
+        (a->kind != OP_CARE_ENTER ||
          db_int(a->store->db, 0,
                 "SELECT 1 FROM care_entry WHERE id = ?1 AND result IN" SENSOR_SIGN_RESULTS, "s",
                 id) != 0)) {

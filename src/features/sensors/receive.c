@@ -11,7 +11,7 @@
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
-#include "features/care/file.h"
+#include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/requests/jot.h"
 #include "features/sensors/gap.h"
@@ -350,6 +350,20 @@ static instant find_patience(struct report *report, const char *person,
     return sensor_device_find(report->store, id, device) ? patience_s : 0;
 }
 
+/* One note is enough to have the steward asked whether the resident is home from hospital. */
+static void note_sign_of_return(struct report *report)
+{
+    struct care_file file;
+    struct care_standing standing;
+    if (care_file_find(report->store, report->device.person, &file) &&
+        file.person.state == PERSON_IN_HOSPITAL) {
+        care_stand(report->store, &file, report->now, &standing);
+        if (standing.stay.sign == CARE_SIGN_NONE && report->at > standing.stay.told_at) {
+            note(report, SENSOR_EVENT_HOME);
+        }
+    }
+}
+
 static void note_heard(struct report *report, bool is_alive)
 {
     struct sensor_device *device = &report->device;
@@ -364,6 +378,7 @@ static void note_heard(struct report *report, bool is_alive)
              report->at + find_patience(report, device->person, &strictest) > report->now)) {
             note(report, "life");
         }
+        note_sign_of_return(report);
     }
     store_times(report);
 }

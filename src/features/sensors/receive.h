@@ -9,6 +9,8 @@
 
 #define SENSOR_DUE "sensor"
 #define SENSOR_LATE_SIGN_DUE "sensor_sign"
+/* Of a sensor_event: a sign of life from the home of a resident who is recorded as in hospital. */
+#define SENSOR_EVENT_HOME "home"
 /* The results of a care entry that say how the resident is, as a list in SQL. */
 #define SENSOR_SIGN_RESULTS "('seen', 'phoned', 'away', 'hospital')"
 

@@ -28,7 +28,7 @@ const char *studio_link(struct arena *arena, const char *station, const char *pa
 const char *ledger_link_with(struct arena *arena, const char *path, const char *query)
 {
     const char *link = ledger_link(arena, path);
-    bool is_within = str_starts(link, COUNTER_ROOT COUNTER_LEDGER "/");
+    bool is_within = str_starts(link, COUNTER_ROOT COUNTER_LEDGER "/") && strchr(link, '?') == NULL;
     return query != NULL && is_within ? arena_printf(arena, "%s%s", link, query) : link;
 }
 

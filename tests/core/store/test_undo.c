@@ -153,6 +153,9 @@ static const struct undo {
     {{"+sensor_device", "SELECT id FROM sensor_device WHERE detached_at = 0"},
      {CARE_FILE, MISTAKE(SENSOR_ATTACH, A_SENSOR("d"), 0), UNDO(SENSOR_DETACH, "'op':'$2'", 0)}},
     /* The visit is due again, and the entry is no sign of life, before the alert or during it. */
+    {{"+care_event", ENTRIES},
+     {WATCHED, WAIT(4), BOTH(CARE_ENTER, A_VISIT("hospital"), 10),
+      MISTAKE(CARE_UNDO, ENTRY_OF(5) ",'keeps':1", 0), UNDO(CARE_RESTORE, ENTRY_OF(5), 0)}},
     {{"+care_entry", ENTRIES},
      {WATCHED, WAIT(4), MISTAKE(CARE_ENTER, A_VISIT("seen"), 10), UNDO(CARE_UNDO, ENTRY_OF(5), 0)}},
     {{"+care_entry", ENTRIES},

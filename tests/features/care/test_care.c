@@ -238,7 +238,7 @@ static void test_due(void)
     static const struct {
         const char *way, *result;
         int visit, patrol; /* due in so many days */
-    } table[] = {{"visit", "seen", 7, 2},  {"patrol", "seen", 0, 2},  {"visit", "no_answer", 1, 0},
+    } table[] = {{"visit", "seen", 7, 2},  {"patrol", "seen", 0, 2},  {"visit", "no_answer", 0, 0},
                  {"visit", "later", 3, 0}, {"visit", "phoned", 4, 0}, {"call", "phoned", 0, 0},
                  {"visit", "away", 3, 3},  {"call", "hospital", 7, 7}};
     struct stage stage;

@@ -13,3 +13,8 @@ yizhan_long_tests(test_phone_limits)
 yizhan_test(test_care_content SOURCES test_care_content.c stage.c LINKS store_fixture)
 yizhan_test(test_parties SOURCES test_parties.c stage.c LINKS store_fixture)
 yizhan_long_tests(test_parties)
+yizhan_test(test_care_follow SOURCES test_care_follow.c stage.c LINKS store_fixture)
+add_test(NAME care_ordinary_month COMMAND test_care_follow --month
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+yizhan_long_tests(care_ordinary_month)
+yizhan_long_tests(test_care_follow)

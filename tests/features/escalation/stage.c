@@ -50,6 +50,7 @@ static const char content[] =
     "['request','talk',{'id':'talk','station':'demo','name':'" MARKER " talk',"
     "'confidential':true,'shown':'Appointment'," URGENCIES "}],"
     "['care','c',{'id':'c','station':'demo','erase_days':10,'kinds':["
+    "{'id':'week','name':'W','way':'visit','every_days':7},"
     "{'id':'blue','name':'B','way':'curtain','every_days':1,'until':'10:00','consent':true},"
     "{'id':'ring','name':'C','way':'call','every_days':1,'until':'10:00'}]}]";
 

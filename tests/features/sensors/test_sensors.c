@@ -7,7 +7,7 @@
 #include "core/store/query.h"
 #include "core/store/reference.h"
 #include "core/store/revision.h"
-#include "features/care/standing.h"
+#include "features/care/concern.h"
 #include "features/emergency/alarm.h"
 #include "features/notifications/notification.h"
 #include "features/sensors/stage.h"
@@ -153,6 +153,34 @@ static void test_an_undone_entry_leaves_the_alert(void)
         }
     }
     world_settle(&stage.world);
+    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+    stop(&stage);
+}
+
+/* A relative may have opened the door, so the sign only has the steward asked. */
+static void test_a_sign_during_a_stay_in_hospital(void)
+{
+    struct stage stage;
+    start(&stage);
+    CHECK_INT(act(&stage, &stage.manager, OP_RESIDENT_STATE, ",\"state\":\"in_hospital\""),
+              REASON_NONE);
+    pass(&stage, DAY_S);
+    CHECK(!shows(&stage, &stage.manager, "care/alerts", "follow.1"));
+    for (int day = 0; day < 2; day++) {
+        CHECK(push(&stage, "\"door\":1", 0));
+        CHECK(shows(&stage, &stage.manager, "care/alerts", "a sensor at home"));
+        CHECK_INT(care_list_concerns(stage.hub, "demo", stage.world.clock.wall, &stage.arena).n, 0);
+        pass(&stage, DAY_S);
+    }
+    CHECK_INT(care_list_concerns(stage.hub, "demo", stage.world.clock.wall, &stage.arena).n, 1);
+    CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM op WHERE kind = 'sensor_event'"), 1);
+    CHECK_STR(select_text(&stage, "SELECT state FROM resident"), "in_hospital");
+    CHECK_INT(act(&stage, &stage.manager, OP_CARE_ENTER,
+                  arena_printf(&stage.arena, ",\"way\":\"call\",\"result\":\"home\",\"day\":%d",
+                               day_of_instant(stage.world.clock.wall))),
+              REASON_NONE);
+    CHECK_INT(find_alert(&stage), CARE_CALM);
+    pass(&stage, 26 * (instant)HOUR);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
     stop(&stage);
 }
@@ -518,6 +546,7 @@ int main(void)
     test_an_open_fire_alarm_keeps_its_type();
     test_tasks();
     test_signs_of_life();
+    test_a_sign_during_a_stay_in_hospital();
     test_only_reaching_the_resident_is_a_sign();
     test_an_undone_entry_leaves_the_alert();
     test_pages_and_sources();

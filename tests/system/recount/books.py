@@ -308,13 +308,19 @@ class Books:
                          key=lambda entry: entry["day"])
         for care, since in self.files[person].items():
             way, every, due = kinds[care]["way"], kinds[care]["every_days"], since
+            may_put_off = True
             for entry in entries:
                 day, result = entry["day"], entry["result"]
                 if result == "seen" and (entry["way"] == way or way == "patrol"):
                     due = day + every * DAY
                 elif entry["way"] == way:
                     due = {"phoned": max(due, day + math.ceil(every / 2) * DAY),
-                           "no_answer": day + DAY, "later": day + min(every, 3) * DAY}.get(result, due)
+                           "no_answer": min(due, day),
+                           "later": day + min(every, 3) * DAY if may_put_off else due}.get(result, due)
+                if result in ("seen", "phoned"):
+                    may_put_off = True
+                elif result in ("no_answer", "later") and entry["way"] == way:
+                    may_put_off = False
             if way in ("visit", "patrol") and max(due, since) < today:
                 return True
         return False

@@ -42,8 +42,10 @@ function(kept_tests_on_both_engines release)
   endforeach()
 endfunction()
 
-kept_tests_on_both_engines(78d5200c programs features held)
-kept_tests_on_both_engines(110ee341 programs features held later)
+kept_tests_on_both_engines(78d5200c programs features held care)
+kept_tests_on_both_engines(110ee341 programs features held later care)
+kept_test(kept_care_9652cf89 test_care.py 9652cf89)
+yizhan_long_tests(kept_care_9652cf89)
 yizhan_extra_tests(kept_programs_110ee341_postgres kept_features_110ee341
   kept_features_110ee341_postgres kept_held_110ee341 kept_held_110ee341_postgres)
 

@@ -83,7 +83,8 @@ static void put_form(struct html *html, const struct care_stop *stop, const char
 static void put_stop(struct html *html, const struct care_stop *stop, const char *nonce)
 {
     bool is_done = stop->state == CARE_STOP_DONE;
-    bool is_to_call = stop->state == CARE_STOP_ALERT || stop->way == CARE_BY_CALL;
+    bool is_alert = stop->state == CARE_STOP_ALERT;
+    bool is_to_call = is_alert || stop->way == CARE_BY_CALL || stop->advice[0] != '\0';
     html_write(
         html,
         "<li class=\"stop%s\" data-subject=\"%s/%s\"><div class=\"who\"><span class=\"grow\">"
@@ -103,10 +104,11 @@ static void put_stop(struct html *html, const struct care_stop *stop, const char
                html_say(html, MSG_PHONE_WAITING), html_say(html, MSG_PHONE_SENT));
     if (stop->advice[0] != '\0') {
         html_write(html, "<div class=\"stack close\">");
-        html_notice(html, "bad", stop->advice);
+        html_notice(html, is_alert ? "bad" : "warn", stop->advice);
         html_write(html, "<div class=\"line even\">");
         phone_put_call(html, stop->family_phone, html_say(html, MSG_FOLLOW_CALL_FAMILY), false);
-        phone_put_call(html, "110", html_say(html, MSG_ALARM_LINK_CALL, "110"), false);
+        phone_put_call(html, is_alert ? "110" : "", html_say(html, MSG_ALARM_LINK_CALL, "110"),
+                       false);
         html_write(html, "</div></div>");
     }
     html_write(html, "<details class=\"if-open\"><summary class=\"btn little\">%s%s</summary>",

@@ -219,6 +219,21 @@ static void put_news(const struct officer_page *page)
     }
 }
 
+/* The desk's page lists these among its reminders, and may ask this very member to go. */
+static void put_care_reminders(struct html *html, const json_t *overview)
+{
+    struct outline all =
+        ledger_page_take(json_object_get(overview, "reminders"), html->arena).outline;
+    for (const struct outline_part *part = all.parts; part < all.parts + all.n; part++) {
+        if (part->tone == OUTLINE_CAUTION && part->id != NULL && str_starts(part->id, "care.")) {
+            struct markup link =
+                html_format(html, "<a href=\"%s\">%s</a>%s", ledger_link(html->arena, part->go),
+                            part->label, html_some(html, " %s", part->line));
+            html_notice_box(html, (struct web_notice){"warn", .content = link});
+        }
+    }
+}
+
 /* What concerns everybody at the station, such as an emergency response, and her unfinished forms.
  * The alert for a visitor who calls the desk also leads here. */
 static void put_banners(const struct officer_page *page)
@@ -226,6 +241,7 @@ static void put_banners(const struct officer_page *page)
     json_t *overview = counter_ask_desk(page->turn, "overview", "", "");
     html_write(page->html, "<div id=\"banners\" data-live>");
     page_warnings(page->html, overview);
+    put_care_reminders(page->html, overview);
     page_calls(page->html, json_object_get(overview, "calls"), "");
     struct health health = findings_judge(page->turn, page->html, HEALTH_OF_HUB);
     findings_put_banners(page->html, &health);

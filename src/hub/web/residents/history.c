@@ -178,7 +178,12 @@ static void put_care(struct resident_page *page, const struct resident_history *
     if (care->standing.alert != CARE_CALM || care->standing.is_unseen) {
         html_notice(html, "bad", care_alert_words(call, &care->standing));
     }
+    unsigned follow_ups = care_find_follow_ups(&care->standing, html->now);
+    html_notice(html, "warn",
+                follow_ups != 0 ? care_describe_follow_up(call, care, follow_ups).what : NULL);
     html_write(html, "<dl class=\"facts across\">");
+    put_care_fact(html, html_say(html, MSG_CARE_LAST_CONTACT),
+                  html_format(html, "%s", care_say_last_contact(call, care)));
     put_dues(page);
     if (page->has_looked) {
         put_assessment(page);

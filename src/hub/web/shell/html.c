@@ -13,6 +13,13 @@ const char *ledger_link(struct arena *arena, const char *path)
         return arena_printf(arena, COUNTER_ROOT "/matter/%s#matter",
                             path + strlen(LEDGER_TO_MATTER));
     }
+    const char *station =
+        str_starts(path, LEDGER_AT_STATION) ? path + strlen(LEDGER_AT_STATION) : "";
+    const char *rest = strchr(station, '/');
+    if (rest != NULL) {
+        return arena_printf(arena, COUNTER_ROOT COUNTER_LEDGER "%s?station=%.*s", rest,
+                            (int)(rest - station), station);
+    }
     if (str_starts(path, LEDGER_TO_CONTENT)) {
         return arena_printf(arena, COUNTER_ROOT "/content/%s", path + strlen(LEDGER_TO_CONTENT));
     }

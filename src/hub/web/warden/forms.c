@@ -174,7 +174,7 @@ enum counter_next warden_take_visit(struct turn *turn)
     struct op_id entry;
     if (elder != NULL && hex_decode(undo, entry.bytes, sizeof entry.bytes)) {
         sign(turn, OP_CARE_UNDO,
-             json_pack("{sssssi}", "person", person, "op", undo, "restores", 1));
+             json_pack("{sssssisi}", "person", person, "op", undo, "restores", 1, "keeps", 1));
         return start_job(turn, false);
     }
     if (elder == NULL || (result != CARE_SEEN && result != CARE_NO_ANSWER)) {

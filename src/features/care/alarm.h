@@ -1,0 +1,18 @@
+/* Staff raise an alarm about a resident whom they cannot reach. It is an ordinary `whistle`
+ * (features/emergency/alarm.h) whose words name only the building. Its body also has `resident`,
+ * the resident's id. */
+#ifndef FEATURES_CARE_ALARM_H
+#define FEATURES_CARE_ALARM_H
+
+#include "features/care/page.h"
+
+/* A button that raises the alarm, or leads to it while it is open. */
+struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one);
+
+/* ---- for the mechanism ---- */
+
+/* Adds the alarm to the history of the resident's file. */
+void care_alarm_note(struct application *a);
+void care_alarm_describe(struct ledger_call *call, const char *alarm);
+
+#endif

@@ -1,0 +1,181 @@
+/* A file's entries as a list, and how one is taken back and restored. */
+#include "features/care/page.h"
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/row.h"
+#include "core/store/internal.h"
+
+#define ENTRY_COLUMNS "SELECT id, op, day, way, result, member, back_on, at, undone FROM care_entry"
+
+struct entry {
+    const char *id, *by, *undone, *way, *label;
+    int64_t op;
+    instant at;
+    enum care_result result;
+};
+
+/* False: a later release has made it, or the member may not see it. */
+static bool read_entry(struct ledger_call *call, const struct care_case *one, struct query *row,
+                       struct entry *out)
+{
+    int way = care_way_parse(query_text(row, 3)), result = care_result_parse(query_text(row, 4));
+    if (way < 0 || result < 0 || !(one->may || str_equal(query_text(row, 5), call->member->id))) {
+        return false;
+    }
+    const char *words = care_result_words_with(call, (enum care_way)way, (enum care_result)result,
+                                               (day_number)query_int(row, 6));
+    *out = (struct entry){
+        .id = arena_strdup(call->arena, query_text(row, 0)),
+        .by = arena_strdup(call->arena, query_text(row, 5)),
+        .undone = arena_strdup(call->arena, query_text(row, 8)),
+        .way = text_word(call->lang, "care_way", query_text(row, 3)),
+        .label = care_join(call, care_day_words(call, (day_number)query_int(row, 2)), words),
+        .op = query_int(row, 1),
+        .at = query_int(row, 7),
+        .result = (enum care_result)result};
+    return true;
+}
+
+static bool find_entry(struct ledger_call *call, const struct care_case *one, const char *id,
+                       struct entry *out)
+{
+    struct query *row = db_query(call->store->db, ENTRY_COLUMNS " WHERE id = ?1 AND person = ?2",
+                                 "ss", id, one->file.person.id);
+    bool is_found = query_next(row) && read_entry(call, one, row, out);
+    query_end(row);
+    return is_found;
+}
+
+const char *care_say_entry(struct ledger_call *call, const struct care_case *one, const char *id)
+{
+    struct entry entry;
+    return find_entry(call, one, id, &entry) ? entry.label : "";
+}
+
+static struct ledger_deed *make_undo(struct ledger_call *call, const struct care_case *one,
+                                     const struct entry *entry, const char *then)
+{
+    json_t *body = json_pack("{ss ss si si}", "person", one->file.person.id, "op", entry->id,
+                             "restores", 1, "keeps", 1);
+    return ledger_deed(call, OP_CARE_UNDO, body, NULL, then, LT(call, MSG_CARE_UNDONE));
+}
+
+/* A member corrects her own slip of today without a question. */
+static void put_undo(struct ledger_call *call, const struct care_case *one,
+                     const struct entry *entry, int number)
+{
+    struct outline_part button = {.kind = OUTLINE_BUTTON,
+                                  .id = LP(call, "undo.%d", number),
+                                  .label = LT(call, MSG_CARE_UNDO),
+                                  .is_personal = true};
+    if (str_equal(entry->by, call->member->id) &&
+        day_of_instant(entry->at) == day_of_instant(call->now)) {
+        button.deed = make_undo(call, one, entry, NULL);
+    } else {
+        button.go = LP(call, "%s/%s", care_path(call, "undo", one), entry->id);
+    }
+    ledger_add(call, button);
+}
+
+/* The log says who took it back, also if an earlier release did that. */
+static const char *say_undoing(struct ledger_call *call, const struct entry *entry)
+{
+    struct op_id id;
+    const char *text = "";
+    if (!hex_decode(entry->undone, id.bytes, sizeof id.bytes)) {
+        return text;
+    }
+    struct query *row = db_query(
+        call->store->db, "SELECT coalesce(body ->> 'by', ''), judged_at FROM op WHERE id = ?1", "b",
+        id.bytes, sizeof id.bytes);
+    while (query_next(row)) {
+        text = LF(call, MSG_CARE_UNDONE_BY, ledger_member_name(call, query_text(row, 0)),
+                  care_day_words(call, day_of_instant(query_int(row, 1))));
+    }
+    return text;
+}
+
+static void put_restore(struct ledger_call *call, const struct care_case *one,
+                        const struct entry *entry, int number)
+{
+    if (!one->file.is_over && entry->result != CARE_MOVED) {
+        json_t *body = json_pack("{ss ss}", "person", one->file.person.id, "op", entry->id);
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_BUTTON,
+                                         .id = LP(call, "restore.%d", number),
+                                         .label = LT(call, MSG_CARE_RESTORE),
+                                         .deed = ledger_deed(call, OP_CARE_RESTORE, body, NULL,
+                                                             NULL, LT(call, MSG_CARE_RESTORED)),
+                                         .is_personal = true});
+    }
+}
+
+static void put_entry(struct ledger_call *call, const struct entry *entry, bool with_notes)
+{
+    bool is_undone = entry->undone[0] != '\0';
+    const char *label =
+        is_undone ? care_join(call, LT(call, MSG_CARE_IS_UNDONE), entry->label) : entry->label;
+    ledger_add(call,
+               (struct outline_part){.kind = OUTLINE_ROW, .label = label, .is_personal = true});
+    ledger_value(call, entry->way);
+    ledger_value(call, entry->by[0] != '\0' ? ledger_member_name(call, entry->by) : "");
+    if (with_notes) {
+        ledger_value(call, care_join(call, is_undone ? say_undoing(call, entry) : "",
+                                     care_read_notes(call, entry->op)));
+    }
+}
+
+void care_put_entries(struct ledger_call *call, const struct care_case *one, int64_t most,
+                      bool with_notes)
+{
+    struct entry entry;
+    int counted = 0, undone = 0;
+    struct query *row =
+        db_query(call->store->db,
+                 ENTRY_COLUMNS " WHERE person = ?1 AND (undone = '' OR ?3 <> 0)"
+                               " ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
+                 "sii", one->file.person.id, most, (int64_t)(with_notes && call->keys != NULL));
+    while (query_next(row)) {
+        if (!read_entry(call, one, row, &entry)) {
+            continue;
+        }
+        if (counted + undone == 0) {
+            ledger_heading(call, LT(call, MSG_CARE_ENTRIES));
+            ROW_HEADS(call, MSG_CARE_RESULT, MSG_CARE_HOW, MSG_RECAP_BY);
+            if (with_notes) {
+                ROW_HEADS(call, MSG_CARE_FOUND);
+            }
+        }
+        put_entry(call, &entry, with_notes);
+        if (entry.undone[0] == '\0') {
+            put_undo(call, one, &entry, ++counted);
+        } else {
+            put_restore(call, one, &entry, ++undone);
+        }
+    }
+}
+
+/* care/undo/PERSON/ENTRY */
+bool care_page_undo(struct ledger_call *call, const struct care_case *one)
+{
+    struct entry entry;
+    if (!find_entry(call, one, call->args[2], &entry) || entry.undone[0] != '\0') {
+        return false;
+    }
+    call->page.up = one->may ? call->page.up : "care/alerts";
+    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_UNDO_ASK),
+                LF(call, MSG_CARE_UNDO_HINT, LN(call, CARE_UNDONE_DAYS)));
+    ledger_fact(call, LT(call, MSG_CARE_RESULT), care_join(call, entry.label, entry.way));
+    ledger_fact(call, LT(call, MSG_RECAP_BY),
+                entry.by[0] != '\0' ? ledger_member_name(call, entry.by) : NULL);
+    if (one->may && care_has_looked(call, one)) {
+        ledger_fact(call, LT(call, MSG_CARE_FOUND), care_read_notes(call, entry.op));
+    }
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .id = "care.undo",
+                                           .label = LT(call, MSG_CARE_UNDO),
+                                           .deed = make_undo(call, one, &entry, call->page.up)});
+    return true;
+}

@@ -1,0 +1,210 @@
+/* What staff are asked to follow up, although it rings no phone. */
+#include "features/care/page.h"
+
+#include "core/pages/row.h"
+#include "features/care/alarm.h"
+
+unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one)
+{
+    return care_is_mine(call, one) ? care_find_follow_ups(&one->standing, call->now)
+           : one->may ? care_find_concerns(&one->file, &one->standing, call->now) & CARE_FOLLOW_UPS
+                      : 0;
+}
+
+/* ---- words ---- */
+
+const char *care_say_last_contact(struct ledger_call *call, const struct care_case *one)
+{
+    day_number day = care_find_last_contact(call->store, one->file.person.id);
+    /* A kiosk has forgotten the old entries. */
+    return day != 0             ? care_day_words(call, day)
+           : call->keys != NULL ? LT(call, MSG_CARE_NEVER_REACHED)
+                                : "";
+}
+
+/* These words are also printed, so they give a date instead of "today". */
+static const char *say_date(struct ledger_call *call, day_number day)
+{
+    return day < day_of_instant(call->now) - CARE_REACH_DAYS
+               ? text_date_year(call->arena, call->lang, instant_of_day(day, 0))
+               : text_date(call->arena, call->lang, instant_of_day(day, 0));
+}
+
+const char *care_say_absence(struct ledger_call *call, const struct care_standing *standing)
+{
+    if (standing->stay.since != 0) {
+        return LF(call, MSG_CARE_HOSPITAL_SINCE, say_date(call, standing->stay.since));
+    }
+    if (standing->back_on != 0) {
+        return LF(call, MSG_CARE_AWAY_UNTIL, say_date(call, standing->away_on),
+                  say_date(call, standing->back_on));
+    }
+    return standing->away_on != 0 ? LF(call, MSG_CARE_AWAY_SINCE, say_date(call, standing->away_on))
+                                  : "";
+}
+
+static const char *say_stay(struct ledger_call *call, const struct care_standing *standing)
+{
+    static const enum msg signs[] = {[CARE_SIGN_SENSOR] = MSG_CARE_SIGN_SENSOR,
+                                     [CARE_SIGN_PHONE] = MSG_CARE_SIGN_PHONE,
+                                     [CARE_SIGN_CURTAIN] = MSG_CARE_SIGN_CURTAIN};
+    const struct care_stay *stay = &standing->stay;
+    return care_join(
+        call, care_say_absence(call, standing),
+        stay->sign == CARE_SIGN_NONE
+            ? ""
+            : LF(call, signs[stay->sign], say_date(call, day_of_instant(stay->sign_at))));
+}
+
+const char *care_say_unkept(struct ledger_call *call, const struct care_case *one)
+{
+    day_number day = one->may ? one->standing.unkept_on : 0;
+    return day != 0 ? LF(call, MSG_CARE_UNKEPT_SINCE, care_day_words(call, day)) : "";
+}
+
+struct care_follow_up care_describe_follow_up(struct ledger_call *call, const struct care_case *one,
+                                              unsigned follow_ups)
+{
+    const struct care_standing *standing = &one->standing;
+    unsigned late = care_find_concerns(&one->file, standing, call->now);
+    if ((follow_ups & CARE_CONCERN_FAILED) != 0) {
+        bool is_late = (late & CARE_CONCERN_FAILED) != 0;
+        return (struct care_follow_up){
+            CARE_CONCERN_FAILED, LT(call, MSG_CARE_TAG_FAILED),
+            LF(call, MSG_CARE_FAILED_ON, care_day_words(call, standing->failed_on)),
+            is_late ? LT(call, MSG_CARE_FAILED_LATE)
+                    : LF(call, MSG_CARE_FAILED_ADVICE, say_date(call, standing->failed_on + 1)),
+            is_late};
+    }
+    if ((follow_ups & CARE_CONCERN_HOSPITAL) != 0) {
+        return (struct care_follow_up){
+            CARE_CONCERN_HOSPITAL, LT(call, MSG_CARE_TAG_HOSPITAL), say_stay(call, standing),
+            LT(call, standing->stay.sign != CARE_SIGN_NONE ? MSG_CARE_ASK_SIGN : MSG_CARE_ASK_HOME),
+            (late & CARE_CONCERN_HOSPITAL) != 0};
+    }
+    return (struct care_follow_up){CARE_CONCERN_UNKEPT, LT(call, MSG_CARE_TAG_UNKEPT),
+                                   care_say_unkept(call, one), LT(call, MSG_CARE_UNKEPT_ADVICE),
+                                   true};
+}
+
+static const char *say_phones(struct ledger_call *call, const struct care_case *one)
+{
+    const struct person_details *details = one->details;
+    if (details == NULL) {
+        return "";
+    }
+    const char *own = text_phone(call->arena, details->phone);
+    const char *family = text_phone(call->arena, details->contact_phone);
+    return care_join(call, own[0] != '\0' ? LF(call, MSG_CARE_OWN_PHONE, own) : "",
+                     family[0] != '\0' ? LF(call, MSG_CARE_FAMILY_PHONE, family) : "");
+}
+
+/* ---- parts ---- */
+
+bool care_note_follow_up(struct ledger_call *call, const struct care_case *one)
+{
+    unsigned follow_ups = one->may ? care_find_follow_ups(&one->standing, call->now) : 0;
+    if (follow_ups != 0) {
+        struct care_follow_up follow_up = care_describe_follow_up(call, one, follow_ups);
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
+                                               .tone = OUTLINE_CAUTION,
+                                               .label = follow_up.what,
+                                               .line = follow_up.advice,
+                                               .is_personal = true});
+    }
+    return follow_ups != 0;
+}
+
+void care_remark_failure(struct ledger_call *call, const struct care_case *one)
+{
+    if (one->may && (care_find_follow_ups(&one->standing, call->now) & CARE_CONCERN_FAILED) != 0) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_REMARK,
+                                         .tone = OUTLINE_CAUTION,
+                                         .label = care_join(call, LT(call, MSG_CARE_FAILED_LINE),
+                                                            say_phones(call, one)),
+                                         .is_personal = true});
+    }
+}
+
+static void put_answer(struct ledger_call *call, const struct care_case *one, const char *id,
+                       enum care_result result, enum msg label)
+{
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_BUTTON,
+                         .id = LP(call, "%s.%s", id, care_result_word(result)),
+                         .label = LT(call, label),
+                         .deed = care_entry_deed(call, one, CARE_BY_CALL, result, 0, NULL, NULL)});
+}
+
+static void put_columns(struct ledger_call *call, const struct care_case *one,
+                        struct outline_part row, const struct care_follow_up *follow_up)
+{
+    care_table_add(call, one, (struct outline_part){.id = row.id, .go = row.go},
+                   (struct outline_part){.label = follow_up->tag, .mark = OUTLINE_YELLOW},
+                   care_steward_words(call, &one->file));
+    care_table_add_actions(call, one, row.id, CARE_BY_VISIT, false);
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_REMARK,
+                         .tone = OUTLINE_CAUTION,
+                         .label = care_join(call, follow_up->what, say_phones(call, one))});
+    if (follow_up->concern == CARE_CONCERN_HOSPITAL) {
+        put_answer(call, one, row.id, CARE_HOME, MSG_CARE_RESULT_HOME);
+        put_answer(call, one, row.id, CARE_HOSPITAL, MSG_CARE_STILL_HOSPITAL);
+    } else if (follow_up->concern == CARE_CONCERN_FAILED) {
+        struct outline_part raise = care_alarm_make_button(call, one);
+        raise.kind = OUTLINE_BUTTON;
+        raise.id = LP(call, "%s.raise", row.id);
+        ledger_add(call, raise);
+    }
+}
+
+bool care_has_follow_up(const struct ledger_call *call, const struct care_case *one)
+{
+    unsigned follow_ups = care_pick_follow_ups(call, one);
+    return follow_ups != 0 && !(follow_ups == CARE_CONCERN_UNKEPT && one->standing.is_unseen);
+}
+
+static void put_follow_up(struct ledger_call *call, struct care_case *one,
+                          const struct care_follow_up *follow_up)
+{
+    care_case_open(call, one);
+    struct outline_part row = {.kind = OUTLINE_ROW,
+                               .id = LP(call, "follow.%d", one->file.person.number),
+                               .label = one->label,
+                               .line = care_join(call, one->address, follow_up->what),
+                               .tag = follow_up->tag,
+                               .tone = OUTLINE_CAUTION,
+                               .go = LP(call, "%s/visit", care_path(call, "enter", one)),
+                               .is_personal = true};
+    if (call->is_browser) {
+        put_columns(call, one, row, follow_up);
+    } else {
+        ledger_add(call, row);
+    }
+}
+
+size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases)
+{
+    size_t n = 0;
+    for (unsigned concern = CARE_CONCERN_FAILED; concern <= CARE_CONCERN_UNKEPT; concern *= 2) {
+        for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+            if (!care_has_follow_up(call, one)) {
+                continue;
+            }
+            struct care_follow_up follow_up =
+                care_describe_follow_up(call, one, care_pick_follow_ups(call, one));
+            if (follow_up.concern != concern) {
+                continue;
+            }
+            if (n++ == 0) {
+                ledger_heading(call, LT(call, MSG_CARE_FOLLOW_UPS));
+                if (call->is_browser) {
+                    care_table_begin(call, MSG_TABLE_STATE, MSG_CARE_STEWARD);
+                }
+            }
+            put_follow_up(call, one, &follow_up);
+        }
+    }
+    return n;
+}

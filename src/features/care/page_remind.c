@@ -1,0 +1,196 @@
+/* The rows that care adds to 今天 and to a kiosk's desk. They name nobody. */
+#include "features/care/page.h"
+
+#include "base/str.h"
+#include "core/store/vault.h"
+
+enum { TROUBLES_MAX = 7 };
+
+struct counts {
+    int64_t alerts, unseen, failed, hospital, unkept, without, lost;
+    unsigned late; /* the concerns of any file that the member may see */
+};
+
+struct troubles {
+    struct outline_part all[TROUBLES_MAX]; /* the most pressing first */
+    size_t n;
+};
+
+const char *care_duty_words(struct ledger_call *call)
+{
+    const struct duty *duty = catalogue_find_duty(call->catalogue, call->station, call->now);
+    return duty != NULL ? LF(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
+                        : LT(call, MSG_CARE_ANYBODY_GOES);
+}
+
+static struct counts count(struct ledger_call *call, struct care_cases cases)
+{
+    struct counts n = {0};
+    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        unsigned concerns =
+            one->may ? care_find_concerns(&one->file, &one->standing, call->now) : 0;
+        unsigned follow_ups = care_pick_follow_ups(call, one);
+        n.alerts += one->standing.alert != CARE_CALM;
+        n.unseen += one->standing.is_unseen;
+        n.failed += (follow_ups & CARE_CONCERN_FAILED) != 0;
+        n.hospital += (follow_ups & CARE_CONCERN_HOSPITAL) != 0;
+        n.unkept += (follow_ups & CARE_CONCERN_UNKEPT) != 0;
+        n.without += (concerns & CARE_CONCERN_NO_STEWARD) != 0;
+        n.lost += (concerns & CARE_CONCERN_LOST_KIND) != 0;
+        n.late |= concerns;
+    }
+    return n;
+}
+
+static void add(struct ledger_call *call, struct troubles *list, int64_t n, enum msg label,
+                struct outline_part row)
+{
+    if (n > 0) {
+        row.kind = OUTLINE_ROW;
+        row.label = LF(call, label, LN(call, n));
+        row.go = row.go != NULL ? row.go : "care/alerts";
+        list->all[list->n++] = row;
+    }
+}
+
+static struct troubles list_residents(struct ledger_call *call, struct counts n)
+{
+    struct troubles list = {.n = 0};
+    bool is_unanswered = (n.late & CARE_CONCERN_HOSPITAL) != 0;
+    add(call, &list, n.alerts, MSG_CARE_ALERTS_N,
+        (struct outline_part){.id = "care.alerts",
+                              .tone = OUTLINE_WRONG,
+                              .icon = "alert",
+                              .line = LT(call, MSG_CARE_ALERTS_LINE)});
+    add(call, &list, n.failed, MSG_CARE_FAILED_N,
+        (struct outline_part){.id = "care.failed",
+                              .tone = (n.late & CARE_CONCERN_FAILED) != 0 ? OUTLINE_WRONG
+                                                                          : OUTLINE_INFO,
+                              .icon = "phone",
+                              .line = LT(call, MSG_CARE_FAILED_LINE)});
+    add(call, &list, n.unseen, MSG_CARE_UNSEEN_N,
+        (struct outline_part){.id = "care.unseen",
+                              .tone = OUTLINE_CAUTION,
+                              .icon = "window",
+                              .line = care_duty_words(call)});
+    add(call, &list, n.hospital, MSG_CARE_HOSPITAL_N,
+        (struct outline_part){.id = "care.hospital",
+                              .tone = is_unanswered ? OUTLINE_CAUTION : OUTLINE_INFO,
+                              .icon = "medkit",
+                              .line = is_unanswered ? LT(call, MSG_CARE_HOSPITAL_LATE) : NULL});
+    add(call, &list, n.unkept, MSG_CARE_UNKEPT_N,
+        (struct outline_part){.id = "care.unkept", .tone = OUTLINE_CAUTION, .icon = "visit"});
+    return list;
+}
+
+static struct troubles list_all(struct ledger_call *call, struct care_cases cases)
+{
+    struct counts n = count(call, cases);
+    struct troubles list = list_residents(call, n);
+    add(call, &list, n.without, MSG_CARE_WITHOUT_N,
+        (struct outline_part){.id = "care.without",
+                              .tone = OUTLINE_CAUTION,
+                              .icon = "steward",
+                              .go = "care/files/without"});
+    add(call, &list, n.lost, MSG_CARE_LOST_N,
+        (struct outline_part){.id = "care.lost",
+                              .tone = OUTLINE_CAUTION,
+                              .icon = "calendar",
+                              .line = LT(call, MSG_CARE_LOST_LINE),
+                              .go = "care/files/lost"});
+    return list;
+}
+
+void care_put_troubles(struct ledger_call *call, struct care_cases cases)
+{
+    struct troubles list = list_residents(call, count(call, cases));
+    for (size_t i = 0; i < list.n; i++) {
+        ledger_add(call, list.all[i]);
+    }
+}
+
+static bool has_several_stations(const struct ledger_call *call)
+{
+    return call->member->station[0] == '\0' && call->keys != NULL &&
+           call->catalogue->stations_len > 1;
+}
+
+/* The member may have chosen another station by the time that she follows the link. */
+static struct outline_part name_station(struct ledger_call *call, struct outline_part row)
+{
+    const struct station *station = catalogue_find_station(call->catalogue, call->station);
+    row.label = care_join(call, text_in(station->name, call->lang), row.label);
+    row.go = LP(call, LEDGER_AT_STATION "%s/%s", call->station, row.go);
+    return row;
+}
+
+/* The desk has room for few rows, so each station gets one. */
+void care_put_other_stations(struct ledger_call *call)
+{
+    for (size_t i = 0; has_several_stations(call) && i < call->catalogue->stations_len; i++) {
+        struct ledger_call there = *call;
+        there.station = call->catalogue->stations[i].id;
+        if (str_equal(there.station, call->station) ||
+            catalogue_find_care(call->catalogue, there.station) == NULL) {
+            continue;
+        }
+        struct troubles list = list_all(&there, care_cases_of(&there, false));
+        if (list.n == 0) {
+            continue;
+        }
+        struct outline_part row = name_station(&there, list.all[0]);
+        row.id = LP(call, "care.at.%s", there.station);
+        for (size_t k = 1; k < list.n; k++) {
+            row.line = care_join(call, k > 1 ? row.line : "", list.all[k].label);
+            row.tone = list.all[k].tone > row.tone ? list.all[k].tone : row.tone;
+        }
+        ledger_add(call, row);
+    }
+}
+
+static bool is_due(const struct ledger_call *call, const struct care_case *one)
+{
+    for (size_t i = 0; i < one->standing.dues_len; i++) {
+        if (one->standing.dues[i].day <= day_of_instant(call->now)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void remind_here(struct ledger_call *call)
+{
+    struct care_cases cases = care_cases_of(call, false);
+    struct troubles list = list_all(call, cases);
+    int64_t due = 0;
+    for (size_t i = 0; i < list.n; i++) {
+        ledger_add(call,
+                   has_several_stations(call) ? name_station(call, list.all[i]) : list.all[i]);
+    }
+    if (vault_has_gaps(call->store)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "care.gaps",
+                                               .tone = OUTLINE_CAUTION,
+                                               .icon = "alert",
+                                               .label = LT(call, MSG_VAULT_GAPS),
+                                               .go = "care/alerts"});
+    }
+    for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
+        due += care_is_mine(call, one) && is_due(call, one);
+    }
+    if (due > 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "care.today",
+                                               .icon = "visit",
+                                               .label = LF(call, MSG_CARE_DUE_N, LN(call, due)),
+                                               .go = "care"});
+    }
+}
+
+void care_remind(struct ledger_call *call)
+{
+    if (catalogue_find_care(call->catalogue, call->station) != NULL) {
+        remind_here(call);
+    }
+    care_put_other_stations(call);
+}

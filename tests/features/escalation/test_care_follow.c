@@ -1,0 +1,443 @@
+/* Failed visits, unkept watches and stays in hospital reach the manager, and ring no phone. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "features/care/concern.h"
+#include "features/escalation/stage.h"
+#include "features/residents/enter.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+#define TOLD "hook care.overdue, robot bundle, text " HEAD_MOBILE
+
+struct scene {
+    struct stage stage;
+    struct store *hub;
+    struct arena arena;
+    const char *person;
+};
+
+static void start(struct scene *scene)
+{
+    *scene = (struct scene){.hub = NULL};
+    stage_start_with(&scene->stage, ",'mute':['kiosk']",
+                     ",['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}]");
+    scene->hub = scene->stage.world.hub.store;
+    stage_add_channel(&scene->stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_channel(&scene->stage, "hook", MESSAGING_WEBHOOK, "demo");
+    stage_add_channel(&scene->stage, "sms", MESSAGING_ALIYUN, "demo");
+    stage_set_phone(&scene->stage, "head", HEAD_MOBILE);
+    stage_set_phone(&scene->stage, "liu", LIU_MOBILE);
+}
+
+static void stop(struct scene *scene)
+{
+    stage_stop(&scene->stage);
+    arena_fini(&scene->arena);
+}
+
+static instant now(const struct scene *scene)
+{
+    return scene->stage.world.clock.wall;
+}
+
+static void submit(struct scene *scene, enum op_kind kind, json_t *body, json_t *personal)
+{
+    struct verdict verdict;
+    CHECK_INT(people_enter(scene->hub, "liu", kind, body, personal, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+}
+
+/* Liu is her steward. */
+static const char *add_elder(struct scene *scene, const char *care)
+{
+    submit(scene, OP_RESIDENT,
+           json_pack("{ss ss si}", "station", "demo", "estate", "e", "building", 77),
+           json_pack("{ss ss ss}", "name", MARKER, "phone", "13900005678", "contact_phone",
+                     "13900004321"));
+    struct query *query =
+        db_query(store_db(scene->hub), "SELECT id FROM resident ORDER BY number DESC LIMIT 1", "");
+    while (query_next(query)) {
+        scene->person = arena_strdup(&scene->arena, query_text(query, 0));
+    }
+    submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", scene->person), NULL);
+    submit(scene, OP_CARE_BEGIN,
+           json_pack("{ss ss ss}", "person", scene->person, "care", care, "consent", "self"), NULL);
+    return scene->person;
+}
+
+static void enter(struct scene *scene, const char *way, const char *result)
+{
+    submit(scene, OP_CARE_ENTER,
+           json_pack("{ss ss ss si}", "person", scene->person, "way", way, "result", result, "day",
+                     (int)day_of_instant(now(scene))),
+           json_pack("{ss}", "words", MARKER " words"));
+}
+
+static struct care_standing stand(struct scene *scene)
+{
+    struct care_file file;
+    struct care_standing standing;
+    CHECK(care_file_find(scene->hub, scene->person, &file));
+    care_stand(scene->hub, &file, now(scene), &standing);
+    return standing;
+}
+
+/* Of all files together. */
+static unsigned list_concerns(struct scene *scene)
+{
+    struct care_concerns list = care_list_concerns(scene->hub, "demo", now(scene), &scene->arena);
+    unsigned all = 0;
+    for (size_t i = 0; i < list.n; i++) {
+        all |= list.all[i].concerns;
+    }
+    return all;
+}
+
+static const char *leap(struct scene *scene, int day, int hour)
+{
+    stage_leap(&scene->stage, day, hour);
+    return stage_take_routes(&scene->stage);
+}
+
+static struct ledger_asker ask_as(struct scene *scene, const struct member *member)
+{
+    return (struct ledger_asker){scene->hub, &scene->stage.world.hub.keys, member, now(scene),
+                                 LANG_EN};
+}
+
+/* The member has last chosen the other station, if she has a choice. */
+static struct ledger_page open_path(struct scene *scene, const struct member *member,
+                                    const char *path)
+{
+    struct ledger_asker asker = ask_as(scene, member);
+    struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
+    CHECK(str_copy(place->station, sizeof place->station, "next") &&
+          str_copy(place->path, sizeof place->path, path));
+    return ledger_make(&asker, place, &scene->arena);
+}
+
+static struct ledger_page open_page(struct scene *scene, const struct clerk *by, const char *word)
+{
+    return open_path(scene, &by->member,
+                     arena_printf(&scene->arena, "care/%s/%s", word, scene->person));
+}
+
+static struct ledger_page read_reminders(struct scene *scene, const struct member *member)
+{
+    struct ledger_asker asker = ask_as(scene, member);
+    struct buf out = {0};
+    buf_puts(&out, "{\"matters\":null");
+    ledger_put_reminders(&asker, "next", &out);
+    buf_putc(&out, '}');
+    json_t *answer = json_loads(out.data, 0, NULL);
+    struct ledger_page page = ledger_page_take(json_object_get(answer, "reminders"), &scene->arena);
+    json_decref(answer);
+    buf_fini(&out);
+    return page;
+}
+
+static bool is_reminded(struct scene *scene, const struct clerk *clerk, const char *id)
+{
+    struct ledger_page page = read_reminders(scene, &clerk->member);
+    return ledger_page_part(&page, id) != NULL;
+}
+
+static bool says(struct ledger_page page, const char *text)
+{
+    struct buf out = {0};
+    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    buf_fini(&out);
+    return has;
+}
+
+/* The kiosk signs and sends what the hub's page offers. */
+static void press(struct scene *scene, const struct clerk *by, struct ledger_page page,
+                  const char *id)
+{
+    char op[ALARM_ID_SIZE];
+    const struct outline_part *part = ledger_page_part(&page, id);
+    if (part == NULL || part->deed == NULL) {
+        check_fail("%s has no button %s that does something", page.path, id);
+        return;
+    }
+    const struct ledger_deed *deed = part->deed;
+    stage_sync(&scene->stage);
+    stage_make(&scene->stage, by, deed->kind, deed->body, op);
+    stage_sync(&scene->stage);
+}
+
+static struct ledger_page follow(struct scene *scene, const struct member *member,
+                                 struct ledger_page page, const char *id)
+{
+    const struct outline_part *part = ledger_page_part(&page, id);
+    CHECK(part != NULL && part->go != NULL && part->deed == NULL);
+    return open_path(scene, member, part != NULL && part->go != NULL ? part->go : "");
+}
+
+static void test_a_failed_visit_reaches_the_manager(bool knocks_daily)
+{
+    struct scene scene;
+    const struct clerk *head = &scene.stage.head, *liu = &scene.stage.liu;
+    start(&scene);
+    add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    CHECK(says(open_page(&scene, liu, "enter"), "139 0000 4321"));
+    CHECK(says(open_path(&scene, &liu->member, "care"), "139 0000 4321"));
+    CHECK_STR(leap(&scene, 1, 10), "");
+    enter(&scene, "visit", knocks_daily ? "no_answer" : "later");
+    CHECK_STR(leap(&scene, 1, 23), "");
+    CHECK(is_reminded(&scene, liu, "care.failed") && !is_reminded(&scene, head, "care.failed"));
+    CHECK_STR(leap(&scene, 2, 0), "");
+    CHECK(is_reminded(&scene, head, "care.failed"));
+    for (int day = 2; day < 5; day++) {
+        CHECK_STR(leap(&scene, day, 9), TOLD);
+        if (knocks_daily) {
+            enter(&scene, "visit", "no_answer");
+        }
+        CHECK_STR(leap(&scene, day, 15), "");
+        CHECK_INT(stand(&scene).dues[0].day, day_of_instant(TEST_NOW));
+    }
+    CHECK(stage_has_said(&scene.stage, "Boss：1 位居民上门没见到"));
+    enter(&scene, "visit", "phoned");
+    CHECK_INT(care_find_last_contact(scene.hub, scene.person), day_of_instant(now(&scene)));
+    CHECK_INT(list_concerns(&scene), 0);
+    CHECK_STR(leap(&scene, 5, 9), "");
+    stop(&scene);
+}
+
+static void test_one_press_raises_an_alarm(void)
+{
+    struct scene scene;
+    struct clerk greeter;
+    const struct clerk *liu = &scene.stage.liu;
+    start(&scene);
+    hire(&scene.stage.world, "greeter", MEMBER_GREETER, "demo", &greeter);
+    add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    press(&scene, liu, open_page(&scene, liu, "enter"), "care.raise");
+    const char *routes = stage_take_routes(&scene.stage);
+    CHECK(strstr(routes, "call ") != NULL && strstr(routes, "alarm.raised") != NULL);
+    struct ledger_page alarm =
+        follow(&scene, &liu->member, open_page(&scene, liu, "enter"), "care.raise");
+    CHECK(says(alarm, "Resident cannot be reached") && says(alarm, MARKER));
+    alarm = open_path(&scene, &greeter.member, alarm.path);
+    CHECK(says(alarm, "care.resident") && !says(alarm, MARKER));
+    stop(&scene);
+}
+
+static void test_all_share_one_message(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "blue");
+    add_elder(&scene, "week");
+    CHECK_STR(leap(&scene, 0, 17), "");
+    enter(&scene, "visit", "no_answer");
+    CHECK_STR(leap(&scene, 1, 12), "");
+    CHECK_INT(list_concerns(&scene), 0);
+    CHECK_STR(leap(&scene, 2, 3), "");
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED | CARE_CONCERN_UNKEPT);
+    CHECK_STR(leap(&scene, 2, 11), TOLD);
+    CHECK(stage_has_said(&scene.stage, "上门没见到") && stage_has_said(&scene.stage, "一直没人去"));
+    CHECK(stage_has_said(&scene.stage, "\"count\":2"));
+    /* However old it is, it is not forgotten. */
+    (void)leap(&scene, 2 * CARE_REACH_DAYS, 3);
+    CHECK_INT(stand(&scene).failed_on, day_of_instant(TEST_NOW));
+    stop(&scene);
+}
+
+static void test_a_visit_is_put_off_only_once(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "week");
+    for (int day = 0; day < 10; day += 3) {
+        CHECK_STR(leap(&scene, day, 17), "");
+        enter(&scene, "visit", "later");
+        CHECK_INT(stand(&scene).dues[0].day, day_of_instant(TEST_NOW) + 3);
+    }
+    CHECK_STR(leap(&scene, 10, 9), "");
+    CHECK_STR(leap(&scene, 11, 9), TOLD);
+    stop(&scene);
+}
+
+static void test_an_absence_is_no_silence(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    enter(&scene, "visit", "away");
+    enter(&scene, "visit", "no_answer");
+    add_elder(&scene, "blue");
+    enter(&scene, "visit", "hospital");
+    enter(&scene, "visit", "no_answer");
+    add_elder(&scene, "week");
+    CHECK_STR(leap(&scene, 2, 10), "");
+    CHECK_INT(list_concerns(&scene), 0);
+    struct ledger_page list = open_path(&scene, &scene.stage.head.member, "response/who");
+    CHECK(says(list, "2 more in hospital or away") && says(list, "Recorded as in hospital"));
+    CHECK(says(list, "In hospital since 24") && says(list, "Away since 24"));
+    CHECK(says(follow(&scene, &scene.stage.head.member, list, "ward.3"), "In hospital since"));
+    stop(&scene);
+}
+
+static void test_the_steward_is_asked_about_a_hospital(bool by_register)
+{
+    struct scene scene;
+    const struct clerk *head = &scene.stage.head, *liu = &scene.stage.liu;
+    start(&scene);
+    add_elder(&scene, "week");
+    if (by_register) {
+        submit(&scene, OP_RESIDENT_STATE,
+               json_pack("{ss ss}", "person", scene.person, "state", "in_hospital"), NULL);
+    } else {
+        enter(&scene, "visit", "hospital");
+    }
+    CHECK_STR(leap(&scene, 6, 23), "");
+    CHECK(!is_reminded(&scene, liu, "care.hospital"));
+    CHECK_STR(leap(&scene, 8, 12), "");
+    CHECK(is_reminded(&scene, liu, "care.hospital") && !is_reminded(&scene, head, "care.hospital"));
+    CHECK_STR(leap(&scene, 9, 9), TOLD);
+    CHECK(is_reminded(&scene, head, "care.hospital"));
+    press(&scene, liu, open_page(&scene, liu, "enter"), "result.hospital");
+    CHECK(!is_reminded(&scene, liu, "care.hospital"));
+    CHECK_INT(stand(&scene).stay.since, day_of_instant(TEST_NOW));
+    /* A call may have reached the ward. */
+    CHECK_STR(leap(&scene, 10, 12), "");
+    enter(&scene, "visit", "phoned");
+    CHECK(is_reminded(&scene, liu, "care.hospital") && stand(&scene).stay.since != 0);
+    CHECK_STR(leap(&scene, 12, 11), "");
+    CHECK_STR(leap(&scene, 12, 12), TOLD);
+    press(&scene, liu, open_page(&scene, liu, "enter"), "result.home");
+    CHECK_INT(world_int(scene.hub, "SELECT count(*) FROM resident WHERE state = 'here'"), 1);
+    CHECK_INT(list_concerns(&scene), 0);
+    CHECK_INT(stand(&scene).dues[0].day, day_of_instant(now(&scene)) + 1);
+    stop(&scene);
+}
+
+static void test_a_manager_of_two_stations_finds_the_alert(void)
+{
+    struct scene scene;
+    start(&scene);
+    struct member both = scene.stage.head.member, stranger = both;
+    both.station[0] = '\0';
+    CHECK(str_copy(stranger.station, sizeof stranger.station, "next"));
+    add_elder(&scene, "ring");
+    enter(&scene, "call", "unanswered");
+    struct ledger_page list = follow(&scene, &both, read_reminders(&scene, &both), "care.at.demo");
+    CHECK_STR(list.station, "demo");
+    struct ledger_page form = follow(&scene, &both, list, "sought.1");
+    CHECK(str_equal(form.station, "demo") && says(form, MARKER));
+    CHECK(!says(read_reminders(&scene, &stranger), "care."));
+    CHECK(!says(open_path(&scene, &stranger, form.path), MARKER));
+    list = open_path(&scene, &stranger, "at/demo/care/alerts");
+    CHECK(str_equal(list.path, "care/alerts") && !says(list, MARKER));
+    stop(&scene);
+}
+
+static void test_an_entry_is_taken_back_and_restored(void)
+{
+    struct scene scene;
+    const struct clerk *head = &scene.stage.head;
+    start(&scene);
+    add_elder(&scene, "week");
+    enter(&scene, "visit", "seen");
+    (void)leap(&scene, 3, 10);
+    press(&scene, head, open_page(&scene, head, "file"), "care.look");
+    struct ledger_page question =
+        follow(&scene, &head->member, open_page(&scene, head, "file"), "undo.1");
+    CHECK(says(question, "Take back this entry?") && says(question, "Liu"));
+    press(&scene, head, question, "care.undo");
+    CHECK_INT(care_find_last_contact(scene.hub, scene.person), 0);
+    (void)leap(&scene, 5, 10);
+    press(&scene, head, open_page(&scene, head, "file"), "care.look");
+    CHECK(says(open_page(&scene, head, "file"), "Taken back by Boss"));
+    press(&scene, head, open_page(&scene, head, "file"), "restore.1");
+    CHECK_INT(care_find_last_contact(scene.hub, scene.person), day_of_instant(TEST_NOW));
+    CHECK_INT(world_int(scene.stage.world.kiosks[0].store,
+                        "SELECT count(*) FROM care_entry WHERE undone = ''"),
+              1);
+    struct ledger_page file = open_page(&scene, head, "file");
+    CHECK(says(file, MARKER " words") && !says(file, "Taken back"));
+    struct ledger_page changes =
+        follow(&scene, &head->member, open_page(&scene, head, "history"), "history.changes");
+    CHECK(says(changes, "Took back an entry") && says(changes, "Restored an entry"));
+    stop(&scene);
+}
+
+static void test_new_terms_are_not_shown_as_signed(void)
+{
+    struct scene scene;
+    const struct clerk *head = &scene.stage.head;
+    start(&scene);
+    add_elder(&scene, "week");
+    press(&scene, head, open_page(&scene, head, "agreement"), "care.sign");
+    CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
+    submit(&scene, OP_CARE_STEWARD, json_pack("{ss ss}", "person", scene.person, "to", "head"),
+           NULL);
+    CHECK(says(open_page(&scene, head, "agreement"), "the worker was: Liu"));
+    press(&scene, head, open_page(&scene, head, "agreement"), "care.sign");
+    CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
+    stop(&scene);
+}
+
+/* One knock in ten is unanswered. Those elders are rung or seen late on the next day. */
+static void test_an_ordinary_month_disturbs_nobody(void)
+{
+    enum { ELDERS = 200, DAYS = 31 };
+    struct scene scene;
+    const char *elders[ELDERS];
+    int missed_on[ELDERS], knocks = 0, failures = 0;
+    start(&scene);
+    for (int i = 0; i < ELDERS; i++) {
+        elders[i] = add_elder(&scene, "week");
+        missed_on[i] = -2;
+    }
+    for (int day = 0; day < DAYS; day++) {
+        stage_leap(&scene.stage, day, 11);
+        for (int i = day % 7; i < ELDERS; i += 7) {
+            scene.person = elders[i];
+            missed_on[i] = ++knocks % 10 == 0 ? day : -2;
+            enter(&scene, "visit", missed_on[i] == day ? "no_answer" : "seen");
+        }
+        stage_leap(&scene.stage, day, 19);
+        for (int i = 0; i < ELDERS; i++) {
+            scene.person = elders[i];
+            if (missed_on[i] == day - 1) {
+                CHECK(stand(&scene).failed_on != 0);
+                enter(&scene, "visit", ++failures % 2 == 0 ? "phoned" : "seen");
+            }
+        }
+        CHECK_INT(list_concerns(&scene), 0);
+    }
+    CHECK(failures > ELDERS * 4 / 10);
+    CHECK_STR(stage_take_routes(&scene.stage), "");
+    /* The last day's failures get no contact, so the channels do work. */
+    CHECK_STR(leap(&scene, DAYS + 1, 9), TOLD);
+    stop(&scene);
+}
+
+int main(int argc, char **argv)
+{
+    if (argc > 1 && str_equal(argv[1], "--month")) {
+        test_an_ordinary_month_disturbs_nobody();
+        return check_done();
+    }
+    test_a_failed_visit_reaches_the_manager(false);
+    test_a_failed_visit_reaches_the_manager(true);
+    test_one_press_raises_an_alarm();
+    test_all_share_one_message();
+    test_a_visit_is_put_off_only_once();
+    test_an_absence_is_no_silence();
+    test_the_steward_is_asked_about_a_hospital(false);
+    test_the_steward_is_asked_about_a_hospital(true);
+    test_a_manager_of_two_stations_finds_the_alert();
+    test_an_entry_is_taken_back_and_restored();
+    test_new_terms_are_not_shown_as_signed();
+    return check_done();
+}

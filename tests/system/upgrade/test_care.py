@@ -1,0 +1,76 @@
+"""`test_care.py FOLDER`: a release's care data opens with the same entries, alerts, snapshots and
+past figures.
+
+care.json holds the alerts and figures that the programs of 110ee341 show for each folder. To add a
+folder, run this test with YIZHAN_BIN set to the programs of its release and YIZHAN_RECORD=1."""
+
+import csv
+import json
+import os
+import pathlib
+import re
+
+from kept import KEPT, KeptTest
+
+import ending  # kept knows where these are
+from users import expect, sign_in, text
+
+RECORDED = pathlib.Path(__file__).with_name("care.json")
+STATIONS = ("demo", "riverside")
+FIGURES = ("care-files", "visits", "calls", "care-late")
+FIGURE_COLUMN, VALUE_COLUMN = 2, 9
+ENTRIES = ("SELECT id, person, day, at, way, result, member, grid, undone FROM care_entry"
+           " ORDER BY id")
+SNAPSHOTS = "SELECT station, day, figure, grid, n FROM census ORDER BY station, day, figure, grid"
+
+
+class CareTest(KeptTest):
+    def read_alerts(self, hub):
+        """For each station, the residents' numbers with the words of their alerts."""
+        said = hub.ctl("staff", "add", "--id", "reader", "--name", "读者", "--role", "head")
+        client = sign_in(hub, re.search(r"YZB-\S+", said)[0],
+                         re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
+        alerts = {}
+        for station in STATIONS:
+            page = expect(client.get("/counter/ledger/care/alerts?station=" + station), "要去看看的")
+            rows = re.findall(r"<tr.*?</tr>", text(page), re.DOTALL)
+            alerts[station] = {
+                re.search(r'"sought\.(\d+)', row)[1]:
+                    re.search("敲门没开|窗帘两天没拉开|电话没人接|还没报平安|设备很久没测到动静", row)[0]
+                for row in rows if "马上去" in row}
+        return alerts
+
+    def read_figures(self, hub):
+        """Last month's figures about care: the value of each grid, and then the total."""
+        figures = {}
+        path = os.path.join(self.stage.folder, "october.csv")
+        for station in STATIONS:
+            if "overview/nine-tables" in hub.ctl("report", "--station", station):
+                hub.ctl("report", "overview/nine-tables", path, "--station", station,
+                        "--months", "2026-10")
+                with open(path, encoding="utf-8-sig", newline="") as file:
+                    rows = [row for row in csv.reader(file) if len(row) > VALUE_COLUMN]
+                figures[station] = {
+                    name: " ".join(row[VALUE_COLUMN] for row in rows if row[FIGURE_COLUMN] == name)
+                    for name in FIGURES}
+        return figures
+
+    def test_care_data_is_unchanged(self):
+        hub = self.bring_hub()
+        entries, snapshots = hub.rows(ENTRIES), hub.rows(SNAPSHOTS)
+        self.assertTrue(entries and snapshots)
+        hub.start()
+        shown = {"alerts": self.read_alerts(hub), "figures": self.read_figures(hub)}
+        self.assertTrue(any(shown["alerts"].values()) and all(shown["figures"]["demo"].values()))
+        recorded = json.loads(RECORDED.read_text("utf-8"))
+        if os.environ.get("YIZHAN_RECORD"):
+            recorded[os.path.basename(KEPT)] = shown
+            RECORDED.write_text(json.dumps(recorded, ensure_ascii=False, indent=1) + "\n", "utf-8")
+        self.assertEqual(shown, recorded[os.path.basename(KEPT)])
+        self.assertEqual(hub.stop(), 0)
+        self.assertIn("equal to the live tables", hub.ctl("rebuild"))
+        self.assertEqual((hub.rows(ENTRIES), hub.rows(SNAPSHOTS)), (entries, snapshots))
+
+
+if __name__ == "__main__":
+    ending.main()
