@@ -259,7 +259,9 @@
     X(LOAN_UNDO, "loan_undo")                                                                      \
     X(CARD_END, "card_end")                                                                        \
     X(CARD_CONFIRM, "card_confirm")                                                                \
-    X(CARE_RESTORE, "care_restore")
+    X(CARE_RESTORE, "care_restore")                                                                \
+    X(CARE_MOVE, "care_move")                                                                      \
+    X(CARE_MOVE_END, "care_move_end")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

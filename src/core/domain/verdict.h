@@ -82,7 +82,10 @@ enum verdict_code {
     X(RECAP_CONFIDENTIAL, "recap_confidential") /* nothing is told in public of such an event */   \
     X(VOLUNTEER_GONE, "volunteer_gone")         /* not on the list any more */                     \
     X(NOT_ON_ROSTER, "not_on_roster")           /* never was, or has left */                       \
-    X(FIRE_ALARM_OPEN, "fire_alarm_open") /* the content must go on saying that it is a fire */
+    X(FIRE_ALARM_OPEN, "fire_alarm_open") /* the content must go on saying that it is a fire */    \
+    X(MOVE_WAITING, "move_waiting")       /* the care file is waiting for another station */       \
+    X(MOVE_SETTLED, "move_settled")       /* that transfer is not waiting any more */              \
+    X(MOVE_GONE, "move_gone")             /* another station has accepted the resident */
 
 enum reason {
 #define REASON_ENUM(name, word) REASON_##name,

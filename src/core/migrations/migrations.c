@@ -583,6 +583,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_34_heard},
     {format_35_register},
     {format_36_danger},
+    {format_37_moves},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -89,6 +89,7 @@ extern const char format_34_heard[];
 /* The parts of format 35. */
 extern const char format_35_register[];
 extern const char format_36_danger[];
+extern const char format_37_moves[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -9,12 +9,13 @@
 #include "core/pages/privacy.h"
 #include "core/pages/table.h"
 #include "features/care/alarm.h"
+#include "features/care/move_pages.h"
 #include "features/requests/jot.h"
 
 enum { DAYS_OFFERED = 4, ENTRIES_SHOWN = 3, WISH_MOST = 60 };
 
-/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away]. The form begins with DAYS_AGO and NOTES, which has a
- * digit for each note: its option, from 1. */
+/* care/enter/PERSON/WAY/DAYS_AGO/NOTES[/away|/moved]. The form begins with DAYS_AGO and NOTES,
+ * which has a digit for each note: its option, from 1. */
 struct choices {
     enum care_way way;
     int32_t days_ago;
@@ -230,18 +231,18 @@ static void put_results(struct ledger_call *call, const struct care_case *one,
         const char *label = result == CARE_HOSPITAL && is_in_hospital
                                 ? LT(call, MSG_CARE_STILL_HOSPITAL)
                                 : care_result_words(call, chosen->way, result);
-        /* A resident who has moved is on no list any more; in the file it can be taken back. */
-        const char *then = result == CARE_MOVED ? care_path(call, "file", one) : call->page.up;
+        const char *then = call->page.up;
         if (result == CARE_NO_ANSWER && one->standing.alert != CARE_CALM) {
             then = care_path(call, "enter", one); /* It says what to do next. */
         }
-        if (result == CARE_AWAY) {
-            ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
-                                                   .id = id,
-                                                   .label = label,
-                                                   .go = LP(call, "%s/away", here),
-                                                   .submits = true,
-                                                   .opens_here = true});
+        if (result == CARE_AWAY || result == CARE_MOVED) {
+            ledger_add(
+                call, (struct outline_part){.kind = OUTLINE_TOOL,
+                                            .id = id,
+                                            .label = label,
+                                            .go = LP(call, "%s/%s", here, care_result_word(result)),
+                                            .submits = true,
+                                            .opens_here = true});
         } else {
             ledger_submit(call, id, result == CARE_SEEN ? LF(call, MSG_CARE_SAVE_AS, label) : label,
                           make_entry(call, one, chosen, result, 0, then));
@@ -275,6 +276,17 @@ static void put_return(struct ledger_call *call, const struct care_case *one, st
     ledger_submit(call, "care.save",
                   LF(call, MSG_CARE_SAVE_AS, care_result_words(call, chosen.way, CARE_AWAY)),
                   make_entry(call, one, &chosen, CARE_AWAY, today + (day_number)back_in, then));
+}
+
+/* A resident who has moved is on no list any more; in the file it can be taken back. */
+static void put_moved(struct ledger_call *call, const struct care_case *one, struct choices chosen)
+{
+    call->page.up = path_of(call, one, chosen);
+    if (care_move_put_choice(call, one)) {
+        chosen = ask_findings(call, one, chosen);
+        ledger_submit(call, "move.end", LT(call, MSG_MOVE_END),
+                      make_entry(call, one, &chosen, CARE_MOVED, 0, care_path(call, "file", one)));
+    }
 }
 
 static void put_phones(struct ledger_call *call, const struct care_case *one)
@@ -349,6 +361,10 @@ bool care_page_enter(struct ledger_call *call, const struct care_case *one)
                  (int)one->file.person.number);
     if (str_equal(call->args[5], "away") && !is_curtain) {
         put_return(call, one, chosen);
+        return true;
+    }
+    if (str_equal(call->args[5], "moved") && one->may && care_result_fits(CARE_MOVED, chosen.way)) {
+        put_moved(call, one, chosen);
         return true;
     }
     put_situation(call, one, chosen.way);

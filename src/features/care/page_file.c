@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "features/care/move_pages.h"
 
 enum { ENTRIES_SHOWN = 5 };
 
@@ -62,6 +63,10 @@ static void put_tools(struct ledger_call *call, const struct care_case *one)
         care_tool(call, LP(call, "care.%s", changes[i].page), changes[i].icon,
                   LT(call, changes[i].label), care_path(call, changes[i].page, one));
     }
+    if (can_change) {
+        ledger_tool(call, "care.move", "exit", MSG_MOVE_AWAY,
+                    LP(call, "moves/out/%s", one->file.person.id));
+    }
     if (call->keys != NULL && one->file.is_over && !person_has_ended(&one->file.person)) {
         care_tool(call, "care.reopen", "undo", LT(call, MSG_CARE_REOPEN),
                   care_path(call, "new", one));
@@ -79,6 +84,7 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
                         : people_say_state(call->store, &file->person, call->lang),
                     NULL);
     }
+    care_move_put_note(call, one);
     if (one->standing.alert != CARE_CALM) {
         ledger_note(call, OUTLINE_WRONG, care_alert_words(call, &one->standing), NULL);
     }

@@ -14,6 +14,7 @@
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 #include "features/api_keys/api_key.h"
+#include "features/care/move.h"
 #include "features/care/page.h"
 #include "features/jobs/job.h"
 #include "features/matching/content.h"
@@ -60,14 +61,12 @@ static const char *say_word(const struct copying *copying, const char *group, co
 
 static const char *say_text(const struct copying *copying, const char *key, const char *text)
 {
-    const struct care_plan *plan = copying->plan;
-    enum lang lang = copying->call->lang;
-    for (size_t i = 0; plan != NULL && str_equal(key, "ability") && i < plan->abilities_len; i++) {
-        text =
-            str_equal(plan->abilities[i].id, text) ? text_in(plan->abilities[i].name, lang) : text;
-    }
-    for (size_t i = 0; plan != NULL && str_equal(key, "needs") && i < plan->needs_len; i++) {
-        text = str_equal(plan->needs[i].id, text) ? text_in(plan->needs[i].name, lang) : text;
+    const struct text *finding =
+        str_equal(key, "ability") || str_equal(key, "needs")
+            ? care_move_name_finding(copying->call->catalogue, copying->plan, text)
+            : NULL;
+    if (finding != NULL) {
+        return text_in(*finding, copying->call->lang);
     }
     return str_equal(key, "notify") ? say_word(copying, "notify_staff", text) : text;
 }
@@ -371,6 +370,23 @@ static void add_care(struct copying *copying, const struct care_file *file)
     }
 }
 
+static void add_moves(struct copying *copying)
+{
+    struct ledger_call *call = copying->call;
+    struct query *query = db_query(store_db(call->store),
+                                   "SELECT asked_at, origin, station, consent FROM care_move"
+                                   " WHERE person = ?1 OR new_person = ?1 ORDER BY op",
+                                   "s", copying->record->id);
+    while (query_next(query)) {
+        add(copying, LT(call, MSG_MOVE_ASKED),
+            LP(call, "%s · %s → %s · %s", say_time(call, query_int(query, 0)),
+               care_move_name_station(call->catalogue, query_text(query, 1), call->lang),
+               care_move_name_station(call->catalogue, query_text(query, 2), call->lang),
+               LF(call, MSG_CARE_AGREED_BY,
+                  say_word(copying, "care_consent", query_text(query, 3)))));
+    }
+}
+
 static void add_wardens(struct copying *copying)
 {
     struct ledger_call *call = copying->call;
@@ -425,6 +441,7 @@ static void add_resident(struct copying *copying)
     add(copying, LT(call, MSG_RIGHTS_STATE), people_say_state(call->store, person, call->lang));
     if (has_file) {
         add_care(copying, &file);
+        add_moves(copying);
         add_wardens(copying);
     }
     add_sensors(copying);

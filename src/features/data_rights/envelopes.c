@@ -71,7 +71,8 @@ static void scan(const struct rights_search *search, const struct keys *keys, st
     struct query *query = db_scan(
         store_db(search->call->store),
         "SELECT e.op, o.id, e.contact, coalesce(t.number, o.ticket, ''), t.op, o.body, o.kind,"
-        " coalesce(x.record, 0) FROM envelope e JOIN op o ON o.n = e.op"
+        " coalesce(x.record, 0), (SELECT min(f.person) FROM care_file f WHERE f.sealed = e.op)"
+        " FROM envelope e JOIN op o ON o.n = e.op"
         " LEFT JOIN ticket t ON t.op = e.op LEFT JOIN typed_text x ON x.op = e.op"
         " WHERE e.box IS NOT NULL"
         " AND o.kind NOT IN('search_miss', 'search_dismiss', 'channel_add', 'staff_phone')"
@@ -95,6 +96,8 @@ static void scan(const struct rights_search *search, const struct keys *keys, st
                     : one.key == KEY_OTHER && !may_be_asked(search, &one, query_text(query, 5))) {
             continue;
         }
+        /* An assessment may have gone with its file to another station. */
+        (void)str_copy(one.about, sizeof one.about, query_text(query, 8));
         read_about(query_text(query, 5), one.about);
         buf_append(out, &one, sizeof one);
     }

@@ -479,6 +479,18 @@ void news_send_care(struct store *store, const char *station, instant now)
     arena_fini(&arena);
 }
 
+void news_send_to_managers(const struct message_context *context, const char *name,
+                           const char *line)
+{
+    struct bundle bundle = begin_bundle(context);
+    bundle.texted_kinds = 1U << NEWS_CARE;
+    name_managers(&bundle);
+    add_item(&bundle, NEWS_CARE, line, true);
+    send_bundle(&bundle, arena_printf(context->arena, "%s/%s", name, context->station),
+                instant_of_day(day_of_instant(context->now), 0));
+    buf_fini(&bundle.lines);
+}
+
 void news_run(struct store *store, const struct due_row *due, instant now)
 {
     struct arena arena = {0};

@@ -9,6 +9,8 @@
 #include "core/store/mechanism.h"
 #include "features/escalation/content.h"
 
+struct message_context;
+
 #define NEWS_DUE "staff_news"
 
 /* `event` tells this event from others of the same kind and ticket. */
@@ -24,6 +26,11 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
 /* Tells the station's managers how many care files wait to be followed up
  * (features/care/concern.h). It does so by day only, and once a day however often it is called. */
 void news_send_care(struct store *store, const char *station, instant now);
+
+/* Posts the line for the station's managers, and texts them. It does so once a day under one name.
+ * The caller keeps out of the quiet hours. */
+void news_send_to_managers(const struct message_context *context, const char *name,
+                           const char *line);
 
 /* Sends the bundle of the station that the job's key names. */
 void news_run(struct store *store, const struct due_row *due, instant now);

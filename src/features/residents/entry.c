@@ -398,17 +398,22 @@ static void ask_about_namesake(struct form *form)
 
 /* ---- the form ---- */
 
+static json_t *make_body(const struct form *form)
+{
+    json_t *body = resident_body(form->estate, form->building, form->household, form->was);
+    if (form->apart != NULL) {
+        json_object_set_new(body, "apart", json_string(form->apart));
+    }
+    return body;
+}
+
 static const struct ledger_deed *save(const struct form *form, const char *then)
 {
     struct ledger_call *call = form->call;
     if (!ledger_form_is_good(call) || form->estate == NULL || form->building == 0) {
         return NULL;
     }
-    json_t *body = resident_body(form->estate, form->building, form->household, form->was);
-    if (form->apart != NULL) {
-        json_object_set_new(body, "apart", json_string(form->apart));
-    }
-    return pick_save(call, body, &form->details,
+    return pick_save(call, make_body(form), &form->details,
                      LP(call, "%s/%s", then, form->was != NULL ? form->was->id : LEDGER_OP),
                      LT(call, MSG_PEOPLE_SAVED));
 }
@@ -469,6 +474,26 @@ bool people_show_new(struct ledger_call *call)
                         : "people";
     add_form(&form);
     return true;
+}
+
+json_t *people_ask_arrival(struct ledger_call *call, const char *estate,
+                           struct person_details *details)
+{
+    struct form form = {.call = call,
+                        .fields = FIELD_ADDRESS,
+                        .estate = pick_estate(call, estate),
+                        .household = "",
+                        .details = *details};
+    form.details.unit = form.details.room = "";
+    ask_address(&form);
+    ask_about_namesake(&form);
+    const struct person_details *known = form.was != NULL ? people_open(call, form.was) : NULL;
+    if (known != NULL) {
+        details_add(&form.details, known, call->arena); /* This station's own are the newer. */
+    }
+    meet_housemates(&form);
+    *details = form.details;
+    return form.estate != NULL ? make_body(&form) : NULL;
 }
 
 static bool find_named(struct ledger_call *call, struct entry *out)

@@ -10,6 +10,7 @@
 #include "features/residents/listing.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
+#include "lib/db/db.h"
 
 static const char *building_path(struct ledger_call *call, const struct person *person)
 {
@@ -206,6 +207,13 @@ static void add_detail(struct ledger_call *call, const char *word, const char *l
                                     .is_personal = true});
 }
 
+static bool is_transferred(struct ledger_call *call, const struct person *person)
+{
+    return db_int(store_db(call->store), 0,
+                  "SELECT 1 FROM care_move WHERE person = ?1 AND state = 'accepted'", "s",
+                  person->id) != 0;
+}
+
 /* Titles are said aloud, so the name stands below. */
 static bool show_person(struct ledger_call *call)
 {
@@ -233,9 +241,11 @@ static bool show_person(struct ledger_call *call)
     } else if (person.state == PERSON_HERE) {
         add_state(call, &person, PERSON_IN_HOSPITAL, OUTLINE_TOOL,
                   LT(call, MSG_PEOPLE_TO_HOSPITAL));
-    } else {
+    } else if (!is_transferred(call, &person)) {
         add_state(call, &person, PERSON_HERE, OUTLINE_TOOL,
                   LT(call, has_ended ? MSG_PEOPLE_STILL_HERE : MSG_PEOPLE_BACK_HOME));
+    } else {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_REASON_MOVE_GONE), NULL);
     }
     if (!has_ended) {
         ledger_tool(call, "people.end", "exit", MSG_PEOPLE_END,
@@ -272,7 +282,17 @@ static bool show_end(struct ledger_call *call)
     ledger_title(call, LT(call, MSG_PEOPLE_END),
                  LF(call, MSG_PEOPLE_END_LINE, LN(call, PEOPLE_ERASE_DAYS)));
     ledger_fact(call, LT(call, MSG_PEOPLE_NAME), people_label(call, &person));
-    add_state(call, &person, PERSON_MOVED, OUTLINE_CHOICE, LT(call, MSG_PEOPLE_END_MOVED));
+    if (!person_has_ended(&person) &&
+        db_int(store_db(call->store), 0,
+               "SELECT 1 FROM care_file WHERE person = ?1 AND closed_at = 0", "s",
+               person.id) != 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                               .id = "state.moved",
+                                               .label = LT(call, MSG_PEOPLE_END_MOVED),
+                                               .go = LP(call, PEOPLE_TO_MOVE "/%s", person.id)});
+    } else {
+        add_state(call, &person, PERSON_MOVED, OUTLINE_CHOICE, LT(call, MSG_PEOPLE_END_MOVED));
+    }
     add_state(call, &person, PERSON_DIED, OUTLINE_CHOICE, LT(call, MSG_PEOPLE_DIED));
     return true;
 }

@@ -8,7 +8,7 @@
  *   resident        station estate building [household] [person version] [merge… | apart]
  *                   Without `person` somebody new, whose id is the op's; without `household` one of
  *                   their own, whose id is the op's too. `version` is that of the entry corrected.
- *                   merged.h describes the last members.
+ *                   merged.h describes the last members, and features/care/move.h adds some.
  *                   Envelope: {name phone unit room born sex classes contact contact_phone}
  *   resident_state  person state
  *   building        station estate building lift floors households      (0: not known)

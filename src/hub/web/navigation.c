@@ -101,6 +101,7 @@ static const struct {
     {"posters", NAV_CONTENT},
     {"strike", NAV_CONTENT},
     {"sensors", NAV_CARE},
+    {"moves", NAV_CARE},
     {"figures", NAV_FIGURES},
     {"map", NAV_FIGURES},
     {"reports", NAV_FIGURES},

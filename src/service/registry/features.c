@@ -66,6 +66,8 @@
     X(people_references)                                                                           \
     X(import)                                                                                      \
     X(care)                                                                                        \
+    X(care_move)                                                                                   \
+    X(late_moves)                                                                                  \
     X(care_references)                                                                             \
     X(wardens)                                                                                     \
     X(sensor_source)                                                                               \

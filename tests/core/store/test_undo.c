@@ -311,6 +311,7 @@ static const char undo_nothing[] =
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
     "warden_assign warden_report "
+    "care_move care_move_end "
     "import_end read reprint";
 
 /* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */

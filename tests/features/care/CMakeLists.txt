@@ -1,1 +1,7 @@
 yizhan_test(test_care SOURCES test_care.c LINKS store_fixture)
+yizhan_test(test_care_move SOURCES test_move.c LINKS store_fixture)
+
+add_test(NAME care_move_pages COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_move_pages.py)
+set_tests_properties(care_move_pages PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(care_move_pages)
+yizhan_test_seconds(15 care_move_pages)

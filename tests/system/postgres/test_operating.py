@@ -157,6 +157,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
              "DROP TABLE warden, warden_elder, warden_report;"
+             "DROP TABLE care_move; DROP INDEX care_file_sealed;"
              "DROP TABLE resident_block, resident_merged, resident_apart;"
              "DROP VIEW report_job, report_request; DROP TABLE job, job_step;"
              "ALTER TABLE request DROP COLUMN passed, DROP COLUMN party_name,"

@@ -1,0 +1,75 @@
+/* Tells the managers of both stations that the transfer of a care file is still open after a week,
+ * and again every week. The message names nobody who is in care. Hub only. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "features/care/move.h"
+#include "features/escalation/message.h"
+#include "features/escalation/news.h"
+
+/* The key is the row of the op that asked for the transfer, a slash, and the station to tell. */
+#define DUE_MOVE "care_move"
+
+enum { WEEK_S = CARE_MOVE_LATE_DAYS * DAY_S };
+
+static const char *make_key(struct arena *arena, int64_t op, const char *station)
+{
+    return arena_printf(arena, "%" PRId64 "/%s", op, station);
+}
+
+/* A declined transfer is the old station's alone. */
+static bool concerns(const struct care_move *move, const char *station)
+{
+    return str_equal(move->origin, station) ||
+           (move->state == MOVE_WAITING && str_equal(move->station, station));
+}
+
+static void remind(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    struct care_move *moves = NULL;
+    const char *station = due->key + strcspn(due->key, "/");
+    station += station[0] == '/';
+    struct message_context context = message_begin(store, &arena, station, now);
+    instant allowed_at = escalation_after_quiet(context.settings, now);
+    int64_t late = 0;
+    bool is_open = false;
+    for (size_t i = care_move_list_open(store, &arena, &moves); i-- > 0;) {
+        if (concerns(&moves[i], station)) {
+            late += care_move_is_late(&moves[i], now);
+            is_open = is_open || str_equal(make_key(&arena, moves[i].op, station), due->key);
+        }
+    }
+    if (!is_open) {
+        db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
+               due->key);
+    } else if (allowed_at > now) {
+        due_set(store, due->kind, due->key, allowed_at);
+    } else {
+        news_send_to_managers(&context, "move",
+                              text_fmt(&arena, context.settings->lang, MSG_MOVE_NEWS,
+                                       text_number(&arena, late),
+                                       text_number(&arena, CARE_MOVE_LATE_DAYS)));
+        due_set(store, due->kind, due->key, now + WEEK_S);
+    }
+    arena_fini(&arena);
+}
+
+static void after_live_apply(struct application *a)
+{
+    struct arena arena = {0};
+    struct care_move move;
+    if (a->kind == OP_CARE_MOVE &&
+        care_move_find(a->store, row_text(a->body.json, "person"), &move)) {
+        due_set(a->store, DUE_MOVE, make_key(&arena, move.op, move.origin), move.asked_at + WEEK_S);
+        due_set(a->store, DUE_MOVE, make_key(&arena, move.op, move.station),
+                move.asked_at + WEEK_S);
+        arena_fini(&arena);
+    }
+}
+
+static const struct due_kind due[] = {{DUE_MOVE, remind}, {0}};
+const struct mechanism mechanism_late_moves = {.due = due, .heard = after_live_apply};
