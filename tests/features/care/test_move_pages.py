@@ -180,7 +180,7 @@ class Moving(Station):
         self.assertEqual(self.state(self.li), "here")
         page = fill(self.new, page, "move.save", {"f.namesake": "same-2"})
         self.assertRegex(text(page), "(?s)已接收.*137 0000 0009")
-        self.assertEqual(len(self.hub.rows("SELECT 1 FROM resident WHERE station = 'riverside'")), 2)
+        self.assertEqual(self.count("resident WHERE station = 'riverside'"), 2)
 
     def use_rights(self, client, person, do):
         page = client.get("/counter/rights/" + person)
