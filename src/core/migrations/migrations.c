@@ -584,6 +584,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_35_register},
     {format_36_danger},
     {format_37_moves},
+    {format_38_rota},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

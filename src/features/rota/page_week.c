@@ -7,6 +7,7 @@
 #include "core/store/mechanism.h"
 #include "features/publishing/publication.h"
 #include "features/rota/change.h"
+#include "features/rota/past.h"
 
 enum { DAYS_AHEAD = 366 };
 
@@ -64,14 +65,33 @@ static const char *say_names(struct ledger_call *call, const struct week_cell *c
     return text_join(call->arena, call->lang, names, cell->n);
 }
 
+/* Those whom the rota named as the shift ended; "" if it named nobody, or if that is not known. */
+static const char *say_past_names(struct ledger_call *call, struct week_cell cell)
+{
+    const struct duty *duties[WEEK_CELL_DUTIES_MAX];
+    const struct catalogue *then = rota_recall(call, instant_of_day(cell.day, cell.ends_s) - 1);
+    cell.duties = duties;
+    cell.n = 0;
+    for (size_t i = 0; then != NULL && i < then->duties_len && cell.n < WEEK_CELL_DUTIES_MAX; i++) {
+        const struct duty *duty = &then->duties[i];
+        if (!duty->is_vacant && duty->starts_s == cell.starts_s &&
+            week_lists(then, duty, call->station, cell.day) &&
+            (duty->dates_len > 0 || !week_is_holiday(then, cell.day))) {
+            duties[cell.n++] = duty;
+        }
+    }
+    return say_names(call, &cell);
+}
+
 static struct outline_part describe(struct ledger_call *call, const struct week_row *row,
                                     const struct week_cell *cell)
 {
     struct outline_part part = {.kind = OUTLINE_CELL, .label = say_names(call, cell)};
     switch (cell->state) {
     case WEEK_OVER:
-        part.label = LT(call, MSG_ROTA_OVER);
-
+        part.label = say_past_names(call, *cell);
+        part.line = part.label[0] != '\0' ? LT(call, MSG_ROTA_OVER) : NULL;
+        part.label = part.label[0] != '\0' ? part.label : LT(call, MSG_ROTA_OVER);
         break;
     case WEEK_MANNED:
         part.line = cell->ends_s != row->ends_s ? rota_say_hours(call, cell->starts_s, cell->ends_s)
@@ -213,14 +233,15 @@ static void put_tools(struct ledger_call *call, day_number monday)
 {
     day_number today = day_of_instant(call->now);
     /* Sunday's night shift lasts into Monday. */
-    if (monday >= today) {
+    if (monday >= today || (monday > today - ROTA_KEPT_DAYS &&
+                            rota_recall(call, instant_of_day(monday, 0) - 1) != NULL)) {
         ledger_tool(call, "rota.before", "back", MSG_ROTA_BEFORE, rota_path(call, monday - 1));
     }
     if (monday + WEEK_DAYS <= today + DAYS_AHEAD) {
         ledger_tool(call, "rota.after", "next", MSG_ROTA_AFTER,
                     rota_path(call, monday + WEEK_DAYS));
     }
-    if (may_change(call) && say_repeated(call, monday)[0] != '\0') {
+    if (may_change(call) && monday + WEEK_DAYS >= today && say_repeated(call, monday)[0] != '\0') {
         ledger_tool(call, "rota.repeat", "redo", MSG_ROTA_REPEAT,
                     LP(call, "%s/repeat", rota_path(call, monday)));
     }
@@ -304,12 +325,17 @@ static bool show(struct ledger_call *call)
     if (call->args[0][0] != '\0') {
         day = date_parse(call->args[0], &date) ? day_of_date(date) : 0;
     }
-    if (day < today - WEEK_DAYS || day > today + DAYS_AHEAD + WEEK_DAYS) {
+    if (day < today - ROTA_KEPT_DAYS || day > today + DAYS_AHEAD + WEEK_DAYS) {
         return false;
     }
-    struct week week = week_make(call->catalogue, station, day, call->now, call->arena);
+    /* A week that is over has the shifts of its own time. Its last one ends on the Monday after. */
+    day_number next_monday = day - (day_number)weekday_of_day(day) + WEEK_DAYS;
+    const struct catalogue *then =
+        next_monday < today ? rota_recall(call, instant_of_day(next_monday, 0) - 1) : NULL;
+    struct week week =
+        week_make(then != NULL ? then : call->catalogue, station, day, call->now, call->arena);
     if (call->args[1][0] != '\0') {
-        return may_change(call) && show_change(call, &week, day);
+        return may_change(call) && next_monday >= today && show_change(call, &week, day);
     }
     show_week(call, station, &week);
     return true;
@@ -326,4 +352,4 @@ static void offer(struct ledger_call *call)
 }
 
 static const struct ledger pages = {"rota", offer, NULL, show};
-const struct mechanism mechanism_rota = {.ledger = &pages};
+const struct mechanism mechanism_rota = {.ledger = &pages, .heard = rota_hear, .due = rota_due};

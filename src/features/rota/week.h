@@ -8,7 +8,7 @@
 enum { WEEK_DAYS = 7, WEEK_CELL_DUTIES_MAX = 32 };
 
 enum week_state {
-    WEEK_OVER, /* The content does not say who was there. */
+    WEEK_OVER, /* The content does not say who was there; past.h does. */
     WEEK_MANNED,
     WEEK_LEFT,    /* One of its duties names a colleague who has left. */
     WEEK_HOLIDAY, /* It has only weekly duties, which do not count on a holiday. */

@@ -18,6 +18,8 @@ static const char always_allowed[] =
     /* The means of replication, whose result is compared at the kiosk. */
     " feed meta run vault_row vault_key vault_reader"
     " kiosk.incarnation kiosk.last_seq kiosk.chain kiosk.last_contact"
+    /* A rota that was in force for a while stays on record. */
+    " rota_version"
     /* Timed jobs are compared by what they do. */
     " due"
     /* test_erasure.c follows every envelope. Those of other ops must stay as they were. */

@@ -109,6 +109,36 @@ static enum week_state state(struct stage *stage, size_t row, int days)
     return week.rows[row].cells[in_days(stage, days) - week.monday].state;
 }
 
+static const char *read_cell(struct stage *stage, const char *const *steps, const char *id)
+{
+    struct ledger_page page = walk(stage, &stage->greeter, steps);
+    for (size_t i = 0; i < page.outline.n; i++) {
+        if (page.outline.parts[i].id != NULL && strcmp(page.outline.parts[i].id, id) == 0) {
+            return page.outline.parts[i].label;
+        }
+    }
+    return "";
+}
+
+static void test_the_past_keeps_its_names(void)
+{
+    struct stage stage;
+    begin(&stage);
+    stage.world.clock.wall += 7 * DAY_S;
+    CHANGE(&stage, "shift.3.2200", "who.sun", "field.scope", "scope.once");
+    stage.world.clock.wall += 7 * DAY_S;
+    hire_end(&stage.world, "liu");
+    hire_end(&stage.world, "sun");
+    stage.world.clock.wall += 3 * DAY_S;
+    CHECK_STR(read_cell(&stage, STEPS("rota.before"), "over.3.2200"), stage.sun.member.name);
+    CHECK_STR(read_cell(&stage, STEPS("rota.before"), "over.1.2200"), "Liu");
+    /* Nobody knows the rota before its first version, and Liu has left before this Wednesday. */
+    const char *over = text_get(LANG_EN, MSG_ROTA_OVER);
+    CHECK_STR(read_cell(&stage, STEPS("rota.before", "rota.before"), "over.1.0800"), over);
+    CHECK_STR(read_cell(&stage, STEPS("rota.before", "rota.after"), "over.3.2200"), over);
+    end(&stage);
+}
+
 static void test_gaps(void)
 {
     struct stage stage;
@@ -209,6 +239,7 @@ static void test_who_may_change_it(void)
 int main(void)
 {
     test_gaps();
+    test_the_past_keeps_its_names();
     test_a_swap();
     test_a_colleague_has_left();
     test_a_holiday();

@@ -159,7 +159,8 @@ class OfficerTest(PageTest):
         self.assertNotIn("王秀兰", self.browser.value("JSON.stringify(localStorage)"))
         self.assertEqual(self.visits(), [])
         self.set_signal(True)
-        self.browser.wait("document.querySelectorAll('.stop.done').length === 2")
+        self.browser.wait("document.querySelectorAll('.stop.done').length === 1"
+                          " && document.body.innerText.includes('还没联系上')")
         self.assertEqual(self.visits(), ["seen", "no_answer"])
 
     def lose_an_answer(self):

@@ -156,6 +156,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE channel_try DROP COLUMN service;"
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
+             "DROP TABLE rota_version;"
              "DROP TABLE warden, warden_elder, warden_report;"
              "DROP TABLE care_move; DROP INDEX care_file_sealed;"
              "DROP TABLE resident_block, resident_merged, resident_apart;"

@@ -1,0 +1,20 @@
+/* The content holds only today's rota, so the hub keeps its earlier versions for a year. They say
+ * who was on duty in a shift that is over. The rows are not derived from ops. */
+#ifndef FEATURES_ROTA_PAST_H
+#define FEATURES_ROTA_PAST_H
+
+#include "core/pages/ledger.h"
+#include "core/store/mechanism.h"
+
+enum { ROTA_KEPT_DAYS = 366 };
+
+/* The call's catalogue with the duties that its station had at that time, without their phones.
+ * NULL: that is not known. */
+const struct catalogue *rota_recall(struct ledger_call *call, instant at);
+
+/* ---- for the mechanism ---- */
+
+void rota_hear(struct application *a);
+extern const struct due_kind rota_due[];
+
+#endif

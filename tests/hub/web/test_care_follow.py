@@ -1,0 +1,121 @@
+"""Failed visits and stays in hospital on 今天 and the care pages, for officers and a manager of all
+stations. With YIZHAN_SHOTS set to a folder, it saves pictures of the pages there."""
+
+import os
+import pathlib
+import re
+import types
+
+from pages import Form, PageTest
+from test_ledger_tables import LEDGER, REGISTER, Page
+
+import ending
+from stage import ROOT
+
+DAY_S = 86400
+
+
+class CareFollowTest(PageTest):
+    browser = None
+
+    def hire(self, name, *options):
+        said = self.hub.ctl("staff", "add", "--id", name, "--name", name, *options)
+        return types.SimpleNamespace(badge=re.search(r"YZB-\S+", said)[0],
+                                     pin=re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
+
+    def log_in(self, clerk):
+        client = Form(self.page, re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.M)[1])
+        client.sign_in(clerk)
+        return client
+
+    def take_pictures(self, clerk, **paths):
+        folder = os.environ.get("YIZHAN_SHOTS")
+        if not folder:
+            return
+        self.browser = browser = self.browser or self.open_browser()
+        browser.clear_cookies()
+        browser.open(self.page + "/counter")
+        self.sign_in(browser, clerk)
+        for name, path in paths.items():
+            for lang in "en", "zh":
+                browser.open(self.page + path + ("&" if "?" in path else "?") + "lang=" + lang)
+                for width in 390, 1366:
+                    browser.ask("Emulation.setDeviceMetricsOverride", width=width, height=900,
+                                deviceScaleFactor=1, mobile=False)
+                    browser.screenshot(os.path.join(folder, "%s-%s-%d.png" % (name, lang, width)))
+
+    def setUp(self):
+        super().setUp()
+        self.begin(count=0, content=os.path.join(ROOT, "kiosk-config"))
+        register = pathlib.Path(self.stage.folder, "register.csv")
+        register.write_text(REGISTER, "utf-8")
+        self.hub.ctl("import", str(register), "--station", "demo")
+        self.people = [row["id"] for row in self.hub.rows("SELECT id FROM resident ORDER BY number")]
+        self.liu = self.hire("liu", "--role", "officer", "--station", "demo", "--grids", "g1")
+        client = self.log_in(self.liu)
+        for person in self.people:
+            Page(client, LEDGER + "care/new/" + person).press("care.open")
+            Page(client, LEDGER + "care/kinds/" + person).press("begin.1")
+        Page(client, LEDGER + "care/kinds/%s/blue-watch" % self.people[1]).press("consent.self")
+        Page(client, LEDGER + "care/agreement/" + self.people[0]).press("care.sign")
+        self.enter(client, 0, "seen", words="腿脚还好")
+        self.enter(client, 0, "hospital")
+        page = self.enter(client, 2, "no_answer")
+        self.assertRegex(page.text(), "(?s)请打给本人或家属.*家属 139 0000 0004")
+        self.assertIn("tel:13900000004", Page(client, "/counter").page)
+        self.take_pictures(self.liu, round="/counter", day=LEDGER + "care")
+
+    def enter(self, client, who, result, **answers):
+        return Page(client, LEDGER + "care/enter/" + self.people[who]).send("result." + result,
+                                                                            **answers)
+
+    def test_nine_days_later(self):
+        self.hub.stop()
+        self.stage.clocks.pass_s(9 * DAY_S + 2 * 3600)
+        self.hub.start()
+        self.an_officer_of_another_grid_is_asked_to_go()
+        boss = self.hire("boss", "--role", "head")
+        client = self.log_in(boss)
+        Page(client, LEDGER + "care?station=riverside")
+        today = Page(client, "/counter")
+        self.assertRegex(today.text(), "(?s)1 位居民上门没见到.*要问问回家没有.*一直没人去")
+        self.assertIn(LEDGER + "care/alerts?station=demo", today.page)
+        self.assertIn("宋小梅", Page(client, LEDGER + "care/enter/" + self.people[2]).text())
+        self.take_pictures(boss, today="/counter", alerts=LEDGER + "care/alerts?station=demo",
+                           failed=LEDGER + "care/enter/" + self.people[2],
+                           hospital=LEDGER + "care/enter/" + self.people[0],
+                           storm=LEDGER + "response/who", rota=LEDGER + "rota/2027-01-18")
+        self.take_pictures(self.liu, late="/counter")
+        self.assertIn("1月12日起住院", Page(client, LEDGER + "response/who").text())
+        page = Page(client, LEDGER + "care/alerts").press("follow.1.home")
+        self.assertTrue(page.row("宋金花") and not page.row("王秀英"))
+        self.assertIn("宋金花", page.press("follow.3.raise").text())
+        self.assertEqual([row["kind"] for row in self.hub.rows("SELECT kind FROM alarm")], ["care"])
+        self.an_old_visit_is_taken_back_and_restored(boss, client)
+
+    def an_officer_of_another_grid_is_asked_to_go(self):
+        client = self.log_in(self.hire("sun", "--role", "officer", "--station", "demo",
+                                       "--grids", "g2"))
+        today = Page(client, "/counter").text()
+        self.assertIn("1 户的窗帘还没人去看", today)
+        self.assertNotRegex(today, "上门没见到|住院|赵德顺")
+        Page(client, LEDGER + "rota").open("shift.4.0830").send("rota.save", who="sun")
+        self.assertIn("赵德顺", Page(client, "/counter").text())
+        self.assertNotRegex(Page(client, LEDGER + "care/alerts").text(), "王秀英|宋金花")
+
+    def an_old_visit_is_taken_back_and_restored(self, boss, client):
+        file = LEDGER + "care/file/" + self.people[0]
+        page = Page(client, file).press("care.look").open("undo.3")
+        self.assertRegex(page.text(), "(?s)要撤回这一条吗.*见到了.*liu.*腿脚还好")
+        entry, = self.hub.rows("SELECT id FROM care_entry WHERE result = 'seen'")
+        self.take_pictures(boss, undo=LEDGER + "care/undo/%s/%s" % (self.people[0], entry["id"]))
+        self.assertIn("boss撤回", page.press("care.undo").row("已撤回"))
+        Page(client, LEDGER + "care/kinds/" + self.people[0]).press("begin.3")
+        self.take_pictures(boss, file=file, resident="/counter/resident/" + self.people[2],
+                           agreement=LEDGER + "care/agreement/" + self.people[0])
+        self.assertFalse(page.press("restore.1").row("已撤回"))
+        self.assertIn("腿脚还好", page.row("见到了"))
+
+
+if __name__ == "__main__":
+    ending.main()
