@@ -142,7 +142,8 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
 {
     care_table_add(call, one, (struct outline_part){.id = row.id, .go = row.go},
                    (struct outline_part){.label = follow_up->tag, .mark = OUTLINE_YELLOW},
-                   care_steward_words(call, &one->file));
+                   one->file.steward[0] != '\0' ? ledger_member_name(call, one->file.steward)
+                                                : LT(call, MSG_CARE_NO_STEWARD));
     care_table_add_actions(call, one, row.id, CARE_BY_VISIT, false);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_REMARK,

@@ -59,10 +59,12 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         }
     }
     query_end(query);
-    const char *contact = is_contact ? "" : care_say_last_contact(call, one);
-    if (contact[0] != '\0') {
-        value.line = care_join(call, LF(call, MSG_CARE_LAST_CONTACT_ON, contact),
-                               value.line != NULL ? value.line : "");
+    day_number contact_on =
+        is_contact ? 0 : care_find_last_contact(call->store, one->file.person.id);
+    if (contact_on != 0) {
+        value.line =
+            care_join(call, LF(call, MSG_CARE_LAST_CONTACT_ON, care_day_words(call, contact_on)),
+                      value.line != NULL ? value.line : "");
     }
     return value;
 }

@@ -351,22 +351,22 @@ static void test_an_entry_is_taken_back_and_restored(void)
     press(&scene, head, open_page(&scene, head, "file"), "care.look");
     struct ledger_page question =
         follow(&scene, &head->member, open_page(&scene, head, "file"), "undo.1");
-    CHECK(says(question, "Take back this entry?") && says(question, "Liu"));
+    CHECK(says(question, "Undo this entry?") && says(question, "Liu"));
     press(&scene, head, question, "care.undo");
     CHECK_INT(care_find_last_contact(scene.hub, scene.person), 0);
     (void)leap(&scene, 5, 10);
     press(&scene, head, open_page(&scene, head, "file"), "care.look");
-    CHECK(says(open_page(&scene, head, "file"), "Taken back by Boss"));
+    CHECK(says(open_page(&scene, head, "file"), "Undone by Boss"));
     press(&scene, head, open_page(&scene, head, "file"), "restore.1");
     CHECK_INT(care_find_last_contact(scene.hub, scene.person), day_of_instant(TEST_NOW));
     CHECK_INT(world_int(scene.stage.world.kiosks[0].store,
                         "SELECT count(*) FROM care_entry WHERE undone = ''"),
               1);
     struct ledger_page file = open_page(&scene, head, "file");
-    CHECK(says(file, MARKER " words") && !says(file, "Taken back"));
+    CHECK(says(file, MARKER " words") && !says(file, "Undone"));
     struct ledger_page changes =
         follow(&scene, &head->member, open_page(&scene, head, "history"), "history.changes");
-    CHECK(says(changes, "Took back an entry") && says(changes, "Restored an entry"));
+    CHECK(says(changes, "Undid an entry") && says(changes, "Restored an entry"));
     stop(&scene);
 }
 
@@ -380,7 +380,7 @@ static void test_new_terms_are_not_shown_as_signed(void)
     CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
     submit(&scene, OP_CARE_STEWARD, json_pack("{ss ss}", "person", scene.person, "to", "head"),
            NULL);
-    CHECK(says(open_page(&scene, head, "agreement"), "the worker was: Liu"));
+    CHECK(says(open_page(&scene, head, "agreement"), "the key worker was: Liu"));
     press(&scene, head, open_page(&scene, head, "agreement"), "care.sign");
     CHECK(!says(open_page(&scene, head, "agreement"), "has changed"));
     stop(&scene);
