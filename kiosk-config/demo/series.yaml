@@ -15,7 +15,8 @@
 #   check_in: true makes visitors check in by scanning their slip. Only then can they be marked as absent.
 #     no_show_minutes also turns check-in on, and releases an unclaimed place this long after the start or
 #     the visitor's turn. Places are released only once someone has checked in, in case the kiosk was out
-#     of order. A room that is booked as a whole is therefore never released
+#     of order. A room that is booked as a whole is therefore never released. The waiting list gets
+#     a released place once all of the station's kiosks have synced
 #   turn_minutes: gives each group its own time within the session, this many minutes apart. With more
 #     places than turns, several people are given the same time, as if there were several chairs
 #   collected: true signs children in and out; they can leave only with a named adult. The booking asks

@@ -325,7 +325,7 @@ struct booking_move_facts booking_guest_facts(const char *state, bool has_room, 
                                               instant ends_at)
 {
     int known = booking_state_parse(state);
-    if (known == BOOKING_MISSED && has_room) {
+    if ((known == BOOKING_MISSED || known == BOOKING_WAITING) && has_room) {
         known = BOOKING_BOOKED;
     }
     return (struct booking_move_facts){.is_known = true,

@@ -139,7 +139,7 @@ instant booking_until(instant answer_by, instant starts_at);
 struct verdict booking_judge_accept(const struct booking_move_facts *facts, instant judged_at);
 struct verdict booking_judge_lapse(const struct booking_move_facts *facts, instant judged_at);
 /* The facts of somebody in a list of guests, by the word for their state; has_room: they were
- * marked as absent, and nobody else has the place. */
+ * marked as absent or are waiting, and there is room for them. */
 struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,
                                               instant ends_at);
 /* A slip that is scanned in its time checks in, also that of who came to cancel: until it begins

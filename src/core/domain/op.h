@@ -5,7 +5,9 @@
  * Bodies by kind ("ticket" is ten characters without dashes, "token" the proof of holding a slip):
  *   book      ticket session seats pool("hub" or a kiosk id) [starts_at](as the visitor read it)
  *             [there](1: staff let in who came without one; helper says who)
- *   cancel    ticket token          check_in  ticket token
+ *   cancel    ticket token
+ *   check_in  ticket token [slip](1: the kiosk could not judge the scan, and the hub settles it)
+ *             [came [which]](features/booking/party.h)
  *   rebook    ticket token session seats   (another date of its series, or more or fewer people;
  *                                         always from the hub's pool)
  *   miss      ticket                (made by time: nobody came)

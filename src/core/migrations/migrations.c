@@ -585,6 +585,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_36_danger},
     {format_37_moves},
     {format_38_rota},
+    {format_39_party},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -39,7 +39,8 @@ static const char visitor_views[] =
     "DROP VIEW IF EXISTS report_booking;"
     "CREATE VIEW report_booking AS SELECT ticket, kiosk, programme, session,"
     " " ISO("starts_at") " AS starts_at, seats, state,"
-    " " ISO("created_at") " AS created_at, " BOOKING_STATION " AS station"
+    " " ISO("created_at") " AS created_at, " BOOKING_STATION " AS station,"
+    " CASE WHEN state <> 'checked_in' THEN 0 WHEN came > 0 THEN came ELSE seats END AS came"
     " FROM booking WHERE state <> 'refused';"
 
     "DROP VIEW IF EXISTS report_request;"

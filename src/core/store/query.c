@@ -286,6 +286,7 @@ void query_pending_move(struct store *store, const char *ticket, char kind[OP_KI
         store->db,
         "SELECT kind FROM op WHERE ticket = ?1 AND acked = 0 AND code = 'provisional'"
         " AND kind NOT IN('open', 'tell', 'delay', 'agree', 'follow_up', 'entrust', 'collect')"
+        " AND (kind <> 'check_in' OR body ->> 'slip' IS NULL)" /* It may come to nothing. */
         " AND n NOT IN (SELECT op FROM ticket) ORDER BY n DESC LIMIT 1",
         "s", ticket);
     kind[0] = '\0';

@@ -158,6 +158,8 @@ enum status store_setting_set(struct store *store, const char *key, const char *
 bool store_hub_takes(struct store *store, const char *what);
 /* … `lead`, `slots` and `sharer` of a booking. */
 #define BOOK_MORE "book.more"
+/* … `slip`, `came` and `which` of a check-in. */
+#define CHECK_IN_MORE "check_in.more"
 struct buf;
 /* Hub: sets what this program takes as `ops`, and `more_ops` for what earlier releases have no room
  * for. */

@@ -1,54 +1,12 @@
-/* Who has come, and who has not. */
+/* Marks the parties that did not come, and gives their places on (absence_hold.h). */
 #include <stdio.h>
 
 #include "base/str.h"
-#include "core/staff/right.h"
-#include "features/booking/check_in_undo.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
 
-/* Time marked as absent who had come, at a kiosk that could not say so yet; or who comes late, when
- * nobody else has the place by now, which the hub alone knows. */
-static bool may_come_after_all(struct application *a, const struct booking_row *row)
-{
-    return !is_hub(a->store) || last_word_was_before_absence(a, row) ||
-           pool_balance(a->store, row->session, "hub", 0) >= row->seats;
-}
-
-static void check_in_judge(struct application *a)
-{
-    struct booking_row row;
-    facts_aim_at_date(a);
-    bool is_known = booking_read(a, a->body.ticket, &row);
-    if (is_known && row.facts.state == BOOKING_MISSED && may_come_after_all(a, &row)) {
-        row.facts.state = BOOKING_BOOKED;
-    }
-    if (is_known && !is_hub(a->store) && check_in_undo_is_pending(a->store, a->body.ticket)) {
-        row.facts.state = BOOKING_BOOKED;
-    }
-    if (!move_settle_proof(a, is_known)) {
-        booking_settle(a, booking_judge_check_in(&row.facts, a->judged_at));
-        /* A visitor has the slip; staff let in who has none. */
-        if (a->verdict.code != VERDICT_REFUSED && !right_holds(a, RIGHT_CHECK_IN, a->body.ticket)) {
-            verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
-        }
-    }
-}
-
-static void check_in_effect(struct application *a)
-{
-    struct booking_row row;
-    facts_aim_at_date(a);
-    if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
-        return;
-    }
-    if (row.facts.state == BOOKING_CANCELLED) {
-        /* A hub restored from a backup heard of the cancelling first: the place is given on. */
-        staff_add(a, "excess", a->body.ticket, "check_in");
-        return;
-    }
-    booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
-    ticket_event_add(a, a->body.ticket, "check_in", "");
-}
+/* While places are held back and parties wait, the hub looks this often for the kiosks' syncs. */
+enum { HOLD_CHECK_S = 20 };
 
 static void miss_judge(struct application *a)
 {
@@ -56,7 +14,8 @@ static void miss_judge(struct application *a)
     if (booking_read(a, a->body.ticket, &row) &&
         (row.facts.state == BOOKING_BOOKED || row.facts.state == BOOKING_WAITING)) {
         verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
-        if (row.facts.ends_at > a->judged_at) {
+        if (row.facts.ends_at > a->judged_at &&
+            absence_find_synced_at(a->store, row.session, a->judged_at) == a->judged_at) {
             promote_waiting(a, row.session);
         }
     } else {
@@ -82,6 +41,20 @@ static bool is_any_checked_in(struct store *store, const char *session)
     return db_int(store->db, 0,
                   "SELECT 1 FROM booking WHERE session = ?1 AND state = 'checked_in' LIMIT 1", "s",
                   session) != 0;
+}
+
+/* Lets waiting parties have the places that are no longer held back. Returns whether any that are
+ * still held back are waited for. */
+static bool release_places(struct store *store, const char *session, instant now)
+{
+    int64_t smallest = db_int(
+        store->db, 0, "SELECT min(seats) FROM booking WHERE session = ?1 AND state = 'waiting'",
+        "s", session);
+    int32_t held = smallest > 0 ? absence_count_held(store, session, now) : 0;
+    if (smallest > 0 && smallest <= pool_balance(store, session, "hub", 0) - held) {
+        due_set(store, "promote", session, now);
+    }
+    return held > 0;
 }
 
 /* One op for each party that did not come, where it was possible to say that one came. Who moved up
@@ -113,6 +86,7 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
         char body[64];
         snprintf(body, sizeof body, "{\"ticket\":\"%s\"}", ticket);
         due_submit(store, kind, ticket, due->at, body, now);
+        absence_want_contacts(store, now);
         if (db_status(store->db) != OK ||
             db_int(store->db, 0, "SELECT 1 FROM booking WHERE ticket = ?1 AND state = 'booked'",
                    "s", ticket) != 0) {
@@ -123,13 +97,15 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
         db_int(store->db, 0, "SELECT ends_at FROM session WHERE id = ?1", "s", due->key);
     if (ends_at > now) {
         /* Who moves up late is looked at again when it is over, who has a turn after that. */
-        due_set(store, "miss", due->key,
-                db_int(store->db, ends_at,
-                       "SELECT coalesce(min(starts_at + turn_s + ?3), ?4) FROM booking"
-                       " WHERE starts_at + turn_s + ?3 < ?4 AND session = ?1 AND state = 'booked'"
-                       " AND turn_s > 0"
-                       " AND starts_at + turn_s + ?3 > ?2",
-                       "siii", due->key, now, late_s, ends_at));
+        instant next_at =
+            db_int(store->db, ends_at,
+                   "SELECT coalesce(min(starts_at + turn_s + ?3), ?4) FROM booking"
+                   " WHERE starts_at + turn_s + ?3 < ?4 AND session = ?1 AND state = 'booked'"
+                   " AND turn_s > 0"
+                   " AND starts_at + turn_s + ?3 > ?2",
+                   "siii", due->key, now, late_s, ends_at);
+        bool is_held = release_places(store, due->key, now) && now + HOLD_CHECK_S < next_at;
+        due_set(store, "miss", due->key, is_held ? now + HOLD_CHECK_S : next_at);
         return;
     }
     db_run(store->db, "DELETE FROM due WHERE kind = 'miss' AND key = ?1", "s", due->key);

@@ -183,6 +183,7 @@ static void let_in(struct application *a)
         row.facts.state == BOOKING_BOOKED) {
         booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
         ticket_event_add(a, a->body.ticket, "check_in", "");
+        party_keep_answer(a);
     }
 }
 
@@ -293,6 +294,9 @@ void booking_move(struct application *a, const char *ticket, const struct bookin
                " waiting_parties = waiting_parties + ?3 WHERE id = ?1",
                "sii", row->session, parties * row->seats, parties);
     }
+    if ((from == BOOKING_CHECKED_IN) != (to == BOOKING_CHECKED_IN)) {
+        check_in_mark_figures(a, row);
+    }
     if (takes_place(from) && !takes_place(to)) {
         pool_give_up(a, row->session, row->seats);
         extent_give_up(a, ticket, row);
@@ -325,7 +329,8 @@ static void cancel_judge(struct application *a)
         row.facts.state = BOOKING_BOOKED; /* who does not want it is not called back either */
     }
     if (is_known &&
-        booking_may_leave(row.facts.state, is_collected, row.facts.starts_at, a->judged_at) &&
+        (booking_may_leave(row.facts.state, is_collected, row.facts.starts_at, a->judged_at) ||
+         check_in_was_to_cancel(a, &row)) &&
         !last_word_is_later(a, OP_CHECK_IN)) {
         row.facts.state = BOOKING_BOOKED;
     }
@@ -364,7 +369,7 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
         " CASE WHEN state = 'waiting' THEN (SELECT count(*) FROM booking w WHERE w.session = b.session"
         "  AND w.state = 'waiting' AND w.op <= b.op) ELSE 0 END,"
         " is_offered, answer_by, CASE WHEN state IN('booked','checked_in') THEN turn_s ELSE -1 END,"
-        " guests, purpose FROM booking b WHERE ticket = ?1",
+        " guests, purpose, came, came_which FROM booking b WHERE ticket = ?1",
         "s", ticket);
     if (!query_next(query)) {
         return false;
@@ -388,6 +393,10 @@ static bool put_booking(struct store *store, const struct hub_keys *keys, const 
         put_int(out, "guests", query_int(query, 11));
         put_text(out, "purpose", query_text(query, 12));
     }
+    if (query_int(query, 13) != 0) {
+        put_int(out, "came", query_int(query, 13));
+        put_int(out, "which", query_int(query, 14));
+    }
     const struct series *series =
         catalogue_find_series(store_catalogue_locked(store), query_text(query, 0));
     query_end(query);
@@ -402,11 +411,12 @@ static void merge_booking(struct store *store, const char *ticket, const struct 
     if (booking_state_parse(row_text(body, "state")) >= 0) {
         db_run(store->db,
                "UPDATE booking SET state = ?2, starts_at = ?3, ends_at = ?4, session = ?5,"
-               " seats = ?6, is_offered = ?7, answer_by = ?8,"
+               " seats = ?6, is_offered = ?7, answer_by = ?8, came = ?10, came_which = ?11,"
                " turn_s = CASE ?9 WHEN 0 THEN -1 ELSE ?9 - ?3 END WHERE ticket = ?1",
-               "ssiisiiii", ticket, row_text(body, "state"), row_int(body, "starts_at"),
+               "ssiisiiiiii", ticket, row_text(body, "state"), row_int(body, "starts_at"),
                row_int(body, "ends_at"), row_text(body, "session"), row_int(body, "seats"),
-               row_int(body, "is_offered"), row_int(body, "answer_by"), row_int(body, "turn_at"));
+               row_int(body, "is_offered"), row_int(body, "answer_by"), row_int(body, "turn_at"),
+               row_int(body, "came"), row_int(body, "which"));
     }
 }
 
@@ -465,7 +475,8 @@ static const struct op_row ops[] = {
 };
 static const struct derived_row derived[] = {
     {"booking", "op, ticket, kiosk, programme, session, starts_at, ends_at, seats, pool, state,"
-                " created_at, helper, is_offered, answer_by, turn_s, is_sharer, guests, purpose"},
+                " created_at, helper, is_offered, answer_by, turn_s, is_sharer, guests, purpose,"
+                " came, came_which, came_at"},
     {0},
 };
 static const struct ticket_row ticket = {

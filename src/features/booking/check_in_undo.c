@@ -35,6 +35,8 @@ void check_in_undo_apply(struct application *a, const char *ticket)
     }
     db_run(a->store->db, "DELETE FROM ticket_event WHERE ticket = ?1 AND kind = 'check_in'", "s",
            ticket);
+    db_run(a->store->db, "UPDATE booking SET came = 0, came_which = 0 WHERE ticket = ?1", "s",
+           ticket);
     feed_mark_ticket(a->store, ticket);
     if (is_walk_in(a->store, ticket)) {
         booking_move(a, ticket, &row, BOOKING_CANCELLED);

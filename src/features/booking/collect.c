@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/staff/right.h"
+#include "features/booking/party.h"
 #include "features/booking/places.h"
 
 #define LEAD "(SELECT lead FROM ticket WHERE number = ?1 LIMIT 1)"
@@ -77,6 +78,10 @@ static void entrust_effect(struct application *a)
         return;
     }
     if (str_equal(who, NAMED_NOBODY)) {
+        /* The next names will get the bits of these. */
+        db_run(a->store->db,
+               "UPDATE booking SET came_which = 0 WHERE came_which >= ?2 AND op IN " SLIP_OPS_SQL,
+               "si", a->body.ticket, INT64_C(1) << PARTY_BOOKED_MAX);
         db_run(a->store->db, "DELETE FROM named WHERE lead = " LEAD, "s", a->body.ticket);
         return;
     }

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
 
 bool booking_read(struct application *a, const char *ticket, struct booking_row *out)
@@ -80,6 +81,11 @@ bool facts_gather_pool(struct application *a, const char *id, const struct sessi
         facts->pool_left = (int32_t)query_int(query, 2);
     }
     query_end(query);
+    /* A booking that was made offline may arrive after the start. */
+    if (is_hub(a->store) && a->context != NULL && !facts->is_there &&
+        session->starts_at <= a->context->arrived_at) {
+        facts->pool_left -= absence_count_held(a->store, id, a->context->arrived_at);
+    }
     return true;
 }
 

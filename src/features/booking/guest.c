@@ -11,6 +11,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/change.h"
 #include "features/booking/heard.h"
 #include "features/booking/places.h"
@@ -61,8 +62,13 @@ static void read_guest(struct store *store, struct query *query, struct arena *a
         memcpy(copy, box, row->box_len);
         row->box = copy;
     }
-    row->has_room = str_equal(row->state, booking_state_word(BOOKING_MISSED)) &&
-                    pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
+    int state = booking_state_parse(row->state);
+    instant now = store->env->wall(store->env->ctx);
+    row->has_room =
+        (state == BOOKING_MISSED || (state == BOOKING_WAITING && row->starts_at <= now)) &&
+        pool_balance(store, query_text(query, 8), "hub", 0) >= row->seats;
+    row->may_have_scanned = state == BOOKING_MISSED && is_hub(store) &&
+                            absence_is_held(store, row->ticket, query_text(query, 8), now);
     if (!is_hub(store)) {
         tell_done_here(store, row);
     }

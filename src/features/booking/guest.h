@@ -34,7 +34,8 @@ struct guest_row {
     instant turn_at; /* their own time within the session; 0: none */
     int32_t guests;  /* of a room; 0: not asked */
     char purpose[CONTENT_ID_SIZE];
-    bool has_room;            /* marked as absent, and nobody else has the place yet */
+    bool has_room;            /* absent or waiting, and staff can let them in */
+    bool may_have_scanned;    /* absent, but a kiosk has yet to sync (absence_hold.h) */
     const unsigned char *box; /* in the arena; NULL: nothing is sealed */
     size_t box_len;
 };

@@ -3,9 +3,10 @@
 #define FEATURES_BOOKING_MEASURE_SQL_H
 
 #include "core/store/measure_sql.h"
+#include "features/booking/party.h"
 
-#define BOOKINGS(states)                                                                           \
-    "SELECT " DAY("starts_at") ", sum(seats), '', ?1, '', ''" NOWHERE                              \
+#define BOOKINGS(people, states)                                                                   \
+    "SELECT " DAY("starts_at") ", sum(" people "), '', ?1, '', ''" NOWHERE                         \
                                " FROM booking WHERE programme = ?1" WITHIN(                        \
                                    "starts_at") " AND state IN(" states ") GROUP BY starts_at"
 

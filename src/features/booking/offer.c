@@ -11,7 +11,7 @@ enum { LATE_S = HOUR_S };
 
 #define DUE_LAPSE "lapse"
 
-static bool has_lapsed(struct application *a, const char *ticket)
+bool offer_has_lapsed(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
                   "SELECT 1 FROM booking b WHERE b.ticket = ?1 AND b.state = 'cancelled' AND"
@@ -38,7 +38,7 @@ static enum reason why_gone(struct application *a, const struct booking_row *row
 static struct verdict judge_coming(struct application *a, struct booking_row *row)
 {
     if (is_hub(a->store) && row->facts.state == BOOKING_CANCELLED &&
-        has_lapsed(a, a->body.ticket)) {
+        offer_has_lapsed(a, a->body.ticket)) {
         enum reason reason = why_gone(a, row);
         if (reason != REASON_NONE) {
             return (struct verdict){.code = VERDICT_REFUSED, .reason = reason};
@@ -73,7 +73,7 @@ static void accept_effect(struct application *a)
         return; /* since then, of which a restored hub heard first: so it stays */
     }
     /* A restored hub may not have heard yet that they had moved up. */
-    if (row.facts.state == BOOKING_WAITING || has_lapsed(a, a->body.ticket)) {
+    if (row.facts.state == BOOKING_WAITING || offer_has_lapsed(a, a->body.ticket)) {
         booking_move(a, a->body.ticket, &row, BOOKING_BOOKED);
     }
     db_run(a->store->db, "UPDATE booking SET is_offered = 0, answer_by = 0 WHERE ticket = ?1", "s",

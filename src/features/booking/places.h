@@ -44,6 +44,20 @@ void booking_settle(struct application *application, struct verdict verdict);
 void booking_move(struct application *application, const char *ticket,
                   const struct booking_row *row, enum booking_state to);
 
+/* check_in.c */
+void check_in_judge(struct application *application);
+void check_in_effect(struct application *application);
+/* Whether the op, a cancellation at an offline kiosk, follows the scan that opened the slip there
+ * and has checked the booking in. */
+bool check_in_was_to_cancel(struct application *application, const struct booking_row *row);
+/* Has the figures of the booking's month counted again. */
+void check_in_mark_figures(struct application *application, const struct booking_row *row);
+
+/* party.c: whether the op says who of the party came, why that is refused, and its effect. */
+bool party_is_answered(const struct application *application);
+enum reason party_check_answer(struct application *application, const struct booking_row *row);
+void party_keep_answer(struct application *application);
+
 /* extent.c */
 /* Adds the further slots of the op's room to the facts of its first. */
 void slots_gather(struct application *application, const struct session_plan *first,
@@ -70,6 +84,8 @@ void promote_effect(struct application *application, const char *session);
  * says until when they have to answer, if they have to. */
 void offer_judge_told(struct application *application);
 void offer_follow_told(struct application *application);
+/* Whether the booking was cancelled because nobody answered the offer. */
+bool offer_has_lapsed(struct application *application, const char *ticket);
 
 /* last_word.c: whether this has happened to the ticket at a later time than the op is of. Whoever
  * speaks twice means what they said last, in whatever order the hub hears of it. */

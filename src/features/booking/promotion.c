@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/places.h"
 
 enum { PROMOTE_MAX = VERDICT_PROMOTED_MAX };
@@ -27,6 +28,9 @@ void promote_waiting(struct application *a, const char *session)
                             "SELECT seats FROM booking WHERE ticket = ?1"
                             " AND state IN('booked','checked_in')",
                             "s", a->body.ticket);
+    if (parties > 0) {
+        left -= absence_count_held(a->store, session, a->context->arrived_at);
+    }
     int32_t n = booking_promote(seats, parties, left, chosen, PROMOTE_MAX);
     a->verdict.promoted_count = n;
     for (int32_t i = 0; i < n; i++) {

@@ -25,7 +25,9 @@ enum { UNDONE_BY = ENTRY_N + 1, UNDONE_AT };
     " UNION ALL SELECT o.ticket, o.n, o.judged_at, '', coalesce(b.programme, ''), 0,"               \
     " coalesce(b.seats, 0) FROM op o LEFT JOIN booking b ON b.ticket = o.ticket WHERE o.acked = 0"  \
     " AND o.kind = 'check_in' AND o.code = 'provisional' AND coalesce(b.state, '') <> 'checked_in'" \
-    " AND o.judged_at >= ?2 AND o.judged_at < ?3"
+    " AND o.body ->> 'slip' IS NULL AND o.judged_at >= ?2 AND o.judged_at < ?3"                     \
+    " AND NOT EXISTS (SELECT 1 FROM op l WHERE l.acked = 0 AND l.n > o.n AND l.ticket = o.ticket"   \
+    "  AND l.kind = 'check_in' AND l.code = 'provisional' AND l.body ->> 'came' IS NOT NULL)"
 
 static const struct entry_kind {
     enum op_kind kind, undo;

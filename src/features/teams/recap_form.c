@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/public_words.h"
 #include "core/store/internal.h"
+#include "features/booking/party.h"
 #include "features/teams/content.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
@@ -192,7 +193,8 @@ static void count(struct ledger_call *call, struct form *form)
     }
     struct query *query =
         db_query(call->store->db,
-                 "SELECT sum(CASE WHEN state = 'checked_in' THEN seats ELSE 0 END), sum(seats)"
+                 "SELECT sum(CASE WHEN state = 'checked_in' THEN " PARTY_CAME_SQL " ELSE 0 END),"
+                 " sum(seats)"
                  " FROM booking WHERE session = ?1 AND state IN('checked_in','booked')",
                  "s", form->event);
     if (query_next(query) && query_int(query, 1) > 0) {

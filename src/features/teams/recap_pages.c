@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
+#include "features/teams/unrecorded.h"
 
 enum { WAITS_DAYS = 7 };
 
@@ -208,6 +209,28 @@ static void put_month(struct ledger_call *call, day_number first, day_number nex
                     LN(call, came)));
 }
 
+/* Says what the month's reports count beside the records. */
+static void put_unrecorded(struct ledger_call *call, day_number first, day_number next)
+{
+    int64_t held = 0, came = 0;
+    for (size_t i = 0; is_hub(call->store) && i < call->catalogue->series_len; i++) {
+        const struct series *series = &call->catalogue->series[i];
+        struct unrecorded *all = NULL;
+        size_t n = str_equal(series->station, call->station)
+                       ? unrecorded_list(call->store, call->station, series->id, first, next - 1,
+                                         call->arena, &all)
+                       : 0;
+        for (size_t k = 0; k < n; k++) {
+            held++;
+            came += all[k].came;
+        }
+    }
+    if (held > 0) {
+        ledger_note(call, OUTLINE_INFO,
+                    LF(call, MSG_UNRECORDED_MONTH, LN(call, held), LN(call, came)), NULL);
+    }
+}
+
 static bool show_month(struct ledger_call *call)
 {
     enum { INTO_NEXT = 31, INTO_LAST_YEAR = 360 };
@@ -226,6 +249,7 @@ static bool show_month(struct ledger_call *call)
         teams_lead(call, OUTLINE_TOOL, "month.after", MSG_RECAP_MONTH_AFTER,
                    LP(call, "events/month/%s", teams_date(call, next)));
     }
+    put_unrecorded(call, first, next);
     put_month(call, first, next);
     return true;
 }
@@ -262,6 +286,25 @@ static void put_drop(struct ledger_call *call, const struct recap *recap)
                                      .label = LT(call, MSG_RECAP_DROP),
                                      .deed = ledger_deed(call, OP_RECAP_DROP, body, NULL, "events",
                                                          LT(call, MSG_RECAP_DROPPED))});
+}
+
+static bool show_unrecorded(struct ledger_call *call, const char *event)
+{
+    struct unrecorded found;
+    struct recap_subject subject;
+    if (!ledger_may(call, RIGHT_EDIT, "") ||
+        !unrecorded_find(call->store, call->station, event, call->arena, &found)) {
+        return false;
+    }
+    ledger_title(call, teams_event_name(call, event), teams_day(call, found.day));
+    ledger_note(call, OUTLINE_INFO, LT(call, MSG_UNRECORDED_TAG), LT(call, MSG_UNRECORDED_LINE));
+    ledger_fact(call, LT(call, MSG_RECAP_CAME), LF(call, MSG_RECAP_PEOPLE, LN(call, found.came)));
+    call->page.up = teams_are_kept(call) ? "events" : "";
+    if (teams_are_kept(call) && recap_subject_find(call->catalogue, event, &subject)) {
+        teams_lead(call, OUTLINE_MAIN, "event.note", MSG_RECAP_NOTE_IT,
+                   LP(call, "events/note/%s", event));
+    }
+    return true;
 }
 
 static bool show_one(struct ledger_call *call)
@@ -310,6 +353,11 @@ static bool show_one(struct ledger_call *call)
 static bool show(struct ledger_call *call)
 {
     const char *page = call->args[0];
+    /* A figure's rows lead here, also at a station that keeps no records. */
+    if (str_equal(page, "one") && call->args[2][0] == '\0' &&
+        show_unrecorded(call, call->args[1])) {
+        return true;
+    }
     if (!teams_are_kept(call)) {
         return false;
     }

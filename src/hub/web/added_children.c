@@ -9,6 +9,7 @@
 #include "core/staff/stead.h"
 #include "core/store/body.h"
 #include "features/booking/collect.h"
+#include "features/booking/party.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "service/web_form/phone_in.h"
@@ -91,25 +92,17 @@ static void destroy(struct job_addition *addition)
 
 /* ---- reading the form ---- */
 
-/* Returns the set of the children's names, as far as the member may read them. The names of the
- * booking itself are one text (draft_join_children). */
+/* Returns the set of the children's names, as far as the member may read them. */
 static json_t *list_known(const json_t *guest)
 {
-    static const char enumeration_comma[] = "\xe3\x80\x81";
     const json_t *named = json_object_get(guest, "named");
     json_t *known = json_object();
     for (size_t i = 0; i < json_array_size(named); i++) {
         const json_t *one = json_array_get(named, i);
         const char *at = row_int(one, "is_child") != 0 ? row_text(one, "name") : "";
         while (*at != '\0') {
-            size_t len = 0;
-            while (at[len] != '\0' && !str_starts(at + len, ", ") &&
-                   !str_starts(at + len, enumeration_comma)) {
-                len++;
-            }
-            json_object_setn_new(known, at, len, json_true());
-            at += len;
-            at += *at == '\0' ? 0 : strlen(*at == ',' ? ", " : enumeration_comma);
+            const char *name = at;
+            json_object_setn_new(known, name, party_split_name(name, &at), json_true());
         }
     }
     return known;

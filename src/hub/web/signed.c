@@ -11,6 +11,7 @@
 #include "core/store/body.h"
 #include "core/store/submit.h"
 #include "core/store/typed.h"
+#include "features/booking/party.h"
 #include "features/requests/words.h"
 #include "hub/form/form.h"
 #include "hub/web/added_children.h"
@@ -53,6 +54,18 @@ static void add_times(const struct turn *turn, struct buf *body)
                                             (int)take_number(turn, "time", COMING_TIMES - 1));
         put_int(body, "number", coming.from);
         put_int(body, "until", coming.until);
+    }
+}
+
+/* Which children came: the value of a party_answer. */
+static void add_party(const struct turn *turn, struct buf *body)
+{
+    char text[24];
+    int64_t value = 0;
+    if (turn->job->kind == OP_CHECK_IN &&
+        form_take(turn->request->form, "party", text, sizeof text) &&
+        str_to_int(text, -PARTY_BOOKED_MAX, INT64_MAX, &value)) {
+        party_put_answer(value, body);
     }
 }
 
@@ -126,6 +139,7 @@ void signed_move(struct turn *turn, const struct draft *draft, const char *call)
         request_words_address(turn->job->kind, draft->to, said);
     }
     add_times(turn, said);
+    add_party(turn, said);
     if (ready_is_referral(turn->job->kind, draft->note) ||
         (turn->job->kind == OP_REFUSE && take_number(turn, "referred", 1) == 1)) {
         put_int(said, "referred", 1);

@@ -205,6 +205,7 @@ static bool read_for_visitor(struct app *app)
     lookup_take_dates(app, NULL);
     bool is_here = read_here(app, keys, &app->visit.lookup.ticket);
     if (is_here) {
+        lookup_take_party(app, NULL);
         lookup_restrict(app, NULL);
     }
     return is_here;
@@ -312,8 +313,9 @@ void lookup_number(struct app *app, const char *number, const char *token, struc
     struct lookup *lookup = &app->visit.lookup;
     str_copy(lookup->slip, sizeof lookup->slip, number);
     str_copy(lookup->slip_token, sizeof lookup->slip_token, token);
-    lookup->dates_n = 0;
+    lookup->record_at_ms = lookup->dates_n = 0;
     lookup->shown = SHOWN_NOT_NOW;
+    lookup->is_recorded = false;
     open_ticket(app, lookup->slip, lookup->slip_token, effects);
 }
 
@@ -516,7 +518,6 @@ void lookup_follow_staff(struct app *app, struct effects *effects)
 
 /* ---- by phone ---- */
 
-/* How long until another look-up by phone is allowed; 0: now. */
 void lookup_phone(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
@@ -583,6 +584,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         ticket_answered(lookup, app->setup.now, answer);
         promise_check_ticket(app, &lookup->ticket);
         if (json_is_object(json_object_get(answer, "ticket"))) {
+            lookup_take_party(app, answer);
             lookup_restrict(app, answer);
         }
         lookup->ticket.is_unreached |=

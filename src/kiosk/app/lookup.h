@@ -14,6 +14,7 @@
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "features/booking/party.h"
 #include "service/intent/intent.h"
 #include "service/sync/own_question.h"
 
@@ -73,8 +74,9 @@ struct lookup_ticket {
     int32_t seats, rating, rank;
     int32_t guests, adults, children; /* as in struct ticket_view */
     char purpose[CONTENT_ID_SIZE];
-    bool is_offered;   /* they have a place off the waiting list, and say whether they come */
-    instant answer_by; /* … before then; 0: nobody has told them */
+    struct party attendance; /* with shortened names, if any */
+    bool is_offered;         /* they have a place off the waiting list, and say whether they come */
+    instant answer_by;       /* … before then; 0: nobody has told them */
     enum verdict_code printed;    /* by the token: the verdict when the slip was made */
     bool is_pending;              /* a move made here is not answered by the hub yet */
     bool is_taken_back;           /* that move cancels or withdraws it */
@@ -156,6 +158,9 @@ struct lookup {
     /* It was shown a moment ago, and what that means is still to be done
      * (kiosk/screens/booking/arrive.c). */
     enum lookup_shown { SHOWN_NOT_NOW, SHOWN_SLIP, SHOWN_DATE } shown;
+    /* When the scan is recorded although the hub has not answered; 0: nothing waits for that. */
+    int64_t record_at_ms;
+    bool is_recorded; /* The scan is left to the hub to settle. */
     struct lookup_advice advice;
     struct lookup_found found[LOOKUP_FOUND_MAX];
     int found_n, found_more;
@@ -174,6 +179,8 @@ void lookup_take_title(const struct json_t *object, struct lookup_title *title);
 /* The slip's dates by the hub's answer; NULL: by what is known here. None leaves those there are.
  */
 void lookup_take_dates(struct app *app, const struct json_t *dates);
+/* The ticket's party by the hub's answer; NULL: by what is known here. */
+void lookup_take_party(struct app *app, const struct json_t *answer);
 void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
 /* Takes the hub's answer about a phone number. False: it has no list. */
 bool lookup_take_found(struct lookup *lookup, const struct json_t *answer);

@@ -49,6 +49,24 @@ void lookup_take_dates(struct app *app, const json_t *dates)
     }
 }
 
+void lookup_take_party(struct app *app, const json_t *answer)
+{
+    struct lookup_ticket *ticket = &app->visit.lookup.ticket;
+    struct party here;
+    if (answer != NULL) {
+        party_take(answer, &ticket->attendance);
+        return;
+    }
+    party_read_for_holder(app->setup.store, lookup_has_code(app) ? app->setup.hub_keys : NULL,
+                          ticket->number, app->setup.now, &here);
+    if (here.named == 0 && here.seats > 0) { /* The names that the hub has sent stay. */
+        here.named = ticket->attendance.named;
+        memcpy(here.names, ticket->attendance.names, sizeof here.names);
+    }
+    ticket->attendance = here;
+    wipe_memory(&here, sizeof here);
+}
+
 void lookup_take_advice(struct lookup *lookup, const json_t *answer)
 {
     struct lookup_advice *advice = &lookup->advice;

@@ -245,7 +245,9 @@ void app_update(struct app *app, const struct event *event, struct effects *effe
 int64_t app_deadline_ms(const struct app *app)
 {
     int64_t at = visit_deadline_ms(app);
+    int64_t record_at_ms = app->visit.lookup.record_at_ms;
     int64_t others[] = {keys_deadline_ms(app),
+                        record_at_ms > app->setup.at_ms ? record_at_ms : INT64_MAX,
                         touch_deadline_ms(app),
                         ring_deadline_ms(app),
                         typing_deadline_ms(app),

@@ -71,7 +71,7 @@ enum action_kind {
     ACT_OPEN,      /* arg: which of the reasons, from 1; 0: none is needed */
     ACT_MOVE,      /* arg: enum op_kind; ref: its note, or NULL */
     ACT_WORDS,     /* arg: which of the ready ones, from 1 */
-    ACT_ARRIVED,   /* arg: which of the guests */
+    ACT_ARRIVED,   /* arg: which of the guests; on a ticket's page a party_answer, or 0 */
     ACT_TOLD,      /* ref: what came of it (features/booking/guest.h) */
     ACT_ANSWER,    /* arg: which of the calls */
     ACT_PRESENT,   /* a rider is here */

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/body_writer.h"
 #include "core/i18n/ready.h"
+#include "features/booking/party.h"
 #include "features/requests/words.h"
 
 static void put_book(const struct intent *intent, const char *pool, struct buf *out)
@@ -69,6 +70,7 @@ static void put_move(const struct intent *intent, struct buf *out)
     if (intent->move.is_of_slip) {
         body_add_int(out, "slip", 1);
     }
+    party_put_answer(intent->move.party, out);
     if (intent->kind == OP_REBOOK) {
         body_add_text(out, "session", intent->move.session);
         body_add_int(out, "seats", intent->move.seats);
@@ -79,6 +81,7 @@ static void put_work(const struct intent *intent, struct buf *out)
 {
     body_add_text(out, "by", intent->work.by);
     body_add_if_there(out, "op", intent->work.op);
+    party_put_answer(intent->work.party, out);
     if (intent->work.session[0]) {
         body_add_text(out, "session", intent->work.session);
     }

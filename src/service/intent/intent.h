@@ -114,7 +114,9 @@ struct intent {
             char who[8];                   /* ENTRUST: features/booking/collect.h */
             char others[BOOKING_DATES_MAX - 1][TICKET_SIZE]; /* CANCEL: further dates, by number */
             int32_t others_n;
-            bool is_of_slip; /* CANCEL: no more is known than the slip, which may have many dates */
+            /* CANCEL, CHECK_IN: no more is known than the slip, which may have many dates */
+            bool is_of_slip;
+            int64_t party; /* CHECK_IN: the value of a party_answer, or 0 */
         } move;
         struct { /* QUEUE */
             char id[CONTENT_ID_SIZE];
@@ -130,6 +132,7 @@ struct intent {
             instant until;            /* DELAY; AGREE: when somebody comes … */
             instant ends;             /* … at the latest */
             char op[2 * OP_ID_SIZE + 1]; /* COLLECT: who was named, or ""; QUEUE_CALL: the number */
+            int64_t party;               /* CHECK_IN: the value of a party_answer, or 0 */
         } work;
         struct {                           /* CALL, CALL_OFF, CALL_ANSWER, CALL_CLOSE */
             char screen[SCREEN_WORD_SIZE]; /* CALL: where the visitor is */

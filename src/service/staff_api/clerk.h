@@ -13,6 +13,7 @@
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
 #include "features/booking/collect.h"
+#include "features/booking/party.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
 #include "service/staff_api/sign_in.h"
@@ -69,12 +70,13 @@ struct clerk_guest {
     char state[16];
     instant starts_at, ends_at;
     int32_t seats;
-    bool is_request, is_known, has_room;
+    bool is_request, is_known, has_room, may_have_scanned;
     instant turn_at;
     int32_t guests;
     char purpose_zh[32], purpose_en[32];
     bool is_collected, is_out; /* features/booking/collect.h: that applies, and has happened */
     char children[192];        /* their names, as far as they were given and fit */
+    struct party party;
 };
 /* Who may collect them. */
 struct clerk_named {

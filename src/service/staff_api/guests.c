@@ -17,6 +17,7 @@
 #include "core/store/retired.h"
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
+#include "features/booking/party.h"
 #include "service/staff_api/token.h"
 
 enum { SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
@@ -146,6 +147,10 @@ static void put_extras(const struct desk *desk, const struct guest *guest, struc
     if (series != NULL && series->is_collected) {
         put_int(out, "is_collected", 1);
         put_int(out, "is_out", collect_is_over(desk->store, row->ticket));
+        struct party party;
+        party_read(desk->store, guest->is_known ? desk->keys : NULL, row->ticket, &party);
+        party_put(&party, out);
+        keys_wipe(&party, sizeof party);
         if (guest->is_known) {
             put_named(desk, guest, out);
         }
@@ -170,6 +175,9 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
     put_int(out, "ends_at", row->ends_at);
     put_int(out, "seats", row->seats);
     put_int(out, "has_room", row->has_room);
+    if (row->may_have_scanned) {
+        put_int(out, "may_have_scanned", 1);
+    }
     put_int(out, "is_known", guest->is_known);
     put_text(out, "state", row->state);
     put_extras(desk, guest, out);

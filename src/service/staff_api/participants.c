@@ -131,6 +131,9 @@ static bool read_participant(const struct desk *desk, const struct series *serie
     if (is_open && series->is_collected) {
         add_named(desk, arena, out);
     }
+    if (series->is_collected && str_equal(out->state, "checked_in")) {
+        party_read(desk->store, is_open ? desk->keys : NULL, out->ticket, &out->party);
+    }
     return is_open;
 }
 

@@ -3,6 +3,7 @@
 #define SERVICE_STAFF_API_PARTICIPANTS_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "features/booking/party.h"
 #include "service/staff_api/desk.h"
 
 struct listed_session {
@@ -34,6 +35,7 @@ struct participant {
     const char *name, *phone, *children, *notify; /* "": not given, or erased */
     const char *state;                            /* a word of booking_state */
     struct text purpose;
+    struct party party; /* empty unless they are checked in */
     int32_t people;
     instant turn_at; /* their own time within the session; 0: none */
     instant ends_at;

@@ -86,6 +86,7 @@ void there_put_body(const char *ticket, const char *session, instant starts_at, 
     put_text(out, "pool", "hub");
     put_int(out, "starts_at", starts_at);
     put_int(out, "there", 1);
+    put_int(out, "came", seats);
     put_text(out, "helper", member);
     buf_putc(out, '}');
 }

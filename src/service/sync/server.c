@@ -10,6 +10,7 @@
 #include "core/store/query.h"
 #include "core/store/repair_report.h"
 #include "core/store/vault.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/advice.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
@@ -128,7 +129,8 @@ static void note_contact(struct handling *h, bool has_ops)
 {
     struct link_session *session = h->session;
     session->contact_at = server_now(h);
-    if (has_ops || session->contact_at - session->written_at >= CONTACT_STEP_S) {
+    if (has_ops || session->contact_at - session->written_at >= CONTACT_STEP_S ||
+        absence_wants_contact(h->server->store, session->written_at, session->contact_at)) {
         fleet_contact(h->server->store, session->kiosk, session->contact_at);
         session->written_at = session->contact_at;
     }

@@ -7,6 +7,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"
+#include "features/booking/party.h"
 #include "lib/db/db.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
@@ -146,6 +147,16 @@ out:
     arena_fini(&arena);
 }
 
+static void put_party(struct handling *h, const char *number, bool has_code, struct buf *out)
+{
+    struct party party;
+    bool has_slip = has_code || is_date_of_scanned_slip(h, number);
+    party_read_for_holder(h->server->store, has_slip ? h->server->keys : NULL, number, now_of(h),
+                          &party);
+    party_put(&party, out);
+    keys_wipe(&party, sizeof party);
+}
+
 void server_ask_ticket(struct handling *h, struct buf *out)
 {
     char number[TICKET_SIZE];
@@ -182,6 +193,9 @@ void server_ask_ticket(struct handling *h, struct buf *out)
         query_dates_json(h->server->store, number, out);
     } else {
         buf_puts(out, "[]");
+    }
+    if (rights.shows_details) {
+        put_party(h, number, has_code, out);
     }
     buf_puts(out, ",\"forged\":false}");
 }

@@ -112,6 +112,9 @@ static void test_miss_frees_and_promotes(void)
     world.clock.wall++;
     world_hub_time(&world);
     CHECK_STR(world_state(world.hub.store, absent), "missed");
+    world_settle(&world); /* No kiosk has a scan to send. */
+    world.clock.wall += MINUTE_S;
+    world_settle(&world);
     CHECK_STR(world_state(world.hub.store, waits), "booked");
     CHECK_STR(world_state(world.hub.store, behind), "waiting");
     world_settle(&world);

@@ -231,6 +231,9 @@ static void test_moved_to_another_day(void)
     world.clock.wall = FRIDAY_AT_FIFTEEN + NO_SHOW_S;
     world_hub_time(&world);
     CHECK_STR(world_state(world.hub.store, ticket[1]), "missed");
+    world_settle(&world); /* The kiosk has no scan to send. */
+    world.clock.wall += MINUTE_S;
+    world_settle(&world);
     CHECK_STR(world_state(world.hub.store, ticket[2]), "booked");
     world_settle(&world);
     CHECK(world_agrees(&world, 0));

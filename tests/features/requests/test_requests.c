@@ -311,7 +311,7 @@ static void test_views(void)
     char request[TICKET_SIZE];
     world_start(&world, 1);
     check_columns(&world, "report_booking",
-                  "ticket kiosk programme session starts_at seats state created_at station");
+                  "ticket kiosk programme session starts_at seats state created_at station came");
     check_columns(
         &world, "report_request",
         "ticket kiosk programme kind grid urgency state filed_at due_at closed_at rating station"

@@ -58,14 +58,28 @@ class HallTest(PageTest):
         self.check_page(browser, "hall")
         browser.follow("[value=queue_call] ~ button")
         kiosk.wait(lambda tree: "请 Z101 到夜间窗口" in tree.text(), "the number to be called")
-        browser.wait_for("[value=check_in] ~ button")
-        browser.follow("[value=check_in] ~ button")
+        self.one_child_comes(browser)
         browser.wait_for("[value=collect] ~ button")
         self.check_page(browser, "collect")
         browser.click("[value=collect] ~ button")
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "the child to be signed out")
         self.an_alarm_appears_and_the_login_ends(browser)
+
+    def one_child_comes(self, browser):
+        ticket, session = self.hub.rows("SELECT ticket, session FROM booking")[0].values()
+        browser.wait_for("[value=check_in] ~ button")
+        self.assertIn("只有 王小雨 到了", browser.text())
+        browser.follow("[name=party][value='1'] ~ button")
+        for path in ("/participants/" + session, "/slip/" + ticket, "/guests"):
+            browser.open(self.page + "/counter" + path)
+            browser.wait("document.body.innerText.includes('没来：王小雨')")
+            self.check_page(browser, "one-child-" + path.split("/")[1])
+        self.assertEqual([row["came"] for row in self.hub.report("booking")], [1])
+        browser.open(self.page + "/counter/ledger/events/one/" + session)
+        browser.wait("document.body.innerText.includes('报表按签到的人数算')")
+        self.check_page(browser, "unrecorded")
+        browser.go("/guests")
 
     def hold_still(self, browser, path):
         """Opens a page whose clock stands still, so that only news from the hub can refresh it."""

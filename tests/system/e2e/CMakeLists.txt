@@ -64,6 +64,7 @@ set_tests_properties(e2e_boxes_long PROPERTIES
 yizhan_e2e_test(elder)
 yizhan_e2e_test(afternoon_bookings)
 yizhan_e2e_test(afternoon_requests)
+yizhan_e2e_test(check_in)
 yizhan_e2e_test(writing)
 yizhan_e2e_test(call)
 yizhan_e2e_test(alarm)

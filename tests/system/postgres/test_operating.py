@@ -167,6 +167,8 @@ class OperatingTest(StageTest):
              "DROP TABLE typed_text; DELETE FROM meta WHERE key = 'typed_kinds';"
              "ALTER TABLE concern DROP COLUMN words;"
              "DROP TABLE heard, session_place;"
+             "ALTER TABLE booking DROP COLUMN came CASCADE, DROP COLUMN came_which,"
+             " DROP COLUMN came_at;"
              "DROP TABLE vault_row, vault_key, vault_reader;"
              "ALTER TABLE request DROP COLUMN merged_into CASCADE, DROP COLUMN first_kind CASCADE;"
              "INSERT INTO sensor_alarm(alarm, device, event, at) VALUES('kept', 'd', 'smoke', 1);"

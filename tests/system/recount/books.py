@@ -19,8 +19,8 @@ WITHOUT_GRIDS = {"offers", "jobs", "partners", "services", "special-services", "
                  "loans", "hand-outs", "alarms", "alarms-in-time"}
 
 # One thing that is counted. `of` is every id by which a figure may ask for it.
-Item = collections.namedtuple("Item", "grid of n day age sex is_supplement",
-                              defaults=("", (), 1, None, None, "", False))
+Item = collections.namedtuple("Item", "grid of n day age sex is_supplement is_unrecorded",
+                              defaults=("", (), 1, None, None, "", False, False))
 # `n` is a fraction in the unit that is shown, or None where it is not known.
 Amount = collections.namedtuple("Amount", "n is_supplemented")
 
@@ -59,7 +59,7 @@ class Books:
         self.people, self.lifts, self.files, self.entries = {}, {}, {}, {}
         self.requests, self.postings, self.offers, self.alarms = {}, {}, {}, {}
         self.posts, self.volunteers, self.recaps, self.hours = {}, set(), {}, {}
-        self.bookings, self.supplements = {}, {}
+        self.bookings, self.supplements, self.came = {}, {}, {}
         self.flows = collections.defaultdict(list)
         self.stocks = {}  # by the day on which they were so
         self.began = self.month_over = None
@@ -290,6 +290,10 @@ class Books:
     def _book(self, op, body):
         self.bookings[body["ticket"]] = body
 
+    def _check_in(self, op, body):
+        if "came" in body:
+            self.came[body["ticket"]] = body["came"]
+
     def _present(self, op, body):
         self.flows["check-ins"].append(Item(body["grid"], day=day_of(op["at"])))
 
@@ -402,6 +406,24 @@ class Books:
             yield Item(), {"alarms": alarm["raised"],
                            "alarms-in-time": alarm["met"] <= alarm["due"] and alarm["raised"]}
 
+    def _unrecorded(self):
+        """How many checked in at each session of an activity that has no record, by its id and day."""
+        standing = [recap for recap in self.recaps.values() if recap["minutes"] > 0]
+        came = collections.Counter()
+        for ticket, booking in self.bookings.items():
+            event, day = booking["session"], day_of(booking["starts_at"])
+            ids = self._event(event, day, 0).of
+            is_recorded = any(recap["event"] == event or recap.get("imported") and recap["date"] == day.isoformat()
+                              and recap["event"].split(".")[0] in (ids[0], *ids[2:]) for recap in standing)
+            if self.booking_states[ticket] == "checked_in" and ids[0] in self.content["series"] and not is_recorded:
+                came[event, day] += self.came.get(ticket, booking["seats"])
+        return came
+
+    def _is_in_imported_sum(self, figure, item):
+        return item.is_unrecorded and any(
+            one.get("batch") and one["figure"] == figure["id"] and one["grid"] in ("", item.grid)
+            and one["first"] <= item.day.isoformat() <= one["last"] for one in self.supplements.values())
+
     def _gather_flows(self):
         flows = self.flows
         for item, moments in self._flows_of_matters():
@@ -415,7 +437,11 @@ class Books:
             item = self._event(booking["session"], day_of(booking["starts_at"]), booking["seats"])
             state = self.booking_states[ticket]
             flows["booked"] += [item] * (state in ("booked", "checked_in", "missed"))
-            flows["arrived"] += [item] * (state == "checked_in")
+            flows["arrived"] += [item._replace(n=self.came.get(ticket, item.n))] * (state == "checked_in")
+        for (event, day), came in self._unrecorded().items():
+            item = self._event(event, day, 1)._replace(is_unrecorded=True)
+            flows["events"].append(item)
+            flows["attendance"].append(item._replace(n=came))
         for event, recap in self.recaps.items():
             day = datetime.date.fromisoformat(recap["date"])
             if recap["minutes"] > 0:
@@ -434,7 +460,8 @@ class Books:
         """None: nothing was kept then."""
         measure, day = figure["counts"], min(last, day_of(self.now))
         if measure not in STOCKS:
-            items = [item for item in self.flows[measure] if first <= item.day <= last]
+            items = [item for item in self.flows[measure] if first <= item.day <= last
+                     and not self._is_in_imported_sum(figure, item)]
         elif day in self.stocks:
             items = self.stocks[day][measure]
         else:
@@ -503,7 +530,9 @@ class Books:
 
     def events(self, first, last):
         """The date of each that is not confidential, how many came, and its volunteers' hours."""
-        for event, recap in self.recaps.items():
+        unrecorded = {event: {"minutes": 1, "date": day.isoformat(), "came": came}
+                      for (event, day), came in self._unrecorded().items()}
+        for event, recap in {**self.recaps, **unrecorded}.items():
             is_told = not any(self.content[kind].get(id, {}).get("confidential")
                               for id in self._event(event, None, 0).of for kind in ("series", "occasion"))
             if is_told and recap["minutes"] > 0 and first.isoformat() <= recap["date"] <= last.isoformat():

@@ -29,7 +29,9 @@ static bool find_session(struct life *life, struct story *story, day_number day,
 
 static instant arrive(struct life *life, struct story *story)
 {
-    STORY_DO(life, story, OP_CHECK_IN, "'ticket':'%s'", story->id);
+    /* Of some parties only one comes. */
+    STORY_DO(life, story, OP_CHECK_IN, "'ticket':'%s'%s", story->id,
+             story->id[TICKET_SIZE - 2] % 4 == 0 ? ",'came':1" : "");
     return 0;
 }
 

@@ -18,6 +18,7 @@
 #include "kiosk_node.h"
 #include "programme.h"
 #include "riders.h"
+#include "scans.h"
 #include "trace.h"
 
 enum {
@@ -548,6 +549,9 @@ void actors_visit(struct world *world)
             continue;
         }
         visit(world, kiosk, &rng);
+        if (kiosk->is_up && rng_chance(&rng, 80)) {
+            scans_act(world, kiosk, &rng);
+        }
         break;
     }
     if (!world->is_calm) {

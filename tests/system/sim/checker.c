@@ -18,6 +18,7 @@
 #include "phones.h"
 #include "relocations.h"
 #include "riders.h"
+#include "scans.h"
 #include "sensors.h"
 #include "sightings.h"
 #include "trace.h"
@@ -125,13 +126,14 @@ static void check_places(struct world *world, struct db *db)
             "  WHERE i.kind = 'excess' AND i.detail = s.id)",
             "overbooked");
     } else {
-        /* … but for who came in time and was marked as absent before the hub heard of it. */
+        /* … but for who came in time and whose offer lapsed before the hub heard of it. The place
+         * of an absentee is held back until every kiosk has synced. */
         expect_no_rows(world, db,
                        "SELECT session, owner || ' has ' || (granted - returned - drawn)"
                        " FROM pool p WHERE granted - returned - drawn < 0 AND NOT EXISTS (SELECT 1"
                        "  FROM booking b JOIN op c ON c.ticket = b.ticket JOIN op m"
                        "  ON m.ticket = b.ticket WHERE b.session = p.session"
-                       "  AND c.kind = 'check_in' AND c.code = 'accepted' AND m.kind = 'miss'"
+                       "  AND c.kind = 'check_in' AND c.code = 'accepted' AND m.kind = 'lapse'"
                        "  AND m.code = 'accepted' AND c.judged_at <= m.judged_at)",
                        "overbooked");
     }
@@ -518,6 +520,7 @@ void checker_conclude(struct world *world)
     check_decided(world, db);
     check_taken(world, db);
     riders_check(world, db);
+    scans_check(world, db);
     sensors_check(world, db);
     community_check(world, world->tally);
     sightings_check(world);

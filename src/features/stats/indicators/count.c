@@ -187,6 +187,19 @@ static bool is_selected(struct count *count, const struct figure *figure, const 
     return is_among(row->subject, one->subjects);
 }
 
+/* An office's sum is imported only for months without recorded events. It includes the events at
+ * which people only checked in. */
+static bool is_in_imported_sum(const struct count *count, const struct figure *figure,
+                               const struct counted *row)
+{
+    return (row->traits & COUNTED_BY_CHECK_INS) != 0 &&
+           db_int(
+               count->store->db, 0,
+               "SELECT 1 FROM supplement WHERE station = ?1 AND last_day >= ?2"
+               " AND first_day <= ?2 AND figure = ?3 AND batch <> '' AND grid IN('', ?4) LIMIT 1",
+               "siss", count->station, (int64_t)row->day, figure->id, row->grid) != 0;
+}
+
 static void choose_rows(struct count *count, const struct figure *figure,
                         const struct reading *reading, struct sum *sum)
 {
@@ -198,7 +211,8 @@ static void choose_rows(struct count *count, const struct figure *figure,
             (figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
             (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
             (figure->of.len > 0 && !is_selected(count, figure, row, &selections)) ||
-            (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household))) {
+            (figure->measure == MEASURE_HOUSEHOLDS && str_equal(row->household, household)) ||
+            is_in_imported_sum(count, figure, row)) {
             continue;
         }
         household = row->household;

@@ -76,7 +76,8 @@ enum counted_trait {
     COUNTED_IN_TIME = 2,  /* this and the rest: a settled matter */
     COUNTED_RATED = 4,
     COUNTED_SATISFIED = 8,
-    COUNTED_DELAYED = 16, /* a late request whose due time staff have moved */
+    COUNTED_DELAYED = 16,      /* a late request whose due time staff have moved */
+    COUNTED_BY_CHECK_INS = 32, /* an event without a record (features/teams/unrecorded.h) */
 };
 /* One thing that is counted. Texts are never NULL. */
 struct counted {

@@ -21,6 +21,7 @@
 #include "features/roster/card.h"
 #include "features/stats/indicators/subjects.h"
 #include "features/teams/measure_sql.h"
+#include "features/teams/unrecorded.h"
 #include "features/wall/measure_sql.h"
 
 /* ---- gathering ---- */
@@ -251,7 +252,8 @@ static void read_events(struct reading *reading)
 }
 
 /* A booking is of its programme's station, at whichever terminal it was made. */
-static void read_bookings(struct reading *reading)
+static void read_programmes(struct reading *reading, uint64_t kinds,
+                            void (*add)(struct reading *reading, const char *programme))
 {
     struct count *count = reading->count;
     char programme[CONTENT_ID_SIZE] = "";
@@ -263,11 +265,45 @@ static void read_bookings(struct reading *reading)
         has_more = query_next(query) && str_copy(programme, sizeof programme, query_text(query, 0));
         query_end(query);
         const struct subject *series =
-            subject_find(count->subjects, KIND(SERIES) | KIND(ROOM), programme, count->today);
+            subject_find(count->subjects, kinds, programme, count->today);
         if (has_more && series != NULL && str_equal(series->station, count->station)) {
-            add_rows(reading, programme, place_event);
+            add(reading, programme);
         }
     }
+}
+
+static void add_bookings(struct reading *reading, const char *programme)
+{
+    add_rows(reading, programme, place_event);
+}
+
+static void read_bookings(struct reading *reading)
+{
+    read_programmes(reading, KIND(SERIES) | KIND(ROOM), add_bookings);
+}
+
+static void add_unrecorded(struct reading *reading, const char *programme)
+{
+    struct count *count = reading->count;
+    struct unrecorded *all = NULL;
+    size_t n = unrecorded_list(count->store, count->station, programme, reading->months.first,
+                               reading->months.last, count->arena, &all);
+    for (size_t i = 0; i < n; i++) {
+        struct counted row = {.day = all[i].day,
+                              .n = reading->measure == MEASURE_EVENTS ? 1 : all[i].came,
+                              .grid = "",
+                              .subject = "",
+                              .ref = all[i].event,
+                              .traits = COUNTED_BY_CHECK_INS};
+        place_event(count, &row);
+        reading_add(reading, row);
+    }
+}
+
+static void read_held(struct reading *reading)
+{
+    read_events(reading);
+    read_programmes(reading, KIND(SERIES), add_unrecorded);
 }
 
 /* ---- of content and cards ---- */
@@ -380,11 +416,12 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_ORDERED] = OF_REQUESTS(ORDERED),
         [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},
-        [MEASURE_BOOKED] = {read_bookings, BOOKINGS("'booked', 'checked_in', 'missed'"), IN_GRIDS,
-                            NULL, false},
-        [MEASURE_ARRIVED] = {read_bookings, BOOKINGS("'checked_in'"), IN_GRIDS, NULL, false},
-        [MEASURE_EVENTS] = {read_events, EVENTS("1"), IN_GRIDS, "events/one/", false},
-        [MEASURE_ATTENDANCE] = {read_events, EVENTS("came"), IN_GRIDS, "events/one/", false},
+        [MEASURE_BOOKED] = {read_bookings, BOOKINGS("seats", "'booked', 'checked_in', 'missed'"),
+                            IN_GRIDS, NULL, false},
+        [MEASURE_ARRIVED] = {read_bookings, BOOKINGS(PARTY_CAME_SQL, "'checked_in'"), IN_GRIDS,
+                             NULL, false},
+        [MEASURE_EVENTS] = {read_held, EVENTS("1"), IN_GRIDS, "events/one/", false},
+        [MEASURE_ATTENDANCE] = {read_held, EVENTS("came"), IN_GRIDS, "events/one/", false},
         [MEASURE_VOLUNTEER_HOURS] = {read_events, HOURS, IN_GRIDS, NULL, false},
         [MEASURE_CHECK_INS] = {.read = read_plain, .sql = CHECK_INS, .lies = IN_GRIDS},
         [MEASURE_LOANS] = {.read = read_plain, .sql = LOANS},

@@ -87,16 +87,19 @@ static void put_row(const struct figure_page *page, const struct counted *row, s
     struct ledger_call *call = page->view->call;
     const struct measure_row *measure = measure_row(page->figure->measure);
     const char *leads_to = row->is_supplement ? "supplement/one/" : measure->leads_to;
-    ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = LP(call, "row.%zu", number),
-                         .label = label_of(page, row),
-                         .line = line_of(page, row),
-                         .tag = counted_is_by_hand(row) ? LT(call, MSG_FIGURES_SUPPLEMENT) : NULL,
-                         .is_personal = measure->is_of_people,
-                         .go = leads_to != NULL && row->ref[0] != '\0'
-                                   ? LP(call, "%s%s", leads_to, row->ref)
-                                   : NULL});
+    bool is_unrecorded = (row->traits & COUNTED_BY_CHECK_INS) != 0;
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = LP(call, "row.%zu", number),
+                                           .label = label_of(page, row),
+                                           .line = line_of(page, row),
+                                           .tag = counted_is_by_hand(row)
+                                                      ? LT(call, MSG_FIGURES_SUPPLEMENT)
+                                                  : is_unrecorded ? LT(call, MSG_UNRECORDED_TAG)
+                                                                  : NULL,
+                                           .is_personal = measure->is_of_people,
+                                           .go = leads_to != NULL && row->ref[0] != '\0'
+                                                     ? LP(call, "%s%s", leads_to, row->ref)
+                                                     : NULL});
 }
 
 /* People are listed for who looks after their grid. Returns how many were left out. */

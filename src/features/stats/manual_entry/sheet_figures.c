@@ -132,8 +132,10 @@ static bool is_flow_known(const struct planning *p, int64_t *out)
     *out = 0;
     for (size_t i = 0; i < rows.n; i++) {
         const struct counted *row = rows.all[i];
-        is_known = is_known || (!row->is_supplement && row->n != 0);
-        *out += !row->is_supplement && (is_whole || str_equal(row->grid, one->grid)) ? row->n : 0;
+        /* The imported sum will replace the events that are counted by check-ins. */
+        bool counts = !row->is_supplement && (row->traits & COUNTED_BY_CHECK_INS) == 0;
+        is_known = is_known || (counts && row->n != 0);
+        *out += counts && (is_whole || str_equal(row->grid, one->grid)) ? row->n : 0;
     }
     for (const struct supplement *was = p->near; was < p->near + p->near_len; was++) {
         bool counts = was->batch[0] == '\0' && (is_whole || str_equal(was->grid, one->grid));

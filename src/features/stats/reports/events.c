@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "core/store/internal.h"
+#include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/subjects.h"
 #include "features/stats/reports/making.h"
 #include "features/teams/recap.h"
+#include "features/teams/unrecorded.h"
 
 enum { COMING_DAYS = 7, SIGNED_ABREAST = 4, SIGN_IN_LINES = 32, SIGN_IN_LINES_MAX = 320 };
 
@@ -15,6 +17,7 @@ struct event {
     const char *id, *programme, *name, *when, *where, *who, *grid_id, *grid, *teams, *words;
     day_number day;
     bool is_noted, is_imported, is_confidential;
+    bool is_unrecorded; /* `came` is the number of check-ins */
     int64_t capacity, booked, came, minutes, volunteers, volunteer_minutes;
 };
 
@@ -44,41 +47,36 @@ static bool find_subject(struct count *count, const struct catalogue *catalogue,
     return true;
 }
 
-struct event_list events_noted(const struct paper_order *order, struct arena *arena)
-{
-#define NOTED " FROM recap WHERE station = ?1 AND day >= ?2 AND day <= ?3 AND minutes > 0"
-    const struct catalogue *catalogue = store_catalogue(order->store);
-    struct count *count = count_begin(order->store, order->keys, order->station, order->now, arena);
-    int64_t first = order->months.first, last = order->months.last;
-    int64_t most =
-        db_int(order->store->db, 0, "SELECT count(*)" NOTED, "sii", order->station, first, last);
-    struct event_list list = {.all = arena_array(arena, (size_t)most, sizeof *list.all)};
-    struct query *query =
-        db_query(order->store->db, "SELECT event, day, title" NOTED " ORDER BY day, event LIMIT ?4",
-                 "siii", order->station, first, last, most);
-    while (query_next(query)) {
-        struct recap_subject subject = {0};
-        const char *id = query_text(query, 0), *title = query_text(query, 2);
-        bool is_known =
-            find_subject(count, catalogue, id, (day_number)query_int(query, 1), arena, &subject);
-        if (subject.is_confidential) {
-            list.untold++;
-            continue;
-        }
-        const char *name = title[0] != '\0' ? title
-                           : is_known       ? text_in(subject.name, order->lang)
-                                            : text_get(order->lang, MSG_RECAP_UNNAMED);
-        list.all[list.n++] =
-            (struct event_line){arena_strdup(arena, id), arena_strdup(arena, name),
-                                instant_of_day((day_number)query_int(query, 1), 0)};
-    }
-    return list;
-}
-
 static int compare_lines(const void *a, const void *b)
 {
     const struct event_line *left = a, *right = b;
     return left->at != right->at ? (left->at > right->at ? 1 : -1) : strcmp(left->id, right->id);
+}
+
+/* The events that the figures count: recorded ones, and those that have only check-ins. */
+struct event_list events_noted(const struct paper_order *order, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(order->store);
+    struct count *count = count_begin(order->store, order->keys, order->station, order->now, arena);
+    const struct reading *held = measure_read(count, MEASURE_EVENTS, order->months);
+    struct event_list list = {.all = arena_array(arena, held->n + 1, sizeof *list.all)};
+    for (size_t i = 0; i < held->n; i++) {
+        const struct counted *row = &held->rows[i];
+        struct recap_subject subject = {0};
+        bool is_known = find_subject(count, catalogue, row->ref, row->day, arena, &subject);
+        if (subject.is_confidential) {
+            list.untold++;
+            continue;
+        }
+        const char *name = row->words[0] != '\0' ? row->words
+                           : is_known            ? text_in(subject.name, order->lang)
+                                                 : text_get(order->lang, MSG_RECAP_UNNAMED);
+        list.unrecorded += (row->traits & COUNTED_BY_CHECK_INS) != 0;
+        list.all[list.n++] =
+            (struct event_line){row->ref, arena_strdup(arena, name), instant_of_day(row->day, 0)};
+    }
+    qsort(list.all, list.n, sizeof *list.all, compare_lines);
+    return list;
 }
 
 struct event_list events_coming(const struct paper_order *order, struct arena *arena)
@@ -149,6 +147,18 @@ static void read_recap(struct making *making, const struct recap_subject *subjec
     }
 }
 
+static void read_check_ins(struct making *making, struct event *event)
+{
+    struct unrecorded found;
+    if (!event->is_noted && unrecorded_find(making->order->store, making->order->station, event->id,
+                                            making->arena, &found)) {
+        event->is_unrecorded = true;
+        event->programme = arena_strndup(making->arena, event->id, strcspn(event->id, "."));
+        event->day = found.day;
+        event->came = found.came;
+    }
+}
+
 static void read_numbers(struct making *making, struct event *event)
 {
     struct db *db = making->order->store->db;
@@ -191,6 +201,7 @@ static bool read_event(struct making *making, const char *id, struct event *even
         .is_confidential = subject.is_confidential,
         .capacity = series != NULL ? series->bookable.capacity : 0};
     read_recap(making, &subject, event);
+    read_check_ins(making, event);
     event->programme = is_known ? event->programme : ""; /* it may have been confidential */
     const struct subject *then = find_programme(making->count, id, event->day, making->arena);
     if (event->grid_id[0] == '\0' && then != NULL) {
@@ -203,7 +214,7 @@ static bool read_event(struct making *making, const char *id, struct event *even
         event->when = arena_printf(making->arena, "%s %s", event->when,
                                    text_span(making->arena, plan.starts_at, plan.ends_at));
     }
-    return event->is_noted || is_planned;
+    return event->is_noted || event->is_unrecorded || is_planned;
 }
 
 /* ---- pages ---- */
@@ -219,6 +230,12 @@ static struct paper_cell minutes_cell(struct making *making, const struct event 
 {
     return event->is_noted && !event->is_imported ? making_number(making, event->minutes)
                                                   : (struct paper_cell){0};
+}
+
+/* A sheet that is printed on the day leaves the number to be written in. */
+static bool is_over_unrecorded(const struct making *making, const struct event *event)
+{
+    return event->is_unrecorded && event->day < day_of_instant(making->order->now);
 }
 
 static void put_facts(struct making *making, const struct event *event)
@@ -242,7 +259,8 @@ static void put_facts(struct making *making, const struct event *event)
         {minutes_cell(making, event), MSG_PAPER_EVENT_MINUTES, false},
         {event->capacity > 0 && !event->is_imported ? making_number(making, event->booked) : none,
          MSG_PAPER_EVENT_BOOKED, false},
-        {event->is_noted ? came : none, MSG_PAPER_EVENT_CAME, false},
+        {event->is_noted || is_over_unrecorded(making, event) ? came : none, MSG_PAPER_EVENT_CAME,
+         false},
         {has_volunteers ? making_number(making, event->volunteers) : none,
          MSG_PAPER_EVENT_VOLUNTEERS, false},
         {has_volunteers ? hours_cell(making, event->volunteer_minutes) : none,
@@ -302,6 +320,8 @@ static void put_page(struct making *making, const struct event *event)
     put_facts(making, event);
     if (event->is_imported) {
         making_note(making, MT(making, MSG_PAPER_EVENT_IMPORTED));
+    } else if (is_over_unrecorded(making, event)) {
+        making_note(making, MT(making, MSG_UNRECORDED_LINE));
     }
     put_sign_in(making, 1, SIGN_IN_LINES);
     making_heading(making, MT(making, MSG_PAPER_PHOTOS), NULL);
@@ -373,7 +393,7 @@ static void put_row(struct making *making, struct paper_table *table, const stru
         {.text = event->is_imported ? MT(making, MSG_PAPER_YES) : NULL},
         {.text = event->where},
         {.text = event->teams},
-        {.text = event->words},
+        {.text = event->is_unrecorded ? MT(making, MSG_UNRECORDED_TAG) : event->words},
         {.text = event->programme},
         {.text = event->grid_id}};
     memcpy(making_row(making, table), cells, table->columns_len * sizeof cells[0]);
@@ -397,6 +417,9 @@ enum status events_make(struct making *making)
     }
     making->document->list = *table;
     making_legend(making);
+    if (list.unrecorded > 0) {
+        making_note(making, MF(making, MSG_UNRECORDED_PAPER, MN(making, (int64_t)list.unrecorded)));
+    }
     if (list.untold > 0) {
         making_note(making, MF(making, MSG_PAPER_EVENTS_UNTOLD, MN(making, (int64_t)list.untold)));
     } else if (list.n == 0) {

@@ -57,7 +57,8 @@ struct event_list {
         instant at; /* of one that was noted only the day counts */
     } * all;
     size_t n;
-    size_t untold; /* confidential ones that were noted beside these */
+    size_t untold;     /* confidential ones that were noted beside these */
+    size_t unrecorded; /* those of `all` that have only check-ins */
 };
 /* In the order's months. */
 struct event_list events_noted(const struct paper_order *order, struct arena *arena);

@@ -139,6 +139,10 @@ static bool show_events(struct ledger_call *call, const struct paper_order *orde
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_PAPER_EVENTS_NONE),
                     LT(call, MSG_PAPER_EVENTS_NONE_DO));
     }
+    if (list.unrecorded > 0) {
+        ledger_note(call, OUTLINE_INFO,
+                    LF(call, MSG_UNRECORDED_PAPER, LN(call, (int64_t)list.unrecorded)), NULL);
+    }
     if (list.untold > 0) {
         ledger_note(call, OUTLINE_INFO,
                     LF(call, MSG_PAPER_EVENTS_UNTOLD, LN(call, (int64_t)list.untold)), NULL);

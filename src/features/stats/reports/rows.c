@@ -93,7 +93,9 @@ static void put_row(struct making *making, const struct figure *counted, const s
     }
     cells[GRID_ID].text = arena_strdup(making->arena, row->grid);
     cells[GRID].text = making_grid_name(making, row->grid);
-    if (row->is_supplement || of == OF_EVENTS) {
+    if ((row->traits & COUNTED_BY_CHECK_INS) != 0) {
+        cells[REMARK].text = MT(making, MSG_UNRECORDED_TAG);
+    } else if (row->is_supplement || of == OF_EVENTS) {
         cells[REMARK].text = arena_strdup(making->arena, row->words);
     }
 }

@@ -40,7 +40,8 @@ void page_queues(struct html *html, const char *station, bool is_on_today);
 void page_calls(struct html *html, const struct json_t *calls, const char *chosen);
 /* Of a booking in the list of who comes: who they are, and whether they can be let in now. */
 const char *guest_say_name(struct html *html, const struct json_t *guest);
-void guest_put_end(struct html *html, const struct json_t *guest);
+/* `may_correct` adds the buttons that take back a child who was said to be there. */
+void guest_put_end(struct html *html, const struct json_t *guest, bool may_correct);
 /* A slip anew, with its code; matter: NULL for a booking. */
 struct slip_answers {
     const struct json_t *guest, *slip, *matter, *held;

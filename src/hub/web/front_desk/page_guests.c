@@ -7,6 +7,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
+#include "features/booking/party.h"
 #include "features/corrections/correction.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -48,8 +49,55 @@ static void put_collectors(struct html *html, const json_t *guest)
     }
 }
 
+/* `party` is the value of a party_answer, or 0. */
+static void put_check_in(struct html *html, const json_t *guest, int64_t party, const char *label)
+{
+    html_form(html, "/move", "");
+    html_hidden(html, "ticket", row_text(guest, "ticket"));
+    html_hidden(html, "move", "check_in");
+    if (party != 0) {
+        html_hidden(html, "party", text_number(html->arena, party));
+    }
+    /* What was refused on an older page is asked anew. */
+    html_hidden(html, "turn", text_number(html->arena, html->now));
+    html_submit(html, label, "little");
+}
+
+/* A button for each answer to the question which children came. Returns how many there are. */
+static size_t put_answers(struct html *html, const json_t *guest, bool may_correct)
+{
+    struct party *party = arena_alloc(html->arena, sizeof *party);
+    struct party_answer *answers = NULL;
+    party_take(guest, party);
+    size_t shown = 0, n = party_list_answers(party, html->lang, html->arena, &answers);
+    for (size_t i = 0; i < n; i++) {
+        if (may_correct || !answers[i].is_correction) {
+            put_check_in(html, guest, answers[i].value, answers[i].label);
+            shown++;
+        }
+    }
+    return shown;
+}
+
+/* Says which children came, and asks as long as that is open or more of them may come. */
+static void put_party(struct html *html, const json_t *guest, bool may_correct)
+{
+    struct party *party = arena_alloc(html->arena, sizeof *party);
+    party_take(guest, party);
+    const char *words = party_describe(party, html->lang, html->arena);
+    bool is_open = party_is_unconfirmed(party);
+    if (words != NULL) {
+        html_write(html, "<span class=\"who-came\"><span class=\"tag %s\">%s</span>",
+                   is_open ? "yellow" : "green", words);
+        if (is_open || may_correct || row_int(guest, "is_out") == 0) {
+            (void)put_answers(html, guest, may_correct);
+        }
+        html_write(html, "</span>");
+    }
+}
+
 /* A button for who can be let in now, else a word for why not. */
-void guest_put_end(struct html *html, const json_t *guest)
+void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
 {
     const char *state = row_text(guest, "state");
     struct booking_move_facts facts =
@@ -57,17 +105,23 @@ void guest_put_end(struct html *html, const json_t *guest)
                             row_int(guest, "ends_at"));
     struct verdict verdict = booking_judge_check_in(&facts, html->now);
     bool has_children = row_int(guest, "is_collected") != 0 && facts.state == BOOKING_CHECKED_IN;
+    if (has_children) {
+        put_party(html, guest, may_correct);
+    }
     if (has_children && row_int(guest, "is_out") == 0) {
         put_collectors(html, guest);
         return;
     }
+    if (row_int(guest, "may_have_scanned") != 0) {
+        html_write(html, "<span class=\"tag yellow\">%s</span>", html_say(html, MSG_ARRIVE_UNSURE));
+    } else if (verdict.code != VERDICT_REFUSED && str_equal(state, "waiting")) {
+        html_write(html, "<span class=\"tag\">%s</span>",
+                   html_say_word(html, "booking_state", state));
+    }
     if (verdict.code != VERDICT_REFUSED) {
-        html_form(html, "/move", "");
-        html_hidden(html, "ticket", row_text(guest, "ticket"));
-        html_hidden(html, "move", "check_in");
-        /* What was refused on an older page is asked anew. */
-        html_hidden(html, "turn", text_number(html->arena, html->now));
-        html_submit(html, html_say(html, MSG_STAFF_ARRIVED), "little");
+        if (put_answers(html, guest, false) == 0) {
+            put_check_in(html, guest, 0, html_say(html, MSG_STAFF_ARRIVED));
+        }
         return;
     }
     if (facts.state == BOOKING_CHECKED_IN && !has_children) {
@@ -128,7 +182,7 @@ static void put_guest(struct html *html, const json_t *guest)
                row_text(guest, "ticket"), guest_say_name(html, guest), markup_time(html, at),
                matter_title(guest, html->lang), html_say(html, MSG_SESSION_PARTY_COUNT, party),
                html_some(html, " · %s", purpose), html_some(html, " · %s", children));
-    guest_put_end(html, guest);
+    guest_put_end(html, guest, false);
     html_write(html, "</li>\n");
 }
 

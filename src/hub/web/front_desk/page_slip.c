@@ -170,7 +170,7 @@ static void put_side(struct html *html, const struct member *member, const json_
         html_write(html, "<a href=\"" COUNTER_ROOT "/matter/%s#matter\">%s</a>",
                    row_text(guest, "ticket"), html_say(html, MSG_COUNTER_SLIP_MATTER));
     } else {
-        guest_put_end(html, guest);
+        guest_put_end(html, guest, true);
     }
     if (admin_may(member, member->station)) {
         html_write(html, "<a href=\"" COUNTER_ROOT ADMIN_ROOT "/log?about=%s\">%s</a>",

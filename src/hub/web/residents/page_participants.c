@@ -51,17 +51,20 @@ static void put_participant(struct html *html, const struct listed_session *sess
                        : session->plan.series->is_room
                            ? text_span(html->arena, session->plan.starts_at, one->ends_at)
                            : NULL;
-    const char *tone = str_equal(one->state, "checked_in") ? "green"
-                       : str_equal(one->state, "booked")   ? "blue on-screen"
-                                                           : "yellow";
+    bool is_in = str_equal(one->state, "checked_in") && !party_is_unconfirmed(&one->party);
+    const char *tone = is_in                             ? "green"
+                       : str_equal(one->state, "booked") ? "blue on-screen"
+                                                         : "yellow";
     number_show(one->ticket, number);
     html_write(html,
                "<tr><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
                "<td>%s</td><td><a class=\"whole\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a></td>"
-               "<td><span class=\"tag %s\">%s</span></td></tr>\n",
+               "<td><span class=\"tag %s\">%s</span>%s</td></tr>\n",
                nth, who, html_say(html, MSG_SESSION_PARTY_COUNT, one->people),
                html_some(html, " · %s", when), markup_phone(html, one), one->ticket, number, tone,
-               html_say_word(html, "booking_state", one->state));
+               html_say_word(html, "booking_state", one->state),
+               html_some(html, "<br><small>%s</small>",
+                         party_describe(&one->party, html->lang, html->arena)));
 }
 
 static void put_table(struct html *html, const struct participants *list)

@@ -143,7 +143,7 @@ static void put_booking(const struct results_page *page, const char *ticket, con
                           html_say(html, MSG_PAGE_SEATS_N, row_int(guest, "seats"))));
     if (day_of_instant(starts_at) == day_of_instant(html->now)) {
         html_write(html, "<div class=\"arrival\">");
-        guest_put_end(html, guest);
+        guest_put_end(html, guest, false);
         html_write(html, "</div></li>\n");
         return;
     }

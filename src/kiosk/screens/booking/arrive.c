@@ -3,6 +3,9 @@
 #include "base/str.h"
 #include "kiosk/screens/booking/sessions.h"
 
+/* A link can seem to be up long after the hub has gone, and a visitor does not wait that long. */
+enum { ANSWER_WAIT_MS = 2000 };
+
 static const struct lookup_ticket *ticket_of(const struct app *app)
 {
     return &app->visit.lookup.ticket;
@@ -28,20 +31,137 @@ static const struct slip_date *date_meant(const struct app *app)
     return query_date_meant(lookup->dates, (size_t)lookup->dates_n, app->setup.now);
 }
 
+static bool has_state(const struct lookup_ticket *ticket, enum booking_state state)
+{
+    return str_equal(ticket->state, booking_state_word(state));
+}
+
 /* Who was marked as absent may still have the place: the hub knows. */
 static bool is_in_time(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    struct booking_move_facts facts =
-        booking_guest_facts(ticket->state, true, ticket->starts_at, ticket->ends_at);
+    struct booking_move_facts facts = booking_guest_facts(
+        ticket->state, has_state(ticket, BOOKING_MISSED), ticket->starts_at, ticket->ends_at);
     return ticket->kind == TICKET_BOOKING && !ticket->is_pending && !app->setup.has_lost_time &&
            booking_judge_check_in(&facts, app->setup.now).code == VERDICT_ACCEPTED;
 }
 
+static bool is_open_now(const struct app *app, instant starts_at, instant ends_at)
+{
+    return booking_check_in_opens(starts_at) <= app->setup.now && app->setup.now < ends_at;
+}
+
+static bool may_send(const struct app *app)
+{
+    return !app->link.is_refused && !app->setup.has_lost_time &&
+           !clerk_is_in(&app->visit.staff.clerk);
+}
+
+bool arrive_is_understood(const struct app *app)
+{
+    return app->setup.store && store_hub_takes(app->setup.store, CHECK_IN_MORE);
+}
+
+static void check_in(struct app *app, int64_t party, struct effects *effects)
+{
+    struct intent intent = {.kind = OP_CHECK_IN, .move.party = party};
+    str_copy(intent.move.ticket, sizeof intent.move.ticket, ticket_of(app)->number);
+    str_copy(intent.move.token, sizeof intent.move.token, ticket_of(app)->token);
+    app_send(app, &intent, effects);
+}
+
+/* ---- scans that the hub settles ---- */
+
+static bool has_check_in_here(const struct app *app)
+{
+    const struct catalogue *all = app->setup.catalogue;
+    for (size_t i = 0; i < all->series_len + all->rooms_len; i++) {
+        const struct series *series =
+            i < all->series_len ? &all->series[i] : &all->rooms[i - all->series_len];
+        if (series->bookable.has_check_in &&
+            catalogue_is_for(series->station, app->setup.station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Every scan is recorded, because the kiosk cannot tell which one is in time. */
+static void record_scan(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    struct intent intent = {.kind = OP_CHECK_IN, .move.is_of_slip = true};
+    if (lookup->is_recorded || lookup->ticket.kind != TICKET_BOOKING || !lookup_has_code(app) ||
+        !may_send(app) || !arrive_is_understood(app) || !has_check_in_here(app)) {
+        return;
+    }
+    lookup->is_recorded = true;
+    str_copy(intent.move.ticket, sizeof intent.move.ticket, lookup->slip);
+    str_copy(intent.move.token, sizeof intent.move.token, lookup->slip_token);
+    app_send(app, &intent, effects);
+}
+
+/* The booking is not known here. A key that is not known here may be a new kiosk's. */
+static void follow_unknown(struct app *app, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    if (lookup->record_at_ms == 0) {
+        lookup->record_at_ms = app->setup.at_ms + ANSWER_WAIT_MS;
+    }
+    bool is_unsure = lookup->state == LOOKUP_PROVEN_ONLY ||
+                     (lookup->state == LOOKUP_UNVERIFIED && app->link.state == LINK_OFFLINE);
+    if (is_unsure && (!lookup->is_asking || app->setup.at_ms >= lookup->record_at_ms)) {
+        record_scan(app, effects);
+    }
+    lookup->shown = lookup->is_asking ? lookup->shown : SHOWN_NOT_NOW;
+}
+
+/* While the kiosk was offline, the booking may have got a place or have been moved to today. */
+static bool may_be_outdated(const struct app *app, const struct series *series)
+{
+    const struct lookup_ticket *ticket = ticket_of(app);
+    char today[CONTENT_ID_SIZE];
+    struct session_plan plan;
+    bool is_open = has_state(ticket, BOOKING_BOOKED) || has_state(ticket, BOOKING_WAITING) ||
+                   has_state(ticket, BOOKING_PROVISIONAL);
+    session_id_make(series->id, day_of_instant(app->setup.now), -1, today);
+    return app->link.state == LINK_OFFLINE && is_open &&
+           (is_open_now(app, ticket->starts_at, ticket->ends_at) ||
+            (catalogue_find_session(app->setup.catalogue, today, &plan) &&
+             is_open_now(app, plan.starts_at, plan.ends_at)));
+}
+
+bool arrive_is_recorded(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    return submission->intent.kind == OP_CHECK_IN && submission->intent.move.is_of_slip &&
+           submission->state == SUBMISSION_ANSWERED && submission->answer.status == OK;
+}
+
+static void put_recorded(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup *lookup = &canvas->app->visit.lookup;
+    const struct lookup_ticket *ticket = &lookup->ticket;
+    bool is_found = lookup->state == LOOKUP_FOUND;
+    bool had_place =
+        is_found ? has_state(ticket, BOOKING_BOOKED) : ticket->printed == VERDICT_ACCEPTED;
+    if (lookup->is_recorded && arrive_is_recorded(canvas->app) && !ticket->is_taken_back &&
+        canvas->app->visit.submission.answer.verdict.code == VERDICT_PROVISIONAL &&
+        !(is_found && (ticket->is_latest || has_state(ticket, BOOKING_CHECKED_IN))) &&
+        lookup->sure == SURE_NO) {
+        column_banner(column, &(struct banner){TONE_BLUE, "check", T(canvas, MSG_ARRIVE_NOTED),
+                                               T(canvas, had_place ? MSG_ARRIVE_NOTED_LINE
+                                                                   : MSG_ARRIVE_NOTED_WAITING)});
+    }
+}
+
+/* ---- any scan ---- */
+
 void arrive_follow(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
-    if (lookup->shown == SHOWN_NOT_NOW || !app_is_in_use(app)) {
+    if (lookup->shown == SHOWN_NOT_NOW || !app_is_in_use(app) ||
+        app->visit.submission.state == SUBMISSION_SENT) {
         return;
     }
     if (lookup->shown == SHOWN_SLIP && lookup->dates_n > 0) {
@@ -53,17 +173,76 @@ void arrive_follow(struct app *app, struct effects *effects)
         lookup->shown = SHOWN_DATE;
     }
     if (lookup->state != LOOKUP_FOUND) {
-        lookup->shown = lookup->is_asking ? lookup->shown : SHOWN_NOT_NOW;
+        follow_unknown(app, effects);
         return;
     }
     lookup->shown = SHOWN_NOT_NOW;
     const struct series *series = series_of(app);
-    if (series != NULL && series->bookable.has_check_in && is_in_time(app) &&
-        !app->link.is_refused && !clerk_is_in(&app->visit.staff.clerk)) {
-        struct intent intent = {.kind = OP_CHECK_IN};
-        str_copy(intent.move.ticket, sizeof intent.move.ticket, lookup->ticket.number);
-        str_copy(intent.move.token, sizeof intent.move.token, lookup->ticket.token);
-        app_send(app, &intent, effects);
+    if (series == NULL || !series->bookable.has_check_in || !may_send(app)) {
+        return;
+    }
+    if (is_in_time(app)) {
+        check_in(app, 0, effects);
+    } else if (may_be_outdated(app, series)) {
+        record_scan(app, effects);
+    }
+}
+
+/* ---- which children came ---- */
+
+void arrive_put_answers(const struct canvas *canvas, struct column *column,
+                        const struct party *party, bool may_correct, bool is_busy)
+{
+    struct party_answer *answers = NULL;
+    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
+    size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
+    struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
+    for (size_t i = 0; i < n && arrive_is_understood(canvas->app); i++) {
+        if (may_correct || !answers[i].is_correction) {
+            rows[shown] =
+                (struct row){.tap = {.id = arena_printf(canvas->arena, "came.%zu", shown + 1),
+                                     .action = {ACT_ARRIVED, answers[i].value, NULL},
+                                     .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                     .secrecy = is_staff ? SECRECY_ALL : SECRECY_NONE},
+                             .icon = answers[i].is_correction ? "undo" : "child",
+                             .title = answers[i].label,
+                             .end = ROW_CHEVRON};
+            shown++;
+        }
+    }
+    enum msg title = party->came != 0 && !party_is_unconfirmed(party) ? MSG_ARRIVE_CORRECT
+                     : party->named != 0                              ? MSG_ARRIVE_WHO
+                                                                      : MSG_ARRIVE_HOW_MANY;
+    if (shown > 0) {
+        column_titled_rows(column, T(canvas, title), rows, shown);
+    }
+}
+
+bool arrive_ticket_act(struct app *app, const struct action *action, struct effects *effects)
+{
+    if (action->kind == ACT_ARRIVED) {
+        check_in(app, action->arg, effects);
+    }
+    return action->kind == ACT_ARRIVED || named_ticket_act(app, action);
+}
+
+/* A visitor may take an answer back only right after giving it. */
+static void put_party(const struct canvas *canvas, struct column *column, bool was_sent)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    const struct lookup_ticket *ticket = ticket_of(canvas->app);
+    const struct party *party = &ticket->attendance;
+    if (party->came != 0 && (party->which != 0 ? party->named != 0 : party->came < party->seats)) {
+        struct row row = {.icon = "child",
+                          .title = party_describe(party, canvas->lang, canvas->arena),
+                          .line = party->which == 0 ? T(canvas, MSG_ARRIVE_TELL_TEACHER) : NULL};
+        if (row.title != NULL) {
+            column_rows(column, &row, 1);
+        }
+    }
+    if (may_send(canvas->app) && !ticket->needs_code) {
+        arrive_put_answers(canvas, column, party, was_sent && submission->intent.move.party != 0,
+                           submission->state == SUBMISSION_SENT);
     }
 }
 
@@ -97,12 +276,15 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
                     submission->state == SUBMISSION_ANSWERED && submission->answer.status == OK &&
                     str_equal(submission->intent.move.ticket, ticket->number);
     bool is_in = str_equal(ticket->state, booking_state_word(BOOKING_CHECKED_IN));
+    put_recorded(canvas, column);
     if (series != NULL && is_in && ticket->ends_at > app->setup.now &&
         !lookup_has_event(ticket, OP_COLLECT) && !clerk_is_in(&app->visit.staff.clerk)) {
         const char *parts[3] = {T(canvas, MSG_ARRIVE_HERE)};
         size_t n = 1;
         if (series->bookable.capacity > 1) {
-            parts[n++] = TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->seats));
+            int32_t came = ticket->attendance.came;
+            parts[n++] =
+                TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, came > 0 ? came : ticket->seats));
         }
         struct text where = catalogue_session_where(app->setup.catalogue, series, ticket->session);
         if (!series->is_confidential && !text_is_empty(where)) {
@@ -111,6 +293,7 @@ bool arrive_put(const struct canvas *canvas, struct column *column)
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                text_join(canvas->arena, canvas->lang, parts, n),
                                                next_words(canvas, series)});
+        put_party(canvas, column, was_sent);
     } else if (is_early(app, series)) {
         column_banner(column,
                       &(struct banner){

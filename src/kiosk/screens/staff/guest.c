@@ -9,6 +9,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
 #include "features/corrections/correction.h"
+#include "kiosk/screens/booking/sessions.h"
 
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
 {
@@ -59,6 +60,11 @@ static struct clerk_guest guest_shown(const struct app *app)
         guest.starts_at = lookup->ticket.starts_at;
         guest.ends_at = lookup->ticket.ends_at;
         str_copy(guest.state, sizeof guest.state, lookup->ticket.state);
+        if (!str_equal(guest.ticket, lookup->ticket.number) || guest.party.seats == 0) {
+            guest.party = lookup->ticket.attendance;
+        }
+        guest.party.came = lookup->ticket.attendance.came;
+        guest.party.which = lookup->ticket.attendance.which;
     }
     return guest;
 }
@@ -73,6 +79,43 @@ static bool may_arrive(const struct canvas *canvas)
     }
     return lookup->state == LOOKUP_PROVEN_ONLY ||
            (lookup->state == LOOKUP_FOUND && !work_why_not_in(canvas, &guest));
+}
+
+bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest)
+{
+    return party_is_asked(&guest->party) && arrive_is_understood(app);
+}
+
+static void put_party(const struct canvas *canvas, struct column *column,
+                      const struct clerk_guest *guest)
+{
+    bool is_in = str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN));
+    if (is_in || may_arrive(canvas)) {
+        arrive_put_answers(canvas, column, &guest->party, true, canvas->app->visit.staff.is_moving);
+    }
+}
+
+/* `party` is the value of a party_answer, or 0. */
+static void check_in(struct app *app, int64_t party, struct effects *effects)
+{
+    struct intent intent = {.kind = OP_CHECK_IN, .is_signed = true, .work.party = party};
+    str_copy(intent.work.ticket, sizeof intent.work.ticket, app->visit.lookup.ticket.number);
+    str_copy(intent.work.by, sizeof intent.work.by, app->visit.staff.clerk.member.id);
+    staff_submit(app, &intent, effects);
+}
+
+const char *work_say_children(const struct canvas *canvas, const struct clerk_guest *guest)
+{
+    const char *names = guest->name[0] != '\0' && guest->children[0] != '\0'
+                            ? arena_strdup(canvas->arena, guest->children)
+                            : NULL;
+    const char *came = str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))
+                           ? party_describe(&guest->party, canvas->lang, canvas->arena)
+                           : NULL;
+    if (names != NULL && came != NULL && party_is_unconfirmed(&guest->party)) {
+        return arena_printf(canvas->arena, "%s · %s", names, came);
+    }
+    return came != NULL ? came : names;
 }
 
 static struct row print_row(const struct canvas *canvas)
@@ -161,9 +204,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         rows[n] = (struct row){.tap = {.secrecy = SECRECY_ALL},
                                .icon = "user",
                                .title = work_guest_name(canvas, &guest),
-                               .line = guest.name[0] != '\0' && guest.children[0] != '\0'
-                                           ? arena_strdup(canvas->arena, guest.children)
-                                           : NULL};
+                               .line = work_say_children(canvas, &guest)};
         if (why) {
             rows[n].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
         }
@@ -186,12 +227,16 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     if (may_collect(canvas->app)) {
         put_collectors(canvas, column);
     }
+    put_party(canvas, column, &guest);
 }
 
 size_t work_ticket_button(const struct canvas *canvas, struct button *out)
 {
     const struct staff_state *staff = &canvas->app->visit.staff;
-    if (!clerk_is_in(&staff->clerk) || !may_arrive(canvas)) {
+    struct clerk_guest guest = guest_shown(canvas->app);
+    bool is_asked =
+        canvas->app->visit.lookup.state == LOOKUP_FOUND && work_asks_who_came(canvas->app, &guest);
+    if (!clerk_is_in(&staff->clerk) || !may_arrive(canvas) || is_asked) {
         return 0;
     }
     *out = (struct button){.tap = {.id = "guest.here",
@@ -221,7 +266,7 @@ bool work_ticket_act(struct app *app, const struct action *action, struct effect
     }
     switch ((enum action_kind)action->kind) {
     case ACT_ARRIVED:
-        staff_do(app, OP_CHECK_IN, app->visit.lookup.ticket.number, "", effects);
+        check_in(app, action->arg, effects);
         return true;
     case ACT_COLLECT:
         collect(app, action->arg, effects);

@@ -35,6 +35,17 @@ static struct row row_of(const struct canvas *canvas, const struct clerk_guest *
                         .end = ROW_CHEVRON};
 }
 
+static const char *say_more(const struct canvas *canvas, const struct clerk_guest *guest)
+{
+    const char *children = work_say_children(canvas, guest);
+    return guest->may_have_scanned ? T(canvas, MSG_ARRIVE_UNSURE)
+           : guest->has_room && str_equal(guest->state, booking_state_word(BOOKING_WAITING))
+               ? T(canvas, MSG_BOOKING_STATE_WAITING)
+           : children != NULL
+               ? children
+               : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
+}
+
 static void put_guests(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
@@ -49,10 +60,7 @@ static void put_guests(const struct canvas *canvas, struct column *column)
             title_of(canvas, guest),
             TF(canvas, MSG_SESSION_PARTY_COUNT,
                TN(canvas, guest->guests > 0 ? guest->guests : guest->seats)));
-        rows[i].line2 =
-            guest->name[0] != '\0' && guest->children[0] != '\0'
-                ? guest->children
-                : canvas_text(canvas, (struct text){guest->purpose_zh, guest->purpose_en});
+        rows[i].line2 = say_more(canvas, guest);
         if (guest->is_collected &&
             str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN))) {
             rows[i].tag = guest->is_out ? (struct tag){.label = T(canvas, MSG_EVENT_COLLECT),
@@ -72,6 +80,9 @@ static void put_guests(const struct canvas *canvas, struct column *column)
                                               .action = {ACT_ARRIVED, i, NULL}},
                                       .label = T(canvas, MSG_STAFF_ARRIVED),
                                       .size = BUTTON_INLINE};
+            if (work_asks_who_came(canvas->app, guest)) {
+                button->tap.action = rows[i].tap.action;
+            }
             rows[i].button = button;
         }
     }

@@ -42,6 +42,10 @@ void work_find(struct app *app, struct effects *effects);
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest);
 /* A word for why who has booked cannot be let in now; NULL: they can. */
 const char *work_why_not_in(const struct canvas *canvas, const struct clerk_guest *guest);
+/* Whether staff say which children came, on the ticket's page, instead of checking all in. */
+bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest);
+/* The children's names, and once they are checked in which of them came; or NULL. */
+const char *work_say_children(const struct canvas *canvas, const struct clerk_guest *guest);
 
 /* ---- what staff who are signed in have on a ticket's page, beside what its holder has ---- */
 /* What came of the last thing they did, who it is, and, has_slip, that its slip can be printed. */

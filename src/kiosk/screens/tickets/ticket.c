@@ -40,6 +40,7 @@ static bool has_moved(const struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
     return submission->state == SUBMISSION_ANSWERED && submission->intent.kind != OP_ENTRUST &&
+           !arrive_is_recorded(app) &&
            str_equal(intent_ticket(&submission->intent), ticket_of(app)->number);
 }
 
@@ -118,12 +119,6 @@ static bool may_move(const struct app *app, enum op_kind kind)
                           ticket->rating > 0, kind, MOVER_VISITOR);
 }
 
-static bool is_awaited(const struct lookup_ticket *ticket)
-{
-    return ticket->kind == TICKET_BOOKING &&
-           str_equal(ticket->state, booking_state_word(BOOKING_BOOKED));
-}
-
 /* What is to be confirmed, unless it has become impossible since it was asked. */
 static enum lookup_sure sure_of(const struct app *app)
 {
@@ -164,7 +159,8 @@ static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
     return (kind == OP_CANCEL && str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED))) ||
            (kind == OP_WITHDRAW &&
             str_equal(ticket->state, request_state_word(REQUEST_WITHDRAWN))) ||
-           (kind == OP_ACCEPT && is_awaited(ticket) && !ticket->is_offered);
+           (kind == OP_ACCEPT && booking_state_parse(ticket->state) == BOOKING_BOOKED &&
+            !ticket->is_offered);
 }
 
 static const struct {
@@ -390,6 +386,7 @@ static void body_other(const struct canvas *canvas, struct column *column)
     put_sure(canvas, column);
     work_put_guest(canvas, column, false);
     put_move(canvas, column);
+    (void)arrive_put(canvas, column);
     struct banner banner = trouble_of(canvas);
     bool is_refused = app->link.is_refused && app->visit.lookup.state != LOOKUP_FORGED;
     if (is_refused) {
@@ -547,7 +544,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     if (app->visit.submission.state == SUBMISSION_SENT) {
         return action->kind != ACT_END;
     }
-    if (work_ticket_act(app, action, effects) || named_ticket_act(app, action)) {
+    if (work_ticket_act(app, action, effects) || arrive_ticket_act(app, action, effects)) {
         return true;
     }
     switch ((enum action_kind)action->kind) {

@@ -1,0 +1,168 @@
+/* Checking in: by a slip, by staff, or by a scan that an offline kiosk could only record. */
+#include "base/str.h"
+#include "core/staff/right.h"
+#include "core/store/counted_changes.h"
+#include "core/store/retired.h"
+#include "features/booking/check_in_undo.h"
+#include "features/booking/collect.h"
+#include "features/booking/places.h"
+
+/* A visitor who scans at an offline kiosk in order to cancel does so within this time. */
+enum { SCAN_TO_CANCEL_S = 10 * MINUTE_S };
+
+/* The kiosk knew only the slip, or had an old copy of the booking. It has promised nothing. */
+static bool is_unsettled(const struct application *a)
+{
+    return row_int(a->body.json, "slip") != 0;
+}
+
+static bool is_by_staff(const struct application *a)
+{
+    return a->body.by[0] != '\0' && (a->context->by_staff || !is_hub(a->store));
+}
+
+static const struct series *find_series(struct store *store, const char *session,
+                                        struct arena *arena)
+{
+    struct session_ref ref;
+    return session_id_parse(session, &ref) ? retired_find_bookable(store, ref.bookable, arena)
+                                           : NULL;
+}
+
+/* Whether the kiosk would have checked this booking in, had it known the booking. */
+static bool is_expected_there(struct application *a, const struct booking_row *row)
+{
+    struct arena arena = {0};
+    char station[KIOSK_ID_SIZE];
+    const struct series *series = find_series(a->store, row->session, &arena);
+    bool is_expected = series != NULL && series->bookable.has_check_in &&
+                       station_of_op(a, station) && catalogue_is_for(series->station, station);
+    arena_fini(&arena);
+    return is_expected;
+}
+
+/* The offer of a place lapsed while its holder's scan was on its way. */
+static bool came_before_lapse(struct application *a, const struct booking_row *row)
+{
+    struct session_plan plan;
+    return is_hub(a->store) && offer_has_lapsed(a, a->body.ticket) &&
+           last_word_is_later(a, OP_LAPSE) && session_lookup(a->store, row->session, &plan) &&
+           !plan.is_withdrawn;
+}
+
+/* Whether a booking in another state counts as booked. Only the hub knows whether there is room. */
+static bool counts_as_booked(struct application *a, const struct booking_row *row)
+{
+    bool is_kiosk = !is_hub(a->store);
+    if (is_kiosk && check_in_undo_is_pending(a->store, a->body.ticket)) {
+        return true;
+    }
+    switch (row->facts.state) {
+    case BOOKING_MISSED:
+        return is_kiosk || last_word_was_before_absence(a, row) ||
+               pool_balance(a->store, row->session, "hub", 0) >= row->seats;
+    case BOOKING_WAITING: /* Staff give an absentee's place that the hub holds back. */
+        return is_by_staff(a) && a->judged_at >= row->facts.starts_at &&
+               (is_kiosk || pool_balance(a->store, row->session, "hub", 0) >= row->seats);
+    case BOOKING_CHECKED_IN:
+        return party_is_answered(a) &&
+               (!collect_is_over(a->store, a->body.ticket) || last_word_is_later(a, OP_COLLECT));
+    case BOOKING_CANCELLED:
+        return came_before_lapse(a, row);
+    case BOOKING_BOOKED:
+    case BOOKING_PROVISIONAL:
+    case BOOKING_REFUSED:
+        break;
+    }
+    return false;
+}
+
+/* An answer about the party is about one date, also after that date has ended. */
+static void aim(struct application *a)
+{
+    if (!party_is_answered(a)) {
+        facts_aim_at_date(a);
+    }
+}
+
+static struct verdict decide(struct application *a, const struct booking_row *row)
+{
+    struct booking_move_facts facts = row->facts;
+    enum reason reason = party_is_answered(a) ? party_check_answer(a, row) : REASON_NONE;
+    if (is_unsettled(a) && !is_hub(a->store)) {
+        return (struct verdict){.code = VERDICT_ACCEPTED, .left = -1};
+    }
+    if (is_unsettled(a) && !is_expected_there(a, row)) {
+        reason = REASON_NOT_ALLOWED_NOW;
+    }
+    if (reason != REASON_NONE) {
+        return (struct verdict){.code = VERDICT_REFUSED, .reason = reason, .left = -1};
+    }
+    if (facts.state == BOOKING_CHECKED_IN && party_is_answered(a) && is_by_staff(a)) {
+        return (struct verdict){.code = VERDICT_ACCEPTED, .left = -1}; /* at any time */
+    }
+    facts.state = counts_as_booked(a, row) ? BOOKING_BOOKED : facts.state;
+    struct verdict verdict = booking_judge_check_in(&facts, a->judged_at);
+    if (verdict.code == VERDICT_ACCEPTED && row->facts.state == BOOKING_CANCELLED &&
+        is_hub(a->store)) {
+        str_copy(verdict.pool, sizeof verdict.pool, "hub"); /* Older verdicts name no pool. */
+    }
+    return verdict;
+}
+
+void check_in_judge(struct application *a)
+{
+    struct booking_row row;
+    aim(a);
+    if (move_settle_proof(a, booking_read(a, a->body.ticket, &row))) {
+        return;
+    }
+    booking_settle(a, decide(a, &row));
+    /* A visitor has the slip, and staff let in those who have none. */
+    if (a->verdict.code != VERDICT_REFUSED && !right_holds(a, RIGHT_CHECK_IN, a->body.ticket)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
+    }
+}
+
+void check_in_effect(struct application *a)
+{
+    struct booking_row row;
+    aim(a);
+    if (!is_hub(a->store) || !booking_read(a, a->body.ticket, &row)) {
+        return;
+    }
+    if (row.facts.state == BOOKING_CANCELLED &&
+        (a->verdict.pool[0] == '\0' || !offer_has_lapsed(a, a->body.ticket))) {
+        /* A hub restored from a backup heard of the cancelling first: the place is given on. */
+        staff_add(a, "excess", a->body.ticket, "check_in");
+        return;
+    }
+    if (row.facts.state == BOOKING_CHECKED_IN && party_is_answered(a)) {
+        check_in_mark_figures(a, &row);
+    } else {
+        booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
+        ticket_event_add(a, a->body.ticket, "check_in", "");
+    }
+    party_keep_answer(a);
+}
+
+bool check_in_was_to_cancel(struct application *a, const struct booking_row *row)
+{
+    return is_unsettled(a) && row->facts.state == BOOKING_CHECKED_IN &&
+           db_int(a->store->db, 0,
+                  "SELECT 1 FROM booking b JOIN ticket_event e ON e.ticket = b.ticket"
+                  " WHERE b.ticket = ?1 AND b.came = 0 AND e.kind = 'check_in' AND e.at >= ?2"
+                  " LIMIT 1",
+                  "si", a->body.ticket, a->judged_at - SCAN_TO_CANCEL_S) != 0 &&
+           !collect_is_over(a->store, a->body.ticket);
+}
+
+void check_in_mark_figures(struct application *a, const struct booking_row *row)
+{
+    struct arena arena = {0};
+    const struct series *series = find_series(a->store, row->session, &arena);
+    if (series != NULL && !series->is_room && is_hub(a->store)) {
+        counted_changes_mark_day(a->store, series->station, day_of_instant(row->facts.starts_at));
+    }
+    arena_fini(&arena);
+}

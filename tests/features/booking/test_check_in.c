@@ -1,0 +1,351 @@
+/* Scans that the hub settles, the places of absentees, and which of a party came. */
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/fleet.h"
+#include "core/store/query.h"
+#include "features/booking/absence_hold.h"
+#include "features/booking/party.h"
+#include "features/teams/unrecorded.h"
+#include "support/check.h"
+#include "support/world.h"
+
+/* "small" has two places from 10:00 to 11:00, and its absentees are marked at 10:15. */
+enum { START = TEST_NOW + DAY_S + HOUR_S, ABSENT_AT = START + 15 * MINUTE_S };
+#define SCAN ",\"slip\":1"
+#define BY_STAFF ",\"by\":\"wang\""
+#define CHECK_STATE(scene, ticket, state)                                                          \
+    CHECK_STR(world_state((scene)->world.hub.store, ticket), state)
+
+/* All three have booked at kiosk 0, so kiosk 1 knows none of them. */
+struct scene {
+    struct world world;
+    char comes[TICKET_SIZE], scans[TICKET_SIZE], waits[TICKET_SIZE];
+};
+
+static void wait_until(struct scene *scene, instant at)
+{
+    scene->world.clock.mono_ms += (at - scene->world.clock.wall) * 1000;
+    scene->world.clock.wall = at;
+    world_hub_time(&scene->world);
+    world_hub_time(&scene->world);
+}
+
+static struct verdict do_at(struct scene *scene, int kiosk, enum op_kind kind, const char *ticket,
+                            const char *more)
+{
+    struct test_kiosk *at = &scene->world.kiosks[kiosk];
+    return world_do(at->store, &at->env, kind, ticket, more, PROOF_GENUINE);
+}
+
+static struct verdict check_in_at_hub(struct scene *scene, const char *ticket, const char *more)
+{
+    return world_do(scene->world.hub.store, &scene->world.hub.env, OP_CHECK_IN, ticket, more,
+                    PROOF_NONE);
+}
+
+static void sync_kiosk(struct scene *scene, int kiosk)
+{
+    CHECK(link_settle(&scene->world.kiosks[kiosk], &scene->world.hub));
+}
+
+static void begin(struct scene *scene, const char *small_keys)
+{
+    struct world *world = &scene->world;
+    world_start(world, 2);
+    fixture_publish_changed(world->hub.store, 2, NULL, small_keys, "");
+    world_settle(world);
+    link_book(&world->kiosks[0], small, 1, "hub", 1, scene->comes);
+    link_book(&world->kiosks[0], small, 1, "hub", 2, scene->scans);
+    link_book(&world->kiosks[0], small, 1, "hub", 3, scene->waits);
+    world_settle(world);
+}
+
+/* Kiosk 1 goes offline after check-in has opened. */
+static void begin_session(struct scene *scene)
+{
+    begin(scene, NULL);
+    wait_until(scene, START - 5 * MINUTE_S);
+    do_at(scene, 0, OP_CHECK_IN, scene->comes, "");
+    world_settle(&scene->world);
+    wait_until(scene, START);
+}
+
+/* The hub marks the absence, and hears from kiosk 0 afterwards. */
+static void pass_deadline(struct scene *scene)
+{
+    wait_until(scene, ABSENT_AT);
+    wait_until(scene, ABSENT_AT + MINUTE_S);
+    sync_kiosk(scene, 0);
+    wait_until(scene, ABSENT_AT + 2 * MINUTE_S);
+    CHECK_STATE(scene, scene->scans, "missed");
+}
+
+static void test_late_scan_removes_absence(void)
+{
+    struct scene scene;
+    char kind[OP_KIND_SIZE];
+    begin_session(&scene);
+    CHECK_INT(do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN).code, VERDICT_PROVISIONAL);
+    CHECK_INT(do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN).code, VERDICT_PROVISIONAL);
+    query_pending_move(scene.world.kiosks[1].store, scene.scans, kind);
+    CHECK_STR(kind, "");
+    pass_deadline(&scene);
+    CHECK_STATE(&scene, scene.waits, "waiting");
+    CHECK(absence_is_held(scene.world.hub.store, scene.scans, small, scene.world.clock.wall));
+    sync_kiosk(&scene, 1);
+    wait_until(&scene, ABSENT_AT + 3 * MINUTE_S);
+    CHECK_STATE(&scene, scene.scans, "checked_in");
+    CHECK_STATE(&scene, scene.waits, "waiting");
+    CHECK_INT(world_int(scene.world.hub.store,
+                        "SELECT count(*) FROM ticket_event WHERE kind = 'check_in'"),
+              2);
+    CHECK_INT(world_staff(&scene.world, "excess", NULL), 0);
+    world_stop(&scene.world);
+}
+
+static void test_place_goes_when_all_have_synced(void)
+{
+    struct scene scene;
+    begin_session(&scene);
+    wait_until(&scene, ABSENT_AT - MINUTE_S);
+    world_settle(&scene.world); /* The hub would not record the next sync by itself. */
+    pass_deadline(&scene);
+    CHECK_STATE(&scene, scene.waits, "waiting");
+    sync_kiosk(&scene, 1);
+    wait_until(&scene, ABSENT_AT + 3 * MINUTE_S);
+    CHECK_STATE(&scene, scene.waits, "booked");
+    world_stop(&scene.world);
+}
+
+/* A cancellation frees its own place, and not the one that is held back. */
+static void test_only_free_places_are_given(void)
+{
+    struct scene scene;
+    char pair[TICKET_SIZE];
+    begin(&scene, NULL);
+    do_at(&scene, 0, OP_CANCEL, scene.waits, "");
+    link_book(&scene.world.kiosks[0], small, 2, "hub", 4, pair);
+    wait_until(&scene, START);
+    do_at(&scene, 0, OP_CHECK_IN, scene.comes, SCAN);
+    world_settle(&scene.world);
+    wait_until(&scene, START + 8 * MINUTE_S);
+    do_at(&scene, 0, OP_CANCEL, scene.comes, SCAN);
+    pass_deadline(&scene);
+    CHECK_STATE(&scene, scene.comes, "cancelled");
+    CHECK_STATE(&scene, pair, "waiting");
+    sync_kiosk(&scene, 1);
+    wait_until(&scene, ABSENT_AT + 3 * MINUTE_S);
+    CHECK_STATE(&scene, pair, "booked");
+    world_stop(&scene.world);
+}
+
+static void test_staff_give_the_place(void)
+{
+    struct scene scene;
+    begin_session(&scene);
+    do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN);
+    CHECK_INT(check_in_at_hub(&scene, scene.waits, BY_STAFF).code, VERDICT_REFUSED);
+    pass_deadline(&scene);
+    CHECK_INT(check_in_at_hub(&scene, scene.waits, "").code, VERDICT_REFUSED);
+    CHECK_INT(check_in_at_hub(&scene, scene.waits, BY_STAFF).code, VERDICT_ACCEPTED);
+    sync_kiosk(&scene, 1);
+    CHECK_STATE(&scene, scene.waits, "checked_in");
+    CHECK_STATE(&scene, scene.scans, "checked_in");
+    CHECK_INT(world_staff(&scene.world, "excess", scene.scans), 1);
+    world_stop(&scene.world);
+}
+
+static void test_kiosks_that_are_not_in_use(void)
+{
+    struct scene scene;
+    struct verdict verdict;
+    begin_session(&scene);
+    struct store *hub = scene.world.hub.store;
+    pass_deadline(&scene);
+    instant now = scene.world.clock.wall, last = START - 5 * MINUTE_S;
+    CHECK_INT(absence_count_held(hub, small, last + KIOSK_IN_USE_S - 1), 1);
+    CHECK_INT(absence_count_held(hub, small, last + KIOSK_IN_USE_S), 0);
+    CHECK_INT(store_submit(hub, OP_RETIRE, "{\"kiosk\":\"demo-2\"}", NULL,
+                           &(struct apply_context){.arrived_at = now, .by_staff = true}, NULL,
+                           &verdict),
+              OK);
+    wait_until(&scene, now + MINUTE_S);
+    CHECK_STATE(&scene, scene.waits, "booked");
+    world_stop(&scene.world);
+}
+
+#define OTHER(id, keys)                                                                            \
+    ",[\"series\",\"" id "\",{\"id\":\"" id "\",\"name\":\"O\",\"capacity\":2,\"opens_days\":14,"  \
+    "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\"," keys ","             \
+    "\"contact\":{\"phone\":\"optional\",\"name\":\"none\"}}]"
+
+static void book_at_hub(struct scene *scene, const char *ticket, const char *session)
+{
+    char more[128];
+    (void)snprintf(more, sizeof more, ",\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\"", session);
+    CHECK_INT(
+        world_do(scene->world.hub.store, &scene->world.hub.env, OP_BOOK, ticket, more, PROOF_NONE)
+            .code,
+        VERDICT_ACCEPTED);
+}
+
+static void test_scans_that_do_not_count(void)
+{
+    struct scene scene;
+    const char *const sessions[] = {"far.2026-11-25", "plain.2026-11-25", "large.2026-11-26",
+                                    large};
+    char tickets[4][TICKET_SIZE];
+    begin(&scene, NULL);
+    fixture_publish_changed(scene.world.hub.store, 3, NULL, NULL,
+                            OTHER("far", "\"station\":\"west\",\"check_in\":true")
+                                OTHER("plain", "\"station\":\"demo\""));
+    for (int i = 0; i < 4; i++) {
+        number_make(NUMBER_OF_HUB, 1000 + (uint32_t)i, tickets[i]);
+        book_at_hub(&scene, tickets[i], sessions[i]);
+    }
+    do_at(&scene, 0, OP_CANCEL, scene.waits, "");
+    do_at(&scene, 0, OP_CANCEL, scene.comes, "");
+    world_settle(&scene.world);
+    do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN); /* a day early */
+    wait_until(&scene, START);
+    for (int i = 0; i < 4; i++) {
+        do_at(&scene, 1, OP_CHECK_IN, tickets[i], SCAN);
+    }
+    do_at(&scene, 1, OP_CHECK_IN, scene.comes, SCAN);
+    do_at(&scene, 1, OP_CHECK_IN, scene.scans, SCAN ",\"token\":\"AAAA\"");
+    world_settle(&scene.world);
+    for (int i = 0; i < 4; i++) {
+        CHECK_STATE(&scene, tickets[i], i == 3 ? "checked_in" : "booked");
+    }
+    CHECK_STATE(&scene, scene.comes, "cancelled");
+    CHECK_STATE(&scene, scene.scans, "booked");
+    world_stop(&scene.world);
+}
+
+/* Its holder came, but the offer lapsed at the start while the kiosk was offline. */
+static void test_scan_before_an_offer_lapses(void)
+{
+    struct scene scene;
+    begin(&scene, "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
+                  "\"answer_hours\":48");
+    do_at(&scene, 0, OP_CANCEL, scene.scans, "");
+    world_settle(&scene.world);
+    world_do(scene.world.hub.store, &scene.world.hub.env, OP_TELL, scene.waits,
+             BY_STAFF ",\"note\":\"told\"", PROOF_NONE);
+    wait_until(&scene, START - MINUTE_S);
+    do_at(&scene, 1, OP_CHECK_IN, scene.waits, SCAN);
+    wait_until(&scene, START + MINUTE_S);
+    CHECK_STATE(&scene, scene.waits, "cancelled");
+    world_settle(&scene.world);
+    CHECK_STATE(&scene, scene.waits, "checked_in");
+    world_stop(&scene.world);
+}
+
+static void check_party(struct store *store, const char *ticket, int32_t came, int64_t which)
+{
+    struct party party;
+    party_read(store, NULL, ticket, &party);
+    CHECK_INT(party.seats, 3);
+    CHECK_INT(party.came, came);
+    CHECK_INT(party.which, which);
+}
+
+static int64_t count_unrecorded(struct scene *scene)
+{
+    struct arena arena = {0};
+    struct unrecorded found = {0};
+    (void)unrecorded_find(scene->world.hub.store, "demo", large, &arena, &found);
+    arena_fini(&arena);
+    return found.came;
+}
+
+static void test_which_children_came(void)
+{
+    struct scene scene;
+    char ticket[TICKET_SIZE];
+    begin(&scene, NULL);
+    struct store *hub = scene.world.hub.store;
+    fixture_publish_changed(hub, 3,
+                            "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\","
+                            "\"ends\":\"11:00\",\"collected\":true",
+                            NULL, "");
+    link_book(&scene.world.kiosks[0], large, 3, "hub", 5, ticket);
+    world_settle(&scene.world);
+    wait_until(&scene, START);
+    CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":4").reason, REASON_PARTY_SIZE);
+    CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":0").reason, REASON_BAD_BODY);
+    CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":1,\"which\":3").reason, REASON_BAD_BODY);
+    CHECK_INT(check_in_at_hub(&scene, ticket, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(count_unrecorded(&scene), 3);
+
+    /* The teacher's later answer counts, although the parent's arrives last. */
+    do_at(&scene, 0, OP_CHECK_IN, ticket, ",\"came\":1");
+    check_party(scene.world.kiosks[0].store, ticket, 1, 0);
+    wait_until(&scene, START + MINUTE_S);
+    check_in_at_hub(&scene, ticket, BY_STAFF ",\"came\":2,\"which\":5");
+    world_settle(&scene.world);
+    check_party(hub, ticket, 2, 5);
+    check_party(scene.world.kiosks[0].store, ticket, 2, 5);
+    CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":2").code, VERDICT_ACCEPTED);
+    check_party(hub, ticket, 2, 5);
+    CHECK_INT(world_int(hub, "SELECT count(*) FROM ticket_event WHERE kind = 'check_in'"), 1);
+
+    /* After the end only staff can correct it. */
+    wait_until(&scene, START + 2 * HOUR_S);
+    CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":3").code, VERDICT_REFUSED);
+    check_in_at_hub(&scene, ticket, BY_STAFF ",\"came\":1,\"which\":4");
+    CHECK_INT(world_int(hub, "SELECT sum(came) FROM report_booking"), 1);
+    CHECK_INT(count_unrecorded(&scene), 1);
+    world_do(hub, &scene.world.hub.env, OP_CHECK_IN_UNDO, ticket, BY_STAFF, PROOF_NONE);
+    check_party(hub, ticket, 0, 0);
+    CHECK_INT(count_unrecorded(&scene), 0);
+    world_stop(&scene.world);
+}
+
+static const char *list_labels(const struct party *party, struct arena *arena)
+{
+    struct party_answer *answers = NULL;
+    const char *all = "";
+    size_t n = party_list_answers(party, LANG_EN, arena, &answers);
+    for (size_t i = 0; i < n; i++) {
+        all =
+            arena_printf(arena, "%s%s %lld; ", all, answers[i].label, (long long)answers[i].value);
+    }
+    return all;
+}
+
+static void test_answers(void)
+{
+    struct arena arena = {0};
+    struct party party = {.seats = 2, .named = 3, .names = "Al\nBo\n"};
+    CHECK_STR(list_labels(&party, &arena),
+              "All are here 3; Only Al is here 1; Only Bo is here 2; ");
+    party.came = 1;
+    CHECK(party_is_unconfirmed(&party));
+    party.which = 2;
+    CHECK_STR(party_describe(&party, LANG_EN, &arena), "Here: Bo. Absent: Al");
+    CHECK_STR(list_labels(&party, &arena), "Al is here too 3; It is Al instead 1; ");
+    /* A party that was made smaller keeps its names. */
+    party = (struct party){.seats = 1, .named = 3, .names = "Al\nBo\n"};
+    CHECK_STR(list_labels(&party, &arena), "Only Al is here 1; Only Bo is here 2; ");
+    party = (struct party){.seats = 2, .named = 1, .names = "Al\n"};
+    CHECK_STR(list_labels(&party, &arena), "All are here -2; Only 1 came -1; ");
+    party.seats = 1;
+    CHECK_STR(list_labels(&party, &arena), "");
+    arena_fini(&arena);
+}
+
+int main(void)
+{
+    test_late_scan_removes_absence();
+    test_place_goes_when_all_have_synced();
+    test_only_free_places_are_given();
+    test_staff_give_the_place();
+    test_kiosks_that_are_not_in_use();
+    test_scans_that_do_not_count();
+    test_scan_before_an_offer_lapses();
+    test_which_children_came();
+    test_answers();
+    return check_done();
+}

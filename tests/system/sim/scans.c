@@ -1,0 +1,78 @@
+#include "scans.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/domain/calendar.h"
+#include "core/domain/session.h"
+#include "lib/sqlite/db.h"
+
+#include "actors.h"
+#include "checker.h"
+
+enum { NEWEST = 200 };
+
+/* Picks the slip of a booking for a session that is near or under way. */
+static const struct slip *pick_slip(struct world *world, struct rng *rng)
+{
+    const struct model *model = &world->model;
+    instant now = WORLD_START_S + world->now_ms / 1000;
+    const char *ticket = NULL;
+    int64_t seen = 0;
+    for (size_t i = model->told_len; i > 0 && seen < NEWEST; i--) {
+        const struct told *told = &model->told[i - 1];
+        struct session_ref ref;
+        bool is_near = told->kind == OP_BOOK && session_id_parse(told->session, &ref) &&
+                       ref.day == day_of_instant(now);
+        if (is_near && rng_range(rng, 0, seen++) == 0) {
+            ticket = told->ticket;
+        }
+    }
+    for (size_t i = 0; ticket != NULL && i < model->slips_len; i++) {
+        if (str_equal(model->slips[i].number, ticket)) {
+            return &model->slips[i];
+        }
+    }
+    return NULL;
+}
+
+void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
+{
+    char members[TOKEN_TEXT_SIZE + 48], ticket[TICKET_SIZE];
+    const struct slip *slip = pick_slip(world, rng);
+    if (slip == NULL) {
+        return;
+    }
+    bool is_answer = rng_chance(rng, 250);
+    str_copy(ticket, sizeof ticket, slip->number);
+    (void)snprintf(members, sizeof members, "\"token\":\"%s\",\"%s\":%d", slip->token,
+                   is_answer ? "came" : "slip", is_answer ? (int)rng_range(rng, 1, 3) : 1);
+    actors_say_as(world, kiosk, rng,
+                  &(struct saying){.kind = OP_CHECK_IN, .members = members, .ticket = ticket});
+}
+
+/* The scans of bookings that have kept their time, and have had a place from the start. */
+#define SCANS                                                                                      \
+    "SELECT b.ticket, b.state || ', scan ' || c.code || ' ' || c.reason FROM booking b"            \
+    " JOIN op made ON made.n = b.op JOIN op c ON c.ticket = b.ticket AND c.kind = 'check_in'"      \
+    " WHERE c.body ->> 'slip' = 1 AND made.code = 'accepted' AND NOT EXISTS (SELECT 1"             \
+    "  FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind NOT IN('check_in', 'miss'))"
+#define IS_IN_TIME "(c.judged_at >= b.starts_at - 3600 AND c.judged_at < b.ends_at)"
+
+void scans_check(struct world *world, struct db *db)
+{
+    expect_no_rows(world, db,
+                   SCANS " AND " IS_IN_TIME " AND b.state <> 'checked_in'"
+                         " AND c.reason NOT IN('unknown_ticket', 'retired')"
+                         " AND NOT EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket"
+                         "  AND m.kind = 'miss' AND m.at <= c.judged_at)",
+                   "a scan in time has not checked in");
+    expect_no_rows(world, db,
+                   SCANS " AND NOT " IS_IN_TIME " AND c.code = 'accepted'"
+                         " AND b.starts_at = made.body ->> 'starts_at'",
+                   "a scan out of its time has checked in");
+    expect_no_rows(world, db,
+                   "SELECT ticket, came || ' of ' || seats FROM report_booking"
+                   " WHERE (came > 0) <> (state = 'checked_in') OR came > seats",
+                   "who came is miscounted");
+}
