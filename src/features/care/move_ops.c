@@ -48,6 +48,9 @@ static enum reason check_ask(struct application *a, const struct care_file *file
     if (!is_among(row_text(a->body.json, "consent"), care_consents, CARE_CONSENTS)) {
         return REASON_CARE_NO_CONSENT;
     }
+    if (!is_hub(a->store)) {
+        return REASON_NONE; /* A kiosk does not have the other station's content. */
+    }
     const struct estate *estate =
         catalogue_find_estate(catalogue, row_text(a->body.json, "estate"));
     if (file->is_over || !care_move_can_reach(catalogue, file->person.station, estate) ||

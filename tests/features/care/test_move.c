@@ -133,6 +133,40 @@ static bool is_kept(struct stage *s, int64_t op)
                   "i", op) != 0;
 }
 
+/* The kiosk does not send it yet. */
+static struct op_id make_offline(struct stage *s, enum op_kind kind, const char *fields)
+{
+    static struct intent intent;
+    struct intent_answer answer;
+    struct op_maker maker = maker_of(&s->world.kiosks[0]);
+    json_t *body = parse(s, TEXT(s, "%s,'by':'head'", fields));
+    memset(&intent, 0, sizeof intent);
+    intent.kind = kind;
+    intent.is_signed = intent.is_whole = true;
+    intent.signer = s->head.keys;
+    str_copy(intent.whole.by, sizeof intent.whole.by, "head");
+    json_dumpb(body, intent.whole.body, sizeof intent.whole.body - 1, JSON_COMPACT);
+    json_decref(body);
+    intent_submit(&maker, &intent, &answer);
+    CHECK_INT(answer.verdict.reason, REASON_AWAITING_HUB);
+    return answer.op;
+}
+
+static void test_at_kiosk(void)
+{
+    static struct stage s;
+    start(&s);
+    make_offline(&s, OP_CARE_MOVE, ASK);
+    struct op_id ending = make_offline(&s, OP_RESIDENT_STATE, HER ",'state':'moved'");
+    world_settle(&s.world);
+    CHECK_INT(work_verdict(&s.world, &ending).reason, REASON_MOVE_WAITING);
+    CHECK_INT(care_escape_of(s.world.kiosks[0].store, s.elder), CARE_CARRY);
+    make_offline(&s, OP_CARE_MOVE_END, HER);
+    world_settle(&s.world);
+    CHECK_INT(find_state(&s), MOVE_ENDED);
+    stop(&s);
+}
+
 static void test_care_goes_on(void)
 {
     static struct stage s;
@@ -283,6 +317,7 @@ int main(void)
 {
     test_care_goes_on();
     test_refusals();
+    test_at_kiosk();
     test_transfer_ends_with_file();
     test_known_at_new_station();
     test_merged_while_in_hospital();
