@@ -124,6 +124,20 @@ struct trial {
     bool is_first, revises;
 };
 
+/* The trial of a later change begins at once, to show its content. Only the real dates show whom it
+ * concerns. */
+static int try_on_its_dates(struct publishing *publishing, const struct deed *deed,
+                            struct parties *out)
+{
+    int wrong = begin(publishing);
+    if (wrong == EXIT_SUCCESS) {
+        wrong = deed->run(publishing, deed->ctx, false);
+        *out = telling_read_parties(publishing);
+        store_rollback(publishing->ctl.store);
+    }
+    return wrong;
+}
+
 static int try_out(struct publishing *publishing, const struct deed *deed, struct trial *out)
 {
     struct store *store = publishing->ctl.store;
@@ -144,8 +158,11 @@ static int try_out(struct publishing *publishing, const struct deed *deed, struc
     out->changes = telling_differences(publishing, before, after,
                                        publishing->is_dry ? SIZE_MAX : CHANGES_MOST);
     out->dangling = dangling_describe(publishing, before, after);
+    if (wrong == EXIT_SUCCESS && deed->starts_at != 0) {
+        wrong = try_on_its_dates(publishing, deed, &to_tell);
+    }
     json_object_update_missing(after, before); /* what is gone has a name, too */
-    out->parties = telling_parties(publishing, after, told, to_tell, deed->starts_at);
+    out->parties = telling_parties(publishing, after, told, to_tell);
     json_decref(before);
     json_decref(after);
     return wrong;
@@ -161,9 +178,7 @@ static void print_trial(struct publishing *publishing, const struct deed *deed,
         printf("%s\n%s", SAY_PLAIN(publishing, MSG_LOAD_CHANGES), trial->changes);
     }
     if (trial->parties[0] != '\0') {
-        printf("%s\n%s",
-               SAY_PLAIN(publishing, deed->starts_at != 0 ? MSG_LOAD_WHOM_THEN : MSG_LOAD_WHOM),
-               trial->parties);
+        printf("%s\n%s", SAY_PLAIN(publishing, MSG_LOAD_WHOM), trial->parties);
     } else if (trial->revises && !trial->is_first) {
         printf("%s\n", SAY_PLAIN(publishing, MSG_LOAD_NOBODY));
     }

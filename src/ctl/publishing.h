@@ -91,9 +91,9 @@ struct parties {
     size_t n;
 };
 struct parties telling_read_parties(struct publishing *publishing);
-/* Those who have news by a change, counted for each session from starts_at on. */
+/* Those who have news by a change, counted for each session. */
 const char *telling_parties(struct publishing *publishing, const json_t *copy,
-                            struct parties before, struct parties after, instant starts_at);
+                            struct parties before, struct parties after);
 
 /* ---- dangling.c ---- */
 

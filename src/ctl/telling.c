@@ -213,7 +213,7 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
 }
 
 const char *telling_parties(struct publishing *publishing, const json_t *copy,
-                            struct parties before, struct parties after, instant starts_at)
+                            struct parties before, struct parties after)
 {
     struct buf lines = {0};
     json_t *counts = json_object(), *count;
@@ -221,7 +221,7 @@ const char *telling_parties(struct publishing *publishing, const json_t *copy,
     for (size_t i = 0; i < after.n; i++) {
         const struct change_row *row = &after.all[i];
         news = words_of_news(publishing, copy, find_party(before, row), row);
-        if (news != NULL && (row->was_at != 0 ? row->was_at : row->starts_at) >= starts_at) {
+        if (news != NULL) {
             json_object_set_new(
                 counts, news, json_integer(json_integer_value(json_object_get(counts, news)) + 1));
         }

@@ -38,6 +38,8 @@
  *                                   (staff publish: core/content/diff/edit.h,
  *                                   features/publishing/publication.h)
  *   edit_back op station by         (… and take that back)
+ *   timelines                       (the hub works out the planned timetables anew, after an
+ *                                         upgrade or a wrong clock)
  *   edit_begin edit_end  op         (made by time: its first day has come, its last is over)
  *   shown     number                (a kiosk shows this revision)
  *   drafted   member station [number]   (1: has a draft at this kiosk; else none any more)
@@ -263,7 +265,8 @@
     X(CARD_CONFIRM, "card_confirm")                                                                \
     X(CARE_RESTORE, "care_restore")                                                                \
     X(CARE_MOVE, "care_move")                                                                      \
-    X(CARE_MOVE_END, "care_move_end")
+    X(CARE_MOVE_END, "care_move_end")                                                              \
+    X(TIMELINES, "timelines")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -586,6 +586,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_37_moves},
     {format_38_rota},
     {format_39_party},
+    {format_40_timelines},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -80,6 +80,11 @@ static void come_back(struct store *store, instant now)
            "UPDATE due SET at = ?1 WHERE at > ?1"
            " AND kind IN('ladder','staff_watch','staff_news','sensor','alarm_chain','drill')",
            "i", now);
+    /* An edit of a timetable would not count before the day on which it seemed to be made. */
+    db_run(store->db,
+           "INSERT INTO due(kind, key, at) SELECT 'timelines', '', 1"
+           " WHERE EXISTS (SELECT 1 FROM timeline) ON CONFLICT DO NOTHING",
+           "");
     /* Nobody knows how long a taking has been unconfirmed or overdue, so it lapses. */
     db_run(store->db,
            "UPDATE due SET at = ?1 WHERE at > ?1 AND kind IN('alarm_link','alarm_arrival')", "i",

@@ -184,6 +184,9 @@ void catalogue_forget(struct store *store);
 /* Other content is in force than before, of the same revision. */
 void edition_add(struct store *store);
 void due_set(struct store *store, const char *kind, const char *key, instant at);
+/* Returns the timelines of a station, or with "" of all (core/content/catalogue/timetable.h). The
+ * caller owns them. */
+struct json_t *store_timelines(struct store *store, const char *station);
 /* Has DUE_CONTENT run before all else that is due; nothing on a kiosk. */
 void due_set_content(struct store *store);
 /* A number in table meta; a failed write sticks in the db and fails what goes on. */

@@ -5,7 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <jansson.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/store/colleagues.h"
 #include "core/store/damage.h"
 #include "core/store/internal.h"
@@ -463,6 +466,20 @@ static size_t drop_unreadable(struct store *store, struct content_row *rows, siz
     return kept;
 }
 
+json_t *store_timelines(struct store *store, const char *station)
+{
+    json_t *timelines = json_object();
+    struct query *query = db_query(
+        store->db,
+        "SELECT name, body FROM timeline WHERE ?1 = '' OR station IN('', ?1) ORDER BY name", "s",
+        station);
+    while (query_next(query)) {
+        json_object_set_new(timelines, query_text(query, 0),
+                            json_loads(query_text(query, 1), 0, NULL));
+    }
+    return timelines;
+}
+
 /* What staff have called off at short notice, beside the content. */
 static void add_called_off(struct store *store, struct catalogue *catalogue)
 {
@@ -514,6 +531,9 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     assert(status == OK);
     (void)status;
     arena_fini(&rows_arena);
+    json_t *timelines = store_timelines(store, "");
+    timetable_load(catalogue, timelines, &store->catalogue_arena);
+    json_decref(timelines);
     add_called_off(store, catalogue);
     colleagues_apply(store, catalogue);
     if (is_hub(store)) {

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/store/retired.h"
 #include "features/booking/places.h"
 
@@ -192,22 +193,20 @@ static void lend_session(struct store *store, const struct series *series, const
     due_submit(store, OP_GRANT, key, 0, body, now);
 }
 
-/* The days ahead of one series, for one kiosk. */
+/* The days ahead of one series, for one of a station's n kiosks. */
 static void lend_series(struct store *store, const struct series *series, const char *kiosk,
-                        int32_t seats, instant now)
+                        int32_t n, instant now)
 {
-    day_number days[LEND_DAYS + 1];
     day_number today = day_of_instant(now);
-    const struct catalogue *catalogue = store_catalogue_locked(store);
-    size_t n = recurrence_days(&series->bookable.recurrence, &catalogue->calendar, today,
-                               today + LEND_DAYS, days, LEND_DAYS + 1);
-    for (size_t i = 0; i < n && series->bookable.slot_s == 0; i++) {
+    struct session_walk walk =
+        timetable_walk(store_catalogue_locked(store), series, today, today + LEND_DAYS);
+    while (timetable_next(&walk)) {
         char session[CONTENT_ID_SIZE];
-        struct session_plan facts;
-        session_id_make(series->id, days[i], -1, session);
-        if (session_lookup(store, session, &facts) && !facts.is_withdrawn &&
-            facts.starts_at > now) {
-            lend_session(store, series, session, kiosk, seats, now);
+        int32_t seats = booking_allotment(walk.plan.series->bookable.capacity, n);
+        session_id_make(series->id, walk.ref.day, -1, session);
+        if (seats > 0 && walk.ref.start_s < 0 && !walk.plan.is_withdrawn &&
+            walk.plan.starts_at > now) {
+            lend_session(store, walk.plan.series, session, kiosk, seats, now);
         }
     }
 }
@@ -229,10 +228,9 @@ static void run_lend(struct store *store, const struct due_row *due, instant now
     bool is_alone = store_meta_get(store, "kiosk", own, sizeof own);
     for (size_t i = 0; i < catalogue->series_len && !is_alone; i++) {
         const struct series *series = &catalogue->series[i];
-        int32_t seats = n > 0 ? booking_allotment(series->bookable.capacity, n) : 0;
         bool is_for_it = str_equal(series->station, due->key) || series->station[0] == '\0';
-        for (int32_t k = 0; k < n && seats > 0 && is_for_it; k++) {
-            lend_series(store, series, kiosks[k], seats, now);
+        for (int32_t k = 0; k < n && is_for_it; k++) {
+            lend_series(store, series, kiosks[k], n, now);
         }
     }
     due_set(store, "lend", due->key, now + LEND_AGAIN_S);

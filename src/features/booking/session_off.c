@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/public_words.h"
 #include "core/domain/session_off.h"
 #include "core/i18n/text.h"
@@ -228,7 +229,7 @@ static void add(struct list *list, const struct series *series, const struct ses
         return;
     }
     session_id_make(series->id, ref->day, ref->start_s, session.id);
-    const struct notice *notice = catalogue_find_session_notice(list->catalogue, session.id);
+    const struct notice *notice = plan.notice;
     str_copy(session.programme, sizeof session.programme, series->id);
     session.starts_at = plan.starts_at;
     session.ends_at = plan.ends_at;
@@ -270,29 +271,11 @@ static bool may_list_slots(const struct list *list, const struct series *room, d
 
 static void add_series(struct list *list, const struct series *series)
 {
-    const struct bookable *bookable = &series->bookable;
-    day_number first = day_of_instant(list->range.from) - 1, until = list->range.until;
-    struct session_ref ref = {.start_s = -1};
-    str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    for (ref.day = first; ref.day < until; ref.day++) {
-        if (series->is_room && !may_list_slots(list, series, ref.day)) {
-            continue;
-        }
-        if (bookable->slot_s == 0) {
-            add(list, series, &ref);
-            continue;
-        }
-        for (ref.start_s = bookable->starts_s; ref.start_s + bookable->slot_s <= bookable->ends_s;
-             ref.start_s += bookable->slot_s) {
-            add(list, series, &ref);
-        }
-    }
-    /* What was moved here from other weeks. */
-    for (size_t i = 0; i < list->catalogue->changes_len; i++) {
-        const struct session_change *change = &list->catalogue->changes[i];
-        if (session_id_parse(change->session, &ref) && str_equal(ref.bookable, series->id) &&
-            (ref.day < first || ref.day >= until)) {
-            add(list, series, &ref);
+    for (day_number day = day_of_instant(list->range.from) - 1; day < list->range.until; day++) {
+        struct session_walk walk = timetable_walk(list->catalogue, series, day, day);
+        bool is_listed = !series->is_room || may_list_slots(list, series, day);
+        while (is_listed && timetable_next(&walk)) {
+            add(list, series, &walk.ref);
         }
     }
 }
@@ -315,10 +298,8 @@ static struct list list_range(struct store *store, const char *station, struct s
                         .out = arena_array(arena, FIRST_ROOM, sizeof *list.out),
                         .room = FIRST_ROOM,
                         .arena = arena};
-    for (size_t i = 0; i < catalogue->series_len + catalogue->rooms_len; i++) {
-        const struct series *series = i < catalogue->series_len
-                                          ? &catalogue->series[i]
-                                          : &catalogue->rooms[i - catalogue->series_len];
+    const struct series *series = NULL;
+    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
         if ((station[0] == '\0' || catalogue_is_for(series->station, station)) &&
             (range.programme == NULL || str_equal(range.programme, series->id))) {
             add_series(&list, series);

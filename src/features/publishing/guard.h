@@ -18,10 +18,12 @@ enum reason guard_judge(struct store *store, const json_t *edits, const json_t *
  * *left_out. The caller owns the array. */
 json_t *guard_filter(struct store *store, const json_t *edits, const json_t *before, int *left_out);
 /* The mechanism's `vet`. The releases kept fewer kinds of retired objects, and their ops must
- * rebuild to the same tables. So the hub sets `limit` to 1 in the verdict of each op that changes
+ * rebuild to the same tables. So the hub sets `limit` in the verdict of each op that changes
  * content, and only such an op keeps the further kinds. The body cannot say this, because an older
  * kiosk may have written it. */
 void guard_vet(struct application *a);
+/* Whether this op writes timelines (timeline.h). Its `limit` is then 2 instead of 1. */
+bool guard_has_dates(const struct application *a);
 /* Whether this op keeps a removed object of this kind (core/store/retired.h). */
 bool guard_keeps(const struct application *a, const char *kind_word);
 /* Hub: keeps the thing's object, which is being removed from this copy, if guard_keeps. */

@@ -14,6 +14,8 @@
 #include "features/publishing/live_guard.h"
 #include "features/publishing/publication_row.h"
 #include "features/publishing/publish.h"
+#include "features/publishing/timeline.h"
+#include "features/publishing/turn.h"
 #include "features/publishing/unpublished.h"
 
 #define DUE_KIND "publication"
@@ -135,6 +137,15 @@ static bool may_edit(struct application *a, const struct member *member, const j
            (whose[0] == '\0' && publication_may(a->store, member, ""));
 }
 
+static bool has_errors(struct application *a, const json_t *after, const json_t *edits,
+                       struct arena *arena)
+{
+    struct content_problems problems =
+        edits_check(a->store->mechanisms, after, edits, day_of_instant(now_of(a)), LANG_EN, arena);
+    return problems.errors > 0 &&
+           edits_excuse_planned(problems, after, store_catalogue_locked(a->store)).errors > 0;
+}
+
 static enum reason judge_edits(struct application *a, const struct member *member, json_t *copy)
 {
     struct arena arena = {0};
@@ -149,9 +160,7 @@ static enum reason judge_edits(struct application *a, const struct member *membe
     json_t *after = json_copy(copy), *unfit = edits_apply(after, edits);
     enum reason reason = json_array_size(unfit) > 0           ? REASON_EDITED_MEANWHILE
                          : !has_rank(a->store, member, edits) ? REASON_NO_RIGHT
-                         : edits_check(a->store->mechanisms, after, edits,
-                                       day_of_instant(now_of(a)), LANG_EN, &arena)
-                                     .errors > 0
+                         : has_errors(a, after, edits, &arena)
                              ? REASON_UNSOUND
                              : guard_judge(a->store, edits, copy, after);
     if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= now_of(a)) {
@@ -183,8 +192,8 @@ static void edit_judge(struct application *a)
 
 /* ---- the hub's content ---- */
 
-/* Writes what differs; returns that as edits, the caller's. */
-static json_t *write_copy(struct application *a, const json_t *before, const json_t *after)
+/* Writes what differs. */
+static void write_copy(struct application *a, const json_t *before, const json_t *after)
 {
     struct arena arena = {0};
     json_t *done = edits_between(a->store->mechanisms, before, after);
@@ -198,94 +207,7 @@ static json_t *write_copy(struct application *a, const json_t *before, const jso
         publish_row(a, &row, object != NULL ? object : copy_object(before, thing.kind, thing.id));
     }
     arena_fini(&arena);
-    return done;
-}
-
-/* Where among the edits this key is set; their number: nowhere. */
-static size_t place_of_key(const json_t *edits, const struct thing *thing)
-{
-    size_t at = thing->key[0] != '\0' ? edits_find(edits, thing) : json_array_size(edits);
-    struct edit edit = edit_at(edits, at);
-    return edit_is_silent(&edit) ? json_array_size(edits) : at;
-}
-
-/* What a later publication has set as well stays so, and is to go back to what was there before
- * both. Returns the row's other edits, the caller's. */
-static json_t *hand_down(struct store *store, const struct publication_row *ending)
-{
-    struct publication_rows later = publication_rows_in_force(store, ending->station);
-    json_t *others = json_array();
-    for (size_t i = 0; i < json_array_size(ending->edits); i++) {
-        struct edit ours = edit_at(ending->edits, i);
-        bool is_handed = false;
-        for (size_t r = 0; r < later.n && !is_handed; r++) {
-            size_t at = place_of_key(later.all[r].edits, &ours.thing);
-            json_t *theirs = json_array_get(later.all[r].edits, at);
-            const json_t *was = json_object_get(theirs, "was");
-            is_handed = theirs != NULL && later.all[r].revision > ending->revision &&
-                        (was == ours.now || json_equal(was, ours.now));
-            if (is_handed) {
-                json_object_del(theirs, "was");
-                json_object_set(theirs, "was", (json_t *)ours.was);
-                publication_row_write(store, &later.all[r]);
-            }
-        }
-        if (!is_handed) {
-            edit_append(others, &ours);
-        }
-    }
-    publication_rows_fini(&later);
-    return others;
-}
-
-/* The row's edits become what they really did. A key that was so already stays among them: the
- * publication that made it so may end first. */
-static void begin_row(struct application *a, struct publication_row *row, const json_t *before)
-{
-    int left_out = 0, refused = 0;
-    json_t *allowed = guard_filter(a->store, row->edits, before, &refused);
-    release_extend(a->store->mechanisms, before, allowed, day_of_instant(now_of(a)));
-    json_t *after = edits_apply_sound(a->store->mechanisms, before, allowed, EDITS_PREVAIL,
-                                      day_of_instant(now_of(a)), &left_out);
-    left_out += refused;
-    json_decref(allowed);
-    json_t *done = write_copy(a, before, after);
-    for (size_t i = 0; i < json_array_size(row->edits); i++) {
-        struct content_key key;
-        struct editable_key other;
-        struct edit edit = edit_at(row->edits, i);
-        if ((thing_find_key(a->store->mechanisms, &edit.thing, &key) ||
-             editable_find_key(a->store->mechanisms, &edit.thing, &other)) &&
-            copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit)) {
-            edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
-        }
-    }
-    row->left_out += left_out;
-    if (json_array_size(done) == 0 && left_out > 0) {
-        row->state = PUBLICATION_UNFIT; /* what was meant stays, to be edited again */
-        json_decref(done);
-    } else {
-        json_decref(row->edits);
-        row->edits = done;
-    }
-
-    json_decref(after);
-}
-
-static void end_row(struct application *a, struct publication_row *row, const json_t *before)
-{
-    json_t *own = hand_down(a->store, row), *inverse = edits_inverse(own);
-    int refused = 0;
-    json_t *allowed = guard_filter(a->store, inverse, before, &refused);
-    release_extend(a->store->mechanisms, before, allowed, day_of_instant(now_of(a)));
-    json_t *after = edits_apply_sound(a->store->mechanisms, before, allowed, EDITS_YIELD,
-                                      day_of_instant(now_of(a)), &row->left_out);
-    json_decref(allowed);
-    row->left_out += refused + (int)(json_array_size(row->edits) - json_array_size(own));
-    json_decref(write_copy(a, before, after));
-    json_decref(after);
-    json_decref(inverse);
-    json_decref(own);
+    json_decref(done);
 }
 
 /* One station's row goes into force or out of it. */
@@ -296,8 +218,16 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
         json_t *before = copy_for_edits(a->store, row->station, row->edits);
-        (ends ? end_row : begin_row)(a, row, before);
+        struct turning turning = {a->store->mechanisms, a->store, day_of_instant(now_of(a)),
+                                  guard_has_dates(a)};
+        struct publication_rows others =
+            ends ? publication_rows_in_force(a->store, row->station) : (struct publication_rows){0};
+        json_t *after =
+            ends ? turn_end(turning, row, others, before) : turn_begin(turning, row, before);
+        write_copy(a, before, after);
         row->revision = revision;
+        publication_rows_fini(&others);
+        json_decref(after);
         json_decref(before);
     }
     row->changed_at = now_of(a);
@@ -331,6 +261,7 @@ static void turn(struct application *a, const char *id, const char *station,
     int64_t last = revision_in_force(a->store);
     int64_t revision = now_of(a) > last ? now_of(a) : last + 1;
     bool is_revised = false;
+    json_t *before = timeline_begin(a);
     for (size_t i = 0; i < rows.n; i++) {
         struct publication_row *row = &rows.all[i];
         if (can_turn(row->state, to) && (station[0] == '\0' || str_equal(row->station, station))) {
@@ -340,7 +271,9 @@ static void turn(struct application *a, const char *id, const char *station,
     }
     publication_rows_fini(&rows);
     if (is_revised) {
-        publish_end(a, revision);
+        publish_end(a, revision, before);
+    } else {
+        publish_plan(a, before);
     }
     publication_note_others(a->store, id);
     set_due(a->store, id);
@@ -369,8 +302,9 @@ static void plan_other(struct application *a, struct publication_row row, const 
     }
     json_t *edits =
         is_named ? edits_for_station(row.edits, from, before, row.station) : json_array();
-    json_t *after = edits_apply_sound(a->store->mechanisms, before, edits, EDITS_PREVAIL,
-                                      day_of_instant(now_of(a)), &row.left_out);
+    json_t *after = (guard_has_dates(a) ? edits_apply_sound : edits_apply_undated)(
+        a->store->mechanisms, before, edits, EDITS_PREVAIL, day_of_instant(now_of(a)),
+        &row.left_out);
     bool is_shared = touches_all(from, row.edits);
     bool is_in_vain = row.left_out > 0 || json_array_size(edits) == 0;
     row.edits = edits_between(a->store->mechanisms, before, after);
@@ -443,6 +377,7 @@ static void begin_at_hub(struct application *a, struct publication_row row)
     } else if (row.starts_at <= now_of(a)) {
         turn(a, row.id, "", PUBLICATION_IN_FORCE);
     } else {
+        publish_plan(a, timeline_begin(a));
         publication_note_others(a->store, row.id);
         set_due(a->store, row.id);
     }

@@ -75,6 +75,16 @@ struct publication_rows publication_rows_in_force(struct store *store, const cha
                  "s", station));
 }
 
+struct publication_rows publication_rows_pending(struct store *store)
+{
+    return read_rows(db_query(store->db,
+                              "SELECT " COLUMNS " FROM publication WHERE " IS_LIVE
+                              " OR (state = 'in_force' AND revision > (SELECT min(revision)"
+                              "  FROM publication WHERE state = 'in_force' AND ends_at <> 0))"
+                              " ORDER BY at, op, station <> origin, station",
+                              ""));
+}
+
 void publication_rows_fini(struct publication_rows *rows)
 {
     for (size_t i = 0; i < rows->n; i++) {

@@ -1,4 +1,4 @@
-/* The table of publications (features/publishing/publication.h). Private to this folder. */
+/* The table of publications (features/publishing/publication.h). */
 #ifndef FEATURES_PUBLISHING_PUBLICATION_ROW_H
 #define FEATURES_PUBLISHING_PUBLICATION_ROW_H
 
@@ -24,6 +24,9 @@ struct publication_rows {
 /* That of its origin first. */
 struct publication_rows publication_rows_of(struct store *store, const char *id);
 struct publication_rows publication_rows_in_force(struct store *store, const char *station);
+/* Returns the rows that have yet to begin or end, and the later ones in force that may take over
+ * their edits, in the order in which they were made. */
+struct publication_rows publication_rows_pending(struct store *store);
 void publication_rows_fini(struct publication_rows *rows);
 
 /* New or changed; a hub tells the terminals of its station. */

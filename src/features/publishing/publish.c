@@ -9,12 +9,14 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/parsed.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/content/diff/edit.h"
 #include "core/store/parts.h"
 #include "core/store/retired.h"
 #include "features/booking/places.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/publication.h"
+#include "features/publishing/timeline.h"
 
 enum { KEY_SIZE_MAX = 2 * CONTENT_ID_SIZE, SCOPE_SIZE = CONTENT_ID_SIZE + 16 };
 
@@ -244,12 +246,15 @@ static void follow_capacities(struct application *a)
 {
     struct db *db = a->store->db;
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    db_script(db, "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER)");
     struct query *query =
         db_query(db, "SELECT id, programme, capacity FROM session WHERE starts_at > ?1 ORDER BY id",
                  "i", a->judged_at);
     db_run(db, "DELETE FROM resized", "");
     while (query_next(query)) {
-        const struct series *series = catalogue_find_bookable(catalogue, query_text(query, 1));
+        const struct series *series =
+            timetable_series_of(catalogue, catalogue_find_bookable(catalogue, query_text(query, 1)),
+                                query_text(query, 0));
         int64_t now = series != NULL ? series->bookable.capacity : query_int(query, 2);
         if (now != query_int(query, 2)) {
             db_run(db, "INSERT INTO resized(id, delta) VALUES(?1, ?2)", "si", query_text(query, 0),
@@ -279,19 +284,26 @@ static void follow_capacities(struct application *a)
     pool_follow_content(a);
 }
 
-void publish_end(struct application *a, int64_t revision)
+void publish_end(struct application *a, int64_t revision, json_t *before)
 {
     char text[32];
     snprintf(text, sizeof text, "%lld", (long long)revision);
+    (void)timeline_follow(a, before);
     if (store_setting_set(a->store, "revision", text) != OK) {
         return; /* sticks in the db and fails the op */
     }
-    db_script(a->store->db,
-              "CREATE TEMP TABLE IF NOT EXISTS resized(id TEXT PRIMARY KEY, delta INTEGER)");
     catalogue_forget(a->store);
     retired_forget_restored(a->store);
     follow_capacities(a);
     due_set_content(a->store);
+}
+
+void publish_plan(struct application *a, json_t *before)
+{
+    if (timeline_follow(a, before)) {
+        follow_capacities(a);
+        due_set_content(a->store);
+    }
 }
 
 /* Keeps the last version of each object that is in force and is not among the loaded ones. */
@@ -325,6 +337,7 @@ static void publish_effect(struct application *a)
     db_script(db, "CREATE TEMP TABLE IF NOT EXISTS incoming(kind TEXT, id TEXT,"
                   " PRIMARY KEY(kind, id)) WITHOUT ROWID;"
                   "DELETE FROM incoming");
+    json_t *before = timeline_begin(a);
     /* Loads without this key kept nothing, and a rebuild must give the same tables. */
     if (row_int(a->body.json, "retires") != 0) {
         retire_absent(a, objects);
@@ -338,7 +351,25 @@ static void publish_effect(struct application *a)
         feed_begin_anew(a->store);
     }
     recordings_forget_unnamed(a->store);
-    publish_end(a, a->body.revision);
+    publish_end(a, a->body.revision, before);
+}
+
+/* ---- timelines after an upgrade or a wrong clock ---- */
+
+static void timelines_judge(struct application *a)
+{
+    verdict_set_by_hub(a, REASON_NONE);
+}
+
+static void timelines_effect(struct application *a)
+{
+    publish_plan(a, timeline_begin(a));
+}
+
+static void run_timelines(struct store *store, const struct due_row *due, instant now)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    due_submit(store, OP_TIMELINES, "", now, "{}", now);
 }
 
 /* ---- replication ---- */
@@ -400,3 +431,15 @@ static const struct derived_row derived[] = {
     {0},
 };
 const struct mechanism mechanism_publish = {.ops = ops, .rows = rows, .derived = derived};
+
+static const struct op_row timeline_ops[] = {
+    {OP_TIMELINES, BY_HUB, "", timelines_judge, timelines_effect},
+    {0},
+};
+static const struct derived_row timeline_derived[] = {
+    {"timeline", "name, station, over_at, body"},
+    {0},
+};
+static const struct due_kind timeline_due[] = {{"timelines", run_timelines}, {0}};
+const struct mechanism mechanism_timeline = {
+    .ops = timeline_ops, .rows = timeline_rows, .derived = timeline_derived, .due = timeline_due};

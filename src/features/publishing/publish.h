@@ -14,6 +14,8 @@ bool publish_term(struct store *store, int64_t revision, const char *request, co
 /* One row comes, changes or, with its json NULL, goes; `object` says whose it is. */
 void publish_row(struct application *a, const struct content_row *row, const struct json_t *object);
 /* After the rows: they are this revision, and what hangs on content follows. */
-void publish_end(struct application *a, int64_t revision);
+void publish_end(struct application *a, int64_t revision, struct json_t *before);
+/* The same if only the plans have changed. Both take `before` from timeline_begin. */
+void publish_plan(struct application *a, struct json_t *before);
 
 #endif

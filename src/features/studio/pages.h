@@ -27,6 +27,7 @@
     X(records)  /* records.c: what was published */                                                \
     X(record)   /* … one of them */                                                              \
     X(back)     /* … before one goes back that people may have booked by */                      \
+    X(close)    /* timetable.c: the days on which a room is closed */                              \
     X(activity) /* new_activity.c */
 
 #define X(name) bool studio_make_##name(struct maker *maker);
@@ -68,6 +69,14 @@ void seasons_put_edits(struct maker *maker, const struct edit *season);
 void seasons_put_others(struct maker *maker);
 /* Names the kinds of content that this member edits on the staff web page. */
 void new_activity_put_elsewhere(struct maker *maker);
+/* Whether the draft changes the timetable of an activity or room that exists already. */
+bool timetable_is_edited(const struct studio *studio);
+/* If so, asks for the dates of the new timetable. */
+void timetable_put_question(struct maker *maker);
+/* Whether the publication ends before a session that this notice or move is about. */
+bool timetable_ends_too_soon(const struct studio *studio, const json_t *object);
+/* Leads to the page that closes a room, if the station has one. */
+void timetable_put_close_link(struct maker *maker);
 /* Others' drafts. */
 void records_put_drafts(struct maker *maker);
 #endif

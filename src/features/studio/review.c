@@ -252,7 +252,9 @@ bool studio_make_where(struct maker *maker)
 static void choose_day(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    *(str_equal(doing->place.thing.kind, "last") ? &studio->last : &studio->first) = deed->number;
+    bool is_last = str_equal(doing->place.thing.kind, "last");
+    studio_set_days(studio, is_last ? studio->first : deed->number,
+                    is_last ? deed->number : studio->last);
     studio->is_unkept = true;
     doing->next = STUDIO_REVIEW;
 }
@@ -299,6 +301,9 @@ static void put_plan(struct maker *maker)
                                     .label = T(maker, MSG_STUDIO_WHERE),
                                     .line = words_of_where(maker),
                                     .go = studio->member.station[0] == '\0' ? "where" : NULL});
+    if (timetable_is_edited(studio)) {
+        return; /* The dates were asked for at the top. */
+    }
     maker_put(maker,
               (struct outline_part){.kind = OUTLINE_ROW,
                                     .id = "first",
@@ -369,11 +374,10 @@ static bool moves_nothing(const struct studio *studio, const struct edit *edit)
         !session_id_parse(json_word(edit->now, "session"), &ref)) {
         return false;
     }
-    const json_t *series = copy_object(studio->copy, "series", ref.bookable);
-    return json_object_get(edit->now, "where") == NULL &&
-           json_day(json_object_get(edit->now, "date")) == ref.day &&
-           str_equal(json_word(edit->now, "starts"), json_word(series, "starts")) &&
-           str_equal(json_word(edit->now, "ends"), json_word(series, "ends"));
+    struct session_plan plan;
+    return catalogue_find_session(&studio->catalogue, json_word(edit->now, "session"), &plan) &&
+           plan.change != NULL && !plan.is_elsewhere && plan.was_at == 0 &&
+           plan.ends_at == instant_of_day(ref.day, plan.series->bookable.ends_s);
 }
 
 /* Why nobody would see anything of its object's edits; NULL: somebody would. */
@@ -392,6 +396,9 @@ static const char *why_in_vain(struct maker *maker, const struct edit *edit)
             return TF(maker, MSG_STUDIO_SEASON_IS_ON, text_in(shown->name, maker->lang),
                       words_of_day(&maker->wording, shown->until));
         }
+    }
+    if (timetable_ends_too_soon(studio, object)) {
+        return T(maker, MSG_TIMETABLE_ENDS_BEFORE);
     }
     return until >= studio_today(studio) && until < start ? T(maker, MSG_STUDIO_OVER_BEFORE)
            : moves_nothing(studio, edit)                  ? T(maker, MSG_STUDIO_SAME_TIME)
@@ -457,6 +464,7 @@ bool studio_make_review(struct maker *maker)
     maker_put_news(maker);
     maker_put_problems(maker, NULL);
     put_cautions(maker);
+    timetable_put_question(maker);
     put_dangling(maker);
     for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
         put_clash(maker, i);

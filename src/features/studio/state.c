@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/booking/demand.h"
+#include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 
 enum { STEPS_MOST = 200 };
@@ -32,10 +34,46 @@ static void replace(json_t **place, json_t *value)
 
 /* ---- what follows from the draft ---- */
 
+/* Returns the timelines as they will be if the draft is published on its days. */
+static json_t *forecast_draft(const struct studio *studio)
+{
+    struct publication_rows rows = {xalloc((studio->pending.n + 1) * sizeof *rows.all), 0};
+    for (; rows.n < studio->pending.n; rows.n++) {
+        rows.all[rows.n] = studio->pending.all[rows.n];
+    }
+    struct publication_row *draft = &rows.all[rows.n++];
+    *draft = (struct publication_row){
+        .starts_at =
+            studio->first > studio_today(studio) ? instant_of_day(studio->first, 0) : studio->now,
+        .ends_at = studio->last != 0 ? instant_of_day(studio->last + 1, 0) : 0,
+        .state = PUBLICATION_PLANNED,
+        .edits = studio->edits};
+    (void)str_copy(draft->station, sizeof draft->station, studio->station);
+    json_t *timelines = forecast_timelines(&(struct forecast){
+        studio->features, studio->timelines, studio->base, studio->base, rows, studio->now});
+    free(rows.all);
+    return timelines;
+}
+
 static bool load_catalogue(struct studio *studio, const json_t *copy)
 {
-    return copy_load_catalogue(studio->features, copy, studio->revision, &studio->derived,
-                               &studio->catalogue) == OK;
+    if (copy_load_catalogue(studio->features, copy, studio->revision, &studio->derived,
+                            &studio->catalogue) != OK) {
+        return false;
+    }
+    json_t *timelines = forecast_is_concerned(studio->edits) ? forecast_draft(studio)
+                                                             : json_incref(studio->timelines);
+    timetable_load(&studio->catalogue, timelines, &studio->derived);
+    json_decref(timelines);
+    return true;
+}
+
+static void excuse_planned(struct studio *studio)
+{
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        studio->problems[lang] =
+            edits_excuse_planned(studio->problems[lang], studio->copy, &studio->catalogue);
+    }
 }
 
 /* Half a step, such as an end before its start, makes none: then it goes without that. */
@@ -50,6 +88,7 @@ static void derive(struct studio *studio)
                                    studio_today(studio), (enum lang)lang, &studio->derived);
     }
     if (load_catalogue(studio, studio->copy)) {
+        excuse_planned(studio);
         return;
     }
     json_t *faces = json_copy(studio->base);
@@ -194,6 +233,16 @@ void studio_put_plan(const struct studio *studio, json_t *body)
     }
 }
 
+void studio_set_days(struct studio *studio, day_number first, day_number last)
+{
+    bool is_news = first != studio->first || last != studio->last;
+    studio->first = first;
+    studio->last = last;
+    if (is_news) {
+        derive(studio);
+    }
+}
+
 /* Where none was chosen yet. */
 static void take_plan(struct studio *studio, const char *text)
 {
@@ -201,8 +250,8 @@ static void take_plan(struct studio *studio, const char *text)
     instant starts_at = json_integer_value(json_object_get(plan, "starts_at")),
             ends_at = json_integer_value(json_object_get(plan, "ends_at"));
     if (studio->first == 0 && studio->last == 0 && json_array_size(studio->to) == 0) {
-        studio->first = starts_at != 0 ? day_of_instant(starts_at) : 0;
-        studio->last = ends_at != 0 ? day_of_instant(ends_at - 1) : 0;
+        studio_set_days(studio, starts_at != 0 ? day_of_instant(starts_at) : 0,
+                        ends_at != 0 ? day_of_instant(ends_at - 1) : 0);
         json_array_extend(studio->to, studio->member.station[0] == '\0' ? stations : NULL);
     }
     json_decref(plan);
@@ -288,6 +337,9 @@ static bool read_base(struct studio *studio, struct store *store)
     if (is_whole || studio->base == NULL) {
         replace(&studio->base, copy_of_rows(rows, n));
         replace(&studio->marks, guard_read_marks(store));
+        replace(&studio->timelines, store_timelines(store, studio->station));
+        publication_rows_fini(&studio->pending);
+        studio->pending = publication_rows_pending(store);
     }
     arena_fini(&arena);
     return is_whole;
@@ -382,6 +434,8 @@ static void read_references(struct studio *studio, struct store *store)
                                 &studio->in_force) != OK) {
             studio->references = NULL;
             studio->demand = NULL;
+        } else {
+            timetable_load(&studio->in_force, studio->timelines, &studio->read);
         }
     }
 }
@@ -440,12 +494,13 @@ void studio_close(struct studio *studio)
     if (studio == NULL) {
         return;
     }
-    json_t *owned[] = {studio->base,    studio->copy, studio->edits,    studio->clashes,
-                       studio->history, studio->took, studio->stations, studio->seats,
-                       studio->to,      studio->marks};
+    json_t *owned[] = {studio->base,    studio->copy,  studio->edits,    studio->clashes,
+                       studio->history, studio->took,  studio->stations, studio->seats,
+                       studio->to,      studio->marks, studio->timelines};
     for (size_t i = 0; i < sizeof owned / sizeof owned[0]; i++) {
         json_decref(owned[i]);
     }
+    publication_rows_fini(&studio->pending);
     arena_fini(&studio->derived);
     arena_fini(&studio->read);
     buf_fini(&studio->body);

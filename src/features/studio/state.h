@@ -5,6 +5,7 @@
 #include "core/content/diff/edit.h"
 #include "core/store/reference.h"
 #include "features/publishing/publication.h"
+#include "features/publishing/publication_row.h"
 #include "features/publishing/unpublished.h"
 #include "features/studio/studio.h"
 
@@ -25,11 +26,13 @@ struct studio {
     bool may_edit_shared; /* what counts for all stations */
 
     /* All JSON is owned. */
-    int64_t revision, edition; /* of base */
-    json_t *base;              /* a copy of what is in force */
-    json_t *marks;             /* of base: features/publishing/guard.h */
-    json_t *copy;              /* … with the draft */
-    json_t *edits;             /* between the two */
+    int64_t revision, edition;       /* of base */
+    json_t *base;                    /* a copy of what is in force */
+    json_t *marks;                   /* of base: features/publishing/guard.h */
+    json_t *timelines;               /* of base: core/content/catalogue/timetable.h */
+    struct publication_rows pending; /* the publications that have yet to begin or end */
+    json_t *copy;                    /* … with the draft */
+    json_t *edits;                   /* between the two */
     json_t *clashes; /* edits of the draft that wait for a decision, and are not in copy */
     json_t *history; /* the draft after each step */
     size_t step;     /* which of them it is now */
@@ -89,5 +92,8 @@ bool studio_can_travel(const struct studio *studio, int by);
 void studio_travel(struct studio *studio, int by);
 /* It is published: there is no draft, and no way back to one. */
 void studio_begin_anew(struct studio *studio);
+
+/* Sets the first and the last day of the publication. */
+void studio_set_days(struct studio *studio, day_number first, day_number last);
 
 #endif

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "features/studio/pages.h"
 
 static void put_link(struct maker *maker, const char *id, const char *icon, const char *label,
@@ -108,12 +109,8 @@ static void put_still_on(struct maker *maker, const json_t *holiday)
     from = from != 0 && from < studio_today(maker->studio) ? studio_today(maker->studio) : from;
     for (size_t i = 0; from != 0 && i < catalogue->series_len; i++) {
         const struct series *series = &catalogue->series[i];
-        day_number day = from;
-        while (day <= until &&
-               !recurrence_has_day(&series->bookable.recurrence, &catalogue->calendar, day)) {
-            day++;
-        }
-        if (day <= until && n++ < NAMED) {
+        struct session_walk walk = timetable_walk(catalogue, series, from, until);
+        if (timetable_next(&walk) && n++ < NAMED) {
             names[n - 1] = text_in(series->name, maker->lang);
         }
     }
@@ -342,6 +339,7 @@ bool studio_make_daily(struct maker *maker)
         put_list(maker, "amenity", "wrench");
         put_list(maker, "gift", "gift");
     }
+    timetable_put_close_link(maker);
     put_link(maker, "records", "clock", T(maker, MSG_STUDIO_RECORDS),
              T(maker, MSG_STUDIO_RECORDS_LINE), STUDIO_RECORDS);
     if (maker->studio->is_at_kiosk) {
@@ -353,20 +351,31 @@ bool studio_make_daily(struct maker *maker)
 
 /* ---- a session at another time ---- */
 
+/* The end of the day is 24:00, and a later time is one of the next day. */
+static const char *write_clock(struct arena *arena, int32_t second)
+{
+    int32_t minutes = (second > DAY_S ? second - DAY_S : second) / MINUTE_S;
+    return arena_printf(arena, "%02d:%02d", (int)(minutes / 60), (int)(minutes % 60));
+}
+
 /* Its id is the session's: two who move the same one meet. */
 static void begin_move(struct doing *doing, const struct studio_deed *deed)
 {
     char id[CONTENT_NAME_MAX + 1];
-    const json_t *series = copy_object(doing->studio->copy, "series", deed->thing.id);
+    struct session_plan plan;
+    if (!catalogue_find_session(&doing->studio->catalogue, deed->word, &plan)) {
+        return;
+    }
     struct thing change = {"change", id, "", ""};
     edit_make_id(change.kind, deed->word, "", id);
-    json_t *object = json_pack(
-        "{s:s, s:s, s:s, s:o, s:O, s:O, s:O*, s:o}", "id", id, "station", doing->studio->station,
-        "session", deed->word, "date", json_make_day(deed->number), "starts",
-        json_object_get(series, "starts"), "ends", json_object_get(series, "ends"), "overnight",
-        json_object_get(series, "overnight"), "why",
-        json_make_text(text_get(LANG_ZH, MSG_STUDIO_MOVE_WHY),
-                       text_get(LANG_EN, MSG_STUDIO_MOVE_WHY)));
+    json_t *object = json_pack("{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o}", "id", id, "station",
+                               doing->studio->station, "session", deed->word, "date",
+                               json_make_day(deed->number), "starts",
+                               write_clock(doing->arena, plan.series->bookable.starts_s), "ends",
+                               write_clock(doing->arena, plan.series->bookable.ends_s), "overnight",
+                               plan.series->bookable.ends_s > DAY_S ? json_true() : NULL, "why",
+                               json_make_text(text_get(LANG_ZH, MSG_STUDIO_MOVE_WHY),
+                                              text_get(LANG_EN, MSG_STUDIO_MOVE_WHY)));
     if (doing_set(doing, &change, object)) {
         doing->next = path_make(doing->arena, "thing", &change, "");
         studio_say(doing->studio, OUTLINE_INFO, T(doing, MSG_STUDIO_MOVE_NOW));

@@ -184,8 +184,13 @@ static bool takes_place_anyway(const struct doing *doing, day_number day)
 {
     const struct catalogue *catalogue = &doing->studio->catalogue;
     const struct series *series = catalogue_find_series(catalogue, doing->place.thing.id);
-    return thing_kind(&doing->place.thing) == CONTENT_SERIES && series != NULL &&
-           recurrence_has_day(&series->bookable.recurrence, &catalogue->calendar, day);
+    if (thing_kind(&doing->place.thing) != CONTENT_SERIES || series == NULL) {
+        return false;
+    }
+    struct session_plan plan;
+    char session[CONTENT_ID_SIZE];
+    session_id_make(series->id, day, -1, session);
+    return catalogue_find_session(catalogue, session, &plan);
 }
 
 /* The page stays, for the next one. */

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -18,10 +19,16 @@ bool recap_subject_find(const struct catalogue *catalogue, const char *event,
         return false;
     }
     const struct series *series =
-        ref.start_s < 0 ? catalogue_find_series(catalogue, ref.bookable) : NULL;
+        ref.start_s < 0
+            ? timetable_series_of(catalogue, catalogue_find_series(catalogue, ref.bookable), event)
+            : NULL;
     const struct occasion *occasion = ref.start_s < 0
                                           ? catalogue_occasion_of(catalogue, ref.bookable)
                                           : catalogue_find_occasion(catalogue, ref.bookable);
+    if (series != NULL && occasion == NULL && catalogue->retired != NULL &&
+        catalogue_find_series(catalogue, series->id) == NULL) {
+        occasion = catalogue_occasion_of(catalogue->retired, series->id);
+    }
     if (series != NULL) {
         *out = (struct recap_subject){series,       occasion,      series->station,
                                       series->icon, series->shown, series->is_confidential};

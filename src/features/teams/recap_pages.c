@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/store/internal.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
@@ -54,11 +55,11 @@ static size_t list_waiting(struct ledger_call *call, instant since, struct waiti
 {
     const struct catalogue *catalogue = call->catalogue;
     day_number today = day_of_instant(call->now);
-    struct waiting *all =
-        arena_array(call->arena, catalogue->series_len * WAITS_DAYS + 1, sizeof *all);
+    struct waiting *all = arena_array(
+        call->arena, (catalogue->series_len + catalogue->absent_len) * WAITS_DAYS + 1, sizeof *all);
     size_t n = 0;
-    for (size_t i = 0; i < catalogue->series_len; i++) {
-        const struct series *series = &catalogue->series[i];
+    const struct series *series = NULL;
+    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
         size_t first = n;
         for (day_number day = today;
              day > today - WAITS_DAYS && catalogue_is_for(series->station, call->station); day--) {

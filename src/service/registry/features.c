@@ -29,6 +29,7 @@
     X(expiry)                                                                                      \
     X(ended_services)                                                                              \
     X(publication)                                                                                 \
+    X(timeline)                                                                                    \
     X(publication_replica)                                                                         \
     X(shown)                                                                                       \
     X(unpublished)                                                                                 \

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/domain/session.h"
 #include "core/store/query.h"
@@ -83,15 +84,11 @@ static void gather_places(const struct agenda_source *source, const struct sessi
     }
 }
 
-static bool session_fill(const struct agenda_source *source, const struct series *series,
-                         const struct session_ref *ref, struct session_info *out)
+static struct session_info describe(const struct agenda_source *source,
+                                    const struct session_ref *ref, struct session_plan plan)
 {
-    const struct bookable *bookable = &series->bookable;
-    struct session_info info = {.series = series, .capacity = bookable->capacity};
-    struct session_plan plan;
-    if (!catalogue_plan_session(source->catalogue, series, ref, &plan)) {
-        return false;
-    }
+    const struct bookable *bookable = &plan.series->bookable;
+    struct session_info info = {.series = plan.series, .capacity = bookable->capacity};
     info.starts_at = plan.starts_at;
     info.ends_at = plan.ends_at;
     info.was_at = plan.was_at;
@@ -108,7 +105,17 @@ static bool session_fill(const struct agenda_source *source, const struct series
     info.left = offer.left;
     info.party_most = offer.party_most;
     info.mark = mark_of(&info, &offer.verdict, source->now);
-    *out = info;
+    return info;
+}
+
+static bool session_fill(const struct agenda_source *source, const struct series *series,
+                         const struct session_ref *ref, struct session_info *out)
+{
+    struct session_plan plan;
+    if (!catalogue_plan_session(source->catalogue, series, ref, &plan)) {
+        return false;
+    }
+    *out = describe(source, ref, plan);
     return true;
 }
 
@@ -131,50 +138,14 @@ static void list_add(struct arena *arena, struct list *list, const struct sessio
     list->items[list->n++] = *info;
 }
 
-/* Appends the session unless it has another day by now. */
-static void add_session(const struct agenda_source *source, const struct series *series,
-                        const struct session_ref *ref, day_number day, struct arena *arena,
-                        struct list *list)
-{
-    struct session_info info;
-    if (session_fill(source, series, ref, &info) && day_of_instant(info.starts_at) == day) {
-        list_add(arena, list, &info);
-    }
-}
-
-/* Appends what was moved here from other days. */
-static void add_moved(const struct agenda_source *source, const struct series *series,
-                      day_number day, struct arena *arena, struct list *list)
-{
-    for (size_t i = 0; i < source->catalogue->changes_len; i++) {
-        const struct session_change *change = &source->catalogue->changes[i];
-        struct session_ref ref;
-        if (day_of_instant(change->starts_at) == day && session_id_parse(change->session, &ref) &&
-            ref.day != day && str_equal(ref.bookable, series->id)) {
-            add_session(source, series, &ref, day, arena, list);
-        }
-    }
-}
-
 /* Appends what the series has on one day. */
 static void add_day(const struct agenda_source *source, const struct series *series, day_number day,
                     struct arena *arena, struct list *list)
 {
-    const struct bookable *bookable = &series->bookable;
-    add_moved(source, series, day, arena, list);
-    if (!recurrence_has_day(&bookable->recurrence, &source->catalogue->calendar, day)) {
-        return;
-    }
-    struct session_ref ref = {.day = day, .start_s = -1};
-    str_copy(ref.bookable, sizeof ref.bookable, bookable->id);
-    if (bookable->slot_s == 0) {
-        add_session(source, series, &ref, day, arena, list);
-        return;
-    }
-    for (int32_t at = bookable->starts_s; at + bookable->slot_s <= bookable->ends_s;
-         at += bookable->slot_s) {
-        ref.start_s = at;
-        add_session(source, series, &ref, day, arena, list);
+    struct session_walk walk = timetable_walk(source->catalogue, series, day, day);
+    while (timetable_next(&walk)) {
+        struct session_info info = describe(source, &walk.ref, walk.plan);
+        list_add(arena, list, &info);
     }
 }
 
@@ -184,7 +155,7 @@ static void add_running(const struct agenda_source *source, const struct series 
 {
     day_number today = day_of_instant(source->now);
     size_t kept = list->n;
-    if (series->bookable.ends_s > DAY_S || source->catalogue->changes_len > 0) {
+    if (!series->is_room) {
         add_day(source, series, today - 1, arena, list);
     }
     for (size_t i = kept; i < list->n; i++) {
@@ -221,18 +192,17 @@ struct agenda agenda_load(const struct agenda_source *source, const struct agend
 {
     const struct catalogue *catalogue = source->catalogue;
     bool rooms = range->of == AGENDA_ROOMS;
-    const struct series *all = rooms ? catalogue->rooms : catalogue->series;
-    size_t n = rooms ? catalogue->rooms_len : catalogue->series_len;
+    const struct series *series = NULL;
     struct list list = {0};
-    for (size_t i = 0; i < n; i++) {
-        if (!is_wanted(&all[i], range, source->station)) {
+    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
+        if (series->is_room != rooms || !is_wanted(series, range, source->station)) {
             continue;
         }
         if (range->from == day_of_instant(source->now)) {
-            add_running(source, &all[i], arena, &list);
+            add_running(source, series, arena, &list);
         }
         for (int d = 0; d < range->days; d++) {
-            add_day(source, &all[i], range->from + d, arena, &list);
+            add_day(source, series, range->from + d, arena, &list);
         }
     }
     if (list.n) {
@@ -248,7 +218,7 @@ bool agenda_find(const struct agenda_source *source, const char *session_id,
     if (!session_id_parse(session_id, &ref)) {
         return false;
     }
-    const struct series *series = catalogue_find_bookable(source->catalogue, ref.bookable);
+    const struct series *series = timetable_find_programme(source->catalogue, ref.bookable);
     return series && session_fill(source, series, &ref, out);
 }
 

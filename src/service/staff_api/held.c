@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/booking.h"
 #include "core/domain/rebook.h"
 #include "core/store/body.h"
@@ -27,7 +28,8 @@ bool held_has_dates(const struct held *held, const struct catalogue *catalogue, 
     const struct series *series =
         catalogue != NULL ? catalogue_find_bookable(catalogue, held->programme) : NULL;
     bool has_slots = series != NULL && series->is_room &&
-                     held->ends_at - held->starts_at > series->bookable.slot_s;
+                     held->ends_at - held->starts_at >
+                         timetable_series_of(catalogue, series, held->session)->bookable.slot_s;
     return series != NULL && !has_slots &&
            booking_judge_cancel(&facts, now).code == VERDICT_ACCEPTED;
 }
@@ -38,7 +40,9 @@ bool held_has_parties(const struct held *held, const struct catalogue *catalogue
         return false;
     }
     const struct bookable *bookable =
-        &catalogue_find_bookable(catalogue, held->programme)->bookable;
+        &timetable_series_of(catalogue, catalogue_find_bookable(catalogue, held->programme),
+                             held->session)
+             ->bookable;
     return bookable->party_max > 1 && bookable->capacity > 1;
 }
 

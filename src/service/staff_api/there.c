@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/booking.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
@@ -40,7 +41,7 @@ static bool put_one(const struct desk *desk, const struct coming_session *sessio
                     const char *separator, struct buf *out)
 {
     const struct series *series =
-        catalogue_find_bookable(store_catalogue(desk->store), session->programme);
+        timetable_series_of(store_catalogue(desk->store), NULL, session->id);
     if (series == NULL || series->is_room || series->bookable.capacity == 0 ||
         !may_let_in(desk, series)) {
         return false;

@@ -326,7 +326,8 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
     const char *session = call->get(call, PHONE_IN_SESSION);
     struct session_plan plan;
     bool is_known = catalogue_find_session(store_catalogue(call->store), session, &plan) &&
-                    plan.series == series;
+                    str_equal(plan.series->id, series->id);
+    call->series = series = is_known ? plan.series : series;
     draft_begin(draft, DRAFT_BOOKING, is_known ? session : "");
     if (!is_known) {
         complain(call, PHONE_IN_SESSION, session[0] != '\0' ? MSG_INTAKE_GONE : MSG_FORM_REQUIRED);

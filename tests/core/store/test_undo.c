@@ -312,6 +312,7 @@ static const char undo_nothing[] =
     "sensor_source sensor_revoke sensor_attach sensor_event "
     "warden_assign warden_report "
     "care_move care_move_end "
+    "timelines "
     "import_end read reprint";
 
 /* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */

@@ -146,7 +146,7 @@ class OperatingTest(StageTest):
     def test_format_20_is_upgraded(self):
         self.stage.ctl("load", CONTENT, "--db", self.url)
         psql(self.url, "ALTER TABLE sensor_alarm DROP COLUMN is_own_time;"
-             "DROP INDEX sensor_task_ticket; DROP TABLE sensor_push;"
+             "DROP INDEX sensor_task_ticket; DROP TABLE sensor_push; DROP TABLE timeline;"
              "ALTER TABLE alarm DROP COLUMN dropped_at CASCADE;"
              "ALTER TABLE alarm DROP COLUMN ticket CASCADE, DROP COLUMN is_discreet CASCADE;"
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"

@@ -31,6 +31,11 @@ kept_test(kept_features_9652cf89 test_features.py 9652cf89)
 yizhan_long_tests(test_upgrade kept_programs kept_programs_9652cf89 kept_features_9652cf89)
 yizhan_test_seconds(30 test_upgrade kept_programs kept_programs_9652cf89 kept_features_9652cf89)
 
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
+  kept_test(kept_timetable_${release} test_timetable.py ${release})
+  yizhan_long_tests(kept_timetable_${release})
+endforeach()
+
 function(kept_tests_on_both_engines release)
   foreach(subject ${ARGN})
     set(name kept_${subject}_${release})

@@ -18,6 +18,7 @@
 #include "base/status.h"
 #include "core/content/catalogue/pages.h"
 #include "core/content/catalogue/places.h"
+#include "core/content/catalogue/session_plan.h"
 #include "core/content/catalogue/text.h"
 #include "core/content/catalogue/wording.h"
 #include "core/domain/booking.h"
@@ -288,8 +289,9 @@ struct notice {
     day_number from, until;      /* shown on these days */
     const char *const *sessions; /* ids of sessions that fall out */
     size_t sessions_len;
-    bool is_warning; /* for everybody who is outside: who checks in reads it */
-    bool is_sudden;  /* staff called off its one session; the title says no more than why */
+    bool is_warning;  /* for everybody who is outside: who checks in reads it */
+    bool is_sudden;   /* staff called off its one session; the title says no more than why */
+    bool has_periods; /* They decide which sessions fall out (timetable.h). */
 };
 
 /* One session of a series at another time, be it another day. It keeps its id, so that who has
@@ -301,6 +303,7 @@ struct session_change {
     struct text why;
     struct text where; /* With neither this nor a room, the session stays in its usual place. */
     const char *room;
+    bool has_periods; /* likewise */
 };
 
 /* Who may help at a terminal (帮办). */
@@ -387,6 +390,9 @@ struct catalogue {
     size_t notices_len;
     const struct session_change *changes;
     size_t changes_len;
+    const struct timetable_period *periods; /* the past and planned timetables (timetable.h) */
+    const struct absent_programme *absent;
+    size_t periods_len, absent_len;
     const struct staff *staff;
     size_t staff_len;
     const struct duty *duties;
@@ -546,33 +552,6 @@ struct text catalogue_text(const struct catalogue *catalogue, const char *id);
 
 /* Whether an object of station `of` is for the terminal of `station`. */
 bool catalogue_is_for(const char *of, const char *station);
-/* What content says of a session now. All that shows one, decides about one or follows what became
- * of one asks here. */
-struct session_plan {
-    const struct series *series;
-    instant starts_at, ends_at;
-    instant was_at;            /* when it is by its series' rhythm, if a change moves it; else 0 */
-    bool is_withdrawn;         /* a notice lets it fall out, or staff do, or `user` */
-    const struct series *user; /* the activity that needs this hour of a room, or NULL */
-    struct text where;
-    const char *room;  /* that it needs, or "" */
-    bool is_elsewhere; /* A change gives it another place than its series has. */
-};
-/* False: there is no such session, be it that there never was or that its series takes place on
- * other days by now. */
-bool catalogue_find_session(const struct catalogue *catalogue, const char *session_id,
-                            struct session_plan *out);
-/* The same for one whose series is known. */
-bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
-                            const struct session_ref *ref, struct session_plan *out);
-/* Where that session of the series takes place. */
-struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,
-                                    const char *session_id);
-/* The notice that lets this session fall out, or NULL. */
-const struct notice *catalogue_find_session_notice(const struct catalogue *catalogue,
-                                                   const char *session_id);
-/* One sentence on why it falls out or has another time; empty when content says nothing. */
-struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id);
 
 /* What a room is booked for; empty when there is no such room (NULL) or purpose. */
 struct text series_purpose(const struct series *room, const char *id);

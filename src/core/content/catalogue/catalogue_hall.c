@@ -1,7 +1,7 @@
-/* What goes on in a station's house: what comes next, queues and their hours, and rooms that events
- * need. */
+/* What goes on in a station's house: what comes next, and queues and their hours. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/timetable.h"
 
 /* Whoever comes early for an event may queue already. */
 enum { QUEUE_BEFORE_S = 30 * MINUTE_S, AHEAD_DAYS = 120 };
@@ -26,31 +26,14 @@ bool catalogue_has_queues(const struct catalogue *catalogue, const char *station
     return false;
 }
 
-/* `room` NULL: in any place. */
-static bool meets(const struct catalogue *catalogue, const struct series *series,
-                  const struct session_ref *ref, const char *room, instant from, instant until)
+/* Whether one of its sessions takes place between these two instants. */
+static bool is_on(const struct catalogue *catalogue, const struct series *series, instant from,
+                  instant until)
 {
-    struct session_plan plan;
-    return catalogue_plan_session(catalogue, series, ref, &plan) && !plan.is_withdrawn &&
-           plan.starts_at < until && from < plan.ends_at &&
-           (room == NULL || str_equal(plan.room, room));
-}
-
-/* Whether one of its sessions takes place between these two of one day, moved ones too. */
-static bool is_on(const struct catalogue *catalogue, const struct series *series, const char *room,
-                  instant from, instant until)
-{
-    struct session_ref ref = {.start_s = -1};
-    str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    for (ref.day = day_of_instant(from) - 1; ref.day <= day_of_instant(until); ref.day++) {
-        if (meets(catalogue, series, &ref, room, from, until)) {
-            return true;
-        }
-    }
-    for (size_t i = 0; i < catalogue->changes_len; i++) {
-        if (session_id_parse(catalogue->changes[i].session, &ref) &&
-            str_equal(ref.bookable, series->id) &&
-            meets(catalogue, series, &ref, room, from, until)) {
+    struct session_walk walk =
+        timetable_walk(catalogue, series, day_of_instant(from) - 1, day_of_instant(until));
+    while (timetable_next(&walk)) {
+        if (!walk.plan.is_withdrawn && walk.plan.starts_at < until && from < walk.plan.ends_at) {
             return true;
         }
     }
@@ -62,38 +45,25 @@ bool catalogue_queue_is_open(const struct catalogue *catalogue, const struct que
 {
     if (queue->during[0] != '\0') {
         const struct series *series = catalogue_find_series(catalogue, queue->during);
-        return series != NULL && is_on(catalogue, series, NULL, at, at + QUEUE_BEFORE_S + 1);
+        return series != NULL && is_on(catalogue, series, at, at + QUEUE_BEFORE_S + 1);
     }
     int32_t second = second_of_instant(at);
     return recurrence_has_day(&queue->recurrence, &catalogue->calendar, day_of_instant(at)) &&
            second >= queue->starts_s && second < queue->ends_s;
 }
 
-static instant sooner(const struct catalogue *catalogue, const struct series *series,
-                      const struct session_ref *ref, instant now, instant first)
-{
-    struct session_plan plan;
-    bool is_ahead = catalogue_plan_session(catalogue, series, ref, &plan) && !plan.is_withdrawn &&
-                    plan.ends_at > now;
-    return is_ahead && (first == 0 || plan.starts_at < first) ? plan.starts_at : first;
-}
-
 instant catalogue_next_start(const struct catalogue *catalogue, const struct series *series,
                              instant now)
 {
-    struct session_ref ref = {.start_s = -1};
     day_number today = day_of_instant(now);
     instant first = 0;
-    str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    for (ref.day = today - 1;
-         ref.day < today + AHEAD_DAYS && (first == 0 || ref.day <= day_of_instant(first));
-         ref.day++) {
-        first = sooner(catalogue, series, &ref, now, first);
-    }
-    for (size_t i = 0; i < catalogue->changes_len; i++) {
-        if (session_id_parse(catalogue->changes[i].session, &ref) &&
-            str_equal(ref.bookable, series->id)) {
-            first = sooner(catalogue, series, &ref, now, first);
+    for (day_number day = today - 1; first == 0 && day < today + AHEAD_DAYS; day++) {
+        struct session_walk walk = timetable_walk(catalogue, series, day, day);
+        while (timetable_next(&walk)) {
+            if (!walk.plan.is_withdrawn && walk.plan.ends_at > now &&
+                (first == 0 || walk.plan.starts_at < first)) {
+                first = walk.plan.starts_at;
+            }
         }
     }
     return first;
@@ -114,29 +84,6 @@ instant catalogue_queue_opens(const struct catalogue *catalogue, const struct qu
         }
     }
     return 0;
-}
-
-const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
-                                         instant from, instant until)
-{
-    for (size_t i = 0; i < catalogue->series_len; i++) {
-        const struct series *series = &catalogue->series[i];
-        if (str_equal(series->room, room) && is_on(catalogue, series, room, from, until)) {
-            return series;
-        }
-    }
-    for (size_t i = 0; i < catalogue->changes_len; i++) {
-        struct session_ref ref;
-        const struct session_change *change = &catalogue->changes[i];
-        const struct series *series =
-            str_equal(change->room, room) && session_id_parse(change->session, &ref)
-                ? catalogue_find_series(catalogue, ref.bookable)
-                : NULL;
-        if (series != NULL && meets(catalogue, series, &ref, room, from, until)) {
-            return series;
-        }
-    }
-    return NULL;
 }
 
 struct text series_purpose(const struct series *room, const char *id)

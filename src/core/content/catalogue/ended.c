@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/part.h"
+#include "core/content/catalogue/timetable.h"
 
 /* Returns 0 if it goes on for ever. */
 static day_number find_last_day(const struct recurrence *recurrence)
@@ -15,23 +16,19 @@ static day_number find_last_day(const struct recurrence *recurrence)
     return last != 0 && extra > last ? extra : last;
 }
 
-/* A session may run over midnight, or have been moved beyond the last day. */
+/* A session may run over midnight, have been moved beyond the last day, or be in a planned
+ * timetable. */
 static bool has_series_ended(const struct catalogue *catalogue, const struct series *series,
                              instant now)
 {
-    struct session_plan plan;
-    struct session_ref ref = {.day = find_last_day(&series->bookable.recurrence), .start_s = -1};
-    if (ref.day == 0 || day_of_instant(now) <= ref.day) {
+    enum { AHEAD_DAYS = 366 };
+    day_number last = find_last_day(&series->bookable.recurrence), today = day_of_instant(now);
+    if (last == 0 || today <= last) {
         return false;
     }
-    (void)str_copy(ref.bookable, sizeof ref.bookable, series->id);
-    if (catalogue_plan_session(catalogue, series, &ref, &plan) && plan.ends_at > now) {
-        return false;
-    }
-    for (size_t i = 0; i < catalogue->changes_len; i++) {
-        const struct session_change *change = &catalogue->changes[i];
-        if (change->ends_at > now && session_id_parse(change->session, &ref) &&
-            str_equal(ref.bookable, series->id)) {
+    struct session_walk walk = timetable_walk(catalogue, series, today - 1, today + AHEAD_DAYS);
+    while (timetable_next(&walk)) {
+        if (walk.plan.ends_at > now) {
             return false;
         }
     }

@@ -80,6 +80,11 @@ json_t *edits_apply(json_t *copy, const json_t *edits);
 struct content_problems edits_check(const struct mechanism *const *features, const json_t *copy,
                                     const json_t *edits, day_number today, enum lang lang,
                                     struct arena *arena);
+struct catalogue;
+/* Takes out the errors about sessions that the catalogue has in a planned timetable. The problems
+ * that are passed in are used up. */
+struct content_problems edits_excuse_planned(struct content_problems problems, const json_t *copy,
+                                             const struct catalogue *catalogue);
 
 /* For when nobody is there to decide: a copy with as many of them as leave it without an error.
  * *left: how many are not in it. */
@@ -88,6 +93,11 @@ struct content_problems edits_check(const struct mechanism *const *features, con
 enum edit_force { EDITS_YIELD, EDITS_PREVAIL };
 json_t *edits_apply_sound(const struct mechanism *const *features, const json_t *copy,
                           const json_t *edits, enum edit_force force, day_number today, int *left);
+/* The same for ops from before timetables had dates, which must replay as they did. An edit is also
+ * left out if a notice or a moved session would lose its session by it. */
+json_t *edits_apply_undated(const struct mechanism *const *features, const json_t *copy,
+                            const json_t *edits, enum edit_force force, day_number today,
+                            int *left);
 /* The same edits for another station, whose content is `to`: tiles by their audience and id;
  * notices, seasons and gifts as copies of their own. `from` has the objects that they name. What
  * can only be one station's, and what counts for all anyway, is not among them. */

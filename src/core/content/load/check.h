@@ -55,6 +55,7 @@ struct note {
     size_t again; /* of how many more lines it is true */
     int lines[NOTE_LINES_MAX];
     const char *missing, *target; /* for an edit: the key that is needed; the id that is named */
+    bool is_unheld;
     struct note *next;
 };
 

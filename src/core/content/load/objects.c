@@ -239,7 +239,8 @@ static struct content_problems problems_of(const struct checker *checker, const 
             arena_strdup(checker->arena, spot->key),
             note->note.text,
             path != NULL ? path : "",
-            arena_strdup(checker->arena, note->target != NULL ? note->target : "")};
+            arena_strdup(checker->arena, note->target != NULL ? note->target : ""),
+            note->is_unheld};
     }
     problems.all = all;
     return problems;

@@ -28,6 +28,7 @@ struct content_problem {
      * is the path that the key would have. */
     const char *path;
     const char *target; /* the id in a reference that leads nowhere */
+    bool is_unheld;     /* It names a session that the timetable in this copy does not have. */
 };
 struct content_problems {
     const struct content_problem *all; /* errors first; in the arena */

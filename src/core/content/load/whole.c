@@ -266,9 +266,13 @@ static void check_reference(struct checker *checker, const struct index *index,
                !session_is_held(checker, object_node(object), reference->session)) {
         /* An activity that changes its weekday does not make its past notices wrong. */
         enum msg msg = object->kind == CONTENT_ROOM ? MSG_CHECK_NO_SLOT : MSG_CHECK_NO_SESSION;
+        const struct note *last = checker->notes;
         check_tell(checker,
                    reference->session->day < checker->today ? CONTENT_WARNING : CONTENT_ERROR,
                    reference->at, (int)msg, id, (const char *)NULL);
+        if (checker->notes != last) {
+            checker->notes->is_unheld = true;
+        }
     }
 }
 

@@ -331,6 +331,7 @@ static void store_identity(struct rescue *rescue, const unsigned char key[HASH_S
 static const char *const copied_first[] = {
     COPY("setting", "1") COPY("content", "1") COPY("picture", "1") COPY("session_off", "op = 0")
         COPY("session", "1") COPY("pool", "owner = 'hub'"),
+    COPY("timeline", "1"),
     COPY("kiosk", "1"),
     COPY("member", "1"),
     COPY("stock", "1"),

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "features/booking/session_off.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -201,7 +202,7 @@ static struct view read_view(struct timetable *page, instant now)
     struct turn *turn = page->turn;
     struct date date;
     const char *from = turn_query(turn, "from"), *of = turn_query(turn, "of");
-    struct view view = {now, of != NULL ? catalogue_find_bookable(page->catalogue, of) : NULL,
+    struct view view = {now, of != NULL ? timetable_find_programme(page->catalogue, of) : NULL,
                         turn_query(turn, "untold") != NULL};
     bool has_from = from != NULL && date_parse(from, &date);
     view.from = has_from ? instant_of_day(day_of_date(date), 0) : now;
@@ -257,9 +258,9 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
                "<select name=\"of\" aria-label=\"%s\">",
                html_say(html, MSG_SESSIONS_FROM), from, html_say(html, MSG_SESSIONS_ACTIVITY));
     html_option(html, "", html_say(html, MSG_SESSIONS_ALL_ACTIVITIES), view->of == NULL);
-    for (size_t i = 0; i < page->catalogue->series_len; i++) {
-        const struct series *series = &page->catalogue->series[i];
-        if (catalogue_is_for(series->station, page->station) &&
+    const struct series *series = NULL;
+    for (size_t i = 0; (series = timetable_programme_at(page->catalogue, i)) != NULL; i++) {
+        if (!series->is_room && catalogue_is_for(series->station, page->station) &&
             participants_may_read(&page->turn->member, series)) {
             html_option(html, series->id, text_in(series->name, html->lang), series == view->of);
         }

@@ -180,12 +180,11 @@ static json_t *make_change(const struct move *move, const char *id)
 {
     struct arena *arena = move->turn->arena;
     const struct session_plan *plan = &move->wanted;
+    const struct bookable *usual_times = &plan->series->bookable;
     struct session_ref ref;
-    instant starts_at = 0, ends_at = 0;
     bool is_on_time = session_id_parse(move->session.id, &ref) &&
-                      session_times(&plan->series->bookable, &move->catalogue->calendar, &ref,
-                                    &starts_at, &ends_at) &&
-                      starts_at == plan->starts_at && ends_at == plan->ends_at;
+                      instant_of_day(ref.day, usual_times->starts_s) == plan->starts_at &&
+                      instant_of_day(ref.day, usual_times->ends_s) == plan->ends_at;
     if (is_on_time && !plan->is_elsewhere) {
         return NULL;
     }

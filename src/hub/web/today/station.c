@@ -1,6 +1,7 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/name.h"
 #include "core/store/query.h"
@@ -115,7 +116,7 @@ void today_put_sessions(const struct turn *turn, struct html *html)
     for (size_t i = 0; i < n && day_of_instant(all[i].starts_at) <= day_of_instant(html->now);
          i++) {
         const struct series *series =
-            catalogue_find_bookable(store_catalogue(html->store), all[i].programme);
+            timetable_series_of(store_catalogue(html->store), NULL, all[i].id);
         if (series != NULL && !series->is_confidential && rows++ < SESSIONS_SHOWN_MAX) {
             html_write(html,
                        "<li><span class=\"time\">%s</span>"

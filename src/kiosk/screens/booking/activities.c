@@ -348,8 +348,8 @@ static void put_by_kind(const struct canvas *canvas, struct column *column)
         const struct session_info *info = &agenda->items[i];
         bool is_first = info->mark != SESSION_OVER;
         for (size_t j = 0; j < i && is_first; j++) {
-            is_first =
-                agenda->items[j].series != info->series || agenda->items[j].mark == SESSION_OVER;
+            is_first = !str_equal(agenda->items[j].series->id, info->series->id) ||
+                       agenda->items[j].mark == SESSION_OVER;
         }
         if (is_first) {
             listing_add(canvas, &listing, info, LEAD_DAY);

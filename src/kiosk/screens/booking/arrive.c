@@ -1,6 +1,7 @@
 /* Whoever shows a slip means its next date, and, in its time and at its station, that they are
  * there. */
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "kiosk/screens/booking/sessions.h"
 
 /* A link can seem to be up long after the hub has gone, and a visitor does not wait that long. */
@@ -14,8 +15,10 @@ static const struct lookup_ticket *ticket_of(const struct app *app)
 /* NULL: it is another station's. */
 static const struct series *series_of(const struct app *app)
 {
-    const struct series *series =
-        catalogue_find_bookable(app->setup.catalogue, ticket_of(app)->programme);
+    const struct series *series = timetable_series_of(
+        app->setup.catalogue,
+        catalogue_find_bookable(app->setup.catalogue, ticket_of(app)->programme),
+        ticket_of(app)->session);
     return series != NULL && catalogue_is_for(series->station, app->setup.station) ? series : NULL;
 }
 

@@ -4,6 +4,7 @@
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "kiosk/layout/more.h"
 #include "service/staff_api/held.h"
 
@@ -43,8 +44,9 @@ static bool is_free(const struct app *app, const struct session_info *info, int3
 const char *rebook_words(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas->app);
-    const struct series *series =
-        catalogue_find_bookable(canvas->app->setup.catalogue, ticket->programme);
+    const struct series *series = timetable_series_of(
+        canvas->app->setup.catalogue,
+        catalogue_find_bookable(canvas->app->setup.catalogue, ticket->programme), ticket->session);
     const char *parts[] = {text_moment(canvas->arena, canvas->lang,
                                        ticket->turn_at != 0 ? ticket->turn_at : ticket->starts_at,
                                        canvas->app->setup.now),

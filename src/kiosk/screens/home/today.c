@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/str.h"
 #include "core/domain/calendar.h"
 #include "features/riders/content.h"
 #include "kiosk/app/scan.h"
@@ -21,7 +22,7 @@ static bool is_offered(const struct app *app, const struct agenda *kept,
         return false;
     }
     for (size_t i = 0; i < kept->n; i++) {
-        if (kept->items[i].series == info->series) {
+        if (str_equal(kept->items[i].series->id, info->series->id)) {
             return false;
         }
     }

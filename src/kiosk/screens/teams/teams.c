@@ -157,7 +157,7 @@ static void put_dates(const struct canvas *canvas, struct column *column, const 
                             .end = ROW_CHEVRON};
         for (size_t k = 0; k < app->model.agenda.n; k++) {
             const struct session_info *info = &app->model.agenda.items[k];
-            if (info->series == series) {
+            if (str_equal(info->series->id, series->id)) {
                 row->tap.action = (struct action){ACT_GO, SCREEN_SESSION, info->id};
                 row->line =
                     text_moment(canvas->arena, canvas->lang, info->starts_at, app->setup.now);

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
@@ -62,6 +63,7 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
         session_id_parse(intent->book.session, &ref)
             ? catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable)
             : NULL;
+    series = timetable_series_of(canvas->app->setup.catalogue, series, intent->book.session);
     size_t n = booked_answer_dates(canvas, dates);
     for (size_t i = 0; i < n; i++) {
         out->asked[i] = (struct slip_field){dates[i].label, dates[i].value};

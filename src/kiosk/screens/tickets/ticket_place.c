@@ -1,6 +1,7 @@
 /* The facts on a ticket's page, and the banner that says that its session is in another place. */
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/request.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
 
@@ -23,7 +24,7 @@ struct facts ticket_find_facts(const struct canvas *canvas)
         return kind->facts;
     }
     if (series && !series->is_confidential) {
-        struct facts facts = series->facts;
+        struct facts facts = timetable_series_of(catalogue, series, ticket->session)->facts;
         facts.where = catalogue_session_where(catalogue, series, ticket->session);
         return facts;
     }

@@ -1,0 +1,479 @@
+/* Decides when and where each session takes place. */
+#include "core/content/catalogue/timetable.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+/* ---- the content at an instant ---- */
+
+struct periods {
+    const struct timetable_period *all;
+    size_t n;
+};
+
+static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
+{
+    size_t first = 0, end = catalogue->periods_len;
+    while (first < end) {
+        size_t middle = first + (end - first) / 2;
+        if (strcmp(catalogue->periods[middle].subject, subject) < 0) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    while (end < catalogue->periods_len && str_equal(catalogue->periods[end].subject, subject)) {
+        end++;
+    }
+    return (struct periods){end > first ? &catalogue->periods[first] : NULL, end - first};
+}
+
+static bool covers(const struct timetable_period *period, instant at)
+{
+    return period->from <= at && at < period->until;
+}
+
+/* Returns the first start or end of a period after `at`, or `bound` if that is earlier. */
+static instant next_boundary(struct periods periods, instant at, instant bound)
+{
+    for (size_t i = 0; i < periods.n; i++) {
+        instant edge = periods.all[i].from > at ? periods.all[i].from : periods.all[i].until;
+        bound = edge > at && edge < bound ? edge : bound;
+    }
+    return bound;
+}
+
+/* All that decides one session. */
+struct question {
+    const struct catalogue *catalogue;
+    const struct series *series;
+    const struct session_ref *ref;
+    char id[CONTENT_ID_SIZE];
+    struct periods of_programme, of_calendar, of_session;
+};
+
+struct rules {
+    const struct series *series; /* NULL: the programme is not in the content */
+    const struct calendar *calendar;
+    instant since; /* of the series */
+};
+
+static struct rules find_rules(const struct question *question, instant at)
+{
+    struct rules rules = {question->of_programme.n == 0 ? question->series : NULL,
+                          &question->catalogue->calendar, INT64_MIN};
+    for (size_t i = 0; i < question->of_programme.n; i++) {
+        const struct timetable_period *period = &question->of_programme.all[i];
+        if (period->series != NULL && covers(period, at)) {
+            rules.series = period->series;
+            rules.since = period->from;
+        }
+    }
+    for (size_t i = 0; i < question->of_calendar.n; i++) {
+        if (covers(&question->of_calendar.all[i], at)) {
+            rules.calendar = question->of_calendar.all[i].calendar;
+        }
+    }
+    return rules;
+}
+
+static const struct session_change *find_change(const struct question *question, instant at)
+{
+    const struct catalogue *catalogue = question->catalogue;
+    for (size_t i = 0; i < question->of_session.n; i++) {
+        const struct timetable_period *period = &question->of_session.all[i];
+        if (period->change != NULL && covers(period, at)) {
+            return period->change;
+        }
+    }
+    for (size_t i = 0; i < catalogue->changes_len; i++) {
+        const struct session_change *change = &catalogue->changes[i];
+        if (!change->has_periods && str_equal(change->session, question->id)) {
+            return change;
+        }
+    }
+    return NULL;
+}
+
+static const struct notice *find_listed_notice(const struct catalogue *catalogue, const char *id,
+                                               bool with_dated)
+{
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        for (size_t k = 0; (with_dated || !notice->has_periods) && k < notice->sessions_len; k++) {
+            if (str_equal(notice->sessions[k], id)) {
+                return notice;
+            }
+        }
+    }
+    return NULL;
+}
+
+static const struct notice *find_notice(const struct question *question, instant at)
+{
+    for (size_t i = 0; i < question->of_session.n; i++) {
+        const struct timetable_period *period = &question->of_session.all[i];
+        if (period->notice != NULL && covers(period, at)) {
+            return period->notice;
+        }
+    }
+    return find_listed_notice(question->catalogue, question->id, false);
+}
+
+static void apply_change(const struct catalogue *catalogue, struct session_plan *plan)
+{
+    const struct session_change *change = plan->change;
+    const struct series *room = timetable_find_programme(catalogue, change->room);
+    struct text where = room != NULL && text_is_empty(change->where) ? room->name : change->where;
+    plan->was_at = change->starts_at != plan->starts_at ? plan->starts_at : 0;
+    plan->starts_at = change->starts_at;
+    plan->ends_at = change->ends_at;
+    plan->is_elsewhere = !text_is_empty(where);
+    plan->where = plan->is_elsewhere ? where : plan->where;
+    plan->room = plan->is_elsewhere ? change->room : plan->room;
+}
+
+/* Plans the session by these rules and by its change at that instant. The plan has no series if
+ * there is no such session. */
+static struct session_plan plan_by(const struct question *question, struct rules rules, instant at)
+{
+    struct session_plan plan = {0};
+    if (rules.series == NULL || !session_times(&rules.series->bookable, rules.calendar,
+                                               question->ref, &plan.starts_at, &plan.ends_at)) {
+        return plan;
+    }
+    plan.series = rules.series;
+    plan.where = rules.series->facts.where;
+    plan.room = rules.series->room;
+    plan.change = find_change(question, at);
+    if (plan.change != NULL) {
+        apply_change(question->catalogue, &plan);
+    }
+    return plan;
+}
+
+/* ---- a session through time ---- */
+
+/* Returns an instant before which the session cannot have begun. */
+static instant find_earliest(const struct question *question)
+{
+    instant at = instant_of_day(question->ref->day, 0);
+    if (question->catalogue->periods_len == 0) {
+        return at;
+    }
+    const struct session_change *change = find_change(question, at);
+    at = change != NULL && change->starts_at < at ? change->starts_at : at;
+    for (size_t i = 0; i < question->of_session.n; i++) {
+        change = question->of_session.all[i].change;
+        at = change != NULL && change->starts_at < at ? change->starts_at : at;
+    }
+    return at;
+}
+
+/* Returns the end of the room's slot that is running at this instant, or 0. */
+static instant find_running_end(const struct question *question, instant at)
+{
+    struct rules rules = find_rules(question, at - 1);
+    struct session_ref ref = *question->ref;
+    instant starts_at = 0, ends_at = 0;
+    if (rules.series == NULL || rules.series->bookable.slot_s == 0 ||
+        day_of_instant(at) != ref.day) {
+        return 0;
+    }
+    const struct bookable *room = &rules.series->bookable;
+    ref.start_s = second_of_instant(at) - (second_of_instant(at) - room->starts_s) % room->slot_s;
+    return session_times(room, rules.calendar, &ref, &starts_at, &ends_at) &&
+                   starts_at >= rules.since && starts_at <= at
+               ? ends_at
+               : 0;
+}
+
+struct decision {
+    struct session_plan plan;
+    struct rules rules;
+    instant busy_until; /* A new slot must not overlap one that had begun. */
+};
+
+/* The content changes at `at`, before the session is over. No change puts a session into the past,
+ * and one that has begun keeps its timetable, though it can still be moved or called off. */
+static void follow_boundary(const struct question *question, instant at, struct decision *decision)
+{
+    bool exists = decision->plan.series != NULL;
+    bool has_begun = exists && decision->plan.starts_at <= at;
+    struct rules rules = has_begun ? decision->rules : find_rules(question, at);
+    struct session_plan next = plan_by(question, rules, at);
+    instant running_end = find_running_end(question, at);
+    decision->busy_until = running_end > decision->busy_until ? running_end : decision->busy_until;
+    if (exists && next.series != NULL && !has_begun && next.starts_at <= at) {
+        rules = decision->rules;
+        next = plan_by(question, rules, at);
+    }
+    bool is_ahead = (has_begun ? next.ends_at : next.starts_at) > at &&
+                    (exists || next.starts_at >= decision->busy_until);
+    if (next.series == NULL || is_ahead) {
+        decision->plan = next;
+        decision->rules = rules;
+    }
+}
+
+bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
+                            const struct session_ref *ref, struct session_plan *out)
+{
+    struct question question = {.catalogue = catalogue, .series = series, .ref = ref};
+    if (ref->start_s >= DAY_S || !date_is_valid(date_of_day(ref->day))) {
+        return false;
+    }
+    session_id_make(series->bookable.id, ref->day, ref->start_s, question.id);
+    question.of_programme = find_periods(catalogue, series->bookable.id);
+    question.of_calendar = find_periods(catalogue, "");
+    question.of_session = find_periods(catalogue, question.id);
+    instant at = find_earliest(&question);
+    struct decision decision = {.rules = find_rules(&question, at)};
+    struct session_plan *plan = &decision.plan;
+    *plan = plan_by(&question, decision.rules, at);
+    for (;;) {
+        /* Once its day is over, only a change can bring a session about. */
+        instant end = plan->series != NULL ? plan->ends_at
+                      : question.of_session.n > 0 || find_change(&question, at) != NULL
+                          ? INT64_MAX
+                          : instant_of_day(ref->day + 1, 0);
+        instant next = next_boundary(question.of_programme, at, end);
+        next = next_boundary(question.of_calendar, at, next);
+        next = next_boundary(question.of_session, at, next);
+        if (next >= end) {
+            break;
+        }
+        at = next;
+        follow_boundary(&question, at, &decision);
+    }
+    if (plan->series == NULL) {
+        return false;
+    }
+    plan->notice = find_notice(&question, at);
+    plan->user = plan->series->is_room
+                     ? catalogue_room_user(catalogue, series->id, plan->starts_at, plan->ends_at)
+                     : NULL;
+    plan->is_withdrawn = plan->user != NULL || plan->notice != NULL;
+    *out = *plan;
+    return true;
+}
+
+/* ---- by ids ---- */
+
+const struct series *timetable_programme_at(const struct catalogue *catalogue, size_t i)
+{
+    if (i < catalogue->series_len) {
+        return &catalogue->series[i];
+    }
+    i -= catalogue->series_len;
+    if (i < catalogue->rooms_len) {
+        return &catalogue->rooms[i];
+    }
+    i -= catalogue->rooms_len;
+    for (size_t k = 0; k < catalogue->absent_len; k++) {
+        if (!catalogue->absent[k].is_planned && i-- == 0) {
+            return catalogue->absent[k].series;
+        }
+    }
+    return NULL;
+}
+
+static const struct series *find_programme(const struct catalogue *catalogue, const char *id,
+                                           bool with_planned)
+{
+    const struct series *series = catalogue_find_bookable(catalogue, id);
+    for (size_t i = 0; series == NULL && i < catalogue->absent_len; i++) {
+        const struct absent_programme *absent = &catalogue->absent[i];
+        if ((with_planned || !absent->is_planned) && str_equal(absent->series->id, id)) {
+            series = absent->series;
+        }
+    }
+    return series;
+}
+
+const struct series *timetable_find_programme(const struct catalogue *catalogue, const char *id)
+{
+    return find_programme(catalogue, id, false);
+}
+
+bool catalogue_find_session(const struct catalogue *catalogue, const char *session_id,
+                            struct session_plan *out)
+{
+    struct session_ref ref;
+    if (!session_id_parse(session_id, &ref)) {
+        return false;
+    }
+    const struct series *series = timetable_find_programme(catalogue, ref.bookable);
+    return series != NULL && catalogue_plan_session(catalogue, series, &ref, out);
+}
+
+const struct series *timetable_series_of(const struct catalogue *catalogue,
+                                         const struct series *series, const char *session_id)
+{
+    struct session_plan plan;
+    return catalogue_find_session(catalogue, session_id, &plan) ? plan.series : series;
+}
+
+const struct notice *catalogue_find_session_notice(const struct catalogue *catalogue,
+                                                   const char *session_id)
+{
+    struct session_plan plan;
+    return catalogue_find_session(catalogue, session_id, &plan)
+               ? plan.notice
+               : find_listed_notice(catalogue, session_id, true);
+}
+
+struct text catalogue_session_why(const struct catalogue *catalogue, const char *session_id)
+{
+    struct session_plan plan = {0};
+    if (!catalogue_find_session(catalogue, session_id, &plan)) {
+        plan.notice = find_listed_notice(catalogue, session_id, true);
+    }
+    return plan.notice != NULL   ? plan.notice->title
+           : plan.change != NULL ? plan.change->why
+                                 : (struct text){0};
+}
+
+struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,
+                                    const char *session_id)
+{
+    struct session_plan plan;
+    return catalogue_find_session(catalogue, session_id, &plan) ? plan.where : series->facts.where;
+}
+
+/* ---- walking ---- */
+
+/* Returns the i-th of changes_len + periods_len candidates for a change, or NULL. */
+static const struct session_change *change_at(const struct catalogue *catalogue, size_t i)
+{
+    if (i >= catalogue->changes_len) {
+        return catalogue->periods[i - catalogue->changes_len].change;
+    }
+    return catalogue->changes[i].has_periods ? NULL : &catalogue->changes[i];
+}
+
+/* Returns the start of the first slot at or after `from_s`, or `bound` if that is earlier. */
+static int32_t next_slot(const struct series *series, int32_t from_s, int32_t bound)
+{
+    const struct bookable *room = &series->bookable;
+    if (room->slot_s == 0) {
+        return bound;
+    }
+    int32_t passed = from_s > room->starts_s ? from_s - room->starts_s : 0;
+    int32_t start_s = room->starts_s + (passed + room->slot_s - 1) / room->slot_s * room->slot_s;
+    return start_s + room->slot_s <= room->ends_s && start_s < bound ? start_s : bound;
+}
+
+/* Goes to the next id that any timetable of the day could have. */
+static void step(struct session_walk *walk)
+{
+    struct periods periods = find_periods(walk->catalogue, walk->series->id);
+    int32_t from_s = walk->next_s + 1;
+    walk->next_s = periods.n == 0 ? next_slot(walk->series, from_s, DAY_S) : DAY_S;
+    for (size_t i = 0; i < periods.n; i++) {
+        const struct timetable_period *period = &periods.all[i];
+        if (period->series != NULL && period->until > instant_of_day(walk->day, 0) &&
+            period->from < instant_of_day(walk->day + 1, 0)) {
+            walk->next_s = next_slot(period->series, from_s, walk->next_s);
+        }
+    }
+    if (walk->next_s == DAY_S) {
+        walk->day++;
+        walk->next_s = -1;
+    }
+}
+
+static bool is_within(const struct session_walk *walk, day_number day)
+{
+    return walk->first <= day && day <= walk->last;
+}
+
+struct session_walk timetable_walk(const struct catalogue *catalogue, const struct series *series,
+                                   day_number first, day_number last)
+{
+    struct session_walk walk = {.catalogue = catalogue,
+                                .series = series,
+                                .first = first,
+                                .last = last,
+                                .day = first,
+                                .next_s = -1};
+    (void)str_copy(walk.ref.bookable, sizeof walk.ref.bookable, series->id);
+    return walk;
+}
+
+bool timetable_next(struct session_walk *walk)
+{
+    const struct catalogue *catalogue = walk->catalogue;
+    while (walk->day <= walk->last) {
+        walk->ref.day = walk->day;
+        walk->ref.start_s = walk->next_s;
+        step(walk);
+        if (catalogue_plan_session(catalogue, walk->series, &walk->ref, &walk->plan) &&
+            is_within(walk, day_of_instant(walk->plan.starts_at))) {
+            return true;
+        }
+    }
+    while (walk->moved < catalogue->changes_len + catalogue->periods_len) {
+        const struct session_change *change = change_at(catalogue, walk->moved++);
+        if (change != NULL && is_within(walk, day_of_instant(change->starts_at)) &&
+            session_id_parse(change->session, &walk->ref) && !is_within(walk, walk->ref.day) &&
+            str_equal(walk->ref.bookable, walk->series->id) &&
+            catalogue_plan_session(catalogue, walk->series, &walk->ref, &walk->plan) &&
+            walk->plan.change == change) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- rooms that activities need ---- */
+
+static bool needs_room(const struct catalogue *catalogue, const struct series *series,
+                       const char *room, instant from, instant until)
+{
+    if (series == NULL || series->is_room) {
+        return false;
+    }
+    struct session_walk walk =
+        timetable_walk(catalogue, series, day_of_instant(from) - 1, day_of_instant(until));
+    while (timetable_next(&walk)) {
+        if (!walk.plan.is_withdrawn && walk.plan.starts_at < until && from < walk.plan.ends_at &&
+            str_equal(walk.plan.room, room)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An activity that is only planned counts too, or its hours would be promised to others. */
+const struct series *catalogue_room_user(const struct catalogue *catalogue, const char *room,
+                                         instant from, instant until)
+{
+    for (size_t i = 0; i < catalogue->series_len; i++) {
+        const struct series *series = &catalogue->series[i];
+        if (str_equal(series->room, room) && needs_room(catalogue, series, room, from, until)) {
+            return series;
+        }
+    }
+    for (size_t i = 0; i < catalogue->periods_len; i++) {
+        const struct timetable_period *period = &catalogue->periods[i];
+        if (period->series != NULL && period->until > from - 2 * (instant)DAY_S &&
+            period->from < until && str_equal(period->series->room, room) &&
+            needs_room(catalogue, period->series, room, from, until)) {
+            return period->series;
+        }
+    }
+    for (size_t i = 0; i < catalogue->changes_len + catalogue->periods_len; i++) {
+        struct session_ref ref;
+        const struct session_change *change = change_at(catalogue, i);
+        bool may_meet = change != NULL && change->starts_at < until && from < change->ends_at &&
+                        session_id_parse(change->session, &ref);
+        const struct series *series =
+            may_meet ? find_programme(catalogue, ref.bookable, true) : NULL;
+        if (needs_room(catalogue, series, room, from, until)) {
+            return series;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,75 @@
+/* Timetables with dates. A session follows the content that is in force when it begins, so an edit
+ * changes no past session, and a dated publication changes the sessions of its dates at once.
+ *
+ * An activity, room, moved session, closing notice or the calendar that has changed, or is planned
+ * to change, has a timeline. Every other object has always been as the content says.
+ *
+ *   "series/ID": {"station": ID, "periods": [[FROM, VALUE], …], ["object": …], ["is_planned":
+ * true]}
+ *
+ * A period lasts until the next one, and its value is null while the object is not in the content.
+ * The value of an activity or room has only the keys that decide a session. If it is not always in
+ * the content from now on, `object` has all its keys, and `is_planned` says that visitors have
+ * never seen it. features/publishing/timeline.h writes the timelines. */
+#ifndef CORE_CONTENT_CATALOGUE_TIMETABLE_H
+#define CORE_CONTENT_CATALOGUE_TIMETABLE_H
+
+#include "core/content/catalogue/catalogue.h"
+
+struct json_t;
+
+/* The name of the one timeline of all years. Its values map each year to its object. */
+#define TIMETABLE_CALENDAR "calendar/all"
+
+struct timetable_period {
+    const char *subject; /* the id of a programme or session, or "" for the calendar */
+    instant from, until;
+    /* One of these is set, or none while a programme is not in the content. */
+    const struct series *series;
+    const struct calendar *calendar;
+    const struct session_change *change;
+    const struct notice *notice;
+};
+
+/* An activity or room that only a timeline has. */
+struct absent_programme {
+    const struct series *series;
+    bool is_planned;
+};
+
+/* Whether this key of an activity or room, such as "repeat.except", has dates. */
+bool timetable_is_key(const char *key);
+/* Adds the timelines to a catalogue that was just loaded into this arena. One that cannot be read
+ * is left out. */
+void timetable_load(struct catalogue *catalogue, const struct json_t *timelines,
+                    struct arena *arena);
+
+/* Returns the i-th activity or room that has or had sessions, or NULL after the last. The retired
+ * ones come last. */
+const struct series *timetable_programme_at(const struct catalogue *catalogue, size_t i);
+/* The same by its id. */
+const struct series *timetable_find_programme(const struct catalogue *catalogue, const char *id);
+/* Returns the programme with the hours, places and rules of this session, or `series` itself if
+ * there is no such session. `series` may be NULL. */
+const struct series *timetable_series_of(const struct catalogue *catalogue,
+                                         const struct series *series, const char *session_id);
+
+/* Goes through a programme's sessions that begin on some days, withdrawn ones too. Those that were
+ * moved here from other days come last.
+ *
+ *   for (struct session_walk walk = timetable_walk(…); timetable_next(&walk);) */
+struct session_walk {
+    struct session_ref ref;
+    struct session_plan plan;
+    /* The rest is private. */
+    const struct catalogue *catalogue;
+    const struct series *series;
+    day_number first, last, day;
+    int32_t next_s;
+    size_t moved;
+};
+struct session_walk timetable_walk(const struct catalogue *catalogue, const struct series *series,
+                                   day_number first, day_number last);
+bool timetable_next(struct session_walk *walk);
+
+#endif

@@ -1,0 +1,221 @@
+#include "features/publishing/forecast.h"
+
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/timetable.h"
+#include "features/publishing/turn.h"
+
+bool forecast_is_concerned(const json_t *edits)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        enum content_kind kind = thing_kind(&edit.thing);
+        if (kind == CONTENT_SERIES || kind == CONTENT_ROOM
+                ? edit_is_whole(&edit) || timetable_is_key(edit.thing.key)
+                : edit_may_cancel(&edit) || str_equal(edit.thing.key, "sessions")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- the values of a copy ---- */
+
+static bool is_programme(const char *name)
+{
+    return copy_is_of_kind(name, "series") || copy_is_of_kind(name, "room");
+}
+
+static json_t *make_value(const char *name, const json_t *object)
+{
+    json_t *value = json_object(), *member = NULL;
+    const char *key = NULL;
+    bool is_whole = !is_programme(name);
+    json_object_foreach((json_t *)object, key, member)
+    {
+        if (is_whole ? !str_equal(key, "order") : timetable_is_key(key) || str_equal(key, "id")) {
+            json_object_set(value, key, member);
+        }
+    }
+    return value;
+}
+
+/* Returns the value of each timeline that the copy could have, by its name. */
+static json_t *list_values(const json_t *copy)
+{
+    json_t *years = json_object(), *values = json_pack("{s:o}", TIMETABLE_CALENDAR, years);
+    json_t *object = NULL;
+    const char *name = NULL;
+    json_object_foreach((json_t *)copy, name, object)
+    {
+        if (copy_is_of_kind(name, "calendar")) {
+            json_t *year = content_object_as_published("calendar", object);
+            json_object_set_new(years, name, make_value(name, year));
+            json_decref(year);
+        } else if (is_programme(name) || copy_is_of_kind(name, "change") ||
+                   (copy_is_of_kind(name, "notice") &&
+                    json_object_get(object, "sessions") != NULL)) {
+            json_object_set_new(values, name, make_value(name, object));
+        }
+    }
+    return values;
+}
+
+/* ---- the content to come ---- */
+
+/* A step is {"at", "copy", "values"}. Of several at one instant the last counts. Takes the copy. */
+static void add_step(json_t *steps, instant at, json_t *copy)
+{
+    size_t last = json_array_size(steps) - 1;
+    if (json_array_size(steps) > 0 && row_int(json_array_get(steps, last), "at") == at) {
+        json_array_remove(steps, last);
+    }
+    json_t *values = list_values(copy);
+    json_array_append_new(
+        steps, json_pack("{s:I, s:o, s:o}", "at", (json_int_t)at, "copy", copy, "values", values));
+}
+
+static bool is_planned(const struct publication_row *row)
+{
+    return row->state == PUBLICATION_PLANNED || row->state == PUBLICATION_UNSENT;
+}
+
+static instant turns_at(const struct publication_row *row)
+{
+    return is_planned(row) ? row->starts_at : row->ends_at;
+}
+
+/* As at the hub, endings come first at each instant, and then the rows in their order. */
+static struct publication_row *find_next(struct publication_rows rows)
+{
+    struct publication_row *next = NULL;
+    for (size_t i = 0; i < rows.n; i++) {
+        struct publication_row *row = &rows.all[i];
+        bool turns = is_planned(row) || (row->state == PUBLICATION_IN_FORCE && row->ends_at != 0);
+        if (turns && (next == NULL || turns_at(row) < turns_at(next) ||
+                      (turns_at(row) == turns_at(next) && is_planned(next) && !is_planned(row)))) {
+            next = row;
+        }
+    }
+    return next;
+}
+
+static struct publication_rows copy_concerned(const struct forecast *forecast)
+{
+    struct publication_rows rows = {xalloc((forecast->rows.n + 1) * sizeof *rows.all), 0};
+    for (size_t i = 0; i < forecast->rows.n; i++) {
+        struct publication_row row = forecast->rows.all[i];
+        bool is_missed = is_planned(&row) && row.ends_at != 0 && row.ends_at <= forecast->now;
+        if (!is_missed && forecast_is_concerned(row.edits) &&
+            edits_are_daily(forecast->features, row.edits)) {
+            row.edits = json_deep_copy(row.edits);
+            rows.all[rows.n++] = row;
+        }
+    }
+    return rows;
+}
+
+static json_t *list_steps(const struct forecast *forecast)
+{
+    struct publication_rows rows = copy_concerned(forecast);
+    json_t *steps = json_array(), *copy = json_incref((json_t *)forecast->today);
+    int64_t revision = INT64_MAX / 2; /* above every real one */
+    add_step(steps, forecast->now, copy);
+    for (struct publication_row *row = find_next(rows); row != NULL; row = find_next(rows)) {
+        instant at = turns_at(row) > forecast->now ? turns_at(row) : forecast->now;
+        struct turning turning = {forecast->features, NULL, day_of_instant(at), true};
+        bool begins = is_planned(row);
+        row->state = begins ? PUBLICATION_IN_FORCE : PUBLICATION_OVER;
+        copy = begins ? turn_begin(turning, row, copy) : turn_end(turning, row, rows, copy);
+        row->revision = revision++;
+        add_step(steps, at, copy);
+    }
+    publication_rows_fini(&rows);
+    return steps;
+}
+
+/* ---- timelines ---- */
+
+/* Returns whether the value is NULL. */
+static bool add_period(json_t *periods, instant from, json_t *value)
+{
+    const json_t *last = json_array_get(json_array_get(periods, json_array_size(periods) - 1), 1);
+    if (!json_equal(last, value != NULL ? value : json_null())) {
+        json_array_append_new(periods, json_pack("[I, O?]", (json_int_t)from, value));
+    }
+    return value == NULL;
+}
+
+/* Returns the latest version that was published, or else the first that is planned. */
+static json_t *find_object(const struct forecast *forecast, const json_t *steps, const char *name,
+                           bool *is_planned)
+{
+    const json_t *old = json_object_get(forecast->timelines, name);
+    json_t *object = json_object_get(forecast->today, name);
+    object = object != NULL ? object : json_object_get(forecast->before, name);
+    if (object == NULL && json_object_get(old, "is_planned") == NULL) {
+        object = json_object_get(old, "object");
+    }
+    *is_planned = object == NULL;
+    for (size_t i = 0; object == NULL && i < json_array_size(steps); i++) {
+        object = json_object_get(json_object_get(json_array_get(steps, i), "copy"), name);
+    }
+    return object != NULL ? object : json_object_get(old, "object");
+}
+
+/* Returns NULL if the object has always been, and will stay, as the content says. */
+static json_t *make_timeline(const struct forecast *forecast, const json_t *steps, const char *name,
+                             json_t *value_before)
+{
+    const json_t *old = json_object_get(forecast->timelines, name);
+    const json_t *past = json_object_get(old, "periods");
+    json_t *periods = json_array();
+    bool is_ever_absent = json_object_get(forecast->today, name) == NULL, is_planned = false;
+    if (old == NULL) {
+        (void)add_period(periods, 0, value_before);
+    }
+    for (size_t i = 0; i < json_array_size(past); i++) {
+        json_t *period = json_array_get(past, i);
+        if (i == 0 || json_integer_value(json_array_get(period, 0)) < forecast->now) {
+            json_array_append(periods, period);
+        }
+    }
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        const json_t *step = json_array_get(steps, i);
+        is_ever_absent |= add_period(periods, row_int(step, "at"),
+                                     json_object_get(json_object_get(step, "values"), name));
+    }
+    if (json_array_size(periods) == 1) {
+        json_decref(periods);
+        return NULL;
+    }
+    json_t *object = find_object(forecast, steps, name, &is_planned);
+    bool keeps_object = is_programme(name) && is_ever_absent;
+    return json_pack("{s:s, s:o, s:O*, s:o*}", "station",
+                     json_word(object != NULL ? object : old, "station"), "periods", periods,
+                     "object", keeps_object ? object : NULL, "is_planned",
+                     keeps_object && is_planned ? json_true() : NULL);
+}
+
+json_t *forecast_timelines(const struct forecast *forecast)
+{
+    json_t *steps = list_steps(forecast), *before = list_values(forecast->before);
+    json_t *names = json_copy(before), *timelines = json_object(), *unused = NULL;
+    const char *name = NULL;
+    json_object_update(names, (json_t *)forecast->timelines);
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        json_object_update(names, json_object_get(json_array_get(steps, i), "values"));
+    }
+    json_object_foreach(names, name, unused)
+    {
+        json_t *timeline = make_timeline(forecast, steps, name, json_object_get(before, name));
+        if (timeline != NULL) {
+            json_object_set_new(timelines, name, timeline);
+        }
+    }
+    json_decref(names);
+    json_decref(before);
+    json_decref(steps);
+    return timelines;
+}

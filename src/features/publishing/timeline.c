@@ -1,0 +1,172 @@
+#include "features/publishing/timeline.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/store/replica.h"
+#include "features/publishing/forecast.h"
+#include "features/publishing/guard.h"
+
+/* A key in the feed is the name after this prefix, so that it differs from the content's key. */
+#define KEY_PREFIX "dated/"
+
+/* ---- the table ---- */
+
+/* Returns when the object left the content for good, or 0. */
+static instant find_over_at(const json_t *timeline)
+{
+    const json_t *periods = json_object_get(timeline, "periods");
+    const json_t *last = json_array_get(periods, json_array_size(periods) - 1);
+    return json_is_null(json_array_get(last, 1)) ? json_integer_value(json_array_get(last, 0)) : 0;
+}
+
+/* Without a timeline, the row is deleted. */
+static void write_row(struct store *store, const char *name, const json_t *timeline)
+{
+    db_run(store->db, "DELETE FROM timeline WHERE name = ?1", "s", name);
+    if (timeline != NULL) {
+        char *body = json_dumps(timeline, JSON_COMPACT | JSON_SORT_KEYS);
+        db_run(store->db,
+               "INSERT INTO timeline(name, station, over_at, body) VALUES(?1, ?2, ?3, ?4)", "ssis",
+               name, json_word(timeline, "station"), find_over_at(timeline), body);
+        free(body);
+    }
+}
+
+/* A kiosk needs only the latest periods. */
+static void tell_kiosks(struct store *store, const char *name, const char *station,
+                        const json_t *timeline)
+{
+    enum { PERIODS_MAX = 64 };
+    struct arena arena = {0};
+    json_t *latest = json_deep_copy(timeline), *periods = json_object_get(latest, "periods");
+    while (json_array_size(periods) > PERIODS_MAX) {
+        json_array_remove(periods, 0);
+    }
+    char *body = latest != NULL ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
+    feed_put(store, "timeline", arena_printf(&arena, KEY_PREFIX "%s", name),
+             station[0] != '\0' ? arena_printf(&arena, "station:%s", station) : "*", body);
+    free(body);
+    json_decref(latest);
+    arena_fini(&arena);
+}
+
+/* Returns whether any row has changed. */
+static bool write_changed(struct store *store, const json_t *old, const json_t *timelines)
+{
+    json_t *all = json_copy((json_t *)old), *latest = NULL;
+    const char *name = NULL;
+    bool has_changed = false;
+    json_object_update(all, (json_t *)timelines);
+    json_object_foreach(all, name, latest)
+    {
+        const json_t *timeline = json_object_get(timelines, name);
+        if (!json_equal(timeline, json_object_get(old, name))) {
+            write_row(store, name, timeline);
+            tell_kiosks(store, name, json_word(latest, "station"), timeline);
+            has_changed = true;
+        }
+    }
+    json_decref(all);
+    return has_changed;
+}
+
+/* ---- following the content ---- */
+
+static json_t *read_copy(struct store *store, bool is_whole)
+{
+    json_t *copy = json_object();
+    struct query *query = db_query(store->db,
+                                   "SELECT kind, id, body FROM content WHERE ?1 <> 0"
+                                   " OR kind IN('series', 'room', 'change', 'notice', 'calendar')"
+                                   " ORDER BY kind, id",
+                                   "i", (int64_t)is_whole);
+    while (query_next(query)) {
+        char name[THING_NAME_SIZE];
+        struct content_row row = {query_text(query, 0), query_text(query, 1), query_text(query, 2)};
+        thing_name(&(struct thing){.kind = row.kind, .id = row.id}, name);
+        json_object_set_new(copy, name, content_object_of_row(&row));
+    }
+    return copy;
+}
+
+/* The first content has no past. Once there are timelines, they also follow an op of an earlier
+ * release, which a restored hub may hear again. */
+json_t *timeline_begin(struct application *a)
+{
+    bool is_dated = a->kind == OP_TIMELINES || guard_has_dates(a) ||
+                    db_int(a->store->db, 0, "SELECT 1 FROM timeline LIMIT 1", "") != 0;
+    return is_dated && db_int(a->store->db, 0, "SELECT 1 FROM content LIMIT 1", "") != 0
+               ? read_copy(a->store, false)
+               : NULL;
+}
+
+bool timeline_follow(struct application *a, json_t *before)
+{
+    if (before == NULL) {
+        return false;
+    }
+    struct store *store = a->store;
+    struct publication_rows rows = publication_rows_pending(store);
+    bool needs_whole = false;
+    for (size_t i = 0; i < rows.n; i++) {
+        needs_whole = needs_whole || forecast_is_concerned(rows.all[i].edits);
+    }
+    json_t *old = store_timelines(store, ""), *today = read_copy(store, needs_whole);
+    /* By a clock at 1970 the whole past would be still to come. Revisions are times. */
+    instant now = a->context->arrived_at >= EARLIEST_CLOCK ? a->context->arrived_at
+                                                           : revision_in_force(store);
+    json_t *timelines =
+        forecast_timelines(&(struct forecast){store->mechanisms, old, before, today, rows, now});
+    bool has_changed = write_changed(store, old, timelines);
+    if (has_changed) {
+        publication_amended(store);
+    }
+    publication_rows_fini(&rows);
+    json_decref(timelines);
+    json_decref(today);
+    json_decref(old);
+    json_decref(before);
+    return has_changed;
+}
+
+/* ---- replication ---- */
+
+static void merge_row(struct store *store, const char *key, const char *text, const json_t *body)
+{
+    (void)text;
+    if (str_starts(key, KEY_PREFIX)) {
+        write_row(store, key + strlen(KEY_PREFIX), body);
+        publication_amended(store);
+    }
+}
+
+static void drop_rows(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db,
+           "DELETE FROM timeline WHERE '" KEY_PREFIX "' || name"
+           " NOT IN (SELECT key FROM stage WHERE tbl = 'timeline')",
+           "");
+    if (db_status(store->db) == OK && db_changes(store->db) > 0) {
+        publication_amended(store);
+    }
+}
+
+static bool is_over(struct store *store, const char *key, instant before)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM timeline WHERE name = ?1 AND over_at <> 0 AND over_at < ?2", "si",
+                  key + strlen(KEY_PREFIX), before) != 0;
+}
+
+static void forget(struct store *store, instant before)
+{
+    db_run(store->db, "DELETE FROM timeline WHERE over_at <> 0 AND over_at < ?1", "i", before);
+}
+
+const struct replica_row timeline_rows[] = {
+    {"timeline", PHASE_CONTENT, NULL, merge_row, drop_rows, is_over, forget},
+    {0},
+};
