@@ -195,10 +195,10 @@ class Moving(Station):
         self.assertIn("已删除", self.use_rights(self.old, self.wang, "erase"))
         self.assertRegex(self.use_rights(self.new, self.moved, "file"), "(?s)用药指导.*提出转档")
         self.assertIn("已删除", self.use_rights(self.new, self.moved, "erase"))
-        self.assertEqual(self.hub.rows(
-            "SELECT o.kind FROM envelope e JOIN op o ON o.n = e.op WHERE e.box IS NOT NULL"
-            " AND (lower(hex(o.id)) IN(?1, ?2) OR o.body ->> 'person' IN(?1, ?2))",
-            self.wang, self.moved), [])
+        kept = self.hub.rows("SELECT o.body, r.id FROM envelope e JOIN op o ON o.n = e.op"
+                             " LEFT JOIN resident r ON r.op = e.op WHERE e.box IS NOT NULL")
+        self.assertIn(self.li, str(kept))
+        self.assertNotRegex(str(kept), self.wang + "|" + self.moved)
 
 
 if __name__ == "__main__":
