@@ -50,7 +50,8 @@ class CareFollowTest(PageTest):
         register = pathlib.Path(self.stage.folder, "register.csv")
         register.write_text(REGISTER, "utf-8")
         self.hub.ctl("import", str(register), "--station", "demo")
-        self.people = [row["id"] for row in self.hub.rows("SELECT id FROM resident ORDER BY number")]
+        residents = self.hub.rows("SELECT id FROM resident ORDER BY number")
+        self.people = [row["id"] for row in residents]
         self.liu = self.hire("liu", "--role", "officer", "--station", "demo", "--grids", "g1")
         client = self.log_in(self.liu)
         for person in self.people:
