@@ -9,9 +9,11 @@
 #include "core/crypto/member.h"
 #include "core/domain/phone.h"
 #include "core/staff/account.h"
+#include "core/staff/former_post.h"
 #include "core/staff/member.h"
 #include "ctl/ctl.h"
 #include "features/notifications/staff_phone.h"
+#include "features/roster/mentions.h"
 
 enum { DB, ID, NAME, ROLE, STATION, GRIDS, PHONE, LEN };
 
@@ -173,6 +175,27 @@ static int add(struct ctl *ctl, const char *const *values)
     return exit_status == EXIT_SUCCESS ? issue_badge(ctl, ACCOUNT_ADD, &member) : exit_status;
 }
 
+/* Lists what is out of date now that the account has left a post. */
+static void print_review(struct ctl *ctl, const char *id)
+{
+    struct arena arena = {0};
+    struct mention_search search = {ctl->store, &arena, ctl_lang_of_locale(),
+                                    ctl->env.wall(ctl->env.ctx), ""};
+    const struct mention *first =
+        store_catalogue(ctl->store) != NULL ? mentions_list(&search, id) : NULL;
+    size_t n = 0;
+    for (const struct mention *one = first; one != NULL; one = one->next) {
+        if (one->is_stale && n++ == 0) {
+            ctl_say(
+                "a manager should review these on the staff web page, under Posts and hand-overs:\n");
+        }
+        if (one->is_stale) {
+            printf("    %s\n        %s\n", one->label, one->line);
+        }
+    }
+    arena_fini(&arena);
+}
+
 static int change_or_renew(struct ctl *ctl, const char *const *values, enum account_action action)
 {
     struct member member, before;
@@ -200,6 +223,9 @@ static int change_or_renew(struct ctl *ctl, const char *const *values, enum acco
     if (exit_status == EXIT_SUCCESS && member_leaves_matters(&before, &member)) {
         ctl_say("other staff can now take the open requests that %s had taken\n", member.name);
     }
+    if (exit_status == EXIT_SUCCESS && former_post_differs(&before, &member)) {
+        print_review(ctl, member.id);
+    }
     return exit_status;
 }
 
@@ -214,6 +240,7 @@ static int end(struct ctl *ctl, const char *id)
         ctl_say("%s can no longer sign in; other staff can now take the open requests that %s had "
                 "taken\n",
                 member.name, member.name);
+        print_review(ctl, id);
     }
     return exit_status;
 }

@@ -266,7 +266,9 @@
     X(CARE_RESTORE, "care_restore")                                                                \
     X(CARE_MOVE, "care_move")                                                                      \
     X(CARE_MOVE_END, "care_move_end")                                                              \
-    X(TIMELINES, "timelines")
+    X(TIMELINES, "timelines")                                                                      \
+    X(WARDEN_LINK, "warden_link")                                                                  \
+    X(WARDEN_PASS, "warden_pass")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

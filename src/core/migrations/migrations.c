@@ -587,6 +587,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_38_rota},
     {format_39_party},
     {format_40_timelines},
+    {format_41_posts},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -35,6 +35,7 @@ enum {
 #define LEDGER_TO_JOT "out/jot"
 #define LEDGER_TO_HAND_OVER "out/hand_over"
 #define LEDGER_TO_CONTENT "out/content/" /* and a page of the content editor, in a browser */
+#define LEDGER_TO_WEB "out/web"          /* and the path of any staff web page, in a browser */
 #define LEDGER_TO_MATTER "out/matter/"   /* and its ticket */
 /* For staff of all stations: and a station's id, which a slash and a path at that station may
  * follow. */

@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/former_post.h"
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
 #include "core/staff/standing.h"
 #include "core/staff/twin.h"
-#include "core/store/colleagues.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 
@@ -39,6 +39,7 @@ void member_put_body(const struct member *member, struct buf *out)
     buf_puts(out, "{\"member\":");
     buf_put_json(out, member->id);
     put_member(member, out);
+    put_int(out, "narrows", 1);
     buf_putc(out, '}');
 }
 
@@ -68,25 +69,6 @@ static bool take_member(const struct json_t *json, struct member *out)
 
 /* ---- rows ---- */
 
-/* Other connections load their catalogues anew. This one's is changed in place, because the op's
- * caller may be holding it. */
-static void update_catalogue(struct store *store, bool was_ended)
-{
-    if (!store->is_rebuilding && !was_ended &&
-        db_int(store->db, 0, "SELECT 1 FROM member WHERE is_active = 0 LIMIT 1", "") == 0) {
-        return;
-    }
-    struct catalogue *catalogue = store->catalogue;
-    bool is_current = catalogue != NULL && catalogue->edition == store_edition(store);
-    if (!store->is_rebuilding) {
-        edition_add(store);
-    }
-    if (catalogue != NULL) {
-        colleagues_apply(store, catalogue);
-        catalogue->edition = is_current ? store_edition(store) : catalogue->edition;
-    }
-}
-
 static void write_row(struct store *store, const struct member *member)
 {
     struct member before;
@@ -103,9 +85,8 @@ static void write_row(struct store *store, const struct member *member)
            member->box_public, sizeof member->box_public, member->salt, sizeof member->salt,
            member->secret, sizeof member->secret, (int64_t)member->is_active);
     if (!is_known || before.is_active != member->is_active ||
-        !str_equal(before.name, member->name) || !str_equal(before.grids, member->grids) ||
-        !str_equal(before.station, member->station)) {
-        update_catalogue(store, is_known && !before.is_active);
+        !str_equal(before.name, member->name) || former_post_differs(&before, member)) {
+        former_post_update_catalogue(store, is_known && !before.is_active);
     }
 }
 
@@ -373,9 +354,16 @@ static void member_effect(struct application *a)
             keep_key(a, &before, false); /* of one who was ended it is there already */
             forget_phones(a);
         }
+        bool has_new_post =
+            is_known && member.role != MEMBER_WARDEN && former_post_differs(&before, &member);
+        if (has_new_post) {
+            former_post_add(a, &before);
+        }
         write_row(a->store, &member);
         if (is_known && member_leaves_matters(&before, &member)) {
             owner_hand_over(a, member.id, "");
+        } else if (has_new_post && row_int(a->body.json, "narrows") != 0) {
+            owner_narrow(a, &before, &member);
         }
         if (moves && is_hub(a->store) && !a->store->is_rebuilding) {
             feed_begin_anew(a->store); /* the old station's terminals are to forget the keys */
@@ -403,7 +391,7 @@ static void end_effect(struct application *a)
     /* Of what lies about at terminals nothing opens any more. */
     db_run(a->store->db, "UPDATE member SET is_active = 0, secret = ?2 WHERE id = ?1", "sb",
            a->body.member, none, sizeof none);
-    update_catalogue(a->store, true);
+    former_post_update_catalogue(a->store, true);
     owner_hand_over(a, a->body.member, "");
     feed_mark(a->store, "member", a->body.member);
 }

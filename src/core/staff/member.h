@@ -43,7 +43,8 @@ bool member_was_active(struct store *store, const struct member *member, instant
  */
 bool member_leaves_matters(const struct member *before, const struct member *now);
 
-/* The body of the op that makes or changes this member. Appends. */
+/* The body of the op that makes or changes this member. Appends. Its field "narrows" asks for
+ * owner_narrow, which the ops of earlier releases did without. */
 void member_put_body(const struct member *member, struct buf *out);
 
 /* Whether what this op asks for is confidential, by the content in force. */

@@ -51,3 +51,12 @@ void owner_hand_over(struct application *a, const char *from, const char *to)
         }
     }
 }
+
+void owner_narrow(struct application *a, const struct member *before, const struct member *now)
+{
+    for (const struct mechanism *const *one = a->store->mechanisms; *one != NULL; one++) {
+        if ((*one)->charges != NULL) {
+            (*one)->charges->narrow(a, before, now);
+        }
+    }
+}

@@ -17,5 +17,8 @@ bool owner_may_pass_charges(struct store *store, const char *from, const struct 
  * The history of each says so; who else has it is for staff alone (core/store/ticket.c). Their
  * charges go the same way. */
 void owner_hand_over(struct application *a, const char *from, const char *to);
+/* Hub: the charges that the member's earlier role and grids covered, and her new ones do not,
+ * become nobody's. She keeps those that she was given from other grids. */
+void owner_narrow(struct application *a, const struct member *before, const struct member *now);
 
 #endif

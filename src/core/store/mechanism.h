@@ -116,6 +116,10 @@ struct charge_row {
     bool (*may_pass)(struct store *store, const char *from, const struct member *to);
     /* Hub, in an effect: they are the other's, or, with "", nobody's. */
     void (*pass)(struct application *application, const char *from, const char *to);
+    /* Hub, in an effect: those that the member's new role and grids no longer cover are nobody's.
+     */
+    void (*narrow)(struct application *application, const struct member *before,
+                   const struct member *now);
 };
 
 const struct op_row *op_row_of(const struct store *store, enum op_kind kind);

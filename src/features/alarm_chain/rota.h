@@ -9,7 +9,7 @@ struct rota {
     struct rota_entry {
         struct on_duty on;
         const char *name;
-        bool has_left; /* Its account has ended, or never existed. */
+        bool has_left; /* Its account has ended, has moved away, or never existed. */
     } entries[2 * ON_DUTY_MAX];
     size_t n;
 };

@@ -330,7 +330,36 @@ static void pass_files(struct application *a, const char *from, const char *to)
     }
 }
 
-const struct charge_row care_charges = {count_files, may_pass_files, pass_files};
+static bool covers(const struct member *member, const struct care_file *file)
+{
+    struct care_file unowned = *file;
+    unowned.steward[0] = '\0';
+    return care_may(member, &unowned);
+}
+
+static void narrow_files(struct application *a, const struct member *before,
+                         const struct member *now)
+{
+    struct care_file file;
+    char person[PERSON_ID_SIZE] = "";
+    for (;;) {
+        struct query *query = db_query(a->store->db,
+                                       "SELECT person FROM care_file WHERE steward = ?1"
+                                       " AND person > ?2 ORDER BY person LIMIT 1",
+                                       "ss", now->id, person);
+        if (!query_next(query)) {
+            return;
+        }
+        str_copy(person, sizeof person, query_text(query, 0));
+        query_end(query);
+        if (care_file_find(a->store, person, &file) && covers(before, &file) &&
+            !covers(now, &file)) {
+            set_steward(a, person, "");
+        }
+    }
+}
+
+const struct charge_row care_charges = {count_files, may_pass_files, pass_files, narrow_files};
 
 /* ---- replication ---- */
 

@@ -24,18 +24,6 @@ enum { AHEAD_MAX = 8 };
 #define DUE_LINK "alarm_link"
 #define TAKE(to, text) (void)str_copy((to), sizeof(to), (text))
 
-bool alarm_concerns(struct store *store, const char *origin, const char *station)
-{
-    /* Not anew: the caller holds the content, a terminal for as long as a visit lasts. */
-    const struct emergency *emergency =
-        catalogue_find_emergency(store_catalogue_locked(store), origin);
-    bool is_so = !is_hub(store) || str_equal(origin, station); /* a terminal is told no others */
-    for (size_t i = 0; emergency != NULL && i < emergency->neighbours_len; i++) {
-        is_so = is_so || str_equal(emergency->neighbours[i], station);
-    }
-    return is_so;
-}
-
 static bool is_concerned(struct store *store, const struct alarm *alarm,
                          const struct member *member)
 {

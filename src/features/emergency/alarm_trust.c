@@ -4,10 +4,12 @@
 
 #include "base/str.h"
 #include "core/i18n/text.h"
+#include "core/staff/former_post.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/content.h"
 
 bool alarm_is_told(struct store *store, const struct alarm *alarm)
 {
@@ -42,10 +44,24 @@ instant alarm_arrive_by(const struct alarm *alarm)
     return alarm->due_at > soonest ? alarm->due_at : soonest;
 }
 
+bool alarm_concerns(struct store *store, const char *origin, const char *station)
+{
+    /* Not anew: the caller holds the content, a terminal for as long as a visit lasts. */
+    const struct emergency *emergency =
+        catalogue_find_emergency(store_catalogue_locked(store), origin);
+    bool is_so = !is_hub(store) || str_equal(origin, station); /* a terminal is told no others */
+    for (size_t i = 0; emergency != NULL && i < emergency->neighbours_len; i++) {
+        is_so = is_so || str_equal(emergency->neighbours[i], station);
+    }
+    return is_so;
+}
+
 bool alarm_is_taker_gone(struct store *store, const struct alarm *alarm)
 {
     struct member taker;
-    return member_find(store, alarm->taken_by, &taker) && !taker.is_active;
+    return member_find(store, alarm->taken_by, &taker) &&
+           (!taker.is_active || (former_post_has_moved(store, &taker, alarm->station) &&
+                                 !alarm_concerns(store, alarm->station, taker.station)));
 }
 
 bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant now)

@@ -102,7 +102,7 @@ static void replace_hotline(struct hotline *hotline, const struct station *stati
     bool has_left = false;
     for (size_t i = 0; !has_left && i < staff->len; i++) {
         has_left =
-            !staff->all[i].is_active &&
+            departed_has_left(staff, &staff->all[i], station->id) &&
             departed_is_in_text(staff, &staff->all[i], station->id, hotline->written_name.zh);
     }
     hotline->name = has_left ? station->name : hotline->written_name;

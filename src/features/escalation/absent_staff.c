@@ -1,6 +1,6 @@
-/* What happens to open alarms when a member is not there after all: her account has ended, or she
- * has taken an alarm at a hub without a channel and does not arrive. With a channel, the ladder
- * follows a taking. */
+/* What happens to open alarms when a member is not there after all: her account has ended or
+ * moved, or she has taken an alarm at a hub without a channel and does not arrive. With a channel,
+ * the ladder follows a taking. */
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
@@ -61,10 +61,15 @@ static void follow_accounts(struct application *a, instant now)
     }
 }
 
+static bool has_new_post(const struct application *a)
+{
+    return db_int(a->store->db, 0, "SELECT 1 FROM former_post WHERE op = ?1", "i", a->n) != 0;
+}
+
 static void after_live_apply(struct application *a)
 {
     char id[ALARM_ID_SIZE];
-    if (a->kind == OP_MEMBER_END) {
+    if (a->kind == OP_MEMBER_END || (a->kind == OP_MEMBER && has_new_post(a))) {
         follow_accounts(a, a->store->env->wall(a->store->env->ctx));
     } else if (a->kind == OP_ALARM_TAKE && !watch_has_channels(a->store)) {
         hex_encode(a->body.op.bytes, OP_ID_SIZE, id);

@@ -29,7 +29,7 @@ void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
         bool is_past = duty->weekday_mask == 0 && duty->dates_len > 0 &&
                        duty->dates[duty->dates_len - 1] < day_of_instant(call->now) - 1;
         if (duty->member[0] == '\0' || is_past || !catalogue_is_for(duty->station, call->station) ||
-            (member_find(call->store, duty->member, &member) && member.is_active)) {
+            (member_find(call->store, duty->member, &member) && !duty->is_vacant)) {
             continue;
         }
         ledger_add(call,

@@ -9,7 +9,7 @@
  *                  Envelope {name, phone}, which only a member may lack
  *   roster_change  person, and any of: post with its place, background, way, member ("": none),
  *                  able or unable: an ability. An envelope takes the place of the one before
- *   roster_end     person
+ *   roster_end     person, [warden] (features/wardens/link.h)
  *   roster_train   course, day, people [PERSON…], [undo: true]
  *   roster_done    routine, day, grid where each has its own, [undo: true]
  *

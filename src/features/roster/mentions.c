@@ -11,11 +11,17 @@
 #include "core/i18n/text.h"
 #include "core/store/colleagues.h"
 #include "core/store/internal.h"
+#include "features/care/steward.h"
 #include "features/emergency/content.h"
 #include "features/roster/card.h"
 #include "features/roster/content.h"
+#include "features/wardens/link.h"
+
+enum scope { SCOPE_ALL, SCOPE_STALE, SCOPE_PRESSING };
 
 struct finder {
+    enum scope scope;
+    const char *id; /* NULL: everybody */
     const struct mention_search *search;
     const struct catalogue *catalogue;
     struct colleagues staff;
@@ -30,15 +36,28 @@ static bool is_asked_for(const struct finder *finder, const char *station)
     return finder->search->station[0] == '\0' || catalogue_is_for(station, finder->search->station);
 }
 
-static void add(struct finder *finder, enum mention_kind kind, const char *label, const char *path)
+static bool has_left(const struct finder *finder, const char *station)
 {
-    static const char *const words[] = {"duty",    "hotline",  "phone", "grid",
-                                        "officer", "requests", "post",  "text"};
+    return departed_has_left(&finder->staff, finder->member, station);
+}
+
+/* A member's former posts come first, so a place that is found twice is stale if it ever was. */
+static void add(struct finder *finder, enum mention_kind kind, bool is_stale, const char *label,
+                const char *path)
+{
+    static const char *const words[] = {"duty",     "hotline", "phone",  "grid",    "officer",
+                                        "requests", "files",   "warden", "account", "rights",
+                                        "building", "post",    "text"};
+    bool is_pressing = kind != MENTION_PHONE && kind != MENTION_OFFICER && kind != MENTION_POST;
+    if (finder->scope != SCOPE_ALL &&
+        (!is_stale || (finder->scope == SCOPE_PRESSING && !is_pressing))) {
+        return;
+    }
     /* An object with a rule of its own is not listed again for its text, nor a phone twice. */
     for (const struct mention *old = finder->first; old != NULL; old = old->next) {
         bool is_same_place = path != NULL && old->path != NULL && str_equal(old->path, path);
-        if (old->member == finder->member->id && is_same_place &&
-            (kind == MENTION_TEXT || str_equal(old->label, label))) {
+        if (str_equal(old->member, finder->member->id) && is_same_place &&
+            (kind == MENTION_TEXT || (str_equal(old->label, label) && kind != MENTION_FILES))) {
             return;
         }
     }
@@ -48,7 +67,8 @@ static void add(struct finder *finder, enum mention_kind kind, const char *label
                             .name = finder->member->name,
                             .label = label,
                             .line = text_word(finder->search->lang, "mention_until", words[kind]),
-                            .path = path};
+                            .path = path,
+                            .is_stale = is_stale};
     *finder->end = one;
     finder->end = &one->next;
 }
@@ -69,7 +89,8 @@ static const char *editor_path(const struct finder *finder, enum content_kind ki
 }
 
 /* The station's phone takes her place, which is of no use if it is her own. */
-static void compare_phone(struct finder *finder, const char *of_station, const char *phone)
+static void compare_phone(struct finder *finder, const char *of_station, const char *phone,
+                          bool is_stale)
 {
     const struct station *station = catalogue_find_station(finder->catalogue, of_station);
     char hers[PHONE_SIZE], ours[PHONE_SIZE];
@@ -79,7 +100,7 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
     const char *const phones[] = {station->phone, station->night_phone, station->text_phone};
     for (size_t i = 0; i < sizeof phones / sizeof phones[0]; i++) {
         if (phone_dial(phones[i], ours) && str_equal(ours, hers)) {
-            add(finder, MENTION_PHONE, SAY(finder, MSG_MENTION_PHONE, hers),
+            add(finder, MENTION_PHONE, is_stale, SAY(finder, MSG_MENTION_PHONE, hers),
                 editor_path(finder, CONTENT_STATION, station->id, station->id));
         }
     }
@@ -99,11 +120,11 @@ static void find_duties(struct finder *finder)
             continue;
         }
         instant midnight = instant_of_day(today, 0);
-        add(finder, MENTION_DUTY,
+        add(finder, MENTION_DUTY, has_left(finder, duty->station),
             SAY(finder, MSG_MENTION_DUTY, text_in(duty->name, search->lang),
                 text_span(search->arena, midnight + duty->starts_s, midnight + duty->ends_s)),
             editor_path(finder, CONTENT_DUTY, duty->id, duty->station));
-        compare_phone(finder, duty->station, duty->phone);
+        compare_phone(finder, duty->station, duty->phone, has_left(finder, duty->station));
     }
 }
 
@@ -116,7 +137,7 @@ static void find_hotlines(struct finder *finder, const struct emergency *emergen
         for (size_t i = 0; i < response->phones_len; i++) {
             struct text name = response->phones[i].written_name;
             if (departed_is_in_text(&finder->staff, finder->member, emergency->station, name.zh)) {
-                add(finder, MENTION_HOTLINE,
+                add(finder, MENTION_HOTLINE, has_left(finder, emergency->station),
                     SAY(finder, MSG_MENTION_HOTLINE, text_in(response->name, lang),
                         text_in(name, lang)),
                     editor_path(finder, CONTENT_EMERGENCY, emergency->id, emergency->station));
@@ -129,7 +150,9 @@ static bool has_other_officer(const struct finder *finder, const struct grid *gr
 {
     for (size_t i = 0; i < finder->staff.len; i++) {
         const struct member *other = &finder->staff.all[i];
-        if (other != finder->member && other->is_active && member_has_grid(other, grid->id)) {
+        if (!str_equal(other->id, finder->member->id) && other->is_active &&
+            other->role != MEMBER_GREETER && catalogue_is_for(other->station, grid->station) &&
+            member_has_grid(other, grid->id)) {
             return true;
         }
     }
@@ -143,14 +166,15 @@ static void find_grid(struct finder *finder, const struct grid *grid)
     if (!is_asked_for(finder, grid->station)) {
         return;
     }
+    bool is_stale = departed_has_left_grid(&finder->staff, finder->member, grid);
     if (departed_is_in_grid(&finder->staff, finder->member, grid)) {
-        add(finder, MENTION_GRID,
+        add(finder, MENTION_GRID, is_stale,
             SAY(finder, MSG_MENTION_GRID, name, text_in(grid->written.steward, search->lang)),
             editor_path(finder, CONTENT_GRID, grid->id, grid->station));
-        compare_phone(finder, grid->station, grid->written.phone);
+        compare_phone(finder, grid->station, grid->written.phone, is_stale);
     }
     if (member_has_grid(finder->member, grid->id) && !has_other_officer(finder, grid)) {
-        add(finder, MENTION_OFFICER, SAY(finder, MSG_MENTION_OFFICER, name),
+        add(finder, MENTION_OFFICER, is_stale, SAY(finder, MSG_MENTION_OFFICER, name),
             arena_printf(search->arena, "/admin?station=%s#colleagues", grid->station));
     }
 }
@@ -162,34 +186,182 @@ static void find_requests(struct finder *finder)
         db_int(search->store->db, 0, "SELECT count(*) FROM request r WHERE " REQUEST_IS_WITH("?1"),
                "s", finder->member->id);
     if (open > 0) {
-        add(finder, MENTION_REQUESTS,
+        add(finder, MENTION_REQUESTS, false,
             SAY(finder, MSG_MENTION_REQUESTS, text_number(search->arena, open)),
             arena_printf(search->arena, "/requests?who=%s", finder->member->id));
     }
 }
 
+static const char *name_post(const struct finder *finder, const char *station, const char *id)
+{
+    const struct roster *roster = catalogue_find_roster(finder->catalogue, station);
+    const struct roster_term *post = roster != NULL ? roster_find_term(roster->posts, id) : NULL;
+    return post != NULL ? text_in(post->name, finder->search->lang) : id;
+}
+
+static const char *card_path(const struct finder *finder, const char *card, const char *station)
+{
+    return arena_printf(finder->search->arena, "/ledger/roster/person/%s?station=%s", card,
+                        station);
+}
+
+static const char *review_path(const struct finder *finder, const char *station)
+{
+    return arena_printf(finder->search->arena, "/ledger/posts/of/%s?station=%s", finder->member->id,
+                        station);
+}
+
 static void find_posts(struct finder *finder, const char *station)
 {
     const struct mention_search *search = finder->search;
-    const struct roster *roster = catalogue_find_roster(finder->catalogue, station);
-    if (roster == NULL || !is_asked_for(finder, station) ||
-        !catalogue_is_for(finder->member->station, station)) {
+    if (catalogue_find_roster(finder->catalogue, station) == NULL ||
+        !is_asked_for(finder, station) || !catalogue_is_for(finder->member->station, station)) {
         return;
     }
-    struct roster_people people = roster_people_read(search->store, station, search->arena);
-    for (size_t i = 0; i < people.n; i++) {
-        const char *id = row_text(people.at[i].notes, "post");
-        const struct roster_term *post = roster_find_term(roster->posts, id);
-        if (str_equal(row_text(people.at[i].notes, "member"), finder->member->id)) {
-            add(finder, MENTION_POST,
-                SAY(finder, MSG_MENTION_POST,
-                    post != NULL ? text_in(post->name, search->lang) : id),
-                arena_printf(search->arena, "/ledger/roster/person/%s?station=%s", people.at[i].id,
-                             station));
+    struct query *query = db_query(search->store->db,
+                                   "SELECT id, notes ->> 'post', coalesce(notes ->> 'grid', '')"
+                                   " FROM roster_card WHERE station = ?1 AND ended_at = 0"
+                                   " AND notes ->> 'member' = ?2 ORDER BY id",
+                                   "ss", station, finder->member->id);
+    while (query_next(query)) {
+        const struct grid *grid =
+            roster_find_grid(finder->catalogue, station, query_text(query, 2));
+        add(finder, MENTION_POST,
+            grid != NULL ? departed_has_left_grid(&finder->staff, finder->member, grid)
+                         : has_left(finder, station),
+            SAY(finder, MSG_MENTION_POST, name_post(finder, station, query_text(query, 1))),
+            card_path(finder, query_text(query, 0), station));
+    }
+}
+
+/* Makes this the member whose mentions are found. False: she is unknown, or not asked for. */
+static bool choose(struct finder *finder, const char *id)
+{
+    for (size_t i = finder->staff.len; i-- > 0;) {
+        if (str_equal(finder->staff.all[i].id, id)) {
+            finder->member = &finder->staff.all[i];
+            return finder->id == NULL || str_equal(finder->id, id);
         }
     }
-    roster_people_fini(&people);
+    return false;
 }
+
+static void find_files(struct finder *finder, const char *station)
+{
+    const struct mention_search *search = finder->search;
+    struct care_pairings files = care_list_pairings(search->store, station, search->arena);
+    for (const struct member *one = finder->staff.all; one < finder->staff.all + finder->staff.len;
+         one++) {
+        int64_t n[2] = {0, 0};
+        if (!choose(finder, one->id) || finder->member != one) {
+            continue;
+        }
+        for (const struct care_pairing *file = files.all; file < files.all + files.n; file++) {
+            bool is_stale = file->cover == CARE_UNCOVERED;
+            n[is_stale] += str_equal(is_stale ? file->former : file->steward, one->id);
+        }
+        for (int is_stale = 1; is_stale >= 0; is_stale--) {
+            if (n[is_stale] > 0) {
+                add(finder, MENTION_FILES, is_stale,
+                    SAY(finder, MSG_MENTION_FILES, text_number(search->arena, n[is_stale])),
+                    review_path(finder, station));
+            }
+        }
+    }
+}
+
+/* An officer may end a colleague's card, but only a manager changes an account. The manager may
+ * want it to stay as it is, so this lapses when the card's name is erased. */
+static void find_rights(struct finder *finder, const char *station)
+{
+    const struct mention_search *search = finder->search;
+    struct query *query = db_query(
+        search->store->db,
+        "SELECT c.notes ->> 'member', c.notes ->> 'post', c.notes ->> 'grid' FROM roster_card c"
+        " WHERE c.ended_at > 0 AND c.ended_at > ?2 AND c.station = ?1 AND c.notes ->> 'member' <> ''"
+        " AND c.notes ->> 'grid' <> '' AND NOT EXISTS (SELECT 1 FROM roster_card d"
+        "  WHERE d.station = ?1 AND d.ended_at = 0 AND d.notes ->> 'member' = c.notes ->> 'member'"
+        "  AND d.notes ->> 'grid' = c.notes ->> 'grid') ORDER BY c.ended_at, c.id",
+        "si", station, search->now - ROSTER_ERASE_DAYS * (instant)DAY_S);
+    while (query_next(query)) {
+        const struct grid *grid =
+            roster_find_grid(finder->catalogue, station, query_text(query, 2));
+        if (grid != NULL && choose(finder, query_text(query, 0)) && finder->member->is_active &&
+            finder->member->role == MEMBER_OFFICER && member_has_grid(finder->member, grid->id) &&
+            catalogue_is_for(finder->member->station, station)) {
+            add(finder, MENTION_RIGHTS, true,
+                SAY(finder, MSG_MENTION_RIGHTS, name_post(finder, station, query_text(query, 1)),
+                    text_in(grid->name, search->lang)),
+                arena_printf(search->arena, "/admin/staff/%s", finder->member->id));
+        }
+    }
+}
+
+/* ---- wardens ---- */
+
+static const char *name_building(const struct finder *finder, const char *estate, int32_t building)
+{
+    return people_building_words(finder->catalogue, finder->search->lang, estate, building,
+                                 finder->search->arena);
+}
+
+static void find_charge(struct finder *finder, const struct warden_link *link, const char *station)
+{
+    const struct mention_search *search = finder->search;
+    struct member here = link->account;
+    struct warden_charge charge;
+    bool is_stale = !warden_is_in_post(link, station);
+    if (!link->account.is_active || (!is_stale && finder->scope != SCOPE_ALL)) {
+        return;
+    }
+    (void)str_copy(here.station, sizeof here.station, station);
+    warden_find_kept(search->store, &here, &charge);
+    if (charge.estate != NULL || charge.elders_len > 0) {
+        add(finder, MENTION_WARDEN, is_stale,
+            SAY(finder, MSG_MENTION_WARDEN,
+                charge.estate != NULL ? name_building(finder, charge.estate->id, charge.building)
+                                      : text_get(search->lang, MSG_WARDEN_ADMIN_NO_BUILDING),
+                text_number(search->arena, (int64_t)charge.elders_len)),
+            review_path(finder, station));
+    }
+}
+
+static void find_card(struct finder *finder, const struct warden_link *link, const char *station)
+{
+    const struct mention_search *search = finder->search;
+    bool is_in_post = warden_is_in_post(link, station);
+    add(finder, MENTION_POST, !is_in_post,
+        SAY(finder, MSG_MENTION_POST, name_post(finder, station, link->card_post)),
+        card_path(finder, link->card, station));
+    if (is_in_post && link->estate[0] != '\0' && link->card_estate[0] != '\0' &&
+        (!str_equal(link->estate, link->card_estate) || link->building != link->card_building)) {
+        add(finder, MENTION_BUILDING, true,
+            SAY(finder, MSG_MENTION_BUILDING,
+                name_building(finder, link->card_estate, link->card_building),
+                name_building(finder, link->estate, link->building)),
+            arena_printf(search->arena, "/admin/warden/%s", link->account.id));
+    }
+}
+
+/* Only a warden who has moved can have something at another station than her own. */
+static void find_warden(struct finder *finder, const struct warden_link *link, const char *station)
+{
+    const struct estate *estate = catalogue_find_estate(finder->catalogue, link->estate);
+    bool is_here = str_equal(link->account.station, station);
+    finder->member = &link->account;
+    if (is_here || (estate != NULL && str_equal(estate->station, station))) {
+        find_charge(finder, link, station);
+    }
+    if (is_here && link->has_left && link->account.is_active) {
+        add(finder, MENTION_ACCOUNT, true, text_get(finder->search->lang, MSG_MENTION_ACCOUNT),
+            arena_printf(finder->search->arena, "/admin/end/%s", link->account.id));
+    }
+    if (str_equal(link->card_station, station)) {
+        find_card(finder, link, station);
+    }
+}
+
+/* ---- other content ---- */
 
 static const char *name_object(const json_t *object, enum lang lang)
 {
@@ -225,7 +397,7 @@ static void find_texts(struct finder *finder)
             !is_harmless(finder, (enum content_kind)kind, object) &&
             departed_is_in_text(&finder->staff, finder->member, station, query_text(query, 2))) {
             const char *word = text_word(search->lang, "file_kind", query_text(query, 0));
-            add(finder, MENTION_TEXT,
+            add(finder, MENTION_TEXT, has_left(finder, station),
                 SAY(finder, MSG_MENTION_TEXT, word != NULL ? word : query_text(query, 0),
                     name_object(object, search->lang)),
                 editor_path(finder, (enum content_kind)kind, id, station));
@@ -244,19 +416,41 @@ static void find_all(struct finder *finder)
     for (size_t i = 0; i < catalogue->grids_len; i++) {
         find_grid(finder, &catalogue->grids[i]);
     }
-    find_requests(finder);
+    if (finder->scope == SCOPE_PRESSING) {
+        return;
+    }
+    if (finder->member->is_active) {
+        find_requests(finder);
+    }
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         find_posts(finder, catalogue->stations[i].id);
     }
     find_texts(finder);
 }
 
-/* `id` NULL: everybody who has left. The catalogue is not read anew, because callers hold it. */
-static const struct mention *list(const struct mention_search *search, const char *id)
+static void find_at_station(struct finder *finder, struct warden_links wardens, const char *station)
 {
-    struct finder finder = {.search = search,
+    if (finder->scope != SCOPE_PRESSING) {
+        find_files(finder, station);
+    }
+    find_rights(finder, station);
+    for (const struct warden_link *link = wardens.all; link < wardens.all + wardens.n; link++) {
+        if (finder->id == NULL || str_equal(link->account.id, finder->id)) {
+            find_warden(finder, link, station);
+        }
+    }
+}
+
+/* The catalogue is not read anew, because callers hold it. */
+static const struct mention *list(const struct mention_search *search, enum scope scope,
+                                  const char *id)
+{
+    struct finder finder = {.scope = scope,
+                            .id = id,
+                            .search = search,
                             .catalogue = store_catalogue_locked(search->store),
                             .staff = colleagues_read(search->store, search->arena)};
+    struct warden_links wardens = warden_list_links(search->store, search->arena);
     finder.end = &finder.first;
     for (size_t i = 0; i < finder.staff.len; i++) {
         finder.member = &finder.staff.all[i];
@@ -264,15 +458,25 @@ static const struct mention *list(const struct mention_search *search, const cha
             find_all(&finder);
         }
     }
+    for (size_t i = 0; i < finder.catalogue->stations_len; i++) {
+        if (is_asked_for(&finder, finder.catalogue->stations[i].id)) {
+            find_at_station(&finder, wardens, finder.catalogue->stations[i].id);
+        }
+    }
     return finder.first;
 }
 
 const struct mention *mentions_list(const struct mention_search *search, const char *member)
 {
-    return list(search, member);
+    return list(search, SCOPE_ALL, member);
 }
 
 const struct mention *mentions_list_departed(const struct mention_search *search)
 {
-    return list(search, NULL);
+    return list(search, SCOPE_STALE, NULL);
+}
+
+const struct mention *mentions_list_pressing(const struct mention_search *search)
+{
+    return list(search, SCOPE_PRESSING, NULL);
 }

@@ -1,4 +1,5 @@
-/* Everything that names a member of staff, for the manager who ends her account. Hub only. */
+/* Everything that names a member of staff, for the manager who reviews a change of her post. Hub
+ * only. */
 #ifndef FEATURES_ROSTER_MENTIONS_H
 #define FEATURES_ROSTER_MENTIONS_H
 
@@ -15,6 +16,11 @@ enum mention_kind {
     MENTION_GRID,     /* 找网格员 */
     MENTION_OFFICER,  /* a grid of hers that no colleague has */
     MENTION_REQUESTS, /* open requests that she has taken */
+    MENTION_FILES,    /* care files that she has, or had until nobody did */
+    MENTION_WARDEN,   /* a warden's building and elders */
+    MENTION_ACCOUNT,  /* A warden has left the team, and her account is still open. */
+    MENTION_RIGHTS,   /* An officer has left a grid's team, and her account still has the grid. */
+    MENTION_BUILDING, /* A warden's card and account have different buildings. */
     MENTION_POST,     /* a post on the roster */
     MENTION_TEXT,     /* any other content */
 };
@@ -25,6 +31,7 @@ struct mention {
     const char *label;         /* says what names her */
     const char *line;          /* says what happens until it is changed */
     const char *path;          /* after /counter, and encoded */
+    bool is_stale;             /* She has left that post, so `line` applies already. */
     const struct mention *next;
 };
 
@@ -38,7 +45,10 @@ struct mention_search {
 
 /* These return a list in the arena, or NULL if nothing was found. */
 const struct mention *mentions_list(const struct mention_search *search, const char *member);
-/* Of everybody whose account has ended. */
+/* The stale mentions of everybody. */
 const struct mention *mentions_list_departed(const struct mention_search *search);
+/* Those of them that decide whom an alarm or a resident reaches, or who sees residents. Care files
+ * are left out. This is fast enough for the start page. */
+const struct mention *mentions_list_pressing(const struct mention_search *search);
 
 #endif

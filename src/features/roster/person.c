@@ -5,7 +5,11 @@
 
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "features/roster/mentions.h"
 #include "features/roster/pages.h"
+#include "features/wardens/link.h"
+
+#define NO_ACCOUNT "_"
 
 #define X(name, word) {word, MSG_ROSTER_WAY_##name},
 const struct roster_way roster_ways[] = {ROSTER_WAY_LIST(X){0}};
@@ -61,19 +65,103 @@ static const char *team_of(const struct roster_view *view, const struct roster_c
                                                       : "roster/team";
 }
 
+static struct warden_links list_wardens(const struct roster_view *view)
+{
+    return view->call->keys != NULL ? warden_list_links(view->call->store, view->call->arena)
+                                    : (struct warden_links){NULL, 0};
+}
+
+/* Names can be alike, so staff say which account is this person's. Returns its id, "" for none,
+ * or NULL if all accounts are known to be others'. */
+static const char *ask_warden(const struct roster_view *view, struct warden_links wardens)
+{
+    struct ledger_call *call = view->call;
+    struct ledger_option *options = arena_array(call->arena, wardens.n + 1, sizeof *options);
+    size_t n = 0;
+    options[n++] =
+        (struct ledger_option){.id = NO_ACCOUNT, .label = LT(call, MSG_POSTS_NO_ACCOUNT)};
+    for (size_t i = 0; i < wardens.n; i++) {
+        const struct warden_link *link = &wardens.all[i];
+        if (warden_is_in_post(link, call->station) && !link->is_answered) {
+            options[n++] = (struct ledger_option){
+                .id = link->account.id,
+                .label = link->account.name,
+                .line = link->estate[0] == '\0'
+                            ? NULL
+                            : people_building_words(call->catalogue, call->lang, link->estate,
+                                                    link->building, call->arena)};
+        }
+    }
+    if (n == 1) {
+        return NULL;
+    }
+    ledger_form(call, MSG_ROSTER_END, call->page.path);
+    const char *id =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "warden",
+                                                 .label = LT(call, MSG_POSTS_WHICH_ACCOUNT),
+                                                 .refreshes = true,
+                                                 .width = 4,
+                                                 .options = options,
+                                                 .options_len = n});
+    return str_equal(id, NO_ACCOUNT) ? "" : id;
+}
+
+/* Returns whether anything besides the roster names the account. */
+static bool put_mentions(const struct roster_view *view, const char *account)
+{
+    struct ledger_call *call = view->call;
+    struct mention_search search = {call->store, call->arena, call->lang, call->now, call->station};
+    size_t n = 0;
+    for (const struct mention *one = mentions_list(&search, account); one != NULL;
+         one = one->next) {
+        if (one->kind == MENTION_POST) {
+            continue;
+        }
+        if (n++ == 0) {
+            ledger_heading(call, LF(call, MSG_MENTION_TITLE, one->name));
+        }
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW, .label = one->label});
+    }
+    return n > 0;
+}
+
 static void show_end(const struct roster_view *view, const struct roster_card *person)
 {
     struct ledger_call *call = view->call;
+    struct warden_links wardens = list_wardens(view);
+    const struct warden_link *linked = warden_find_by_card(wardens, person->id);
+    const char *member = row_text(person->notes, "member"), *then = team_of(view, person);
+    json_t *body = json_pack("{s:s}", "person", person->id);
     ledger_title(call, LT(call, MSG_ROSTER_END),
                  LF(call, MSG_ROSTER_END_LINE, LN(call, ROSTER_ERASE_DAYS)));
     put_who(view, person);
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_MAIN,
-                                     .id = "roster.save",
-                                     .label = LT(call, MSG_ROSTER_END),
-                                     .deed = roster_deed(view, OP_ROSTER_END,
-                                                         json_pack("{s:s}", "person", person->id),
-                                                         team_of(view, person), MSG_ROSTER_ENDED)});
+    const char *chosen = linked == NULL && member[0] == '\0' ? ask_warden(view, wardens) : NULL;
+    const char *warden = chosen != NULL ? chosen : "";
+    if (warden[0] != '\0') {
+        json_object_set_new(body, "warden", json_string(warden));
+    } else if (linked != NULL && warden_is_in_post(linked, call->station)) {
+        warden = linked->account.id;
+    }
+    const char *account = warden[0] != '\0' ? warden : member;
+    if (account[0] != '\0') {
+        ledger_note(call, OUTLINE_CAUTION,
+                    LT(call, warden[0] != '\0' ? MSG_POSTS_END_WARDEN : MSG_POSTS_END_STAFF), NULL);
+        bool is_named = call->keys != NULL && put_mentions(view, account);
+        if (is_named && ledger_may(call, RIGHT_ADMINISTER, "")) {
+            then = LP(call, "posts/of/%s", account);
+        }
+    }
+    struct outline_part end = {.kind = OUTLINE_MAIN,
+                               .id = "roster.save",
+                               .label = LT(call, MSG_ROSTER_END),
+                               .deed =
+                                   roster_deed(view, OP_ROSTER_END, body, then, MSG_ROSTER_ENDED)};
+    if (chosen != NULL) {
+        ledger_submit(call, end.id, end.label, end.deed);
+    } else {
+        ledger_add(call, end);
+    }
 }
 
 static void put_abilities(const struct roster_view *view, const struct roster_card *person)
@@ -127,6 +215,8 @@ static void show_card(const struct roster_view *view, const struct roster_card *
                        : ""));
     ledger_fact(call, LT(call, MSG_ROSTER_BADGE),
                 member[0] ? ledger_member_name(call, member) : NULL);
+    const struct warden_link *warden = warden_find_by_card(list_wardens(view), person->id);
+    ledger_fact(call, LT(call, MSG_POSTS_ACCOUNT), warden != NULL ? warden->account.name : NULL);
     roster_put_courses(view, person);
     put_abilities(view, person);
     put_corrections(view, person);

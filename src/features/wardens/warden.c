@@ -33,7 +33,7 @@ static bool find_open_file(struct store *store, const struct member *warden, con
            str_equal(out->person.station, warden->station);
 }
 
-void warden_find_charge(struct store *store, const struct member *warden, struct warden_charge *out)
+void warden_find_kept(struct store *store, const struct member *warden, struct warden_charge *out)
 {
     char estate[CONTENT_ID_SIZE] = "";
     *out = (struct warden_charge){.estate = NULL};
@@ -54,6 +54,20 @@ void warden_find_charge(struct store *store, const struct member *warden, struct
             find_open_file(store, warden, query_text(query, 0), &out->elders[out->elders_len]);
     }
     query_end(query);
+}
+
+bool warden_has_left(struct store *store, const char *id)
+{
+    return db_int(store->db, 0, "SELECT has_left FROM warden_card WHERE member = ?1", "s", id) != 0;
+}
+
+void warden_find_charge(struct store *store, const struct member *warden, struct warden_charge *out)
+{
+    if (warden_has_left(store, warden->id)) {
+        *out = (struct warden_charge){.estate = NULL};
+    } else {
+        warden_find_kept(store, warden, out);
+    }
 }
 
 const struct care_file *warden_find_elder(const struct warden_charge *charge, const char *person)

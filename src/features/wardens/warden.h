@@ -33,8 +33,13 @@ struct warden_charge {
     size_t elders_len;
 };
 
+/* Whether the warden has left the team (features/wardens/link.h). */
+bool warden_has_left(struct store *store, const char *id);
+/* A warden who has left the team has no charge. */
 void warden_find_charge(struct store *store, const struct member *warden,
                         struct warden_charge *out);
+/* Also finds the charge that such a warden had, as long as it has not been handed over. */
+void warden_find_kept(struct store *store, const struct member *warden, struct warden_charge *out);
 /* NULL: this is none of the warden's elders. */
 const struct care_file *warden_find_elder(const struct warden_charge *charge, const char *person);
 

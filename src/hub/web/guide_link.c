@@ -46,6 +46,7 @@ static const struct {
     {COUNTER_LEDGER "/imports", "/residents#import"},
     {COUNTER_LEDGER "/response", "/alarms#response"},
     {COUNTER_LEDGER "/messages", "/drills#channels"},
+    {COUNTER_LEDGER "/posts", "/staff#posts"},
     {COUNTER_LEDGER "/rota", "/rota"},
     {COUNTER_LEDGER "/posters", "/posters"},
     {COUNTER_LEDGER "/strike", "/walls#strike"},

@@ -105,6 +105,7 @@ static const struct {
     {"figures", NAV_FIGURES},
     {"map", NAV_FIGURES},
     {"reports", NAV_FIGURES},
+    {"posts", NAV_ADMIN},
     {NULL, NAV_FIGURES},
 };
 

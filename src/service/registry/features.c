@@ -39,6 +39,7 @@
     X(fleet)                                                                                       \
     X(remote_help)                                                                                 \
     X(member)                                                                                      \
+    X(former_post)                                                                                 \
     X(member_references)                                                                           \
     X(channel)                                                                                     \
     X(api_keys)                                                                                    \
@@ -71,6 +72,8 @@
     X(late_moves)                                                                                  \
     X(care_references)                                                                             \
     X(wardens)                                                                                     \
+    X(warden_links)                                                                                \
+    X(posts)                                                                                       \
     X(sensor_source)                                                                               \
     X(sensors)                                                                                     \
     X(alarm_chain)                                                                                 \

@@ -14,7 +14,7 @@ target_link_libraries(make_store PRIVATE flags store_fixture)
 
 set(folders core/content/catalogue core/fleet core/migrations core/pages core/store
   core/store/repair)
-foreach(feature booking care emergency help_calls lending matching order_slips publishing requests
+foreach(feature booking care emergency help_calls lending matching order_slips posts publishing requests
     record_search residents riders roster sensors teams wall)
   list(APPEND folders features/${feature})
 endforeach()

@@ -117,7 +117,7 @@ class LedgerTablesTest(PageTest):
         self.assertIn("sun", self.at("rota").row("13:00–17:30"))
         self.assertNotIn("li", self.at("rota").row("13:00–17:30"))
         self.hub.ctl("staff", "end", "--id", "sun")
-        self.assertIn("已离职，请换人", self.at("rota").row("13:00–17:30"))
+        self.assertIn("已离任，请换人", self.at("rota").row("13:00–17:30"))
         self.assertIn("陈姐", self.at("rota").open("rota.shifts").text())
         chain = self.client.ask("/counter/alarm_chain")[1].partition("<main")[2]
         self.assertTrue(LEDGER + "rota" in chain)
@@ -184,7 +184,7 @@ class LedgerTablesTest(PageTest):
         self.check_page(browser, "rota")
         browser.click("label:has(%s)" % part("who.li"))
         browser.follow(part("rota.save"))
-        self.assertNotIn("已离职", browser.text())
+        self.assertNotIn("已离任", browser.text())
         self.a_retired_wall_keeps_its_postings(browser)
 
     def a_retired_wall_keeps_its_postings(self, browser):

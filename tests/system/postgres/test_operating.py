@@ -159,6 +159,7 @@ class OperatingTest(StageTest):
              "DROP TABLE rota_version;"
              "DROP TABLE warden, warden_elder, warden_report;"
              "DROP TABLE care_move; DROP INDEX care_file_sealed;"
+             "DROP TABLE former_post, warden_card; DROP INDEX roster_card_ended;"
              "DROP TABLE resident_block, resident_merged, resident_apart;"
              "DROP VIEW report_job, report_request; DROP TABLE job, job_step;"
              "ALTER TABLE request DROP COLUMN passed, DROP COLUMN party_name,"

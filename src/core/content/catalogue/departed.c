@@ -47,6 +47,36 @@ static bool stays(const struct member *other, const struct member *member, const
     return other->is_active && works_at(other, station) && !str_equal(other->id, member->id);
 }
 
+/* The entry's account as it is now; NULL: it has ended, or works at another station. */
+static const struct member *find_present(const struct colleagues *staff,
+                                         const struct member *member, const char *station)
+{
+    for (const struct member *one = staff->all; one < staff->all + staff->len; one++) {
+        if (one->is_active && str_equal(one->id, member->id) && works_at(one, station)) {
+            return one;
+        }
+    }
+    return NULL;
+}
+
+bool departed_has_left(const struct colleagues *staff, const struct member *member,
+                       const char *station)
+{
+    return !member->is_active && find_present(staff, member, station) == NULL;
+}
+
+bool departed_has_left_grid(const struct colleagues *staff, const struct member *member,
+                            const struct grid *grid)
+{
+    if (member->is_active) {
+        return false;
+    }
+    const struct member *now = find_present(staff, member, grid->station);
+    return now == NULL || (member_has_grid(member, grid->id) &&
+                           (!member_has_grid(now, grid->id) ||
+                            (now->role == MEMBER_GREETER && member->role != MEMBER_GREETER)));
+}
+
 bool departed_is_in_text(const struct colleagues *staff, const struct member *member,
                          const char *station, const char *text)
 {
@@ -89,7 +119,8 @@ static void replace_in_grid(const struct catalogue *catalogue, const struct coll
     const struct station *station = catalogue_find_station(catalogue, grid->station);
     bool is_vacant = false;
     for (size_t i = 0; station != NULL && !is_vacant && i < staff->len; i++) {
-        is_vacant = !staff->all[i].is_active && departed_is_in_grid(staff, &staff->all[i], grid);
+        is_vacant = departed_has_left_grid(staff, &staff->all[i], grid) &&
+                    departed_is_in_grid(staff, &staff->all[i], grid);
     }
     grid->steward = is_vacant ? station->name : grid->written.steward;
     grid->steward_hours = is_vacant ? station->hours : grid->written.hours;
@@ -103,8 +134,9 @@ void departed_replace(struct catalogue *catalogue, const struct colleagues *staf
         struct duty *duty = (struct duty *)&catalogue->duties[d];
         duty->is_vacant = false;
         for (size_t i = 0; !duty->is_vacant && i < staff->len; i++) {
-            duty->is_vacant =
-                !staff->all[i].is_active && departed_is_in_duty(staff, &staff->all[i], duty);
+            duty->is_vacant = !staff->all[i].is_active &&
+                              departed_is_in_duty(staff, &staff->all[i], duty) &&
+                              departed_has_left(staff, &staff->all[i], duty->station);
         }
     }
     for (size_t g = 0; g < catalogue->grids_len; g++) {

@@ -1,16 +1,24 @@
-/* Content names staff, and goes on naming them after their accounts have ended. These rules find
- * such places, so that nobody is sent to a person who has left. */
+/* Content names staff, and goes on naming them after their accounts have ended or their posts
+ * have changed. These rules find such places, so that nobody is sent to a person who has left. */
 #ifndef CORE_CONTENT_CATALOGUE_DEPARTED_H
 #define CORE_CONTENT_CATALOGUE_DEPARTED_H
 
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/member.h"
 
-/* All accounts that a store knows. Only id, station, name, grids and is_active are used. */
+/* All accounts that a store knows. Before each account come its former posts, as entries with the
+ * same id that are not active. Only id, station, name, role, grids and is_active are used. */
 struct colleagues {
     const struct member *all;
     size_t len;
 };
+
+/* Whether this entry is of an account that has ended, or that works at another station now. */
+bool departed_has_left(const struct colleagues *staff, const struct member *member,
+                       const char *station);
+/* The same, or the entry has this grid and the account has lost it or become a greeter's. */
+bool departed_has_left_grid(const struct colleagues *staff, const struct member *member,
+                            const struct grid *grid);
 
 /* Whether a text of this station has the member's name, and not that of a colleague who stays. */
 bool departed_is_in_text(const struct colleagues *staff, const struct member *member,

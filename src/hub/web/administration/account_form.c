@@ -6,6 +6,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/staff/member.h"
 #include "hub/form/form.h"
+#include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/login/login.h"
 
@@ -209,6 +210,7 @@ static enum counter_next show(struct turn *turn, const struct account_form *form
         html_notice(&html, "", html_say(&html, MSG_ADMIN_NOT_ON_LINKED_PHONE));
     }
     if (stored != NULL) {
+        mention_card_put(&html, stored, false);
         put_access(turn, &html, stored);
     }
     html_write(&html, "</div>\n");

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/former_post.h"
 #include "core/staff/member.h"
+#include "features/roster/mentions.h"
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/identity.h"
@@ -111,6 +113,22 @@ static void finish_badge(struct counter_job *job, bool is_stored, struct arena *
 
 /* ---- starting ---- */
 
+/* The page that follows a change of post. NULL: the post stays, or nothing names the account. */
+static const char *find_review(const struct turn *turn, const struct member *wanted)
+{
+    const struct env *env = turn->counter->env;
+    struct member before;
+    if (store_catalogue(turn->store) == NULL ||
+        !member_find_any(turn->store, wanted->id, &before) ||
+        !former_post_differs(&before, wanted)) {
+        return NULL;
+    }
+    struct mention_search search = {turn->store, turn->arena, turn->lang, env->wall(env->ctx),
+                                    before.station};
+    return mentions_list(&search, before.id) != NULL ? admin_review_link(turn, &before, "/saved")
+                                                     : NULL;
+}
+
 enum counter_next admin_start_account_job(struct turn *turn, enum account_action action,
                                           const struct member *wanted)
 {
@@ -128,7 +146,9 @@ enum counter_next admin_start_account_job(struct turn *turn, enum account_action
     }
     const char *overview =
         action == ACCOUNT_END ? ADMIN_ROOT "?done=ended" : ADMIN_ROOT "?done=saved";
-    admin_prepare_job(turn, &plain, admin_link(turn, overview, wanted->station));
+    const char *review = action == ACCOUNT_CHANGE ? find_review(turn, wanted) : NULL;
+    admin_prepare_job(turn, &plain,
+                      review != NULL ? review : admin_link(turn, overview, wanted->station));
     return COUNTER_CHANGES;
 }
 

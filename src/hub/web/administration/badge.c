@@ -83,7 +83,7 @@ enum counter_next admin_show_end(struct turn *turn)
     }
     struct account_work work = account_count_work(turn->store, account.id);
     html_write(&html, "<div class=\"stack\">");
-    mention_card_put(&html, &account);
+    mention_card_put(&html, &account, true);
     admin_begin_form(turn, &html);
     bool is_warden = account.role == MEMBER_WARDEN;
     admin_put_point(&html, "lock",
@@ -93,6 +93,9 @@ enum counter_next admin_show_end(struct turn *turn)
                         text_fmt(turn->arena, turn->lang, MSG_ADMIN_END_WORK,
                                  text_number(turn->arena, work.requests),
                                  text_number(turn->arena, work.charges)));
+        html_write(
+            &html, "<p>%s</p>",
+            admin_markup_button(&html, "", admin_review_link(turn, &account, ""), MSG_POSTS_OPEN));
     }
     if (!is_warden) {
         admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));

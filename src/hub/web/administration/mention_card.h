@@ -5,8 +5,9 @@
 #include "core/domain/member.h"
 #include "hub/html/markup.h"
 
-/* Neither writes anything if there is no such place. */
-void mention_card_put(struct html *html, const struct member *account);
+/* Neither writes anything if there is no such place. `is_ending`: each row also says what happens
+ * when the account ends. */
+void mention_card_put(struct html *html, const struct member *account, bool is_ending);
 void mention_card_put_departed(struct html *html, const char *station);
 
 #endif

@@ -41,6 +41,14 @@ const char *admin_link(const struct turn *turn, const char *path, const char *st
                : path;
 }
 
+const char *admin_review_link(const struct turn *turn, const struct member *account,
+                              const char *step)
+{
+    return admin_link(turn,
+                      arena_printf(turn->arena, COUNTER_LEDGER "/posts/of/%s%s", account->id, step),
+                      account->station[0] != '\0' ? account->station : admin_station(turn));
+}
+
 bool admin_require_manager(struct turn *turn)
 {
     if (!admin_may(&turn->member, turn->member.station)) {

@@ -17,6 +17,10 @@ const char *admin_station(const struct turn *turn);
 const char *admin_station_name(const struct turn *turn, const char *id);
 /* A path after COUNTER_ROOT. It names the station if the manager can choose one. */
 const char *admin_link(const struct turn *turn, const char *path, const char *station);
+/* The path of the page on which the account's work is reviewed and handed over. `step` follows the
+ * account's id. */
+const char *admin_review_link(const struct turn *turn, const struct member *account,
+                              const char *step);
 
 /* Each of these returns false after it has made a refusal the answer. */
 bool admin_require_manager(struct turn *turn);

@@ -33,7 +33,8 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
         "<li data-warden=\"%s\"><span class=\"grow\"><b>%s</b><small>%s · %s%s</small></span>%s",
         account->id, account->name,
         charge.estate != NULL ? name_building(turn, charge.estate->id, charge.building)
-                              : html_say(html, MSG_WARDEN_ADMIN_NO_BUILDING),
+        : warden_has_left(turn->store, account->id) ? html_say(html, MSG_POSTS_LEFT)
+                                                    : html_say(html, MSG_WARDEN_ADMIN_NO_BUILDING),
         html_say(html, MSG_WARDEN_ELDERS_COUNT, charge.elders_len),
         html_some(html, " · %s", has_phone ? NULL : html_say(html, MSG_WARDEN_ADMIN_NO_PHONE)),
         admin_markup_button(html, "little", link_to(turn, "warden", account),
@@ -41,6 +42,7 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
     admin_begin_menu(html, account->name);
     admin_put_item(html, link_to(turn, "renew", account), MSG_WARDEN_ADMIN_LINK);
     admin_put_item(html, link_to(turn, "staff", account), MSG_ADMIN_CHANGE);
+    admin_put_item(html, admin_review_link(turn, account, ""), MSG_POSTS_OPEN);
     admin_put_item(html,
                    admin_link(turn,
                               arena_printf(turn->arena, ADMIN_ROOT "/log?who=%s", account->id),

@@ -90,6 +90,10 @@ void page_hand_over(struct html *html, const struct session *session, const stru
         html_write(html, "<p>%s%s%s</p>\n", n > 0 ? html_say(html, MSG_STAFF_HAND_OVER_N, n) : "",
                    n > 0 && charges > 0 ? " " : "",
                    charges > 0 ? html_say(html, MSG_CARE_HAND_OVER_N, charges) : "");
+        html_write(html,
+                   "<p><a href=\"" COUNTER_ROOT
+                   "/ledger/posts/of/%s\">%s</a> <small>%s</small></p>\n",
+                   member->id, html_say(html, MSG_POSTS_SOME), html_say(html, MSG_POSTS_SOME_LINE));
         put_colleagues(html, member, is_chosen ? to.id : "");
     }
     if (is_chosen) {

@@ -6,6 +6,7 @@
 #include "features/emergency/content.h"
 #include "features/escalation/on_duty.h"
 #include "features/requests/agreed.h"
+#include "hub/web/administration/review_row.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -246,6 +247,12 @@ static void put_banners(const struct officer_page *page)
     struct health health = findings_judge(page->turn, page->html, HEALTH_OF_HUB);
     findings_put_banners(page->html, &health);
     alarm_chain_put_banners(page->turn, page->html);
+    size_t mark = html_mark(page->html);
+    review_put_rows(page->html, &page->turn->member);
+    struct markup rows = html_cut(page->html, mark);
+    if (!markup_is_empty(rows)) {
+        html_write(page->html, "<div class=\"card\"><ul class=\"rows\">%s</ul></div>", rows);
+    }
     draft_put_list(page->html);
     html_write(page->html, "</div>");
     json_decref(overview);

@@ -23,6 +23,9 @@ const char *ledger_link(struct arena *arena, const char *path)
     if (str_starts(path, LEDGER_TO_CONTENT)) {
         return arena_printf(arena, COUNTER_ROOT "/content/%s", path + strlen(LEDGER_TO_CONTENT));
     }
+    if (str_starts(path, LEDGER_TO_WEB "/")) {
+        return arena_printf(arena, COUNTER_ROOT "%s", path + strlen(LEDGER_TO_WEB));
+    }
     if (str_starts(path, PEOPLE_TO_RESIDENT)) {
         return arena_printf(arena, COUNTER_ROOT "/resident%s", path + strlen(PEOPLE_TO_RESIDENT));
     }

@@ -6,6 +6,7 @@
 #include "features/lending/shelf.h"
 #include "features/lending/shelf_text.h"
 #include "features/publishing/publication.h"
+#include "hub/web/administration/review_row.h"
 #include "hub/web/alerts.h"
 #include "hub/web/drafts/draft_forms.h"
 #include "hub/web/page_studio.h"
@@ -92,6 +93,7 @@ void today_put_reminders(const struct turn *turn, struct html *html, const json_
               row_int(overview, "to_tell"));
     put_count(html, "star", COUNTER_ROOT "/requests?view=call", MSG_WEB_TO_RING, (int64_t)to_ring);
     put_unpublished(html, &turn->member);
+    review_put_rows(html, &turn->member);
     put_ledgers(html, overview);
     put_shelf(html, overview);
     struct markup rows = html_cut(html, before_rows);

@@ -1,9 +1,10 @@
 /* 交接班: whoever leaves gives what they have taken to somebody else, all at once; that one says
- * yes with badge and PIN (sign_in.c). */
+ * yes with badge and PIN (sign_in.c). Chosen rows are handed over in features/posts. */
 #include "core/store/vault.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/screens/staff/work.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -92,7 +93,13 @@ static void body(const struct canvas *canvas, struct column *column)
     } else {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STAFF_ALONE), NULL});
+        return;
     }
+    struct row some = {.tap = {.id = "hand-over.some", .action = {ACT_LEDGER, 0, ""}},
+                       .title = T(canvas, MSG_POSTS_SOME),
+                       .line = T(canvas, MSG_POSTS_SOME_LINE),
+                       .end = ROW_CHEVRON};
+    column_rows(column, &some, 1);
 }
 
 static void view(const struct app *app, struct canvas *canvas)
@@ -116,9 +123,13 @@ static void view(const struct app *app, struct canvas *canvas)
 
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
-    (void)effects;
     struct staff_state *staff = &app->visit.staff;
+    char path[LEDGER_PATH_SIZE];
     switch ((enum action_kind)action->kind) {
+    case ACT_LEDGER:
+        (void)snprintf(path, sizeof path, "posts/give/%s", staff->clerk.member.id);
+        staff_turn_to(app, path, effects);
+        return true;
     case ACT_WORDS:
         staff->words = (int)action->arg;
         staff->has_moved = false;

@@ -1,0 +1,35 @@
+#include "core/migrations/migrations.h"
+
+const char format_41_posts[] =
+    /* core/staff/former_post.h: an account as it was before the op that changed its post. */
+    "CREATE TABLE former_post("
+    " op INTEGER PRIMARY KEY,"
+    " member TEXT NOT NULL,"
+    " station TEXT NOT NULL,"
+    " name TEXT NOT NULL,"
+    " role TEXT NOT NULL,"
+    " grids TEXT NOT NULL) STRICT;"
+    "CREATE INDEX former_post_member ON former_post(member);"
+    "INSERT INTO former_post(op, member, station, name, role, grids)"
+    " SELECT n, member, old_station, old_name, old_role, old_grids FROM ("
+    "  SELECT n, member, station, role, grids,"
+    "  lag(station) OVER (PARTITION BY member ORDER BY turn) AS old_station,"
+    "  lag(name) OVER (PARTITION BY member ORDER BY turn) AS old_name,"
+    "  lag(role) OVER (PARTITION BY member ORDER BY turn) AS old_role,"
+    "  lag(grids) OVER (PARTITION BY member ORDER BY turn) AS old_grids FROM ("
+    "   SELECT n, turn, body ->> 'member' AS member, body ->> 'name' AS name,"
+    "   body ->> 'role' AS role, coalesce(body ->> 'station', '') AS station,"
+    "   coalesce(body ->> 'grids', '') AS grids"
+    "   FROM op WHERE kind = 'member' AND code = 'accepted') AS versions) AS changes"
+    " WHERE role <> 'warden'"
+    " AND (station <> old_station OR role <> old_role OR grids <> old_grids);"
+    "INSERT INTO due(kind, key, at) SELECT 'former_posts', '', 1"
+    " WHERE EXISTS (SELECT 1 FROM former_post);"
+
+    /* Hub: features/wardens/link.h. The card is '' if the warden is not on the roster. */
+    "CREATE TABLE warden_card("
+    " member TEXT PRIMARY KEY,"
+    " card TEXT NOT NULL,"
+    " has_left INTEGER NOT NULL) STRICT, WITHOUT ROWID;"
+    "CREATE INDEX warden_card_card ON warden_card(card);"
+    "CREATE INDEX roster_card_ended ON roster_card(ended_at) WHERE ended_at > 0;";

@@ -1,0 +1,144 @@
+#include "core/staff/former_post.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/store/colleagues.h"
+#include "core/store/internal.h"
+
+#define TABLE "former_post"
+#define DUE_SEND "former_posts"
+enum { KEY_SIZE = 24 };
+
+bool former_post_differs(const struct member *before, const struct member *now)
+{
+    return !str_equal(before->station, now->station) || before->role != now->role ||
+           !str_equal(before->grids, now->grids);
+}
+
+static void mark(struct store *store, int64_t op)
+{
+    char key[KEY_SIZE];
+    (void)snprintf(key, sizeof key, "%" PRId64, op);
+    feed_mark(store, TABLE, key);
+}
+
+static void write_row(struct store *store, int64_t op, const char *member, const char *station,
+                      const char *name, const char *role, const char *grids)
+{
+    db_run(store->db,
+           "INSERT INTO former_post(op, member, station, name, role, grids)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT(op) DO UPDATE SET member = excluded.member,"
+           " station = excluded.station, name = excluded.name, role = excluded.role,"
+           " grids = excluded.grids",
+           "isssss", op, member, station, name, role, grids);
+}
+
+void former_post_add(struct application *a, const struct member *before)
+{
+    write_row(a->store, a->n, before->id, before->station, before->name,
+              member_role_word(before->role), before->grids);
+    mark(a->store, a->n);
+}
+
+bool former_post_has_moved(struct store *store, const struct member *member, const char *station)
+{
+    return member->station[0] != '\0' && !str_equal(member->station, station) &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM former_post WHERE member = ?1 AND station IN('', ?2) LIMIT 1",
+                  "ss", member->id, station) != 0;
+}
+
+void former_post_update_catalogue(struct store *store, bool had_left)
+{
+    if (!store->is_rebuilding && !had_left &&
+        db_int(
+            store->db, 0,
+            "SELECT 1 FROM member WHERE is_active = 0 UNION ALL SELECT 1 FROM former_post LIMIT 1",
+            "") == 0) {
+        return;
+    }
+    struct catalogue *catalogue = store->catalogue;
+    bool is_current = catalogue != NULL && catalogue->edition == store_edition(store);
+    if (!store->is_rebuilding) {
+        edition_add(store);
+    }
+    if (catalogue != NULL) {
+        colleagues_apply(store, catalogue);
+        catalogue->edition = is_current ? store_edition(store) : catalogue->edition;
+    }
+}
+
+/* ---- replication ---- */
+
+static void put_row(struct store *store, const char *key)
+{
+    char scope[sizeof "station:" + KIOSK_ID_SIZE] = "*";
+    struct buf body = {0};
+    int64_t op = 0;
+    (void)str_to_int(key, 1, INT64_MAX, &op);
+    struct query *query = db_query(
+        store->db, "SELECT member, station, name, role, grids FROM former_post WHERE op = ?1", "i",
+        op);
+    if (!query_next(query)) {
+        return;
+    }
+    buf_puts(&body, "{\"member\":");
+    buf_put_json(&body, query_text(query, 0));
+    put_text(&body, "station", query_text(query, 1));
+    put_text(&body, "name", query_text(query, 2));
+    put_text(&body, "role", query_text(query, 3));
+    put_text(&body, "grids", query_text(query, 4));
+    buf_putc(&body, '}');
+    if (query_text(query, 1)[0] != '\0') {
+        (void)snprintf(scope, sizeof scope, "station:%s", query_text(query, 1));
+    }
+    query_end(query);
+    feed_put(store, TABLE, key, scope, body.data);
+    buf_fini(&body);
+}
+
+static void merge_row(struct store *store, const char *key, const char *text,
+                      const struct json_t *body)
+{
+    int64_t op = 0;
+    (void)text;
+    if (body != NULL && str_to_int(key, 1, INT64_MAX, &op)) {
+        write_row(store, op, row_text(body, "member"), row_text(body, "station"),
+                  row_text(body, "name"), row_text(body, "role"), row_text(body, "grids"));
+        former_post_update_catalogue(store, false);
+    }
+}
+
+/* The snapshot brings all rows again. */
+static void drop_rows(struct store *store, const char *own)
+{
+    (void)own;
+    db_run(store->db, "DELETE FROM former_post", "");
+    if (db_changes(store->db) > 0) {
+        former_post_update_catalogue(store, true);
+    }
+}
+
+/* Sends the rows that the upgrade has found in the log. */
+static void send_all(struct store *store, const struct due_row *due, instant now)
+{
+    (void)now;
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    struct query *query = db_query(store->db, "SELECT op FROM former_post ORDER BY op", "");
+    while (query_next(query)) {
+        mark(store, query_int(query, 0));
+    }
+}
+
+static const struct replica_row rows[] = {
+    {TABLE, PHASE_KIOSKS, put_row, merge_row, drop_rows, NULL, NULL},
+    {0},
+};
+static const struct derived_row derived[] = {
+    {TABLE, "op, member, station, name, role, grids"},
+    {0},
+};
+static const struct due_kind due[] = {{DUE_SEND, send_all}, {0}};
+const struct mechanism mechanism_former_post = {.rows = rows, .derived = derived, .due = due};

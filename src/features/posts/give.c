@@ -1,0 +1,306 @@
+/* Handing over chosen rows to one receiver. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "features/care/file.h"
+#include "features/posts/pages.h"
+#include "features/wardens/warden.h"
+
+/* The receiver of a warden's rows that are only taken back. No account has this id. */
+#define NOBODY "no.body"
+
+struct hand_over {
+    struct ledger_call *call;
+    const struct member *whose; /* NULL: see work_list */
+    const char *back;           /* the page with the list */
+    struct works works;
+    struct member *receivers;
+    size_t receivers_len;
+};
+
+static bool is_of_warden(const struct hand_over *giving)
+{
+    return giving->whose != NULL && giving->whose->role == MEMBER_WARDEN;
+}
+
+static bool may_have(const struct ledger_call *call, const struct member *to,
+                     const struct work *work)
+{
+    switch (work->kind) {
+    case WORK_REQUEST:
+        return right_to_have(call->store, work->id, to) == REASON_NONE;
+    case WORK_FILE:
+        return care_may_be_steward(to, call->station);
+    case WORK_BUILDING:
+    case WORK_ELDER:
+        break;
+    }
+    return !warden_has_left(call->store, to->id);
+}
+
+/* Keeps the accounts that could get at least one of the rows. */
+static void list_receivers(struct hand_over *giving)
+{
+    struct ledger_call *call = giving->call;
+    size_t (*list)(struct store *, const char *, struct member *, size_t) =
+        is_of_warden(giving) ? member_list_wardens : member_list;
+    size_t room = list(call->store, call->station, NULL, 0), n = 0;
+    struct member *all = arena_array(call->arena, room + 1, sizeof *all);
+    (void)list(call->store, call->station, all, room);
+    for (size_t i = 0; i < room && all[i].is_active; i++) {
+        bool is_fit = false;
+        for (size_t k = 0; !is_fit && k < giving->works.n; k++) {
+            const struct work *work = &giving->works.all[k];
+            is_fit = !str_equal(work->holder, all[i].id) && may_have(call, &all[i], work);
+        }
+        if (is_fit) {
+            all[n++] = all[i];
+        }
+    }
+    if (is_of_warden(giving)) {
+        all[n++] = (struct member){.id = NOBODY};
+    }
+    giving->receivers = all;
+    giving->receivers_len = n;
+}
+
+static const struct member *find_receiver(const struct hand_over *giving, const char *id)
+{
+    for (size_t i = 0; i < giving->receivers_len; i++) {
+        if (str_equal(giving->receivers[i].id, id)) {
+            return &giving->receivers[i];
+        }
+    }
+    return NULL;
+}
+
+static bool is_nobody(const struct member *to)
+{
+    return str_equal(to->id, NOBODY);
+}
+
+static const char *name_receiver(const struct ledger_call *call, const struct member *to)
+{
+    return is_nobody(to) ? LT(call, MSG_POSTS_TAKE_BACK) : to->name;
+}
+
+static const char *describe_receiver(struct ledger_call *call, const struct member *to)
+{
+    const char *names[MEMBER_GRIDS_SIZE / 2];
+    struct warden_charge charge;
+    size_t n = 0;
+    if (to->role == MEMBER_WARDEN) {
+        warden_find_charge(call->store, to, &charge);
+        return charge.estate == NULL
+                   ? LT(call, MSG_WARDEN_ADMIN_NO_BUILDING)
+                   : people_building_words(call->catalogue, call->lang, charge.estate->id,
+                                           charge.building, call->arena);
+    }
+    for (size_t i = 0; i < call->catalogue->grids_len && n < sizeof names / sizeof names[0]; i++) {
+        if (member_has_grid(to, call->catalogue->grids[i].id)) {
+            names[n++] = text_in(call->catalogue->grids[i].name, call->lang);
+        }
+    }
+    return n > 0           ? text_join(call->arena, call->lang, names, n)
+           : is_nobody(to) ? NULL
+                           : text_word(call->lang, "counter_role", member_role_word(to->role));
+}
+
+/* Returns why the receiver cannot take all of these rows, or NULL. */
+static const char *find_obstacle(struct ledger_call *call, const struct member *to,
+                                 struct works works)
+{
+    struct warden_charge charge = {.estate = NULL};
+    if (is_nobody(to)) {
+        return NULL;
+    }
+    if (to->role == MEMBER_WARDEN) {
+        warden_find_charge(call->store, to, &charge);
+    }
+    size_t elders = charge.elders_len;
+    for (struct work *work = works.all; work < works.all + works.n; work++) {
+        elders += work->kind == WORK_ELDER && warden_find_elder(&charge, work->id) == NULL;
+        if (!may_have(call, to, work)) {
+            work_open(call, work);
+            return LF(call, MSG_POSTS_CANNOT, to->name, work->label);
+        }
+        if (work->kind == WORK_BUILDING && charge.estate != NULL &&
+            (!str_equal(charge.estate->id, work->id) || charge.building != work->building)) {
+            return LF(call, MSG_POSTS_HAS_BUILDING, to->name);
+        }
+    }
+    return elders > WARDEN_ELDERS_MAX ? LF(call, MSG_POSTS_TOO_MANY, LN(call, WARDEN_ELDERS_MAX))
+                                      : NULL;
+}
+
+static struct ledger_deed *make_deed(struct ledger_call *call, const struct work *work,
+                                     const struct member *to)
+{
+    json_t *body = is_nobody(to) ? json_object() : json_pack("{ss}", "to", to->id);
+    if (work->kind == WORK_REQUEST) {
+        json_object_set_new(body, "ticket", json_string(work->id));
+        json_object_set_new(body, "note", json_string(LT(call, MSG_POSTS_NOTE)));
+        json_object_set_new(body, "former", json_string(work->holder));
+        return ledger_deed(call, OP_TRANSFER, body, NULL, NULL, "");
+    }
+    if (work->kind != WORK_BUILDING) {
+        json_object_set_new(body, "person", json_string(work->id));
+    }
+    if (work->kind == WORK_FILE) {
+        return ledger_deed(call, OP_CARE_STEWARD, body, NULL, NULL, "");
+    }
+    json_object_set_new(body, "station", json_string(call->station));
+    json_object_set_new(body, "member", json_string(work->holder));
+    return ledger_deed(call, OP_WARDEN_PASS, body, NULL, NULL, "");
+}
+
+static const char *say_given(struct ledger_call *call, const struct member *to, int64_t n)
+{
+    return is_nobody(to) ? LF(call, MSG_POSTS_TAKEN_BACK, LN(call, n))
+                         : LF(call, MSG_POSTS_GIVEN, LN(call, n), to->name);
+}
+
+static void note_requests(struct ledger_call *call, struct works works)
+{
+    if (works.n > 0 && works.all[0].kind == WORK_REQUEST) { /* They are listed first. */
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_REQUESTS), NULL);
+    }
+}
+
+/* ---- in a browser ---- */
+
+static struct works keep_ticked(struct ledger_call *call, struct works works)
+{
+    struct ledger_ticks ticks = ledger_ticks(call);
+    size_t kept = 0;
+    for (size_t i = 0; i < works.n; i++) {
+        bool is_ticked = false;
+        for (size_t k = 0; !is_ticked && k < ticks.n; k++) {
+            is_ticked = str_equal(ticks.ids[k], works.all[i].id);
+        }
+        if (is_ticked) {
+            works.all[kept++] = works.all[i];
+        }
+    }
+    return (struct works){works.all, kept};
+}
+
+static const struct member *ask_receiver(const struct hand_over *giving)
+{
+    struct ledger_call *call = giving->call;
+    struct ledger_option *options =
+        arena_array(call->arena, giving->receivers_len + 1, sizeof *options);
+    for (size_t i = 0; i < giving->receivers_len; i++) {
+        const struct member *to = &giving->receivers[i];
+        options[i] = (struct ledger_option){
+            .id = to->id, .label = name_receiver(call, to), .line = describe_receiver(call, to)};
+    }
+    return find_receiver(
+        giving, ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                         .name = "to",
+                                                         .label = LT(call, MSG_POSTS_TO_WHOM),
+                                                         .width = 4,
+                                                         .options = options,
+                                                         .options_len = giving->receivers_len}));
+}
+
+static void show_form(const struct hand_over *giving)
+{
+    struct ledger_call *call = giving->call;
+    struct works works = giving->works;
+    struct ledger_deed *all = NULL;
+    int64_t n = 0;
+    ledger_form(call, MSG_POSTS_GIVE, NULL);
+    note_requests(call, works);
+    const struct member *to = ask_receiver(giving);
+    const char *obstacle = to != NULL ? find_obstacle(call, to, works) : NULL;
+    if (obstacle != NULL) {
+        ledger_field_error(call, "to", obstacle);
+    }
+    ledger_add(
+        call, (struct outline_part){.kind = OUTLINE_HEADING,
+                                    .label = LF(call, MSG_POSTS_CHOSEN, LN(call, (int64_t)works.n)),
+                                    .is_aside = true});
+    for (struct work *work = works.all; work < works.all + works.n; work++) {
+        ledger_add(call, work_make_row(call, work));
+        if (to != NULL && !str_equal(work->holder, to->id)) {
+            all = ledger_deed_join(all, make_deed(call, work, to));
+            n++;
+        }
+    }
+    if (all != NULL) {
+        all->then = giving->back;
+        all->said = say_given(call, to, n);
+    }
+    ledger_submit(call, "posts.save", LT(call, MSG_POSTS_GIVE), all);
+}
+
+/* ---- at a kiosk, which makes one op at a time ---- */
+
+static void show_receivers(const struct hand_over *giving)
+{
+    struct ledger_call *call = giving->call;
+    ledger_heading(call, LT(call, MSG_POSTS_TO_WHOM));
+    for (size_t i = 0; i < giving->receivers_len; i++) {
+        const struct member *to = &giving->receivers[i];
+        ledger_add(
+            call, (struct outline_part){.kind = OUTLINE_ROW,
+                                        .id = LP(call, "to.%zu", i + 1),
+                                        .icon = "steward",
+                                        .label = name_receiver(call, to),
+                                        .line = describe_receiver(call, to),
+                                        .go = LP(call, "posts/give/%s/%s", call->args[1], to->id)});
+    }
+}
+
+static void show_rows(const struct hand_over *giving, const struct member *to)
+{
+    struct ledger_call *call = giving->call;
+    struct works works = giving->works;
+    ledger_title(call,
+                 is_nobody(to) ? name_receiver(call, to) : LF(call, MSG_POSTS_GIVE_TO, to->name),
+                 LT(call, MSG_POSTS_GIVE_TOUCH));
+    note_requests(call, works);
+    struct ledger_window window = ledger_window(call, works.n);
+    for (struct work *work = works.all + window.from; work < works.all + window.until; work++) {
+        struct outline_part row = work_make_row(call, work);
+        row.id = LP(call, "work.%td", work - works.all + 1);
+        if (!str_equal(work->holder, to->id) &&
+            find_obstacle(call, to, (struct works){work, 1}) == NULL) {
+            struct ledger_deed *deed = make_deed(call, work, to);
+            deed->said = say_given(call, to, 1);
+            row.deed = deed;
+        } else {
+            row.state = OUTLINE_DISABLED;
+        }
+        ledger_add(call, row);
+    }
+}
+
+bool posts_show_give(struct ledger_call *call, const struct member *whose)
+{
+    struct hand_over giving = {.call = call,
+                               .whose = whose,
+                               .back = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts",
+                               .works = work_list(call, whose)};
+    giving.works = call->is_browser ? keep_ticked(call, giving.works) : giving.works;
+    list_receivers(&giving);
+    const struct member *to = find_receiver(&giving, call->args[2]);
+    ledger_title(call, LT(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
+    call->page.up = giving.back;
+    if (giving.works.n == 0) {
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, call->is_browser ? MSG_POSTS_NONE_TICKED : MSG_POSTS_NO_WORK), NULL);
+    } else if (giving.receivers_len == 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_NO_RECEIVER), NULL);
+    } else if (call->is_browser) {
+        show_form(&giving);
+    } else if (to == NULL) {
+        show_receivers(&giving);
+    } else {
+        show_rows(&giving, to);
+    }
+    return true;
+}

@@ -1,0 +1,92 @@
+/* The question which card on the roster is a warden's. Names can be alike, so none is chosen. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/store/body.h"
+#include "features/posts/pages.h"
+#include "features/roster/pages.h"
+#include "features/wardens/link.h"
+
+#define NO_CARD "none"
+#define HAS_LEFT "left"
+
+/* The cards of her building come first. Those of staff and of other wardens are left out. */
+static size_t list_cards(const struct roster_view *view, struct warden_links wardens,
+                         const struct warden_link *link, struct ledger_option *out)
+{
+    size_t n = 0;
+    for (int is_near = 1; is_near >= 0; is_near--) {
+        for (size_t i = 0; i < view->people.n; i++) {
+            const struct roster_card *card = &view->people.at[i];
+            const struct warden_link *owner = warden_find_by_card(wardens, card->id);
+            bool is_of_building = link->estate[0] != '\0' &&
+                                  str_equal(row_text(card->notes, "estate"), link->estate) &&
+                                  row_int(card->notes, "building") == link->building;
+            if (is_of_building == is_near && row_text(card->notes, "member")[0] == '\0' &&
+                (owner == NULL || owner == link || !owner->account.is_active)) {
+                const char *post = row_text(card->notes, "post");
+                out[n++] = (struct ledger_option){
+                    .id = arena_strdup(view->call->arena, card->id),
+                    .label = LP(view->call, "%s · %s · %s", roster_name(view, card),
+                                roster_term_name(view, view->roster->posts, post),
+                                roster_place_name(view, card->notes))};
+            }
+        }
+    }
+    return n;
+}
+
+static void put_form(const struct roster_view *view, struct warden_links wardens,
+                     const struct warden_link *link)
+{
+    struct ledger_call *call = view->call;
+    struct ledger_option *options = arena_array(call->arena, view->people.n + 2, sizeof *options);
+    size_t n = list_cards(view, wardens, link, options);
+    options[n++] = (struct ledger_option){.id = NO_CARD, .label = LT(call, MSG_POSTS_LINK_NONE)};
+    options[n++] = (struct ledger_option){.id = HAS_LEFT, .label = LT(call, MSG_POSTS_LINK_LEFT)};
+    const char *stored = !link->is_answered      ? NULL
+                         : link->has_left        ? HAS_LEFT
+                         : link->card[0] != '\0' ? link->card
+                                                 : NO_CARD;
+    ledger_form(call, MSG_POSTS_LINK, call->page.path);
+    const char *card = ledger_field(
+        call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                    .name = "card",
+                                    .label = LF(call, MSG_POSTS_LINK_WHICH, link->account.name),
+                                    .hint = LT(call, MSG_POSTS_LINK_HINT),
+                                    .stored = stored,
+                                    .width = 4,
+                                    .options = options,
+                                    .options_len = n});
+    json_t *body = json_pack("{ss}", "member", link->account.id);
+    if (str_equal(card, HAS_LEFT)) {
+        json_object_set_new(body, "left", json_true());
+    } else if (!str_equal(card, NO_CARD)) {
+        json_object_set_new(body, "card", json_string(card));
+    }
+    ledger_submit(call, "posts.save", LT(call, MSG_ROSTER_SAVE),
+                  roster_deed(view, OP_WARDEN_LINK, body, "posts", MSG_POSTS_LINKED));
+}
+
+bool posts_show_link(struct ledger_call *call)
+{
+    struct warden_links wardens = warden_list_links(call->store, call->arena);
+    struct roster_view view = {.call = call,
+                               .roster = catalogue_find_roster(call->catalogue, call->station)};
+    for (const struct warden_link *link = wardens.all; link < wardens.all + wardens.n; link++) {
+        if (view.roster != NULL && str_equal(link->account.id, call->args[1]) &&
+            link->account.is_active && str_equal(link->account.station, call->station)) {
+            ledger_title(call, LT(call, MSG_POSTS_LINK),
+                         link->estate[0] == '\0'
+                             ? NULL
+                             : people_building_words(call->catalogue, call->lang, link->estate,
+                                                     link->building, call->arena));
+            call->page.up = "posts";
+            view.people = roster_people_read(call->store, call->station, call->arena);
+            put_form(&view, wardens, link);
+            roster_people_fini(&view.people);
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,50 @@
+/* 岗位和交接: the pages on which a manager reviews changes of post, and on which staff hand over
+ * chosen work. A hand-over makes one op for each row (transfer, care_steward or warden_pass), and
+ * changes nobody's rights. The paths, after "posts/":
+ *
+ *   (none)              what waits for the manager
+ *   staff               everybody who works at the station
+ *   of/ID[/saved]       what names this account, and its work; for a manager or its owner
+ *   give/WHOSE[/TO]     WHOSE is an id or POSTS_STATION. A browser sends the ticked rows here. A
+ *                       kiosk chooses TO, and then hands over each row that is touched.
+ *   link/ID             asks which card on the roster is this warden's */
+#ifndef FEATURES_POSTS_PAGES_H
+#define FEATURES_POSTS_PAGES_H
+
+#include "core/pages/row.h"
+
+/* In the place of an account's id: the care files that the manager should review. No account has
+ * this id. */
+#define POSTS_STATION "all.files"
+
+enum work_kind { WORK_REQUEST, WORK_FILE, WORK_BUILDING, WORK_ELDER };
+
+struct work {
+    enum work_kind kind;
+    const char *id;              /* a ticket, a resident, or an estate */
+    int32_t building;            /* of that estate */
+    const char *holder, *former; /* accounts; "": nobody */
+    const char *label, *place;   /* of a resident: only after work_open */
+    bool is_of_other_grid;
+};
+
+struct works {
+    struct work *all;
+    size_t n;
+};
+
+/* work.c. `whose` NULL: the files that the manager should review. A manager also gets the files
+ * that nobody has had since this account. */
+struct works work_list(struct ledger_call *call, const struct member *whose);
+void work_open(struct ledger_call *call, struct work *work);
+/* Makes a row that a kiosk can show without its columns. */
+struct outline_part work_make_row(struct ledger_call *call, struct work *work);
+/* Adds the table in which rows are ticked, and the button that leads to "give". */
+void work_put_table(struct ledger_call *call, struct works works, const struct member *whose);
+
+/* give.c */
+bool posts_show_give(struct ledger_call *call, const struct member *whose);
+/* link.c */
+bool posts_show_link(struct ledger_call *call);
+
+#endif

@@ -1,0 +1,235 @@
+/* The work that can be handed over, as a list. */
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/domain/request_sql.h"
+#include "core/store/internal.h"
+#include "features/care/page.h"
+#include "features/care/steward.h"
+#include "features/posts/pages.h"
+#include "features/requests/matter.h"
+#include "features/wardens/warden.h"
+
+/* ---- listing ---- */
+
+static const char *read_title(struct ledger_call *call, const char *ticket, const char *kind)
+{
+    struct buf text = {0};
+    buf_puts(&text, "{\"ticket\":\"\"");
+    matter_put_title(call->store, call->member, ticket, kind, &text);
+    buf_putc(&text, '}');
+    json_t *object = json_loads(text.data, 0, NULL);
+    const json_t *title = json_object_get(object, "title");
+    const char *label = arena_strdup(
+        call->arena,
+        text_in((struct text){row_text(title, "zh"), row_text(title, "en")}, call->lang));
+    json_decref(object);
+    buf_fini(&text);
+    return label;
+}
+
+/* A request names its earlier holder only if it came by a hand-over. */
+static void add_requests(struct ledger_call *call, const char *holder, size_t most,
+                         struct works *out)
+{
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT r.ticket, r.kind, coalesce((SELECT CASE o.kind WHEN 'hand_over' THEN o.body ->> 'by'"
+        "  ELSE o.body ->> 'former' END FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
+        "  WHERE e.ticket = r.ticket AND e.kind IN('hand_over', 'transfer')"
+        "  ORDER BY e.turn DESC LIMIT 1), '')"
+        " FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE " REQUEST_IS_WITH(
+            "?1") " AND k.station = ?2 ORDER BY r.due_at, r.op",
+        "ss", holder, call->station);
+    while (out->n < most && query_next(query)) {
+        char *number = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
+        number_show(query_text(query, 0), number);
+        out->all[out->n++] =
+            (struct work){.kind = WORK_REQUEST,
+                          .id = arena_strdup(call->arena, query_text(query, 0)),
+                          .holder = holder,
+                          .former = arena_strdup(call->arena, query_text(query, 2)),
+                          .label = read_title(call, query_text(query, 0), query_text(query, 1)),
+                          .place = number};
+    }
+    query_end(query);
+}
+
+static struct works list_charge(struct ledger_call *call, const struct member *warden)
+{
+    struct member here = *warden;
+    struct warden_charge charge;
+    struct works works = {arena_array(call->arena, WARDEN_ELDERS_MAX + 1, sizeof *works.all), 0};
+    (void)str_copy(here.station, sizeof here.station, call->station);
+    warden_find_kept(call->store, &here, &charge);
+    if (charge.estate != NULL) {
+        works.all[works.n++] = (struct work){
+            .kind = WORK_BUILDING,
+            .id = charge.estate->id,
+            .building = charge.building,
+            .holder = warden->id,
+            .former = "",
+            .label = people_building_words(call->catalogue, call->lang, charge.estate->id,
+                                           charge.building, call->arena),
+            .place = ""};
+    }
+    for (size_t i = 0; i < charge.elders_len; i++) {
+        works.all[works.n++] =
+            (struct work){.kind = WORK_ELDER,
+                          .id = arena_strdup(call->arena, charge.elders[i].person.id),
+                          .holder = warden->id,
+                          .former = ""};
+    }
+    return works;
+}
+
+static bool is_listed(const struct ledger_call *call, const struct care_pairing *file,
+                      const struct member *whose, enum care_cover cover)
+{
+    if (file->cover != cover) {
+        return false;
+    }
+    if (whose == NULL) {
+        return cover != CARE_COVERED;
+    }
+    return cover == CARE_UNCOVERED
+               ? str_equal(file->former, whose->id) && ledger_may(call, RIGHT_ADMINISTER, "")
+               : str_equal(file->steward, whose->id);
+}
+
+struct works work_list(struct ledger_call *call, const struct member *whose)
+{
+    static const enum care_cover order[] = {CARE_UNCOVERED, CARE_OTHER_GRID, CARE_COVERED};
+    if (whose != NULL && whose->role == MEMBER_WARDEN) {
+        return list_charge(call, whose);
+    }
+    struct care_pairings files = care_list_pairings(call->store, call->station, call->arena);
+    size_t requests =
+        whose == NULL
+            ? 0
+            : (size_t)db_int(call->store->db, 0,
+                             "SELECT count(*) FROM request r WHERE " REQUEST_IS_WITH("?1"), "s",
+                             whose->id);
+    struct works works = {arena_array(call->arena, requests + files.n + 1, sizeof *works.all), 0};
+    if (requests > 0) {
+        add_requests(call, whose->id, requests, &works);
+    }
+    for (size_t k = 0; k < sizeof order / sizeof order[0]; k++) {
+        for (const struct care_pairing *file = files.all; file < files.all + files.n; file++) {
+            if (is_listed(call, file, whose, order[k])) {
+                works.all[works.n++] =
+                    (struct work){.kind = WORK_FILE,
+                                  .id = file->person,
+                                  .holder = file->steward,
+                                  .former = file->former,
+                                  .is_of_other_grid = file->cover == CARE_OTHER_GRID};
+            }
+        }
+    }
+    return works;
+}
+
+void work_open(struct ledger_call *call, struct work *work)
+{
+    struct care_case one = {.has_file = true};
+    if (work->label == NULL) {
+        (void)care_file_find(call->store, work->id, &one.file);
+        one.may = care_may(call->member, &one.file);
+        care_case_open(call, &one);
+        work->label = one.label;
+        work->place = one.address;
+    }
+}
+
+/* ---- showing ---- */
+
+static const char *name_kind(const struct ledger_call *call, const struct work *work)
+{
+    static const char *const words[] = {"request", "file", "building", "elder"};
+    return text_word(call->lang, "posts_kind", words[work->kind]);
+}
+
+struct outline_part work_make_row(struct ledger_call *call, struct work *work)
+{
+    work_open(call, work);
+    const char *former = work->former[0] == '\0' ? ""
+                                                 : LF(call, MSG_POSTS_FORMER_IS,
+                                                      ledger_member_name(call, work->former));
+    bool is_free = work->holder[0] == '\0';
+    return (struct outline_part){
+        .kind = OUTLINE_ROW,
+        .label = work->label,
+        .line = care_join(call, care_join(call, name_kind(call, work), work->place), former),
+        .tag = is_free                  ? LT(call, MSG_CARE_NO_STEWARD)
+               : work->is_of_other_grid ? LT(call, MSG_POSTS_OTHER_GRID)
+                                        : NULL,
+        .tone = is_free ? OUTLINE_CAUTION : OUTLINE_INFO,
+        .is_personal = true};
+}
+
+/* Lets a stand-in find what to give back. */
+static struct works filter_by_former(struct ledger_call *call, struct works works)
+{
+    struct ledger_option *options = arena_array(call->arena, works.n + 1, sizeof *options);
+    size_t n = 0, kept = 0;
+    for (const struct work *work = works.all; work < works.all + works.n; work++) {
+        bool is_new = work->former[0] != '\0';
+        for (size_t i = 0; is_new && i < n; i++) {
+            is_new = !str_equal(options[i].id, work->former);
+        }
+        if (is_new) {
+            options[n++] = (struct ledger_option){.id = work->former,
+                                                  .label = ledger_member_name(call, work->former)};
+        }
+    }
+    const char *former = n == 0 ? ""
+                                : ledger_filter(call, "former", LT(call, MSG_POSTS_FORMER),
+                                                LT(call, MSG_POSTS_ANY_FORMER), options, n);
+    for (size_t i = 0; i < works.n; i++) {
+        if (former[0] == '\0' || str_equal(works.all[i].former, former)) {
+            works.all[kept++] = works.all[i];
+        }
+    }
+    return (struct works){works.all, kept};
+}
+
+static const char *name_account(struct ledger_call *call, const char *id)
+{
+    return id[0] != '\0' ? ledger_member_name(call, id) : "";
+}
+
+void work_put_table(struct ledger_call *call, struct works works, const struct member *whose)
+{
+    struct outline_part give = {
+        .kind = call->is_browser ? OUTLINE_TOOL : OUTLINE_MAIN,
+        .id = "posts.give",
+        .icon = "swap",
+        .label = LT(call, MSG_POSTS_GIVE),
+        .go = LP(call, "posts/give/%s", whose != NULL ? whose->id : POSTS_STATION),
+        .takes_ticks = call->is_browser};
+    if (call->is_browser) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_HINT), NULL);
+        works = filter_by_former(call, works);
+    }
+    ledger_add(call, give);
+    ROW_HEADS(call, MSG_POSTS_WHAT, MSG_POSTS_KIND, MSG_POSTS_WHERE, MSG_POSTS_FORMER,
+              MSG_POSTS_HOLDER);
+    struct ledger_window window = ledger_window(call, works.n);
+    for (struct work *work = works.all + window.from; work < works.all + window.until; work++) {
+        struct outline_part row = work_make_row(call, work);
+        struct outline_part holder = {.kind = OUTLINE_VALUE,
+                                      .label = name_account(call, work->holder)};
+        row.tick = work->id;
+        if (call->is_browser) {
+            holder.tag = row.tag;
+            holder.tone = work->holder[0] == '\0' ? row.tone : OUTLINE_INFO;
+            row.tag = NULL;
+        }
+        ledger_add(call, row);
+        ledger_value(call, name_kind(call, work));
+        ledger_value(call, work->place);
+        ledger_value(call, name_account(call, work->former));
+        ledger_add(call, holder);
+    }
+}
