@@ -2,6 +2,7 @@
  * there. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "kiosk/layout/who_came.h"
 #include "kiosk/screens/booking/sessions.h"
 
 /* A link can seem to be up long after the hub has gone, and a visitor does not wait that long. */
@@ -60,11 +61,6 @@ static bool may_send(const struct app *app)
            !clerk_is_in(&app->visit.staff.clerk);
 }
 
-bool arrive_is_understood(const struct app *app)
-{
-    return app->setup.store && store_hub_takes(app->setup.store, CHECK_IN_MORE);
-}
-
 static void check_in(struct app *app, int64_t party, struct effects *effects)
 {
     struct intent intent = {.kind = OP_CHECK_IN, .move.party = party};
@@ -95,7 +91,7 @@ static void record_scan(struct app *app, struct effects *effects)
     struct lookup *lookup = &app->visit.lookup;
     struct intent intent = {.kind = OP_CHECK_IN, .move.is_of_slip = true};
     if (lookup->is_recorded || lookup->ticket.kind != TICKET_BOOKING || !lookup_has_code(app) ||
-        !may_send(app) || !arrive_is_understood(app) || !has_check_in_here(app)) {
+        !may_send(app) || !who_came_is_understood(app) || !has_check_in_here(app)) {
         return;
     }
     lookup->is_recorded = true;
@@ -193,34 +189,6 @@ void arrive_follow(struct app *app, struct effects *effects)
 
 /* ---- which children came ---- */
 
-void arrive_put_answers(const struct canvas *canvas, struct column *column,
-                        const struct party *party, bool may_correct, bool is_busy)
-{
-    struct party_answer *answers = NULL;
-    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
-    size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
-    struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
-    for (size_t i = 0; i < n && arrive_is_understood(canvas->app); i++) {
-        if (may_correct || !answers[i].is_correction) {
-            rows[shown] =
-                (struct row){.tap = {.id = arena_printf(canvas->arena, "came.%zu", shown + 1),
-                                     .action = {ACT_ARRIVED, answers[i].value, NULL},
-                                     .state = is_busy ? TAP_BUSY : TAP_NORMAL,
-                                     .secrecy = is_staff ? SECRECY_ALL : SECRECY_NONE},
-                             .icon = answers[i].is_correction ? "undo" : "child",
-                             .title = answers[i].label,
-                             .end = ROW_CHEVRON};
-            shown++;
-        }
-    }
-    enum msg title = party->came != 0 && !party_is_unconfirmed(party) ? MSG_ARRIVE_CORRECT
-                     : party->named != 0                              ? MSG_ARRIVE_WHO
-                                                                      : MSG_ARRIVE_HOW_MANY;
-    if (shown > 0) {
-        column_titled_rows(column, T(canvas, title), rows, shown);
-    }
-}
-
 bool arrive_ticket_act(struct app *app, const struct action *action, struct effects *effects)
 {
     if (action->kind == ACT_ARRIVED) {
@@ -244,8 +212,8 @@ static void put_party(const struct canvas *canvas, struct column *column, bool w
         }
     }
     if (may_send(canvas->app) && !ticket->needs_code) {
-        arrive_put_answers(canvas, column, party, was_sent && submission->intent.move.party != 0,
-                           submission->state == SUBMISSION_SENT);
+        who_came_put_answers(canvas, column, party, was_sent && submission->intent.move.party != 0,
+                             submission->state == SUBMISSION_SENT);
     }
 }
 

@@ -45,11 +45,6 @@ void arrive_follow(struct app *app, struct effects *effects);
 bool arrive_put(const struct canvas *canvas, struct column *column);
 /* Whether the last op only recorded a scan, which the hub will settle. */
 bool arrive_is_recorded(const struct app *app);
-/* Whether the hub understands such scans, and answers about which children came. */
-bool arrive_is_understood(const struct app *app);
-/* Those answers as rows, whose action is ACT_ARRIVED with the answer's value. */
-void arrive_put_answers(const struct canvas *canvas, struct column *column,
-                        const struct party *party, bool may_correct, bool is_busy);
 /* Handles the actions about children on a ticket's page; false: it is another action. */
 bool arrive_ticket_act(struct app *app, const struct action *action, struct effects *effects);
 /* The ways to the slip's other dates (dates.c), and to who may collect its children (named.c). */

@@ -9,7 +9,7 @@
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
 #include "features/corrections/correction.h"
-#include "kiosk/screens/booking/sessions.h"
+#include "kiosk/layout/who_came.h"
 
 const char *work_guest_name(const struct canvas *canvas, const struct clerk_guest *guest)
 {
@@ -83,7 +83,7 @@ static bool may_arrive(const struct canvas *canvas)
 
 bool work_asks_who_came(const struct app *app, const struct clerk_guest *guest)
 {
-    return party_is_asked(&guest->party) && arrive_is_understood(app);
+    return party_is_asked(&guest->party) && who_came_is_understood(app);
 }
 
 static void put_party(const struct canvas *canvas, struct column *column,
@@ -91,7 +91,8 @@ static void put_party(const struct canvas *canvas, struct column *column,
 {
     bool is_in = str_equal(guest->state, booking_state_word(BOOKING_CHECKED_IN));
     if (is_in || may_arrive(canvas)) {
-        arrive_put_answers(canvas, column, &guest->party, true, canvas->app->visit.staff.is_moving);
+        who_came_put_answers(canvas, column, &guest->party, true,
+                             canvas->app->visit.staff.is_moving);
     }
 }
 

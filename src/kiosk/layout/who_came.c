@@ -1,0 +1,34 @@
+#include "kiosk/layout/who_came.h"
+
+bool who_came_is_understood(const struct app *app)
+{
+    return app->setup.store && store_hub_takes(app->setup.store, CHECK_IN_MORE);
+}
+
+void who_came_put_answers(const struct canvas *canvas, struct column *column,
+                          const struct party *party, bool may_correct, bool is_busy)
+{
+    struct party_answer *answers = NULL;
+    bool is_staff = clerk_is_in(&canvas->app->visit.staff.clerk); /* Their names are whole. */
+    size_t shown = 0, n = party_list_answers(party, canvas->lang, canvas->arena, &answers);
+    struct row *rows = arena_array(canvas->arena, n + 1, sizeof *rows);
+    for (size_t i = 0; i < n && who_came_is_understood(canvas->app); i++) {
+        if (may_correct || !answers[i].is_correction) {
+            rows[shown] =
+                (struct row){.tap = {.id = arena_printf(canvas->arena, "came.%zu", shown + 1),
+                                     .action = {ACT_ARRIVED, answers[i].value, NULL},
+                                     .state = is_busy ? TAP_BUSY : TAP_NORMAL,
+                                     .secrecy = is_staff ? SECRECY_ALL : SECRECY_NONE},
+                             .icon = answers[i].is_correction ? "undo" : "child",
+                             .title = answers[i].label,
+                             .end = ROW_CHEVRON};
+            shown++;
+        }
+    }
+    enum msg title = party->came != 0 && !party_is_unconfirmed(party) ? MSG_ARRIVE_CORRECT
+                     : party->named != 0                              ? MSG_ARRIVE_WHO
+                                                                      : MSG_ARRIVE_HOW_MANY;
+    if (shown > 0) {
+        column_titled_rows(column, T(canvas, title), rows, shown);
+    }
+}

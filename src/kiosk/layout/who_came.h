@@ -1,0 +1,14 @@
+/* The question which children came, as visitors and staff see it on a ticket's page. */
+#ifndef KIOSK_LAYOUT_WHO_CAME_H
+#define KIOSK_LAYOUT_WHO_CAME_H
+
+#include "features/booking/party.h"
+#include "kiosk/layout/chrome.h"
+
+/* Whether the hub understands the answers. Such a hub also settles recorded scans. */
+bool who_came_is_understood(const struct app *app);
+/* The answers as rows, whose action is ACT_ARRIVED with the answer's value. */
+void who_came_put_answers(const struct canvas *canvas, struct column *column,
+                          const struct party *party, bool may_correct, bool is_busy);
+
+#endif
