@@ -50,6 +50,7 @@ TEMPLATES = {
     "request_refused": "您在驿站登记的“${what}”这次没能办成，很抱歉，原因可向驿站查询。",
     "request_finished": "您在驿站登记的“${what}”，承办单位说做完了。是不是办好了，请告诉驿站。",
     "request_referred": "您在驿站登记的“${what}”要由别的单位办理，该找谁请向驿站查询。",
+    "session_retimed": "您报名的“${what}”时间改了，现在是${date}的${from}至${until}。来不了请告诉驿站。",
     "session_relocated": "您报名的“${what}”（${date}的${time}）改在${place}，请以这条通知为准。",
     "request_news": "您在驿站登记的“${what}”有了新消息，谢谢您，详情可向驿站查询。",
     "party_job": "${station}有一件事派给您：${what}。接不接，请尽快联系驿站。",
@@ -65,6 +66,7 @@ TEMPLATES = {
     "session_held_short_call": "您报名的“${what}”照常举行，时间是${when}，请以这条通知为准。",
     "session_reminder_short_call": "您报名的“${what}”在${when}开始。来不了请告诉驿站。",
     "loan_due_short_call": "您在驿站借的“${what}”请在${when}前归还，谢谢。",
+    "session_retimed_short_call": "您报名的“${what}”时间改了，现在是${when}。来不了请告诉驿站。",
     "session_relocated_short_call": "您报名的“${what}”，${when}这一场换了地方，请向驿站询问。",
 }
 

@@ -45,12 +45,18 @@ static void print_row(const struct change_row *row)
         printf("%s %s waited, now booked %s", number, row->programme, now);
     } else if (row->is_relocated && !row->is_called_off) {
         printf("%s %s was %s, now %s in another place", number, row->programme, was, now);
+    } else if (row->is_resized && !row->is_called_off) {
+        printf("%s %s was %s, now %s", number, row->programme, was, now);
     } else if (row->was_at == row->starts_at && !row->is_called_off) {
         /* Who was told of the change has to hear that it is no more. */
         printf("%s %s as planned again, %s", number, row->programme, now);
     } else {
         printf("%s %s was %s, %s%s", number, row->programme, was,
                row->is_called_off ? "called off" : "now ", row->is_called_off ? "" : now);
+    }
+    if (row->is_resized && !row->is_called_off) {
+        minute_write(row->ends_at, now);
+        printf(", ends %s", now);
     }
     printf(", places %d, %s\n", (int)row->seats,
            row->has_phone ? "left a phone number" : "left no phone number");

@@ -188,7 +188,7 @@ static const char *words_of_moment(struct publishing *publishing, instant at)
 static const char *words_of_news(struct publishing *publishing, const json_t *copy,
                                  const struct change_row *old, const struct change_row *row)
 {
-    if (old != NULL && old->starts_at == row->starts_at &&
+    if (old != NULL && old->starts_at == row->starts_at && old->ends_at == row->ends_at &&
         old->is_called_off == row->is_called_off && old->is_relocated == row->is_relocated) {
         return NULL;
     }
@@ -199,8 +199,11 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
                  : old != NULL                          ? old->starts_at
                                                         : row->was_at;
     const char *what =
-        row->was_at == 0                            ? SAY_PLAIN(publishing, MSG_LOAD_PROMOTED)
-        : row->is_called_off                        ? SAY_PLAIN(publishing, MSG_LOAD_CALLED_OFF)
+        row->was_at == 0     ? SAY_PLAIN(publishing, MSG_LOAD_PROMOTED)
+        : row->is_called_off ? SAY_PLAIN(publishing, MSG_LOAD_CALLED_OFF)
+        : at == row->starts_at && (old != NULL ? old->ends_at != row->ends_at : row->is_resized)
+            ? SAY(publishing, MSG_LOAD_MOVED,
+                  text_span(&publishing->arena, row->starts_at, row->ends_at))
         : at == row->starts_at && row->is_relocated ? SAY_PLAIN(publishing, MSG_EVENT_RELOCATED)
         : at == row->starts_at
             ? SAY_PLAIN(publishing, MSG_LOAD_HELD)

@@ -167,6 +167,9 @@ static void test_bookings(struct world *world, struct db *db)
     struct intent_answer ticket = book(world);
     const instant starts[] = {world->now + DAY_S, world->now - HOUR_S / 2, world->now - DAY_S};
     int offered = 0;
+    /* The hub must not set the made-up times right. */
+    db_script(db, "CREATE TRIGGER keep_times BEFORE INSERT ON due WHEN NEW.kind = 'content'"
+                  " BEGIN SELECT RAISE(IGNORE); END");
     for (int state = BOOKING_BOOKED; state <= BOOKING_REFUSED; state++) {
         for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {
             struct situation as = {.state = booking_state_word((enum booking_state)state),
@@ -174,6 +177,7 @@ static void test_bookings(struct world *world, struct db *db)
             offered += try_moves(world, db, &ticket, &as);
         }
     }
+    db_script(db, "DROP TRIGGER keep_times");
     CHECK_INT(offered, 3 * 2); /* cancel what is booked, waiting or provisional, until it ends */
 }
 

@@ -181,14 +181,24 @@ struct verdict link_book(struct test_kiosk *kiosk, const char *session, int seat
 struct verdict link_book_with(struct test_kiosk *kiosk, const char *session, int seats,
                               const char *pool, int phone, const char *more, char *ticket)
 {
-    char body[300];
+    char body[700], read[400] = "";
     struct session_plan plan = {0};
-    (void)catalogue_find_session(store_catalogue(kiosk->store), session, &plan);
+    const char *slots = strstr(more, "\"slots\":");
+    if (catalogue_find_session(store_catalogue(kiosk->store), session, &plan) && !kiosk->is_older) {
+        long long n = slots != NULL ? strtoll(strchr(slots, ':') + 1, NULL, 10) : 1;
+        const char *where = text_in(plan.where, LANG_ZH);
+        int len = snprintf(read, sizeof read, ",\"ends_at\":%lld",
+                           plan.starts_at + n * (plan.ends_at - plan.starts_at));
+        if (where[0] != '\0') {
+            snprintf(read + len, sizeof read - (size_t)len, ",\"where\":\"%s\"", where);
+        }
+    }
     make_ticket(kiosk, ticket);
     snprintf(body, sizeof body,
              "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\","
-             "\"starts_at\":%lld%s}",
-             ticket, session, seats, pool, (long long)(kiosk->is_older ? 0 : plan.starts_at), more);
+             "\"starts_at\":%lld%s%s}",
+             ticket, session, seats, pool, (long long)(kiosk->is_older ? 0 : plan.starts_at), read,
+             more);
     return submit_from(kiosk, OP_BOOK, body, phone);
 }
 

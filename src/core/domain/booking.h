@@ -20,8 +20,8 @@ struct booking_extras {
     char purpose[CONTENT_ID_SIZE]; /* … and what for */
     bool is_sharer;                /* somebody else has booked it with this phone number */
     struct further_date {
-        day_number day;    /* of the session's id */
-        instant starts_at; /* as the visitor read it */
+        day_number day;             /* of the session's id */
+        instant starts_at, ends_at; /* as the visitor read it */
     } dates[BOOKING_DATES_MAX - 1];
     int32_t dates_n; /* each gets a ticket of its own, on the first one's slip */
 };

@@ -74,8 +74,8 @@
  *   forgive   ticket by               (kept too long, and nothing follows from it)
  *   hand_out  item group n [for_other] [is_given](1: no hub was asked; features/lending/hand_out.h)
  *   condition amenity how           (full, free, mended: features/riders/amenity.h)
- *   change    session [starts_at ends_at [relocated]] (made by time: content in force has it then,
- *                                                      or, without times, not any more)
+ *   change    session step [booking starts_at ends_at] (a booking follows the content in force:
+ *                                                      features/booking/change_step.c)
  * The mechanisms that have a ledger tell their ops' bodies in their own headers. */
 #ifndef CORE_DOMAIN_OP_H
 #define CORE_DOMAIN_OP_H

@@ -14,4 +14,8 @@ void advice_put_limit(struct store *store, const char *session,
  * day of this one on: {"name": TEXT, "address": TEXT, "phone": …, "starts_at": …}, else {}. */
 void advice_put_elsewhere(struct store *store, const char *session, instant now, struct buf *out);
 
+/* Whether a room's booking can have the hours from the slot `session` until `until` instead. */
+bool advice_may_have_hours(struct store *store, const char *ticket, const char *session,
+                           instant until, instant now);
+
 #endif

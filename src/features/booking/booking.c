@@ -97,8 +97,41 @@ static bool is_let_in(const struct application *a)
     return row_int(a->body.json, "there") != 0;
 }
 
+/* A kiosk of an earlier release names no end, and shows today's timetable on every date. Returns
+ * the length that it has shown if the session's date has another one; otherwise 0. */
+static instant find_length_shown(const struct application *a, instant starts_at)
+{
+    struct session_plan plan;
+    if (!is_hub(a->store) || str_equal(a->op->kiosk, "hub") || is_let_in(a) ||
+        !session_lookup(a->store, a->body.session, &plan) || plan.change != NULL) {
+        return 0;
+    }
+    const struct series *today =
+        catalogue_find_bookable(store_catalogue_locked(a->store), plan.series->id);
+    if (today == NULL ||
+        (!today->is_room && today->bookable.starts_s != second_of_instant(starts_at))) {
+        return 0;
+    }
+    const struct bookable *shown = &today->bookable;
+    instant length_s = today->is_room ? shown->slot_s : shown->ends_s - shown->starts_s;
+    int64_t slots = row_int(a->body.json, "slots");
+    return length_s != plan.ends_at - plan.starts_at ? length_s * (slots > 1 ? slots : 1) : 0;
+}
+
+instant booking_read_said_end(const struct application *a)
+{
+    instant starts_at = row_int(a->body.json, "starts_at");
+    instant ends_at = row_int(a->body.json, "ends_at");
+    if (a->kind == OP_BOOK && ends_at == 0 && starts_at > 0 && starts_at < INT64_MAX / 2) {
+        ends_at = starts_at + find_length_shown(a, starts_at);
+    }
+    bool is_valid = starts_at > 0 && ends_at > starts_at && ends_at - starts_at <= DAY_S;
+    return a->kind == OP_BOOK && is_valid ? ends_at : 0;
+}
+
 static void book_judge(struct application *a)
 {
+    slots_aim(a);
     struct booking_facts facts = {.has_clock = a->has_clock,
                                   .by_staff = a->context->by_staff || is_helped(a),
                                   .is_there = is_let_in(a),
@@ -156,8 +189,7 @@ static enum booking_state state_of(const struct verdict *verdict)
 }
 
 /* A promise for a session that the content in force does not have any more: when it was to be the
- * op says, or, where an older terminal made it, the hours that its series has now. How long it was
- * to last nobody needs. */
+ * op says, or, where an older terminal made it, the hours that its series has now. */
 static bool plan_as_promised(struct application *a, struct session_ref *ref,
                              struct session_plan *out)
 {
@@ -171,8 +203,10 @@ static bool plan_as_promised(struct application *a, struct session_ref *ref,
         starts_at =
             instant_of_day(ref->day, ref->start_s >= 0 ? ref->start_s : series->bookable.starts_s);
     }
-    *out = (struct session_plan){
-        .starts_at = starts_at, .ends_at = starts_at + HOUR_S, .is_withdrawn = true};
+    instant ends_at = booking_read_said_end(a);
+    *out = (struct session_plan){.starts_at = starts_at,
+                                 .ends_at = ends_at != 0 ? ends_at : starts_at + HOUR_S,
+                                 .is_withdrawn = true};
     return starts_at != 0;
 }
 
@@ -244,6 +278,7 @@ static void book_effect(struct application *a)
     } else if (is_there && is_hub(a->store) && !a->has_session) {
         session_ensure(a->store, a->body.session, &session);
     }
+    slots_aim(a);
     if (is_there && !slots_add(a, &session)) {
         session.is_withdrawn = true;
     }
@@ -304,7 +339,20 @@ void booking_move(struct application *a, const char *ticket, const struct bookin
         pool_draw(a, row->session, "hub", row->seats, ticket);
         extent_take(a, ticket, row);
     }
+    if (from != BOOKING_BOOKED && from != BOOKING_WAITING && from != BOOKING_PROVISIONAL &&
+        takes_place(to)) {
+        change_follow_reopened(a, row);
+    }
     feed_mark(a->store, "session", row->session);
+}
+
+void booking_follow_end(struct application *a, const char *ticket, instant ends_at)
+{
+    db_run(a->store->db,
+           "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
+           " AND op = (SELECT op FROM booking WHERE ticket = ?1)",
+           "si", ticket, ends_at);
+    collect_follow_dates(a, ticket);
 }
 
 void booking_settle(struct application *a, struct verdict verdict)

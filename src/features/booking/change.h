@@ -1,18 +1,14 @@
-/* Bookings follow the programme. Whenever there is new content, the hub holds the sessions that are
- * not over and that people have booked against it, by the ids on their slips, and makes an op
- * (change) of each difference.
+/* Bookings follow the programme. Whenever there is new content, the hub compares it with every
+ * booking that is not over (promise.h), and makes an op of each difference. The ticket's event is:
  *
- * Another time: the session and its tickets move there.
+ *   moved       The booking has another start.
+ *   resized     It has another length. The note has the hours that it had.
+ *   relocated   It has another place.
+ *   called_off  It is cancelled, because the session falls out or its series has other days now.
+ *               Nobody is moved to a date that they did not choose.
+ *   held        It takes place after all, and the holder gets back what they had.
  *
- * Another place: its tickets get the event "relocated".
- *
- * It falls out, or its series takes place on other days by now: its tickets are cancelled, with the
- * event "called_off". Nobody is moved to a date that they did not choose.
- *
- * It takes place after all: they get back what they had, with the event "held".
- *
- * What was over when the content changed stays as it was. Everybody concerned is a row for staff.
- */
+ * Each holder becomes a row for staff. */
 #ifndef FEATURES_BOOKING_CHANGE_H
 #define FEATURES_BOOKING_CHANGE_H
 
@@ -29,6 +25,7 @@ struct change_row {
     instant starts_at, ends_at;
     bool is_called_off;
     bool is_relocated; /* Their slip has another place. */
+    bool is_resized;   /* Its length has changed. */
     bool has_phone;    /* and may be called */
     int32_t seats;
     bool is_offered;   /* they have yet to say whether they come … */

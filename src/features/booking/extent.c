@@ -8,51 +8,133 @@
 
 /* ---- hours ---- */
 
-/* The i-th after the op's own. */
-static bool find_slot(struct application *a, const struct session_plan *first, int32_t i,
-                      char id[CONTENT_ID_SIZE])
+struct slot {
+    char id[CONTENT_ID_SIZE];
+    struct session_plan plan;
+};
+
+static bool find_slot(const struct catalogue *catalogue, const char *id, struct slot *out)
+{
+    return str_copy(out->id, sizeof out->id, id) &&
+           catalogue_find_session(catalogue, id, &out->plan);
+}
+
+/* Goes on to the following slot. Returns false if the room has none. */
+static bool find_next(const struct catalogue *catalogue, struct slot *slot)
 {
     struct session_ref ref;
-    if (!session_id_parse(a->body.session, &ref) || ref.start_s < 0 || first->series == NULL) {
+    if (!session_id_parse(slot->id, &ref) || ref.start_s < 0 ||
+        ref.start_s + slot->plan.series->bookable.slot_s >= DAY_S) {
         return false;
     }
-    int32_t start_s = ref.start_s + i * first->series->bookable.slot_s;
-    if (start_s >= DAY_S) {
-        return false;
+    session_id_make(ref.bookable, ref.day, ref.start_s + slot->plan.series->bookable.slot_s,
+                    slot->id);
+    return catalogue_find_session(catalogue, slot->id, &slot->plan);
+}
+
+struct slot_fit slots_fit(const struct catalogue *catalogue, const char *session, instant until,
+                          instant now)
+{
+    struct slot slot;
+    struct slot_fit fit = {.n = 1, .is_open = find_slot(catalogue, session, &slot)};
+    while (fit.is_open) {
+        fit.is_open = !slot.plan.is_withdrawn || slot.plan.ends_at <= now;
+        fit.ends_at = fit.is_open ? slot.plan.ends_at : fit.ends_at;
+        if (!fit.is_open || fit.ends_at >= until) {
+            break;
+        }
+        fit.is_open = find_next(catalogue, &slot) && slot.plan.starts_at == fit.ends_at;
+        if (fit.is_open && slot.plan.ends_at > until) {
+            break;
+        }
+        fit.n++;
     }
-    session_id_make(ref.bookable, ref.day, start_s, id);
-    return true;
+    return fit;
+}
+
+void slots_aim(struct application *a)
+{
+    struct session_plan first;
+    instant until = booking_read_said_end(a);
+    if (until != 0 && session_lookup(a->store, a->body.session, &first) && first.series->is_room &&
+        first.starts_at == row_int(a->body.json, "starts_at")) {
+        a->body.slots = slots_fit(store_catalogue_locked(a->store), a->body.session, until, 0).n;
+    }
 }
 
 void slots_gather(struct application *a, const struct session_plan *first,
                   struct booking_facts *facts)
 {
+    struct slot slot = {.plan = *first};
+    bool exists = str_copy(slot.id, sizeof slot.id, a->body.session);
     for (int32_t i = 1; i < a->body.slots; i++) {
-        char id[CONTENT_ID_SIZE];
         struct booking_facts next = {.session_exists = false};
-        if (find_slot(a, first, i, id)) {
-            (void)booking_gather(a, id, NULL, &next);
+        exists = exists && find_next(store_catalogue_locked(a->store), &slot);
+        if (exists) {
+            (void)booking_gather(a, slot.id, NULL, &next);
         }
         booking_facts_add_slot(facts, &next);
     }
 }
 
+static void free_if_held(const struct booking_row *held, struct booking_facts *slot)
+{
+    if (held->facts.state == BOOKING_BOOKED && held->facts.starts_at <= slot->starts_at &&
+        slot->starts_at < held->facts.ends_at) {
+        slot->pool_left += held->seats;
+        slot->waiting_parties = 0;
+    }
+}
+
+void slots_gather_instead(struct application *a, const struct booking_row *held, instant until,
+                          struct booking_facts *facts)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    struct slot slot;
+    bool exists = find_slot(catalogue, a->body.session, &slot);
+    free_if_held(held, facts);
+    while (exists && slot.plan.ends_at < until && find_next(catalogue, &slot)) {
+        struct booking_facts next;
+        exists = booking_gather(a, slot.id, NULL, &next);
+        free_if_held(held, &next);
+        booking_facts_add_slot(facts, &next);
+    }
+    facts->session_exists = facts->session_exists && facts->ends_at == until;
+}
+
+int32_t slots_count_left(struct application *a, const struct session_plan *plan)
+{
+    char first[CONTENT_ID_SIZE], next[CONTENT_ID_SIZE];
+    session_id_make(plan->series->id, day_of_instant(plan->starts_at), -1, first);
+    session_id_make(plan->series->id, day_of_instant(plan->starts_at) + 1, -1, next);
+    return plan->series->bookable.capacity -
+           (int32_t)db_int(a->store->db, 0,
+                           "SELECT coalesce(sum(seats), 0) FROM booking WHERE session >= ?1"
+                           " AND session < ?2 AND starts_at < ?4 AND ends_at + 0 > ?3"
+                           " AND state IN('booked','checked_in')",
+                           "ssii", first, next, plan->starts_at, plan->ends_at);
+}
+
+static void add_slot(struct application *a, int64_t op, const struct slot *slot)
+{
+    if (is_hub(a->store)) {
+        session_ensure(a->store, slot->id, &slot->plan);
+    }
+    db_run(a->store->db, "INSERT INTO booking_slot(op, session) VALUES(?1, ?2)", "is", op,
+           slot->id);
+}
+
 bool slots_add(struct application *a, struct session_plan *plan)
 {
-    bool is_whole = true;
+    struct slot slot = {.plan = *plan};
+    bool is_whole = str_copy(slot.id, sizeof slot.id, a->body.session);
     for (int32_t i = 1; i < a->body.slots; i++) {
-        char id[CONTENT_ID_SIZE];
-        struct session_plan next;
-        if (!find_slot(a, plan, i, id) || !session_lookup(a->store, id, &next)) {
+        if (!find_next(store_catalogue_locked(a->store), &slot)) {
             return false;
         }
-        if (is_hub(a->store)) {
-            session_ensure(a->store, id, &next);
-        }
-        db_run(a->store->db, "INSERT INTO booking_slot(op, session) VALUES(?1, ?2)", "is", a->n,
-               id);
-        plan->ends_at = next.ends_at;
-        is_whole = is_whole && !next.is_withdrawn;
+        add_slot(a, a->n, &slot);
+        plan->ends_at = slot.plan.ends_at;
+        is_whole = is_whole && !slot.plan.is_withdrawn;
     }
     return is_whole;
 }
@@ -79,6 +161,30 @@ static void slots_move(struct application *a, const char *ticket, int32_t seats,
             pool_give_up(a, id, seats);
             session_promote_later(a, id);
         }
+    }
+}
+
+void slots_set(struct application *a, const char *ticket, struct booking_row *row, instant until)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    struct slot slot;
+    bool holds = row->facts.state == BOOKING_BOOKED || row->facts.state == BOOKING_CHECKED_IN;
+    bool exists = find_slot(catalogue, row->session, &slot);
+    if (!row->has_slots && (!exists || !slot.plan.series->is_room)) {
+        return;
+    }
+    int64_t op = db_int(a->store->db, 0, "SELECT op FROM booking WHERE ticket = ?1", "s", ticket);
+    if (holds) {
+        slots_move(a, ticket, row->seats, false);
+    }
+    db_run(a->store->db, "DELETE FROM booking_slot WHERE op = ?1", "i", op);
+    row->has_slots = false;
+    while (exists && slot.plan.ends_at < until && find_next(catalogue, &slot)) {
+        add_slot(a, op, &slot);
+        row->has_slots = true;
+    }
+    if (holds) {
+        slots_move(a, ticket, row->seats, true);
     }
 }
 

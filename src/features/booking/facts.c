@@ -72,21 +72,25 @@ bool facts_gather_pool(struct application *a, const char *id, const struct sessi
                  " WHERE s.id = ?1",
                  "ss", id, pool);
     facts->pool_left = str_equal(pool, "hub") ? session->series->bookable.capacity : 0;
-    if (!query_next(query)) {
-        return false;
+    bool is_used = query_next(query);
+    if (is_used) {
+        facts->waiting_seats = (int32_t)query_int(query, 0);
+        facts->waiting_parties = (int32_t)query_int(query, 1);
+        if (!query_is_null(query, 2)) {
+            facts->pool_left = (int32_t)query_int(query, 2);
+        }
+        query_end(query);
     }
-    facts->waiting_seats = (int32_t)query_int(query, 0);
-    facts->waiting_parties = (int32_t)query_int(query, 1);
-    if (!query_is_null(query, 2)) {
-        facts->pool_left = (int32_t)query_int(query, 2);
+    if (session->series->is_room && is_hub(a->store) && facts->pool_left > 0) {
+        int32_t left = slots_count_left(a, session);
+        facts->pool_left = left < facts->pool_left ? left : facts->pool_left;
     }
-    query_end(query);
     /* A booking that was made offline may arrive after the start. */
-    if (is_hub(a->store) && a->context != NULL && !facts->is_there &&
+    if (is_used && is_hub(a->store) && a->context != NULL && !facts->is_there &&
         session->starts_at <= a->context->arrived_at) {
         facts->pool_left -= absence_count_held(a->store, id, a->context->arrived_at);
     }
-    return true;
+    return is_used;
 }
 
 bool facts_is_sharer(struct application *a)

@@ -195,14 +195,17 @@ static bool read_concerned(struct store *store, const struct change_row *row, in
     struct heard heard = heard_read(store, row->ticket);
     bool is_promoted = row->was_at == 0;
     instant known_at = heard.is_off && !row->is_called_off ? row->starts_at : heard.starts_at;
-    *out = (struct concerned_row){.was_at = is_promoted ? 0 : known_at,
-                                  .starts_at = row->starts_at,
-                                  .lacks_place = heard.lacks_place && !row->is_called_off,
-                                  .is_over = row->ends_at <= now &&
-                                             known_at + row->ends_at - row->starts_at <= now,
-                                  .is_called_off = row->is_called_off,
-                                  .has_phone = row->has_phone,
-                                  .seats = row->seats};
+    *out = (struct concerned_row){
+        .was_at = is_promoted ? 0 : known_at,
+        .starts_at = row->starts_at,
+        .ends_at = row->ends_at,
+        .lacks_place = heard.lacks_place && !row->is_called_off,
+        .lacks_end =
+            !row->is_called_off && (heard.lacks_end || (is_promoted && row->starts_at <= now)),
+        .is_over = row->ends_at <= now && known_at + row->ends_at - row->starts_at <= now,
+        .is_called_off = row->is_called_off,
+        .has_phone = row->has_phone,
+        .seats = row->seats};
     bool is_asked = row->is_offered && !out->is_over;
     out->is_told =
         !is_asked && (is_promoted ? heard.at != 0 && !heard.lacks_promotion
@@ -309,7 +312,8 @@ static void tell_effect(struct application *a)
             str_equal(a->body.note, "coming") || str_equal(a->body.note, "declined");
         db_run(a->store->db,
                "INSERT INTO told(ticket, about, at, by, result) SELECT b.ticket,"
-               " CASE b.state WHEN 'cancelled' THEN 0 ELSE b.starts_at END, ?2, ?3, ?4"
+               " CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT
+               " THEN 0 ELSE b.starts_at END, ?2, ?3, ?4"
                " FROM booking b WHERE b.ticket = ?1 ON CONFLICT(ticket) DO UPDATE SET"
                " about = excluded.about, at = excluded.at, by = excluded.by,"
                " result = excluded.result",

@@ -56,10 +56,11 @@ struct concerned_row {
     /* The start that they know (heard.h). It is `starts_at` if they believe that the session is
      * off, and 0 if they waited for a place and have one now. */
     instant was_at;
-    instant starts_at; /* as it is now */
-    bool lacks_place;  /* They would go to another place. */
-    bool is_over;      /* The session has passed, and so has the time that they know. */
-    bool is_told;      /* Nothing is left to tell them. */
+    instant starts_at, ends_at; /* as it is now */
+    bool lacks_end;             /* They expect another end, or got their place after the start. */
+    bool lacks_place;           /* They would go to another place. */
+    bool is_over;               /* The session has passed, and so has the time that they know. */
+    bool is_told;               /* Nothing is left to tell them. */
     bool is_called_off, has_phone;
     int32_t seats;
     char result[12]; /* of the last try to tell them, "" none */

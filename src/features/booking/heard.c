@@ -1,5 +1,7 @@
 #include "features/booking/heard.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -14,6 +16,47 @@
     "(SELECT i.detail FROM staff_item i WHERE i.kind = 'relocated' AND i.ref = b.ticket"           \
     " ORDER BY i.n LIMIT 1)"
 
+/* Reads the next time, such as 9:30, of hours as text_span writes them. */
+static int32_t read_clock(const char **text)
+{
+    int32_t parts[2] = {0, 0};
+    for (size_t i = 0; i < 2; i++) {
+        *text += strcspn(*text, "0123456789");
+        for (int digits = 0; digits < 2 && **text >= '0' && **text <= '9'; digits++) {
+            parts[i] = parts[i] * 10 + *(*text)++ - '0';
+        }
+    }
+    return parts[0] * HOUR_S + parts[1] * MINUTE_S;
+}
+
+/* Goes by the hours before the first change of length that the holder has not heard of. A holder
+ * who hears only a new start expects the old length or the old time of ending. Nobody is told the
+ * hours of a session that is off, so then every earlier end counts. A holder who has chosen another
+ * date knows its hours. */
+static bool lacks_end(struct store *store, const char *ticket, const struct heard *heard)
+{
+    bool lacks = false;
+    struct query *query = db_query(
+        store->db,
+        "SELECT e.note, b.starts_at, b.ends_at FROM booking b"
+        " JOIN ticket_event e ON e.ticket = b.ticket LEFT JOIN heard h ON h.ticket = b.ticket"
+        " WHERE b.ticket = ?1 AND e.kind = 'resized'"
+        " AND (e.turn > coalesce(h.turn, 0) OR h.is_off <> 0) AND NOT EXISTS"
+        " (SELECT 1 FROM ticket_event r WHERE r.ticket = b.ticket AND r.turn > e.turn"
+        "  AND r.kind = 'rebook' AND instr(r.note, '-') > 0) ORDER BY e.turn LIMIT ?2",
+        "si", ticket, (int64_t)(heard->is_off ? INT32_MAX : 1));
+    while (query_next(query)) {
+        const char *hours = query_text(query, 0);
+        instant starts_at = query_int(query, 1), ends_at = query_int(query, 2);
+        int32_t starts_s = read_clock(&hours), ends_s = read_clock(&hours);
+        instant length_s = ends_s - starts_s;
+        lacks = lacks || (heard->is_off ? second_of_instant(ends_at) != ends_s % DAY_S
+                                        : (ends_at - starts_at - length_s) % DAY_S != 0 &&
+                                              (ends_at - heard->starts_at - length_s) % DAY_S != 0);
+    }
+    return lacks;
+}
+
 struct heard heard_read(struct store *store, const char *ticket)
 {
     struct heard heard = {.at = 0};
@@ -23,7 +66,8 @@ struct heard heard_read(struct store *store, const char *ticket)
         " coalesce(h.is_off, 0), CASE WHEN " PRINTED_PLACE " IS NOT NULL AND p.place <> ''"
         "  AND p.place <> coalesce(h.place, " PRINTED_PLACE ") THEN 1 ELSE 0 END,"
         " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
-        "  AND e.turn > coalesce(h.turn, 0))" FROM_BOOKING,
+        "  AND e.turn > coalesce(h.turn, 0)), " BOOKING_IS_RESIZED ","
+        " CASE WHEN " BOOKING_HAS_COME_SINCE " THEN 1 ELSE 0 END" FROM_BOOKING,
         "s", ticket);
     if (!query_next(query)) {
         return heard;
@@ -36,14 +80,22 @@ struct heard heard_read(struct store *store, const char *ticket)
     heard.is_off = query_int(query, 4) != 0;
     heard.lacks_place = query_int(query, 5) != 0;
     heard.lacks_promotion = query_int(query, 6) != 0;
+    bool is_resized = query_int(query, 7) != 0, has_come = query_int(query, 8) != 0;
+    instant starts_at = query_int(query, 2);
     query_end(query);
+    heard.lacks_end = is_resized && lacks_end(store, ticket, &heard);
+    if (has_come) {
+        heard.starts_at = starts_at;
+        heard.is_off = heard.lacks_place = false;
+    }
     return heard;
 }
 
 bool heard_is_true(const struct heard *heard, bool is_called_off, instant starts_at)
 {
     return is_called_off ? heard->is_off
-                         : !heard->is_off && heard->starts_at == starts_at && !heard->lacks_place;
+                         : !heard->is_off && heard->starts_at == starts_at && !heard->lacks_place &&
+                               !heard->lacks_end;
 }
 
 struct state {
@@ -57,7 +109,8 @@ static struct state read_state_at(struct store *store, const char *ticket, insta
     struct state state = {.starts_at = 0};
     struct query *query =
         db_query(store->db,
-                 "SELECT b.starts_at, CASE WHEN b.state = 'cancelled' THEN 1 ELSE 0 END"
+                 "SELECT b.starts_at, CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT
+                 " THEN 1 ELSE 0 END"
                  " FROM booking b WHERE b.ticket = ?1",
                  "s", ticket);
     if (query_next(query)) {

@@ -11,6 +11,23 @@ struct application;
 
 /* The event of a ticket whose session has got another place, and the kind of its staff item. */
 #define EVENT_RELOCATED "relocated"
+/* The event of a booking that has got another length. Its note has the hours that it had. */
+#define EVENT_RESIZED "resized"
+
+/* Conditions on table booking as b. */
+#define BOOKING_IS_RESIZED                                                                         \
+    "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'resized')"
+/* It was called off after the holder had come, and stays checked in. */
+#define BOOKING_IS_CUT_SHORT                                                                       \
+    "(b.state = 'checked_in' AND 'called_off' = coalesce((SELECT e.kind FROM ticket_event e"       \
+    " WHERE e.ticket = b.ticket AND e.kind IN('called_off', 'held', 'check_in')"                   \
+    " ORDER BY e.turn DESC LIMIT 1), ''))"
+/* The holder has checked in since the last change of the start or the place, and so knows both. */
+#define BOOKING_HAS_COME_SINCE                                                                     \
+    "(b.state = 'checked_in' AND 'check_in' = coalesce((SELECT e.kind FROM ticket_event e"         \
+    " WHERE e.ticket = b.ticket"                                                                   \
+    " AND e.kind IN('moved', 'called_off', 'held', 'relocated', 'check_in')"                       \
+    " ORDER BY e.turn DESC LIMIT 1), 'check_in'))"
 
 struct heard {
     instant at;         /* when they were last told; 0: never */
@@ -18,6 +35,7 @@ struct heard {
     instant starts_at;  /* the start that they know */
     bool is_off;        /* They believe that it is called off. */
     bool lacks_place;   /* They would go to another place. */
+    bool lacks_end;     /* They expect another end, even if they hear the new start. */
     bool lacks_promotion;
 };
 struct heard heard_read(struct store *store, const char *ticket);

@@ -5,6 +5,15 @@
 #include "core/domain/booking.h"
 #include "core/store/internal.h"
 
+/* Of table booking as b: it was put on the waiting list, and has neither moved up nor gone to
+ * another date, which the event tells by naming the date before. */
+#define BOOKING_HAS_WAITED                                                                         \
+    "EXISTS (SELECT 1 FROM op o WHERE o.n = b.op AND o.code = 'waiting')"                          \
+    " AND NOT EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket"                      \
+    "  AND (e.kind = 'promoted' OR (e.kind = 'rebook' AND instr(e.note, '-') > 0)))"
+/* The staff item of a called-off booking that will not return, because its room was given away. */
+#define ITEM_GIVEN_AWAY "given_away"
+
 /* facts.c */
 struct booking_row {
     char session[CONTENT_ID_SIZE];
@@ -43,6 +52,10 @@ void booking_settle(struct application *application, struct verdict verdict);
  * the hub's pool whichever it came from, one that is taken comes from there. */
 void booking_move(struct application *application, const char *ticket,
                   const struct booking_row *row, enum booking_state to);
+/* Personal data is erased a set number of days after the booking ends, so this moves that date. */
+void booking_follow_end(struct application *application, const char *ticket, instant ends_at);
+/* The end that the visitor read when booking. It is 0 if the op does not say, or is no booking. */
+instant booking_read_said_end(const struct application *application);
 
 /* check_in.c */
 void check_in_judge(struct application *application);
@@ -59,6 +72,26 @@ enum reason party_check_answer(struct application *application, const struct boo
 void party_keep_answer(struct application *application);
 
 /* extent.c */
+struct slot_fit {
+    int32_t n;
+    instant ends_at;
+    bool is_open; /* If not, the last of the n slots is missing or withdrawn. */
+};
+/* Counts the room's slots from `session` on that end by `until`; the first always counts. A slot
+ * that is over at `now` may be withdrawn. */
+struct slot_fit slots_fit(const struct catalogue *catalogue, const char *session, instant until,
+                          instant now);
+/* Sets the op's number of slots by the end that the visitor read, since the slots may have another
+ * length by now. */
+void slots_aim(struct application *application);
+/* Hub: gives a room's booking the further slots up to `until`, and updates row->has_slots. */
+void slots_set(struct application *application, const char *ticket, struct booking_row *row,
+               instant until);
+/* Gathers the facts of the op's room up to `until`, with the slots of `held` counted as free. */
+void slots_gather_instead(struct application *application, const struct booking_row *held,
+                          instant until, struct booking_facts *facts);
+/* Hub: the places that other bookings leave during a slot, whichever slots they were made for. */
+int32_t slots_count_left(struct application *application, const struct session_plan *plan);
 /* Adds the further slots of the op's room to the facts of its first. */
 void slots_gather(struct application *application, const struct session_plan *first,
                   struct booking_facts *facts);
@@ -110,8 +143,25 @@ void pool_follow_content(struct application *application);
 /* A booking that was just made by what a terminal knew: what has become of its session since
  * (hub). */
 void change_late_booking(struct application *application, const struct session_plan *plan);
+/* A booking that was closed is open again, and may have missed a change. */
+void change_follow_reopened(struct application *application, const struct booking_row *row);
+/* Adds the event, and puts the holder on the list of people to tell. `was_at` is the old start. */
+void change_tell(struct application *application, const char *ticket, const char *event,
+                 const char *note, instant was_at);
+void change_tell_place(struct application *application, const char *ticket, instant starts_at,
+                       const char *was);
+/* The booking's turn lies beyond the session's new end, so the holder comes at the start. */
+void change_drop_turn(struct application *application, const char *ticket,
+                      const struct booking_row *row);
+/* The state to which a called-off booking returns. */
+enum booking_state change_find_state_before(struct application *application, const char *ticket);
 /* Whether it was cancelled because its session does not take place. */
 bool change_has_called_off(struct application *application, const char *ticket);
+
+/* change_step.c: makes the ops by which bookings and sessions follow the content in force (hub). */
+void change_follow_content(struct store *store, instant now);
+/* The effect of such an op. */
+void change_step_apply(struct application *application);
 
 /* session.c: a session by its id in the content in force. */
 bool session_lookup(struct store *store, const char *id, struct session_plan *out);
@@ -121,6 +171,9 @@ instant session_miss_at(const struct session_plan *plan);
 void session_ensure(struct store *store, const char *id, const struct session_plan *plan);
 /* Records the place that the session's bookings have followed (hub). */
 void session_keep_place(struct store *store, const char *id, const struct session_plan *plan);
+const char *session_read_place(struct store *store, const char *id, struct arena *arena);
+/* Moves the row of the op's session, but not its bookings (hub). */
+void session_set_times(struct application *application, instant starts_at, instant ends_at);
 /* Has time look for who can move up, where a verdict cannot say it (hub). */
 void session_promote_later(struct application *application, const char *session);
 int32_t pool_balance(struct store *store, const char *session, const char *owner,

@@ -1,14 +1,17 @@
 /* 改时间, 改人数: a booking keeps its ticket and has another date of its series, or another number
  * of people. What is given back and what is taken instead is one transaction on the hub's pool,
- * also where the place was promised from a kiosk's. Several hours of a room are cancelled
- * and booked anew instead. */
+ * also where the place was promised from a kiosk's. A room's booking can also get other hours: the
+ * op then has `ends_at`, which only the staff web page sends. */
 #include "core/domain/rebook.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/text.h"
+#include "features/booking/advice.h"
 #include "features/booking/collect.h"
+#include "features/booking/heard.h"
 #include "features/booking/places.h"
 
 #define EVENT "rebook"
@@ -33,6 +36,57 @@ static bool is_taken_away(struct application *a, const struct booking_row *row)
     return change_has_called_off(a, a->body.ticket) || last_word_was_before_absence(a, row);
 }
 
+/* A room's called-off booking that gets other hours is booked anew, even from the same start. */
+static bool is_moved_by(struct application *a, const struct booking_row *row, instant until)
+{
+    return !str_equal(row->session, a->body.session) ||
+           (until != 0 && change_has_called_off(a, a->body.ticket));
+}
+
+/* `until` is the end that a room's booking is to have, or 0 for one session. */
+static struct verdict decide(struct application *a, const struct booking_row *row, instant until)
+{
+    bool is_moved = is_moved_by(a, row, until);
+    struct rebook_facts facts = {.held = row->facts,
+                                 .held_seats = row->seats,
+                                 .is_same_session = !is_moved && until <= row->facts.ends_at,
+                                 .is_same_series = is_same_series(row->session, a->body.session),
+                                 .is_outdated = last_word_is_later(a, OP_REBOOK)};
+    if (is_moved && is_taken_away(a, row)) {
+        facts.held.state = BOOKING_BOOKED; /* another date is what they need */
+    }
+    (void)booking_gather_holder(a, a->body.session, &facts.to);
+    if (until != 0) {
+        slots_gather_instead(a, row, until, &facts.to);
+    }
+    facts.to.owns_pool = is_hub(a->store);
+    facts.to.limits = store_catalogue_locked(a->store)->limits;
+    /* Only the hub knows which slots a booking holds by now. */
+    if (until != 0 ? until <= a->judged_at || a->body.seats != row->seats
+                   : row->has_slots && is_hub(a->store)) {
+        return (struct verdict){.code = VERDICT_REFUSED, .reason = REASON_NOT_ALLOWED_NOW};
+    }
+    return rebook_judge(&facts, a->body.seats, a->judged_at);
+}
+
+bool advice_may_have_hours(struct store *store, const char *ticket, const char *session,
+                           instant until, instant now)
+{
+    struct booking_row row;
+    struct application asked = {.store = store,
+                                .kind = OP_REBOOK,
+                                .body = {.note = ""},
+                                .has_clock = true,
+                                .judged_at = now};
+    str_copy(asked.body.ticket, sizeof asked.body.ticket, ticket);
+    str_copy(asked.body.session, sizeof asked.body.session, session);
+    if (!booking_read(&asked, ticket, &row)) {
+        return false;
+    }
+    asked.body.seats = row.seats;
+    return decide(&asked, &row, until).code == VERDICT_ACCEPTED;
+}
+
 static void judge(struct application *a)
 {
     struct booking_row row;
@@ -40,23 +94,7 @@ static void judge(struct application *a)
     if (move_settle_proof(a, is_known)) {
         return;
     }
-    if (row.has_slots) {
-        verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
-        return;
-    }
-    bool is_same = str_equal(row.session, a->body.session);
-    if (!is_same && is_taken_away(a, &row)) {
-        row.facts.state = BOOKING_BOOKED; /* another date is what they need */
-    }
-    struct rebook_facts facts = {.held = row.facts,
-                                 .held_seats = row.seats,
-                                 .is_same_session = is_same,
-                                 .is_same_series = is_same_series(row.session, a->body.session),
-                                 .is_outdated = last_word_is_later(a, OP_REBOOK)};
-    (void)booking_gather_holder(a, a->body.session, &facts.to);
-    facts.to.owns_pool = is_hub(a->store);
-    facts.to.limits = store_catalogue_locked(a->store)->limits;
-    booking_settle(a, rebook_judge(&facts, a->body.seats, a->judged_at));
+    booking_settle(a, decide(a, &row, row_int(a->body.json, "ends_at")));
     if (a->verdict.code == VERDICT_ACCEPTED) {
         str_copy(a->verdict.pool, sizeof a->verdict.pool, "hub"); /* see last_word.c */
     }
@@ -74,17 +112,27 @@ static void tell(struct application *a, const struct booking_row *was, bool is_m
     ticket_event_add(a, a->body.ticket, EVENT, note);
 }
 
+/* The holder has asked for the new end, so nobody has to tell them. */
+static void note_length(struct application *a, const struct booking_row *was)
+{
+    struct arena arena = {0};
+    ticket_event_add(a, a->body.ticket, EVENT_RESIZED,
+                     text_span(&arena, was->facts.starts_at, was->facts.ends_at));
+    heard_note(a);
+    arena_fini(&arena);
+}
+
 /* Nobody need ring them up about the date that they have left, nor about a place off the waiting
  * list that they had heard of. */
 static void drop_calls(struct application *a, bool is_moved)
 {
     if (!a->store->is_rebuilding) {
-        db_run(
-            a->store->db,
-            "DELETE FROM staff_item WHERE ref = ?1 AND (?2 <> 0 AND kind IN('changed', 'promoted', 'relocated')"
-            " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
-            "  AND kind = 'promoted' AND at > ?3))",
-            "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
+        db_run(a->store->db,
+               "DELETE FROM staff_item WHERE ref = ?1 AND (?2 <> 0"
+               " AND kind IN('changed', 'promoted', 'relocated', '" ITEM_GIVEN_AWAY "')"
+               " OR kind = 'promoted' AND NOT EXISTS(SELECT 1 FROM ticket_event WHERE ticket = ?1"
+               "  AND kind = 'promoted' AND at > ?3))",
+               "sii", a->body.ticket, (int64_t)is_moved, a->judged_at);
         db_run(a->store->db, "DELETE FROM heard WHERE ticket = ?1 AND ?2 <> 0", "si",
                a->body.ticket, (int64_t)is_moved);
     }
@@ -177,9 +225,11 @@ static void change_to(struct application *a, const struct booking_row *was,
 {
     struct booking_row now;
     const char *ticket = a->body.ticket, *session = a->body.session;
-    bool is_moved = !str_equal(was->session, session);
+    instant until = row_int(a->body.json, "ends_at");
+    bool is_moved = is_moved_by(a, was, until);
+    bool is_resized = !is_moved && until != 0 && until != was->facts.ends_at;
     bool is_called_off = change_has_called_off(a, ticket);
-    if (!is_moved && was->seats == a->body.seats) {
+    if (!is_moved && !is_resized && was->seats == a->body.seats) {
         return;
     }
     enum booking_state state = state_after(was, is_moved, is_taken_away(a, was));
@@ -192,17 +242,13 @@ static void change_to(struct application *a, const struct booking_row *was,
     booking_move(a, ticket, was, BOOKING_PROVISIONAL);
     write_change(a->store, ticket, session, a->body.seats, plan);
     if (booking_read(a, ticket, &now)) {
+        slots_set(a, ticket, &now, plan->ends_at);
         booking_move(a, ticket, &now, state);
     }
     db_run(a->store->db,
            "UPDATE booking SET pool = 'hub' WHERE ticket = ?1 AND state IN('booked','checked_in')",
            "s", ticket);
-    /* Whose day to be forgotten counts from the end of it. */
-    db_run(a->store->db,
-           "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
-           " AND op = (SELECT op FROM booking WHERE ticket = ?1)",
-           "si", ticket, plan->ends_at);
-    collect_follow_dates(a, ticket);
+    booking_follow_end(a, ticket, plan->ends_at);
     if (was->facts.is_offered && !is_moved) {
         keep_offer(a, was);
     }
@@ -212,6 +258,8 @@ static void change_to(struct application *a, const struct booking_row *was,
             drop_calls(a, true);
         }
         change_late_booking(a, plan);
+    } else if (is_resized && !is_called_off) {
+        note_length(a, was);
     } else if (is_moved || !is_called_off) {
         tell(a, was, is_moved);
         drop_calls(a, is_moved);
@@ -233,6 +281,8 @@ static void effect(struct application *a)
         keep_place(a, &was);
     } else if (session_lookup(a->store, a->body.session, &plan) ||
                plan_lost_date(a, &was, &stand_in, &plan)) {
+        instant until = row_int(a->body.json, "ends_at");
+        plan.ends_at = until > plan.starts_at ? until : plan.ends_at;
         change_to(a, &was, &plan);
     }
 }

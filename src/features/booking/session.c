@@ -38,6 +38,27 @@ void session_keep_place(struct store *store, const char *id, const struct sessio
     }
 }
 
+const char *session_read_place(struct store *store, const char *id, struct arena *arena)
+{
+    struct query *query =
+        db_query(store->db, "SELECT place FROM session_place WHERE session = ?1", "s", id);
+    const char *place = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : "";
+    query_end(query);
+    return place;
+}
+
+void session_set_times(struct application *a, instant starts_at, instant ends_at)
+{
+    struct session_plan plan;
+    db_run(a->store->db, "UPDATE session SET starts_at = ?2, ends_at = ?3 WHERE id = ?1", "sii",
+           a->body.session, starts_at, ends_at);
+    if (session_lookup(a->store, a->body.session, &plan)) {
+        due_set(a->store, "miss", a->body.session, session_miss_at(&plan));
+    }
+    session_promote_later(a, a->body.session);
+    feed_mark(a->store, "session", a->body.session);
+}
+
 int32_t pool_balance(struct store *store, const char *session, const char *owner, int32_t otherwise)
 {
     return (int32_t)db_int(store->db, otherwise,

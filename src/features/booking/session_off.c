@@ -220,6 +220,15 @@ static void count_guests(struct store *store, struct coming_session *session)
     }
 }
 
+int32_t session_off_count_displaced(struct store *store, const struct session_plan *plan)
+{
+    return (int32_t)db_int(
+        store->db, 0,
+        "SELECT count(*) FROM booking WHERE ends_at > ?1 AND starts_at < ?2 AND programme = ?3"
+        " AND state IN('booked', 'waiting', 'provisional', 'checked_in')",
+        "iis", plan->starts_at, plan->ends_at, plan->room);
+}
+
 static void add(struct list *list, const struct series *series, const struct session_ref *ref)
 {
     struct session_plan plan;
@@ -235,6 +244,10 @@ static void add(struct list *list, const struct series *series, const struct ses
     session.ends_at = plan.ends_at;
     session.is_withdrawn = plan.is_withdrawn;
     session.is_off = notice != NULL && notice->is_sudden;
+    session.needs_room = plan.room[0] != '\0';
+    if (session.is_off && session.needs_room) {
+        session.displaced = session_off_count_displaced(list->store, &plan);
+    }
     if (notice != NULL) {
         session.zh = notice->title.zh;
         session.en = notice->title.en;

@@ -17,6 +17,8 @@
 #include "core/domain/member.h"
 #include "core/store/store.h"
 
+struct session_plan;
+
 /* Today and a week: what takes place once a week is always among them. */
 enum { OFF_DAYS = 8, OFF_WHY_EN_SIZE = 400 };
 
@@ -30,7 +32,9 @@ struct coming_session {
     bool is_partial;      /* only who booked at this terminal is known here */
     bool is_withdrawn;    /* it does not take place */
     bool is_off;          /* … because staff said so */
-    const char *zh, *en;  /* why; hold as long as the catalogue */
+    int32_t displaced;    /* bookings of its room that are cancelled if it takes place after all */
+    bool needs_room;
+    const char *zh, *en; /* why; hold as long as the catalogue */
 };
 /* What is still to end and begins within OFF_DAYS at the station, "": at each; of rooms only the
  * hours that somebody has booked. The earliest first, in the arena. */
@@ -47,6 +51,8 @@ struct session_range {
 };
 size_t session_off_between(struct store *store, const char *station, struct session_range range,
                            struct arena *arena, struct coming_session **out);
+/* Counts the bookings of a room during the hours of a session that needs it. */
+int32_t session_off_count_displaced(struct store *store, const struct session_plan *plan);
 /* Whether the member may call it off. */
 bool session_off_may(struct store *store, const struct member *member, const char *session);
 

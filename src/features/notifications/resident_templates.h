@@ -29,7 +29,8 @@
     X(REQUEST_FINISHED##SUFFIX, "request_finished" ending, "what")                                 \
     X(REQUEST_REFERRED##SUFFIX, "request_referred" ending, "what")                                 \
     X(SESSION_RELOCATED##SUFFIX, "session_relocated" ending, "what date time place")               \
-    X(REQUEST_NEWS##SUFFIX, "request_news" ending, "what")
+    X(REQUEST_NEWS##SUFFIX, "request_news" ending, "what")                                         \
+    X(SESSION_RETIMED##SUFFIX, "session_retimed" ending, "what date from until")
 
 /* Calls for the texts that have more than two variables (templates.h). */
 #define RESIDENT_SHORT_CALL_LIST(X)                                                                \
@@ -41,13 +42,14 @@
     X(SESSION_HELD_SHORT_CALL, "session_held_short_call", "what when")                             \
     X(SESSION_REMINDER_SHORT_CALL, "session_reminder_short_call", "what when")                     \
     X(LOAN_DUE_SHORT_CALL, "loan_due_short_call", "what when")                                     \
-    X(SESSION_RELOCATED_SHORT_CALL, "session_relocated_short_call", "what when")
+    X(SESSION_RELOCATED_SHORT_CALL, "session_relocated_short_call", "what when")                   \
+    X(SESSION_RETIMED_SHORT_CALL, "session_retimed_short_call", "what when")
 
 /* The texts about changes that a resident must learn of. The provider is asked whether they
  * arrived. A confidential change is sent as neutral_news. */
 #define RESIDENT_CHANGE_TEXTS                                                                      \
     "visit_agreed visit_off place_given place_offered place_lapsed session_moved session_off "     \
-    "session_held session_relocated dates_changed neutral_news"
+    "session_held session_relocated session_retimed dates_changed neutral_news"
 
 #define RESIDENT_TEXT_LIST(X) RESIDENT_TEMPLATES_WITH(X, , "")
 #define RESIDENT_TEMPLATE_LIST(X)                                                                  \

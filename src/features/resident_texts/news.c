@@ -14,12 +14,11 @@
 #include "core/store/retired.h"
 #include "features/booking/heard.h"
 #include "features/lending/loan_list.h"
+#include "features/notifications/notification.h"
 #include "lib/messaging/variable.h"
 
 enum {
-    REMINDER_S = 16 * HOUR_S,      /* on the day before */
-    LAST_REMINDER_S = 19 * HOUR_S, /* of a short loan that is due at night */
-    LATE_S = HOUR_S,               /* Staff get this long to record what they have done. */
+    LATE_S = HOUR_S, /* Staff get this long to record what they have done. */
     VALUES_MAX = 4,
 };
 
@@ -353,13 +352,13 @@ static void gather_request(struct gathering *g, struct subject subject)
 /* ---- bookings ---- */
 
 /* Of table ticket_event as e: what the station did to a booking. */
-#define IS_CHANGE "e.kind IN('moved', 'called_off', 'held', 'promoted', 'relocated')"
+#define IS_CHANGE "e.kind IN('moved', 'resized', 'called_off', 'held', 'promoted', 'relocated')"
 
 struct booked {
     struct subject subject;
     instant created_at, starts_at, ends_at;
     instant comes_at; /* the start, or the resident's own turn */
-    bool has_place, is_waiting, is_called_off, is_offered;
+    bool has_place, is_waiting, is_called_off, is_offered, has_come;
     instant changed_at; /* 0 if nothing changed, or if the resident has acted on it since */
     bool is_held;       /* the last change took a cancellation back */
     bool is_relocated;  /* … or gave it another place */
@@ -411,27 +410,41 @@ static bool has_changed_with_others(const struct gathering *g, const struct book
                   "si", g->slip, b->changed_at) > 1;
 }
 
+/* Without its template, the older text still tells a new start, and staff tell the end. */
+static bool tells_end(const struct gathering *g, const struct booked *b, const struct heard *heard)
+{
+    return heard->lacks_end && !heard->is_off &&
+           (heard->starts_at == b->starts_at ||
+            notification_can_send(g->store, b->subject.station, MESSAGING_TEXT,
+                                  news_template_name(NEWS_SESSION_RETIMED, MESSAGING_TEXT)));
+}
+
 static void gather_change(struct gathering *g, const struct booked *b)
 {
     struct heard heard = heard_read(g->store, b->subject.ticket);
     bool knows = heard_is_true(&heard, b->is_called_off, b->starts_at);
-    if (b->changed_at == 0 || (heard.at >= b->changed_at && knows)) {
+    if (b->changed_at == 0 || ((heard.at >= b->changed_at || b->has_come) && knows)) {
         return;
     }
     instant printed = heard.printed_at, known = heard.starts_at, shown = b->comes_at;
     struct news news = {.key = make_key(g, "change", g->slip, b->changed_at),
                         .happened_at = b->changed_at,
                         .useful_until = b->ends_at,
-                        .lacks_place = heard.lacks_place && !b->is_called_off};
+                        .is_incomplete =
+                            (heard.lacks_place || heard.lacks_end) && !b->is_called_off};
     if (b->is_called_off) {
         news.kind = NEWS_SESSION_OFF;
         shown = known;
     } else if (b->is_offered || has_unheard_place(g, b, heard.at)) {
         news.kind = b->is_offered ? NEWS_PLACE_OFFERED : NEWS_PLACE_GIVEN;
+        news.useful_until = b->comes_at; /* Later, it would promise a time that has passed. */
     } else if (b->where[0] != '\0' &&
                (heard.lacks_place || (b->is_relocated && may_have_heard(g, b)))) {
         news.kind = NEWS_SESSION_RELOCATED;
-        news.lacks_place = utf8_count(b->where) > VARIABLE_TENCENT_TEXT_MAX;
+        news.is_incomplete = heard.lacks_end || utf8_count(b->where) > VARIABLE_TENCENT_TEXT_MAX;
+    } else if (tells_end(g, b, &heard)) {
+        news.kind = NEWS_SESSION_RETIMED;
+        news.is_incomplete = heard.lacks_place;
     } else if (printed != b->starts_at && known != b->starts_at && !b->is_held) {
         news.kind = NEWS_SESSION_MOVED;
     } else if (printed != b->starts_at || !knows || may_have_heard(g, b)) {
@@ -448,7 +461,8 @@ static void gather_change(struct gathering *g, const struct booked *b)
         add_news(g, &b->subject, news,
                  is_same_day ? text_clock(g->arena, known) : date_words(g, known), date, time);
     } else {
-        add_news(g, &b->subject, news, date, time, b->where);
+        add_news(g, &b->subject, news, date, time,
+                 news.kind == NEWS_SESSION_RETIMED ? text_clock(g->arena, b->ends_at) : b->where);
     }
 }
 
@@ -461,7 +475,7 @@ static void gather_reminder(struct gathering *g, const struct booked *b)
         add_news(g, &b->subject,
                  (struct news){.kind = NEWS_SESSION_REMINDER,
                                .key = make_key(g, "reminder", b->subject.ticket, b->starts_at),
-                               .happened_at = instant_of_day(eve, REMINDER_S),
+                               .happened_at = instant_of_day(eve, NEWS_REMINDER_S),
                                .useful_until = b->comes_at},
                  date_words(g, b->comes_at), text_clock(g->arena, b->comes_at), "");
     }
@@ -472,8 +486,9 @@ static void gather_booking(struct gathering *g, struct subject subject)
     struct query *query = db_query(
         g->store->db,
         "SELECT b.programme, b.created_at, b.starts_at, b.ends_at, b.turn_s, b.state = 'booked',"
-        " b.state IN('waiting', 'provisional'), " BOOKING_IS_CALLED_OFF ", b.is_offered,"
-        " b.state = 'cancelled', coalesce(p.place, '') FROM booking b"
+        " b.state IN('waiting', 'provisional'), " BOOKING_IS_CALLED_OFF " OR " BOOKING_IS_CUT_SHORT
+        ", b.is_offered, b.state = 'cancelled', coalesce(p.place, ''), b.state = 'checked_in'"
+        " FROM booking b"
         " LEFT JOIN session_place p ON p.session = b.session WHERE b.op = ?1",
         "i", subject.op);
     if (!query_next(query)) {
@@ -488,12 +503,13 @@ static void gather_booking(struct gathering *g, struct subject subject)
                        .is_waiting = query_int(query, 6) != 0,
                        .is_called_off = query_int(query, 7) != 0,
                        .is_offered = query_int(query, 8) != 0,
+                       .has_come = query_int(query, 11) != 0,
                        .where = shorten(g->arena, query_text(query, 10))};
     b.comes_at = b.starts_at + (query_int(query, 4) > 0 ? query_int(query, 4) : 0);
     bool is_cancelled = query_int(query, 9) != 0;
     query_end(query);
     instant lapsed_at = is_cancelled ? last_event_at(g, subject.ticket, "lapse") : 0;
-    if (!b.has_place && !b.is_waiting && !b.is_called_off && lapsed_at == 0) {
+    if (!b.has_place && !b.is_waiting && !b.has_come && !b.is_called_off && lapsed_at == 0) {
         return;
     }
     if (series != NULL) {
@@ -516,18 +532,6 @@ static void gather_booking(struct gathering *g, struct subject subject)
 
 /* ---- loans ---- */
 
-static instant loan_reminder_at(instant lent_at, instant due_at)
-{
-    day_number eve = day_of_instant(due_at - 1) - 1;
-    if (day_of_instant(lent_at) < eve) {
-        return instant_of_day(eve, REMINDER_S);
-    }
-    instant at = due_at - HOUR_S;
-    return news_daytime_from(at) == at
-               ? at
-               : instant_of_day(day_of_instant(news_daytime_from(at)) - 1, LAST_REMINDER_S);
-}
-
 /* Only an item with a code has a borrower: nobody knows whose umbrella is still out. */
 static void gather_loan(struct gathering *g, struct subject subject)
 {
@@ -544,7 +548,7 @@ static void gather_loan(struct gathering *g, struct subject subject)
     instant lent_at = query_int(query, 1), due_at = query_int(query, 2);
     subject.station = arena_strdup(g->arena, query_text(query, 3)); /* The PC has no kiosk. */
     query_end(query);
-    instant at = loan_reminder_at(lent_at, due_at);
+    instant at = news_loan_reminder_at(lent_at, due_at);
     subject.what = shorten(g->arena, name.zh);
     if (at >= lent_at + FRESH_LOAN_S) {
         add_news(g, &subject,

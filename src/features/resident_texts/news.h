@@ -10,6 +10,8 @@
 /* The topic of these messages in the outbox. Their ref is the number on the slip. */
 #define NEWS_TOPIC "resident"
 
+enum { NEWS_REMINDER_S = 16 * HOUR_S }; /* on the day before */
+
 enum news_kind {
 #define NEWS_ENUM(constant, name, variables) NEWS_##constant,
     RESIDENT_TEXT_LIST(NEWS_ENUM)
@@ -24,7 +26,7 @@ struct news {
     int64_t envelope_op;
     instant happened_at; /* in the future for a reminder that is not due yet */
     instant useful_until;
-    bool lacks_place; /* The session has a new place, which the text does not give in full. */
+    bool is_incomplete; /* The session has a new place or end, which the text does not give. */
     const struct news *next;
 };
 
@@ -38,5 +40,6 @@ bool news_replaces_call(enum news_kind kind);
 bool news_may_be_neutral(enum news_kind kind);
 /* `at` itself by day, and the next morning at night. */
 instant news_daytime_from(instant at);
+instant news_loan_reminder_at(instant lent_at, instant due_at);
 
 #endif

@@ -4,11 +4,13 @@
 #include "core/domain/calendar.h"
 
 enum { MORNING_S = 8 * HOUR_S, EVENING_S = 20 * HOUR_S };
+enum { LAST_REMINDER_S = 19 * HOUR_S }; /* of a short loan that is due at night */
 
 bool news_replaces_call(enum news_kind kind)
 {
     return kind == NEWS_PLACE_GIVEN || kind == NEWS_SESSION_MOVED || kind == NEWS_SESSION_OFF ||
-           kind == NEWS_SESSION_HELD || kind == NEWS_SESSION_RELOCATED;
+           kind == NEWS_SESSION_HELD || kind == NEWS_SESSION_RELOCATED ||
+           kind == NEWS_SESSION_RETIMED;
 }
 
 bool news_may_be_neutral(enum news_kind kind)
@@ -16,7 +18,7 @@ bool news_may_be_neutral(enum news_kind kind)
     return kind == NEWS_VISIT_OFF || kind == NEWS_REQUEST_DELAYED || kind == NEWS_REQUEST_REFUSED ||
            kind == NEWS_PLACE_LAPSED || kind == NEWS_REQUEST_FINISHED ||
            kind == NEWS_REQUEST_REFERRED || kind == NEWS_SESSION_RELOCATED ||
-           kind == NEWS_REQUEST_NEWS;
+           kind == NEWS_REQUEST_NEWS || kind == NEWS_SESSION_RETIMED;
 }
 
 instant news_daytime_from(instant at)
@@ -25,4 +27,16 @@ instant news_daytime_from(instant at)
     return second >= MORNING_S && second < EVENING_S
                ? at
                : instant_of_day(day_of_instant(at) + (second >= EVENING_S), MORNING_S);
+}
+
+instant news_loan_reminder_at(instant lent_at, instant due_at)
+{
+    day_number eve = day_of_instant(due_at - 1) - 1;
+    if (day_of_instant(lent_at) < eve) {
+        return instant_of_day(eve, NEWS_REMINDER_S);
+    }
+    instant at = due_at - HOUR_S;
+    return news_daytime_from(at) == at
+               ? at
+               : instant_of_day(day_of_instant(news_daytime_from(at)) - 1, LAST_REMINDER_S);
 }

@@ -71,7 +71,7 @@ static void queue(struct store *store, const char *slip, const struct news *news
  * was told before, so that it can be taken back. A call does not count. */
 static void tick_off(struct store *store, const struct news *news, instant now)
 {
-    if (news_replaces_call(news->kind) && !news->lacks_place &&
+    if (news_replaces_call(news->kind) && !news->is_incomplete &&
         db_int(store->db, 0,
                "SELECT 1 FROM notification WHERE key = ?1 AND state = 'sent'"
                " AND template = ?2 AND variables = ?3",
@@ -243,14 +243,7 @@ static void heard(struct application *a)
         wake_slip_of(a, a->verdict.promoted[i]);
     }
     if (a->kind == OP_CHANGE) {
-        struct query *query = db_query(
-            a->store->db,
-            "SELECT ticket FROM booking WHERE op IN (SELECT op FROM booking"
-            " WHERE session = ?1 UNION ALL SELECT op FROM booking_slot WHERE session = ?1)",
-            "s", a->body.session);
-        while (query_next(query)) {
-            wake_slip_of(a, query_text(query, 0));
-        }
+        wake_slip_of(a, row_text(a->body.json, "booking"));
     }
 }
 

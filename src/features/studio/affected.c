@@ -1,37 +1,39 @@
 /* The bookings, waiting lists and other records that the draft would affect. */
 #include "base/str.h"
-#include "features/booking/demand.h"
+#include "core/content/catalogue/timetable.h"
+#include "features/booking/promise.h"
 #include "features/studio/objects_private.h"
 
 /* The parties of one activity or room. */
 struct tally {
-    const struct series *series; /* in force */
-    int64_t cancelled, waiting, moved;
-    int64_t misinformed; /* they have booked under another cost or place */
+    const struct series *series;
+    int64_t news[PROMISE_NEWS_COUNT];
+    int64_t waiting;     /* parties whose entry on a waiting list is cancelled */
+    int64_t misinformed; /* parties that have booked at another cost */
     int64_t overfull;    /* sessions with more people than the new capacity */
+    int64_t seats;       /* of the session that is being counted */
 };
 
-static void count_session(const struct studio *studio, const struct session_demand *demand,
-                          const struct session_plan *before, struct tally *tally)
+static void count_promise(const struct studio *studio, const struct promise *promise,
+                          const struct promise_fate *fate, struct tally *tally)
 {
-    struct session_plan after;
-    if (!catalogue_find_session(&studio->catalogue, demand->session, &after) ||
-        after.is_withdrawn) {
-        tally->cancelled += demand->booked;
-        tally->waiting += demand->waiting;
+    enum promise_news news = promise_find_news(promise, fate);
+    bool is_waiting = promise->state == BOOKING_WAITING;
+    (*(news == PROMISE_CALLED_OFF && is_waiting ? &tally->waiting : &tally->news[news]))++;
+    const struct series *after = catalogue_find_bookable(&studio->catalogue, promise->programme);
+    if (fate->is_off) {
         return;
     }
-    if (after.starts_at != before->starts_at) {
-        tally->moved += demand->booked + demand->waiting;
-    }
-    const struct facts *was = &before->series->facts, *now = &after.series->facts;
-    if (!str_equal(text_in(was->cost, LANG_ZH), text_in(now->cost, LANG_ZH)) ||
-        !str_equal(text_in(was->where, LANG_ZH), text_in(now->where, LANG_ZH))) {
-        tally->misinformed += demand->booked + demand->waiting;
-    }
-    int32_t capacity = after.series->bookable.capacity;
-    tally->overfull += capacity < before->series->bookable.capacity && capacity < demand->seats;
+    tally->misinformed += after != NULL && promise->ends_at > instant_of_day(studio->first, 0) &&
+                          !str_equal(text_in(tally->series->facts.cost, LANG_ZH),
+                                     text_in(after->facts.cost, LANG_ZH));
+    bool had_room = tally->seats <= fate->capacity;
+    tally->seats += is_waiting ? 0 : promise->seats;
+    tally->overfull +=
+        fate->capacity < promise->capacity && had_room && tally->seats > fate->capacity;
 }
+
+enum { SENTENCES_A_TALLY = 8 };
 
 static size_t describe_tally(const struct tally *tally, enum lang lang, struct arena *arena,
                              const char **out)
@@ -39,13 +41,16 @@ static size_t describe_tally(const struct tally *tally, enum lang lang, struct a
     const struct {
         int64_t number;
         enum msg message;
-    } parts[] = {{tally->cancelled, MSG_AFFECTED_CANCELLED},
-                 {tally->waiting, MSG_AFFECTED_WAITING},
-                 {tally->moved, MSG_AFFECTED_MOVED},
-                 {tally->misinformed, MSG_AFFECTED_MISINFORMED},
-                 {tally->overfull, MSG_AFFECTED_OVERFULL}};
+    } parts[SENTENCES_A_TALLY] = {{tally->news[PROMISE_CALLED_OFF], MSG_AFFECTED_CANCELLED},
+                                  {tally->waiting, MSG_AFFECTED_WAITING},
+                                  {tally->news[PROMISE_MOVED], MSG_AFFECTED_MOVED},
+                                  {tally->news[PROMISE_RELOCATED], MSG_AFFECTED_RELOCATED},
+                                  {tally->news[PROMISE_RESTORED], MSG_AFFECTED_RESTORED},
+                                  {tally->news[PROMISE_PROMOTED], MSG_AFFECTED_PROMOTED},
+                                  {tally->misinformed, MSG_AFFECTED_MISINFORMED},
+                                  {tally->overfull, MSG_AFFECTED_OVERFULL}};
     size_t n = 0;
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+    for (size_t i = 0; i < SENTENCES_A_TALLY; i++) {
         if (parts[i].number > 0) {
             out[n++] = text_fmt(arena, lang, parts[i].message, text_in(tally->series->name, lang),
                                 text_number(arena, parts[i].number));
@@ -57,25 +62,31 @@ static size_t describe_tally(const struct tally *tally, enum lang lang, struct a
 struct object_sentences affected_bookings(const struct studio *studio, enum lang lang,
                                           struct arena *arena)
 {
-    enum { PER_SESSION = 4 };
-    size_t sessions = 0, n = 0;
-    for (const struct session_demand *one = studio->demand; one != NULL; one = one->next) {
-        sessions++;
+    const struct promises *promises = &studio->promises;
+    if (promises->n == 0) {
+        return (struct object_sentences){.n = 0};
     }
-    const char **all = arena_array(arena, PER_SESSION * sessions, sizeof *all);
+    struct catalogue after = studio->everywhere != NULL ? *studio->everywhere : studio->catalogue;
+    catalogue_call_off(&after, promises->offs, promises->offs_n, arena);
+    const struct promise_fate *fates = promise_decide(promises, &after, studio->now, arena);
+    const char **all = arena_array(arena, SENTENCES_A_TALLY * promises->n, sizeof *all);
+    size_t n = 0;
     struct tally tally = {0};
-    instant begins_at = instant_of_day(studio->first, 0);
-    for (const struct session_demand *one = studio->demand; one != NULL; one = one->next) {
-        struct session_plan before;
-        if (!catalogue_find_session(&studio->in_force, one->session, &before) ||
-            before.ends_at <= begins_at) {
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *promise = &promises->all[i];
+        const struct series *series =
+            timetable_find_programme(&studio->in_force, promise->programme);
+        series = series != NULL ? series : timetable_find_programme(&after, promise->programme);
+        if (series == NULL) {
             continue;
         }
-        if (tally.series == NULL || !str_equal(before.series->id, tally.series->id)) {
+        if (series != tally.series) {
             n += describe_tally(&tally, lang, arena, all + n);
-            tally = (struct tally){.series = before.series};
+            tally = (struct tally){.series = series};
+        } else if (!str_equal(promise->session, promises->all[i - 1].session)) {
+            tally.seats = 0;
         }
-        count_session(studio, one, &before, &tally);
+        count_promise(studio, promise, &fates[i], &tally);
     }
     n += describe_tally(&tally, lang, arena, all + n);
     return (struct object_sentences){all, n};

@@ -143,7 +143,7 @@ static const char *whom_of(struct maker *maker, const struct edit *edit)
         return T(maker, MSG_VISITOR_RIDER);
     default:
         /* Only the hub can know that nobody has booked. */
-        return T(maker, edit_may_cancel(edit) && (studio->is_at_kiosk || studio->demand != NULL)
+        return T(maker, edit_may_cancel(edit) && (studio->is_at_kiosk || studio->promises.n > 0)
                             ? MSG_STUDIO_WHOM_BOOKED
                             : MSG_STUDIO_WHOM_ALL);
     }

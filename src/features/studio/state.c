@@ -8,7 +8,6 @@
 #include "core/content/diff/copy_catalogue.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
-#include "features/booking/demand.h"
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 
@@ -35,7 +34,7 @@ static void replace(json_t **place, json_t *value)
 /* ---- what follows from the draft ---- */
 
 /* Returns the timelines as they will be if the draft is published on its days. */
-static json_t *forecast_draft(const struct studio *studio)
+static json_t *forecast_draft(const struct studio *studio, const json_t *base, const json_t *before)
 {
     struct publication_rows rows = {xalloc((studio->pending.n + 1) * sizeof *rows.all), 0};
     for (; rows.n < studio->pending.n; rows.n++) {
@@ -49,8 +48,8 @@ static json_t *forecast_draft(const struct studio *studio)
         .state = PUBLICATION_PLANNED,
         .edits = studio->edits};
     (void)str_copy(draft->station, sizeof draft->station, studio->station);
-    json_t *timelines = forecast_timelines(&(struct forecast){
-        studio->features, studio->timelines, studio->base, studio->base, rows, studio->now});
+    json_t *timelines = forecast_timelines(
+        &(struct forecast){studio->features, before, base, base, rows, studio->now});
     free(rows.all);
     return timelines;
 }
@@ -61,8 +60,9 @@ static bool load_catalogue(struct studio *studio, const json_t *copy)
                             &studio->catalogue) != OK) {
         return false;
     }
-    json_t *timelines = forecast_is_concerned(studio->edits) ? forecast_draft(studio)
-                                                             : json_incref(studio->timelines);
+    json_t *timelines = forecast_is_concerned(studio->edits)
+                            ? forecast_draft(studio, studio->base, studio->timelines)
+                            : json_incref(studio->timelines);
     timetable_load(&studio->catalogue, timelines, &studio->derived);
     json_decref(timelines);
     return true;
@@ -413,27 +413,52 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
     json_decref(before);
 }
 
+/* Returns the catalogue of all stations with the draft, or NULL. */
+static const struct catalogue *load_everywhere(struct studio *studio, struct store *store)
+{
+    struct content_row *rows = NULL;
+    struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
+    size_t n = store_content(store, "", &studio->read, &rows);
+    json_t *base = copy_of_rows(rows, n), *copy = json_deep_copy(base);
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        (void)edit_apply(copy, &edit);
+    }
+    bool is_loaded = copy_load_catalogue(studio->features, copy, studio->revision, &studio->read,
+                                         catalogue) == OK;
+    if (is_loaded) {
+        json_t *before = store_timelines(store, ""), *after = forecast_draft(studio, base, before);
+        timetable_load(catalogue, after, &studio->read);
+        json_decref(after);
+        json_decref(before);
+    }
+    json_decref(copy);
+    json_decref(base);
+    return is_loaded ? catalogue : NULL;
+}
+
 static void read_references(struct studio *studio, struct store *store)
 {
     uint64_t kinds = 0;
-    bool may_affect = false;
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
-        may_affect = may_affect || edit_may_cancel(&edit) ||
-                     str_equal(edit.thing.key, "capacity") || str_equal(edit.thing.key, "cost") ||
-                     str_equal(edit.thing.key, "where");
     }
     kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
     studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
     studio->references = references_read(store, kinds, studio->now, &studio->read);
-    studio->demand =
-        may_affect && is_hub(store) ? demand_read(store, studio->now, &studio->read) : NULL;
-    if (studio->references != NULL || studio->demand != NULL) {
+    bool may_affect =
+        (kinds & (KIND(SERIES) | KIND(ROOM) | KIND(NOTICE) | KIND(CHANGE) | KIND(CALENDAR))) != 0;
+    studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
+                                                   : (struct promises){.n = 0};
+    studio->everywhere = studio->promises.n > 0 && (kinds & KIND(CALENDAR)) != 0
+                             ? load_everywhere(studio, store)
+                             : NULL;
+    if (studio->references != NULL || studio->promises.n > 0) {
         if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->read,
                                 &studio->in_force) != OK) {
             studio->references = NULL;
-            studio->demand = NULL;
+            studio->promises.n = 0;
         } else {
             timetable_load(&studio->in_force, studio->timelines, &studio->read);
         }

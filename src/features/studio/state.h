@@ -4,12 +4,11 @@
 
 #include "core/content/diff/edit.h"
 #include "core/store/reference.h"
+#include "features/booking/promise.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/publication_row.h"
 #include "features/publishing/unpublished.h"
 #include "features/studio/studio.h"
-
-struct session_demand;
 
 struct record {
     struct publication publication;
@@ -51,8 +50,10 @@ struct studio {
     size_t drafts_n;
     /* The records that the draft's edits could leave dangling, and the catalogue in force. */
     const struct reference *references;
-    const struct session_demand *demand; /* read only if the draft could affect bookings */
+    struct promises promises; /* read only if the draft could affect bookings */
     struct catalogue in_force;
+    /* All stations with the draft if it changes the calendar, which they share; else NULL. */
+    const struct catalogue *everywhere;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */
     json_t *stations;      /* {ID: name}; NULL: not known here */
     json_t *seats;         /* {SESSION: how many have booked, or -1: staff have called it off} */

@@ -220,6 +220,7 @@ bool signed_rebook(struct turn *turn)
     struct counter_job *job = turn->job;
     char session[CONTENT_ID_SIZE], form_turn[24];
     int64_t seats = take_number(turn, "seats", INT32_MAX);
+    int64_t ends_at = take_number(turn, "ends_at", INT64_MAX);
     json_t *answer = counter_ask_desk(turn, "held", job->ticket, "");
     const json_t *held = json_object_get(answer, "held");
     bool may = json_is_object(held) &&
@@ -229,8 +230,9 @@ bool signed_rebook(struct turn *turn)
         form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
         job->kind = OP_REBOOK;
         stead_make_ids(turn->store, turn->counter->env, job->kind,
-                       arena_printf(turn->arena, "yizhan counter rebook 1 %s %s %s %s %d",
-                                    turn->cookie, form_turn, job->ticket, session, (int)seats),
+                       arena_printf(turn->arena, "yizhan counter rebook 1 %s %s %s %s %d %lld",
+                                    turn->cookie, form_turn, job->ticket, session, (int)seats,
+                                    (long long)ends_at),
                        &job->op, NULL);
         may = added_children_take(turn, seats);
     }
@@ -238,6 +240,9 @@ bool signed_rebook(struct turn *turn)
         buf_printf(&job->said, "{\"ticket\":\"%s\"", job->ticket);
         add_member(&job->said, "session", session[0] != '\0' ? session : row_text(held, "session"));
         put_int(&job->said, "seats", seats > 0 ? seats : row_int(held, "seats"));
+        if (ends_at > 0) {
+            put_int(&job->said, "ends_at", ends_at);
+        }
         add_member(&job->said, "helper", turn->member.id);
         buf_putc(&job->said, '}');
     }

@@ -313,12 +313,15 @@ static void follow_start(struct app *app)
     bool is_known = lookup_own(app, submission->answer.ticket, &ticket) && ticket.starts_at != 0;
     instant starts_at = is_known ? ticket.starts_at : submission->intent.book.starts_at;
     instant turn_at = is_known ? ticket.turn_at : 0;
+    instant shown_end = submission->ends_at;
     submission->ends_at =
-        is_known ? ticket.ends_at
+        is_known                               ? ticket.ends_at
+        : submission->intent.book.ends_at != 0 ? submission->intent.book.ends_at
         : catalogue_find_session(app->setup.catalogue, submission->intent.book.session, &plan)
             ? plan.ends_at
             : starts_at;
-    if (starts_at != submission->starts_at || turn_at != submission->turn_at) {
+    if (starts_at != submission->starts_at || turn_at != submission->turn_at ||
+        (shown_end != 0 && shown_end != submission->ends_at)) {
         submission->starts_at = starts_at;
         submission->turn_at = turn_at;
         submission->is_slip_old = true;

@@ -17,6 +17,10 @@ static void put_book(const struct intent *intent, const char *pool, struct buf *
         body_put_name(out, "starts_at");
         buf_printf(out, "%" PRId64, intent->book.starts_at);
     }
+    if (intent->book.ends_at != 0) {
+        body_put_name(out, "ends_at");
+        buf_printf(out, "%" PRId64, intent->book.ends_at);
+    }
     if (intent->book.is_there) {
         body_add_int(out, "there", 1);
     }

@@ -270,6 +270,22 @@ bool intent_show(const struct draft *draft, const struct request_kind *kind,
     return fits;
 }
 
+/* The op says which hours and place the visitor read, so that the hub can tell them of a change. */
+static void note_as_read(const struct catalogue *catalogue, struct intent *out)
+{
+    const struct booking_extras *extras = &out->book.extras;
+    struct session_plan plan;
+    if (!catalogue_find_session(catalogue, out->book.session, &plan)) {
+        return;
+    }
+    instant more_s = extras->slots > 1 ? (extras->slots - 1) * (plan.ends_at - plan.starts_at) : 0;
+    out->book.starts_at = plan.starts_at;
+    out->book.ends_at = plan.ends_at + more_s;
+    /* A slip with several dates shows the usual place. */
+    struct text where = extras->dates_n == 0 ? plan.where : plan.series->facts.where;
+    (void)str_copy(out->book.where, sizeof out->book.where, text_in(where, LANG_ZH));
+}
+
 bool intent_compose(const struct draft *draft, const struct catalogue *catalogue, day_number today,
                     const struct buf *note, struct intent *out)
 {
@@ -292,14 +308,7 @@ bool intent_compose(const struct draft *draft, const struct catalogue *catalogue
         out->book.was_open = draft->was_open;
         str_copy(out->book.session, sizeof out->book.session, draft->ref);
         out->book.seats = draft->seats;
-        struct session_plan plan;
-        if (catalogue_find_session(catalogue, draft->ref, &plan)) {
-            out->book.starts_at = plan.starts_at;
-            /* A slip with several dates shows the usual place. */
-            if (plan.is_elsewhere && draft->extras.dates_n == 0) {
-                (void)str_copy(out->book.where, sizeof out->book.where, plan.where.zh);
-            }
-        }
+        note_as_read(catalogue, out);
     }
     struct buf personal = {0};
     if (draft->contact.choice == PHONE_CHOICE_GIVEN) {

@@ -310,6 +310,7 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
             session_id_make(ref.bookable, intent->book.extras.dates[i].day, ref.start_s, session);
             str_copy(one->book.session, sizeof one->book.session, session);
             one->book.starts_at = intent->book.extras.dates[i].starts_at;
+            one->book.ends_at = intent->book.extras.dates[i].ends_at;
             str_copy(one->book.lead, sizeof one->book.lead, answer->ticket);
         } else {
             str_copy(one->move.ticket, sizeof one->move.ticket, intent->move.others[i]);

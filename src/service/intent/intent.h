@@ -84,8 +84,8 @@ struct intent {
         struct { /* BOOK */
             char session[CONTENT_ID_SIZE];
             int32_t seats;
-            instant starts_at; /* as the visitor read it; 0: not known */
-            /* The place that the visitor read, in Chinese, if that is not the usual one. */
+            instant starts_at, ends_at; /* as the visitor read it; 0: not known */
+            /* The place that the visitor read, in Chinese. */
             char where[INTENT_WHERE_SIZE];
             bool is_there; /* staff let them in now: the helper */
             bool was_open; /* the visitor read that there is room */

@@ -374,6 +374,8 @@ static void take_sessions(struct clerk *clerk, const json_t *rows)
         *to = (struct clerk_session){.starts_at = row_int(row, "starts_at"),
                                      .seats = (int32_t)row_int(row, "seats"),
                                      .phoned = (int32_t)row_int(row, "phoned"),
+                                     .displaced = (int32_t)row_int(row, "displaced"),
+                                     .needs_room = row_int(row, "needs_room") != 0,
                                      .is_partial = row_int(row, "is_partial") != 0,
                                      .is_withdrawn = row_int(row, "is_withdrawn") != 0,
                                      .is_off = row_int(row, "is_off") != 0};

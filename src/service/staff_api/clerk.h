@@ -99,8 +99,8 @@ struct clerk_session {
     char zh[96], en[96];
     char why_zh[160], why_en[160];
     instant starts_at;
-    int32_t seats, phoned;
-    bool is_partial, is_withdrawn, is_off;
+    int32_t seats, phoned, displaced;
+    bool is_partial, is_withdrawn, is_off, needs_room;
 };
 struct clerk_pair {
     char question[96], answer[4 * 200 + 1]; /* the longest text answer */

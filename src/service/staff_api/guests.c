@@ -334,24 +334,34 @@ size_t guests_count_concerned(const struct desk *desk)
     return n;
 }
 
-/* The place is a part of the title, so that kiosks of every release show it. */
-static void put_title_with_place(const struct desk *desk, const struct concerned_row *row,
-                                 struct buf *out)
+static const char *say_place(const struct desk *desk, const struct concerned_row *row,
+                             enum lang lang, const char *name, struct arena *arena)
+{
+    struct session_plan plan;
+    bool may_know = catalogue_find_session(store_catalogue(desk->store), row->session, &plan) &&
+                    (!plan.series->is_confidential || may(desk, RIGHT_OPEN_BOOKING, row->ticket));
+    return may_know
+               ? text_fmt(arena, lang, MSG_SESSIONS_TITLE_NOW_IN, name, text_in(plan.where, lang))
+               : text_fmt(arena, lang, MSG_SESSIONS_TITLE_ELSEWHERE, name);
+}
+
+/* A new end and a new place are parts of the title, so that kiosks of every release show them. */
+static void put_title_with_news(const struct desk *desk, const struct concerned_row *row,
+                                struct buf *out)
 {
     enum { TITLE_BYTES = 95 }; /* that a kiosk has room for */
     struct arena arena = {0};
-    struct session_plan plan;
     struct text title = retired_find_title(desk->store, false, row->programme, &arena);
-    bool may_know = catalogue_find_session(store_catalogue(desk->store), row->session, &plan) &&
-                    (!plan.series->is_confidential || may(desk, RIGHT_OPEN_BOOKING, row->ticket));
     const enum lang langs[] = {LANG_ZH, LANG_EN};
     for (size_t i = 0; i < 2; i++) {
         enum lang lang = langs[i];
         const char *name = text_in(title, lang);
+        if (row->lacks_end) {
+            name = text_fmt(&arena, lang, MSG_SESSIONS_TITLE_ENDS_AT, name,
+                            text_clock(&arena, row->ends_at));
+        }
         char *words = arena_strdup(
-            &arena, may_know ? text_fmt(&arena, lang, MSG_SESSIONS_TITLE_NOW_IN, name,
-                                        text_in(plan.where, lang))
-                             : text_fmt(&arena, lang, MSG_SESSIONS_TITLE_ELSEWHERE, name));
+            &arena, row->lacks_place ? say_place(desk, row, lang, name, &arena) : name);
         while (strlen(words) > TITLE_BYTES) {
             utf8_drop_last(words);
         }
@@ -371,8 +381,8 @@ void guests_put_concerned(const struct desk *desk, struct buf *out)
     for (size_t i = 0; i < shown; i++) {
         buf_puts(out, i > 0 ? ",{\"ticket\":" : "{\"ticket\":");
         buf_put_json(out, rows[i].ticket);
-        if (rows[i].lacks_place) {
-            put_title_with_place(desk, &rows[i], out);
+        if (rows[i].lacks_place || rows[i].lacks_end) {
+            put_title_with_news(desk, &rows[i], out);
         } else {
             put_title(desk, rows[i].programme, false, out);
         }

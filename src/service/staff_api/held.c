@@ -7,6 +7,7 @@
 #include "core/domain/rebook.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "features/booking/advice.h"
 #include "features/booking/guest.h"
 #include "service/staff_api/guests.h"
 
@@ -56,6 +57,14 @@ struct verdict held_judge(const struct held *held, const struct session_info *in
                                  .to = info->facts};
     facts.held.has_clock = held->has_clock;
     return rebook_judge(&facts, seats, now);
+}
+
+enum msg held_say_refusal(enum reason reason)
+{
+    return reason == REASON_CLOSED                                  ? MSG_SESSION_CLOSED
+           : reason == REASON_UNKNOWN_SESSION                       ? MSG_SESSION_WITHDRAWN
+           : reason == REASON_FULL || reason == REASON_NO_ALLOTMENT ? MSG_REBOOK_NO_ROOM
+                                                                    : MSG_REBOOK_NOT_POSSIBLE;
 }
 
 bool held_lists(const struct held *held, const struct session_info *info, bool is_free)
@@ -113,10 +122,62 @@ static void put_parties(const struct held *held, const struct agenda_source *sou
     }
     int32_t most = held_party_most(held, info.series);
     for (int32_t seats = 1; seats <= most; seats++) {
-        bool is_free = held_judge(held, &info, seats, source->now).code == VERDICT_ACCEPTED;
-        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d}", seats > 1 ? "," : "", (int)seats,
-                   is_free);
+        struct verdict verdict = held_judge(held, &info, seats, source->now);
+        buf_printf(out, "%s{\"seats\":%d,\"is_free\":%d,\"reason\":%d}", seats > 1 ? "," : "",
+                   (int)seats, verdict.code == VERDICT_ACCEPTED, (int)verdict.reason);
     }
+}
+
+static struct agenda load_slots(const struct agenda_source *source, const struct ticket_view *view,
+                                day_number from, int days, struct arena *arena)
+{
+    return agenda_load(
+        source, &(struct agenda_range){AGENDA_ROOMS, from, days, "", view->programme}, arena);
+}
+
+/* The same length at any start of the booking's day, and the same hours on the days around it. */
+static void put_shifts(const struct ticket_view *view, const struct agenda_source *source,
+                       struct buf *out)
+{
+    enum { DAYS_AROUND = 7 };
+    struct arena arena = {0};
+    day_number own = day_of_instant(view->starts_at);
+    struct agenda slots = load_slots(source, view, own - DAYS_AROUND, 2 * DAYS_AROUND + 1, &arena);
+    const char *separator = "";
+    for (size_t i = 0; i < 2 * slots.n; i++) {
+        const struct session_info *slot = &slots.items[i % slots.n];
+        instant ends_at = slot->starts_at + view->ends_at - view->starts_at;
+        bool is_own_day = day_of_instant(slot->starts_at) == own;
+        bool is_own_time = second_of_instant(slot->starts_at) == second_of_instant(view->starts_at);
+        if ((i < slots.n ? is_own_day && !is_own_time : is_own_time && !is_own_day) &&
+            advice_may_have_hours(source->store, view->ticket, slot->id, ends_at, source->now)) {
+            buf_printf(out, "%s{\"is_free\":1", separator);
+            put_text(out, "session", slot->id);
+            put_int(out, "starts_at", slot->starts_at);
+            put_int(out, "ends_at", ends_at);
+            buf_putc(out, '}');
+            separator = ",";
+        }
+    }
+    arena_fini(&arena);
+}
+
+static void put_ends(const struct ticket_view *view, const struct agenda_source *source,
+                     struct buf *out)
+{
+    struct arena arena = {0};
+    struct agenda slots = load_slots(source, view, day_of_instant(view->starts_at), 1, &arena);
+    const char *separator = "";
+    for (size_t i = 0; i < slots.n; i++) {
+        instant ends_at = slots.items[i].ends_at;
+        if (ends_at > view->starts_at && ends_at != view->ends_at &&
+            advice_may_have_hours(source->store, view->ticket, view->session, ends_at,
+                                  source->now)) {
+            buf_printf(out, "%s%lld", separator, (long long)ends_at);
+            separator = ",";
+        }
+    }
+    arena_fini(&arena);
 }
 
 static void put_held(const struct desk *desk, const struct ticket_view *view, struct buf *out)
@@ -135,12 +196,23 @@ static void put_held(const struct desk *desk, const struct ticket_view *view, st
     buf_puts(out, "{\"session\":");
     buf_put_json(out, held.session);
     put_int(out, "seats", held.seats);
-    bool is_changeable = held_has_dates(&held, source.catalogue, desk->now);
-    put_int(out, "is_changeable", is_changeable);
+    struct booking_move_facts facts = facts_of(&held);
+    bool has_dates = held_has_dates(&held, source.catalogue, desk->now);
+    bool is_room = catalogue_find_room(source.catalogue, held.programme) != NULL &&
+                   booking_judge_cancel(&facts, desk->now).code == VERDICT_ACCEPTED;
+    put_int(out, "is_changeable", has_dates || is_room);
+    put_int(out, "has_hours", is_room && !has_dates);
     put_int(out, "is_called_off", is_called_off(&held));
-    buf_puts(out, ",\"dates\":[");
-    if (is_changeable) {
+    put_int(out, "starts_at", held.starts_at);
+    buf_puts(out, ",\"ends\":[");
+    if (is_room) {
+        put_ends(view, &source, out);
+    }
+    buf_puts(out, "],\"dates\":[");
+    if (has_dates) {
         put_dates(&held, &source, out);
+    } else if (is_room) {
+        put_shifts(view, &source, out);
     }
     buf_puts(out, "],\"parties\":[");
     if (held_has_parties(&held, source.catalogue, desk->now)) {

@@ -9,6 +9,7 @@
 
 #include "base/buf.h"
 #include "core/domain/verdict.h"
+#include "core/i18n/text.h"
 #include "service/staff_api/agenda.h"
 #include "service/staff_api/desk.h"
 
@@ -29,6 +30,8 @@ bool held_has_parties(const struct held *held, const struct catalogue *catalogue
 /* ACCEPTED: they can have this many seats of that session, which may be the one they have. */
 struct verdict held_judge(const struct held *held, const struct session_info *info, int32_t seats,
                           instant now);
+/* A few words for a tag that says why held_judge has refused. */
+enum msg held_say_refusal(enum reason reason);
 /* Whether the session is shown among the other dates. What is full is shown as well: else its day
  * would seem forgotten. Not what cannot be booked yet, nor, of a room's many hours, what is taken.
  */
@@ -39,8 +42,9 @@ int32_t held_party_most(const struct held *held, const struct series *series);
 /* The question “held” of service/staff_api/desk.h, for who may give the ticket's slip to its
  * holder:
  * {"held":{session seats is_changeable is_called_off
- *          dates:[{session starts_at ends_at is_free is_withdrawn}…] parties:[{seats is_free}…]}
- *         or null} */
+ *          dates:[{session starts_at ends_at is_free is_withdrawn}…]
+ *          parties:[{seats is_free reason}…] ends:[ENDS_AT…] has_hours} or null}
+ * With `has_hours` the booking has several slots of a room, and a change names the date's end. */
 void held_put(const struct desk *desk, const char *ticket, struct buf *out);
 /* Whether dates after the HELD_DATES_MAX of this agenda may be open for booking too. */
 bool held_has_later_dates(const struct agenda *agenda);

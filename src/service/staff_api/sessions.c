@@ -19,6 +19,10 @@ static void put_one(const struct desk *desk, const struct coming_session *sessio
     put_int(out, "is_partial", session->is_partial);
     put_int(out, "is_withdrawn", session->is_withdrawn);
     put_int(out, "is_off", session->is_off);
+    if (session->is_off && session->needs_room) {
+        put_int(out, "needs_room", 1);
+        put_int(out, "displaced", session->displaced);
+    }
     buf_puts(out, ",\"why\":{\"zh\":");
     buf_put_json(out, session->zh);
     put_text(out, "en", session->en);

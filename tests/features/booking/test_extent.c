@@ -231,9 +231,11 @@ static void test_other_lengths(void)
             "[\"series\",\"hair\",{\"id\":\"hair\"," DAILY
             "\"starts\":\"08:30\",\"ends\":\"08:50\","
             "\"capacity\":6,\"party_max\":3,\"turn_minutes\":20}]");
-    CHECK_STR(world_state(world.hub.store, party), "cancelled");
+    CHECK_STR(world_state(world.hub.store, party), "booked");
+    CHECK_INT(left(&world, "hall.2026-11-25.1630"), 0);
     CHECK_INT(world_int(world.hub.store, "SELECT max(turn_s) FROM booking"), 0);
-    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM staff_item WHERE kind = 'changed'"),
+    CHECK_INT(world_int(world.hub.store,
+                        "SELECT count(DISTINCT ref) FROM staff_item WHERE kind = 'changed'"),
               2);
     world_stop(&world);
 }

@@ -89,7 +89,8 @@ static void test_bookings(struct office *office)
     struct editor *officer = &office->officer;
     char booked[TICKET_SIZE], waiting[TICKET_SIZE];
     const char *id = office_create(office, officer, CONTENT_SERIES,
-                                   "{" CLASS ",'party_max':8,'waiting_max':2,'opens_days':14}");
+                                   "{" CLASS ",'party_max':8,'waiting_max':2,'opens_days':14,"
+                                   "'where':'大厅'}");
     const char *session = arena_printf(&office->arena, "%s.2026-12-02", id);
     (void)link_book(&world->kiosks[0], session, 8, "hub", 1, booked);
     (void)link_book(&world->kiosks[0], session, 1, "hub", 2, waiting);
@@ -100,6 +101,12 @@ static void test_bookings(struct office *office)
     CHECK(!is_affected(office, officer, "手机课"));
     office_change(office, officer, CONTENT_SERIES, id, "'cost':'20 元'");
     CHECK(is_affected(office, officer, "“手机课” changes, and it has 2 bookings"));
+    office_change(office, officer, CONTENT_SERIES, id, "'capacity':9");
+    CHECK(is_affected(office, officer, "1 entry on the waiting list will get a place"));
+    office_change(office, officer, CONTENT_SERIES, id, "'capacity':8,'where':'广场'");
+    CHECK(is_affected(office, officer, "2 bookings will move to the new place"));
+    office_change(office, officer, CONTENT_SERIES, id, "'ends':'11:45'");
+    CHECK(is_affected(office, officer, "2 bookings will move to the new time"));
     office_change(office, officer, CONTENT_SERIES, id,
                   "'starts':'09:30','capacity':6,'party_max':6");
     CHECK(is_affected(office, officer, "2 bookings will move"));

@@ -50,6 +50,7 @@ class Sessions(Station):
         self.a_room_that_is_booked_is_asked_about()
         self.it_goes_back_to_its_usual_time_and_place()
         self.a_session_in_half_a_year_is_called_off()
+        self.a_session_asks_before_it_takes_its_room_back()
         self.hub.ctl("rebuild")
 
     def after(self, days):
@@ -109,7 +110,7 @@ class Sessions(Station):
         resize(browser, 1366, 768)
 
     def it_is_moved_in_four_clicks(self):
-        browser = self.open_browser()
+        browser = self.browser = self.open_browser()
         self.sign_in(browser, self.head)
         resize(browser, 1366, 768)
         browser.go("/sessions")
@@ -180,6 +181,42 @@ class Sessions(Station):
         self.assertIn("这一场没有要通知的人", words(page))
         row, = self.hub.rows("SELECT session FROM session_off WHERE is_off = 1")
         self.assertGreaterEqual(row["session"], "choir." + self.after(180))
+
+    def room_booking(self):
+        return self.hub.rows("SELECT ticket, state, session, (ends_at - starts_at) / 3600 AS hours"
+                             " FROM booking ORDER BY op DESC LIMIT 1")[0]
+
+    def several_hours_are_shifted_and_shortened(self):
+        ticket = self.room_booking()["ticket"]
+        earlier = "dance.%s.1800" % self.after(0)
+        self.browser.run("window.print = () => {}; location = '/counter/slip/%s'" % ticket)
+        self.browser.wait_for(".rebook")
+        self.browser.run("document.querySelectorAll('.rebook').forEach(one => one.open = true)")
+        self.inspect(self.browser, "room-hours")
+        self.browser.follow(".rebook [value='%s'] ~ button" % earlier)
+        self.assertEqual((self.room_booking()["session"], self.room_booking()["hours"]),
+                         (earlier, 3))
+        ends_at = self.bookings[0]["starts_at"] + 3600
+        submit(self.greeter, self.greeter.get("/counter/slip/" + ticket), "/rebook",
+               {"session": earlier, "ends_at": str(ends_at)})
+        self.assertRegex(words(self.greeter.get("/T/" + ticket)), "18:00–20:00")
+
+    def a_session_asks_before_it_takes_its_room_back(self):
+        self.change("place", place="dance")
+        submit(self.officer, self.officer.get(LIST + "/off/" + self.session), "/session",
+               {"move": "session_off"}, why="1")
+        page = self.greeter.get("/counter/new/book/dance?day=" + self.after(0))
+        self.assertIn("约好了", text(send(self.greeter, page, {
+            "f.session": "dance.%s.1700" % self.after(0), "f.seats": "1", "f.slots": "3",
+            "f.guests": "2", "phone": "13800000032", "f.name": "钱"})))
+        self.several_hours_are_shifted_and_shortened()
+        self.browser.go("/sessions")
+        self.browser.follow("[value='%s'] ~ [value=session_on] ~ button" % self.session)
+        self.assertIn("有了1个预约", self.browser.text())
+        self.assertEqual(self.room_booking()["state"], "booked")
+        self.inspect(self.browser, "call-on")
+        self.browser.follow(".opened .primary")
+        wait_until(lambda: self.room_booking()["state"] == "cancelled", "the room to be taken back")
 
 
 if __name__ == "__main__":

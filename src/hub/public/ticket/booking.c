@@ -2,6 +2,18 @@
 #include "base/str.h"
 #include "hub/public/ticket/parts.h"
 
+/* The hours that the booking had at first if it has another length now; otherwise NULL. */
+static const char *find_old_hours(struct html *html, const struct ticket_view *view)
+{
+    for (size_t i = 0; i < view->events_len; i++) {
+        if (str_equal(view->events[i].kind, "resized")) {
+            const char *hours = text_span(html->arena, view->starts_at, view->ends_at);
+            return str_equal(view->events[i].note, hours) ? NULL : view->events[i].note;
+        }
+    }
+    return NULL;
+}
+
 static void put_times(struct html *html, const struct ticket_view *view)
 {
     bool is_called_off = str_equal(view->state, "called_off");
@@ -13,6 +25,8 @@ static void put_times(struct html *html, const struct ticket_view *view)
     }
     if (view->was_at != 0 && !is_called_off) {
         html_fact(html, html_say(html, MSG_TICKET_WAS), ticket_moment(html, view->was_at));
+    } else if (!is_called_off && find_old_hours(html, view) != NULL) {
+        html_fact(html, html_say(html, MSG_TICKET_WAS), find_old_hours(html, view));
     }
     if (view->is_offered && view->answer_by > html->now) {
         html_fact(html, html_say(html, MSG_OFFER_UNTIL), ticket_moment(html, view->answer_by));

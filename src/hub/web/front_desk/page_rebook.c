@@ -23,7 +23,7 @@ static void put_tag(struct html *html, enum msg words)
     html_write(html, "<span class=\"tag\">%s</span>", html_say(html, words));
 }
 
-static void put_date(struct html *html, const char *ticket, const json_t *date)
+static void put_date(struct html *html, const char *ticket, const json_t *date, bool has_hours)
 {
     instant starts_at = row_int(date, "starts_at");
     html_write(html, "<li><span><b>%s</b><br>%s</span>",
@@ -31,7 +31,11 @@ static void put_date(struct html *html, const char *ticket, const json_t *date)
                text_span(html->arena, starts_at, row_int(date, "ends_at")));
     if (row_int(date, "is_free") != 0) {
         begin_change(html, ticket, "session", row_text(date, "session"));
-        html_submit(html, text_get(html->lang, MSG_REBOOK_TO_DATE), "little");
+        if (has_hours) {
+            html_hidden(html, "ends_at", text_number(html->arena, row_int(date, "ends_at")));
+        }
+        html_submit(html, html_say(html, has_hours ? MSG_REBOOK_TO_HOURS : MSG_REBOOK_TO_DATE),
+                    "little");
     } else {
         put_tag(html,
                 row_int(date, "is_withdrawn") != 0 ? MSG_SESSION_WITHDRAWN : MSG_REBOOK_NO_ROOM);
@@ -45,7 +49,7 @@ static void put_dates(struct html *html, const char *ticket, const json_t *held)
     size_t free_n = 0, mark = html_mark(html);
     for (size_t i = 0; i < json_array_size(dates); i++) {
         free_n += row_int(json_array_get(dates, i), "is_free") != 0;
-        put_date(html, ticket, json_array_get(dates, i));
+        put_date(html, ticket, json_array_get(dates, i), row_int(held, "has_hours") != 0);
     }
     struct markup rows = html_cut(html, mark);
     bool has_hint = free_n == 0 || row_int(held, "is_called_off") == 0;
@@ -58,6 +62,23 @@ static void put_dates(struct html *html, const char *ticket, const json_t *held)
                html_some(html, "<p>%s</p>\n", has_hint ? hint : NULL),
                html_some(html, "<ul>\n%s</ul>", rows),
                html_some(html, "<p class=\"small\">%s</p>", later));
+}
+
+static void put_ends(struct html *html, const char *ticket, const json_t *held)
+{
+    const json_t *ends = json_object_get(held, "ends");
+    html_write(html, "<details class=\"rebook\"><summary>%s</summary>\n<ul>\n",
+               html_say(html, MSG_REBOOK_END));
+    for (size_t i = 0; i < json_array_size(ends); i++) {
+        instant ends_at = json_integer_value(json_array_get(ends, i));
+        html_write(html, "<li><span><b>%s</b></span>",
+                   text_span(html->arena, row_int(held, "starts_at"), ends_at));
+        begin_change(html, ticket, "session", row_text(held, "session"));
+        html_hidden(html, "ends_at", text_number(html->arena, ends_at));
+        html_submit(html, html_say(html, MSG_REBOOK_TO_HOURS), "little");
+        html_write(html, "</li>\n");
+    }
+    html_write(html, "</ul></details>\n");
 }
 
 static void put_parties(struct html *html, const json_t *guest, const json_t *parties, int64_t now)
@@ -78,7 +99,7 @@ static void put_parties(struct html *html, const json_t *guest, const json_t *pa
             added_children_put_fields(html, guest, row_int(party, "seats"));
             html_submit(html, html_say(html, MSG_REBOOK_TO_PARTY, seats), "little");
         } else {
-            put_tag(html, MSG_REBOOK_NO_ROOM);
+            put_tag(html, held_say_refusal((enum reason)row_int(party, "reason")));
         }
         html_write(html, "</li>\n");
     }
@@ -90,6 +111,9 @@ void page_rebook(struct html *html, const json_t *held, const json_t *guest)
     const json_t *parties = json_object_get(held, "parties");
     if (row_int(held, "is_changeable") != 0) {
         put_dates(html, row_text(guest, "ticket"), held);
+    }
+    if (json_array_size(json_object_get(held, "ends")) > 0) {
+        put_ends(html, row_text(guest, "ticket"), held);
     }
     if (json_array_size(parties) > 0) {
         put_parties(html, guest, parties, row_int(held, "seats"));

@@ -109,7 +109,7 @@ static const struct route {
     {"/receipts/*", counter_show_receipts, NULL, NAV_LENDING, 0},
     {"/sessions", timetable_show, timetable_take_move, NAV_ACTIVITIES, 0},
     {"/sessions/*", timetable_show, NULL, NAV_ACTIVITIES, 0},
-    {"/session", NULL, counter_take_session, NAV_ACTIVITIES, 0},
+    {"/session", NULL, timetable_take_session, NAV_ACTIVITIES, 0},
     {"/hand_over", counter_show_hand_over, counter_take_receiver, NAV_NONE, 0},
     {COUNTER_RECEIVES, counter_show_hand_over, NULL, NAV_NONE, 0},
     {"/receive", NULL, counter_take_hand_over, NAV_NONE, 0},

@@ -11,7 +11,7 @@
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 
-static const char *const sheet_words[SHEETS] = {"", "move", "place", "off", "tell"};
+static const char *const sheet_words[SHEETS] = {"", "move", "place", "off", "tell", "on"};
 
 /* ---- a row ---- */
 
@@ -139,7 +139,8 @@ static void put_sheet(struct timetable *page, const struct listed_session *sessi
     } else if ((page->sheet == SHEET_MOVE || page->sheet == SHEET_PLACE) &&
                timetable_may_move(page->turn, &session->plan)) {
         timetable_put_move(page, session);
-    } else {
+    } else if (page->sheet != SHEET_ON || !may_call_off(page, session) ||
+               !timetable_put_question_on(page, session)) {
         timetable_put_calls(page, session);
     }
     html_write(html, "</td></tr>\n");

@@ -12,7 +12,15 @@ enum { MOVE_WHY_MAX = 28, MOVE_PLACE_MAX = 20 };
 #define PLACE_USUAL "_usual"
 #define PLACE_NOW "_now"
 
-enum timetable_sheet { SHEET_NONE, SHEET_MOVE, SHEET_PLACE, SHEET_OFF, SHEET_TELL, SHEETS };
+enum timetable_sheet {
+    SHEET_NONE,
+    SHEET_MOVE,
+    SHEET_PLACE,
+    SHEET_OFF,
+    SHEET_TELL,
+    SHEET_ON,
+    SHEETS
+};
 
 /* The submitted values of a form that is shown again. */
 struct move_form {
@@ -58,6 +66,8 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
                          const char *template_name);
 void timetable_put_call_off(struct timetable *page, const struct listed_session *session);
 void timetable_put_call_on(struct html *html, const char *session);
+/* Asks before a session takes its room back. Returns false if there is nothing to ask. */
+bool timetable_put_question_on(struct timetable *page, const struct listed_session *session);
 void timetable_put_calls(struct timetable *page, const struct listed_session *session);
 /* A page to print for the door. */
 enum counter_next timetable_show_notice(struct turn *turn, const struct listed_session *session);

@@ -3,11 +3,14 @@
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "features/booking/change.h"
+#include "features/booking/session_off.h"
 #include "features/notifications/notification.h"
+#include "hub/form/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/timetable/parts.h"
+#include "hub/web/timetable/timetable.h"
 
 struct markup timetable_markup_close(struct timetable *page, enum msg label)
 {
@@ -49,7 +52,7 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     int32_t texts = 0, calls = 0, others = 0;
     for (size_t i = 0; is_read && i < list.n; i++) {
         const struct participant *one = &list.all[i];
-        if (!str_equal(one->state, "checked_in") && !str_equal(one->state, "missed")) {
+        if (!str_equal(one->state, "missed")) {
             (*(one->phone[0] == '\0' ? &others : can_text && takes_texts(one) ? &texts : &calls))++;
         }
     }
@@ -84,6 +87,62 @@ void timetable_put_call_on(struct html *html, const char *session)
 {
     begin_form(html, session, "session_on", "");
     html_submit(html, html_say(html, MSG_STAFF_OFF_UNDO), "plain little");
+}
+
+/* Says who has the room of a called-off session by now; NULL if nobody has. */
+static const char *find_clash_on(struct turn *turn, const char *session)
+{
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    struct session_plan plan;
+    bool is_off = catalogue_find_session(catalogue, session, &plan) && plan.is_withdrawn;
+    const struct series *room = is_off ? catalogue_find_room(catalogue, plan.room) : NULL;
+    if (room == NULL) {
+        return NULL;
+    }
+    int32_t displaced = session_off_count_displaced(turn->store, &plan);
+    if (displaced > 0) {
+        return text_fmt(turn->arena, turn->lang, MSG_SESSIONS_ON_ROOM_BOOKED,
+                        text_in(room->name, turn->lang), text_number(turn->arena, displaced));
+    }
+    const struct series *user =
+        catalogue_room_user(catalogue, room->id, plan.starts_at, plan.ends_at);
+    return user != NULL ? text_fmt(turn->arena, turn->lang, MSG_SESSIONS_ROOM_USED,
+                                   text_in(room->name, turn->lang), text_in(user->name, turn->lang))
+                        : NULL;
+}
+
+/* The answer carries the warning that it was given for. */
+enum counter_next timetable_take_session(struct turn *turn)
+{
+    const char *form = turn->request->form;
+    char session[CONTENT_ID_SIZE], move[OP_KIND_SIZE], answered[1024];
+    bool is_on = form_take(form, "session", session, sizeof session) &&
+                 form_take(form, "move", move, sizeof move) &&
+                 str_equal(move, op_kind_word(OP_SESSION_ON)) &&
+                 session_off_may(turn->store, &turn->member, session);
+    const char *clash = is_on ? find_clash_on(turn, session) : NULL;
+    return clash == NULL || (form_take(form, "anyway", answered, sizeof answered) &&
+                             str_equal(answered, clash))
+               ? counter_take_session(turn)
+               : turn_go(turn, arena_printf(turn->arena, "/sessions/on/%s#here", session));
+}
+
+bool timetable_put_question_on(struct timetable *page, const struct listed_session *session)
+{
+    struct html *html = &page->html;
+    const char *clash = find_clash_on(page->turn, session->id);
+    if (clash == NULL) {
+        return false;
+    }
+    begin_form(html, session->id, "session_on", "card");
+    html_hidden(html, "anyway", clash);
+    html_write(html, "<div class=\"body stack close\"><h2>%s</h2>",
+               html_say(html, MSG_SESSIONS_ON_TITLE));
+    html_outcome(html, "warn", clash);
+    struct web_button button = {html_say(html, MSG_SESSIONS_ON_ANYWAY), .classes = "primary"};
+    html_write(html, "</div><footer>%s%s</footer></form>", markup_button(html, button),
+               timetable_markup_close(page, MSG_SESSIONS_LEAVE));
+    return true;
 }
 
 void timetable_put_call_off(struct timetable *page, const struct listed_session *session)
@@ -165,12 +224,16 @@ static void put_call(struct html *html, const struct participants *list,
     html_write(
         html,
         "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s"
-        "<small>%s%s%s%s</small></span>",
+        "<small>%s%s%s%s%s</small></span>",
         row->ticket, one.name[0] != '\0' ? one.name : html_say(html, MSG_PARTICIPANTS_NO_NAME),
         one.phone[0] != '\0' ? residents_markup_phone(html, "whole", one.phone)
                              : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
         html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
         page_say_news(html, row->was_at, row->starts_at, row->is_called_off),
+        html_some(html, " · %s",
+                  row->lacks_end
+                      ? html_say(html, MSG_SESSIONS_ENDS_AT, text_clock(html->arena, row->ends_at))
+                      : NULL),
         html_some(html, " · %s", place),
         html_some(html, " · %s", row->is_over ? html_say(html, MSG_SESSIONS_TOO_LATE) : NULL),
         html_some(html, " · %s", tried));

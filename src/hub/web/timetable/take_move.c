@@ -7,6 +7,7 @@
 #include "core/content/diff/edit.h"
 #include "core/domain/public_words.h"
 #include "core/store/internal.h"
+#include "features/booking/session_off.h"
 #include "hub/form/form.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/timetable/parts.h"
@@ -147,10 +148,7 @@ static const char *find_clash(const struct move *move)
     if (room == NULL) {
         return NULL;
     }
-    if (db_int(store_db(move->turn->store), 0,
-               "SELECT 1 FROM booking WHERE ends_at > ?1 AND starts_at < ?2 AND programme = ?3"
-               " AND state IN('booked', 'waiting', 'provisional') LIMIT 1",
-               "iis", plan->starts_at, plan->ends_at, room->id) != 0) {
+    if (session_off_count_displaced(move->turn->store, plan) > 0) {
         return text_fmt(arena, lang, MSG_SESSIONS_ROOM_BOOKED, text_in(room->name, lang));
     }
     const struct series *user = find_user(move);

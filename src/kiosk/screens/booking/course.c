@@ -272,7 +272,7 @@ static void fill_draft(struct app *app, const struct session_info *const *dates,
             str_copy(draft->ref, sizeof draft->ref, dates[i]->id);
         } else {
             draft->extras.dates[draft->extras.dates_n++] =
-                (struct further_date){ref.day, dates[i]->starts_at};
+                (struct further_date){ref.day, dates[i]->starts_at, dates[i]->ends_at};
         }
     }
 }

@@ -34,6 +34,14 @@ static struct held held_of(const struct app *app)
                          .has_clock = !app->setup.has_lost_time};
 }
 
+static const char *say_refusal(const struct canvas *canvas, const struct session_info *info,
+                               int32_t seats)
+{
+    struct held held = held_of(canvas->app);
+    return T(canvas,
+             held_say_refusal(held_judge(&held, info, seats, canvas->app->setup.now).reason));
+}
+
 static bool is_free(const struct app *app, const struct session_info *info, int32_t seats)
 {
     struct held held = held_of(app);
@@ -167,7 +175,7 @@ static void put_dates(const struct canvas *canvas, struct column *column)
             .title = arena_printf(canvas->arena, "%s %s",
                                   text_date(canvas->arena, canvas->lang, info->starts_at),
                                   text_span(canvas->arena, info->starts_at, info->ends_at)),
-            .line = session_is_bookable(info) && !can_have ? T(canvas, MSG_REBOOK_NO_ROOM)
+            .line = session_is_bookable(info) && !can_have ? say_refusal(canvas, info, held.seats)
                                                            : session_words(canvas, info)};
         if (can_have) {
             free_n++;
@@ -213,7 +221,7 @@ static void put_parties(const struct canvas *canvas, struct column *column)
                 change_button(canvas, arena_printf(canvas->arena, "party.%d", (int)seats), info,
                               seats, TF(canvas, MSG_REBOOK_TO_PARTY, TN(canvas, seats)));
         } else {
-            row->tag = (struct tag){.label = T(canvas, MSG_REBOOK_NO_ROOM), .tone = TONE_GREY};
+            row->tag = (struct tag){.label = say_refusal(canvas, info, seats), .tone = TONE_GREY};
         }
     }
     column_rows(column, rows, n);

@@ -129,6 +129,19 @@ static void put_tell(const struct canvas *canvas, struct column *column)
     column_rows(column, row, 1);
 }
 
+/* Residents may have booked the session's room since it was called off. */
+static void put_displaced(const struct canvas *canvas, struct column *column,
+                          const struct clerk_session *session)
+{
+    if (session->displaced > 0 || (session->needs_room && session->is_partial)) {
+        const char *title = session->displaced > 0
+                                ? TF(canvas, MSG_SESSIONS_ON_BOOKED, TN(canvas, session->displaced))
+                                : T(canvas, MSG_SESSIONS_ON_UNKNOWN);
+        column_banner(
+            column, &(struct banner){TONE_RED, "alert", title, T(canvas, MSG_SESSIONS_ON_CANCELS)});
+    }
+}
+
 static void put_one(const struct canvas *canvas, struct column *column,
                     const struct clerk_session *session)
 {
@@ -137,6 +150,7 @@ static void put_one(const struct canvas *canvas, struct column *column,
     if (session->is_withdrawn) {
         column_banner(column, &(struct banner){TONE_YELLOW, "alert", T(canvas, MSG_STAFF_OFF_IS),
                                                why_of(canvas, session)});
+        put_displaced(canvas, column, session);
         put_tell(canvas, column);
     } else {
         put_effect(canvas, column, session);

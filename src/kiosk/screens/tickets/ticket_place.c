@@ -47,6 +47,16 @@ void ticket_put_facts(const struct canvas *canvas, struct column *column)
     }
 }
 
+const char *ticket_find_old_hours(const struct lookup_ticket *ticket)
+{
+    for (int i = 0; i < ticket->events_n; i++) {
+        if (str_equal(ticket->events[i].kind, "resized")) {
+            return ticket->events[i].note;
+        }
+    }
+    return NULL;
+}
+
 bool ticket_is_relocated(const struct lookup_ticket *ticket)
 {
     bool is_relocated = false;

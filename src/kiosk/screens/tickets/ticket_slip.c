@@ -43,7 +43,8 @@ static bool is_outdated(const struct app *app)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
     bool is_old = ticket->was_at != 0 || ticket->printed == VERDICT_WAITING ||
-                  lookup_has_event(ticket, OP_REBOOK) || ticket_is_relocated(ticket);
+                  lookup_has_event(ticket, OP_REBOOK) || ticket_is_relocated(ticket) ||
+                  ticket_find_old_hours(ticket) != NULL;
     /* Nobody needs it twice. */
     bool is_out = has_slip(app) && !slip_is_old(app) &&
                   app->visit.submission.job_state == PRINTER_JOB_CONFIRMED;

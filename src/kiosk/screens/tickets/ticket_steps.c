@@ -265,6 +265,7 @@ static void put_change(const struct canvas *canvas, struct column *column)
         said = notice ? notice->title : (struct text){"", ""};
     }
     const char *why = text_is_empty(said) ? NULL : canvas_text(canvas, said);
+    const char *hours = ticket_find_old_hours(ticket);
     if (is_called_off(ticket)) {
         column_banner(column, &(struct banner){TONE_RED, "alert", T(canvas, MSG_TICKET_CALLED_OFF),
                                                why ? why : T(canvas, MSG_TICKET_CALLED_OFF_HINT)});
@@ -274,6 +275,10 @@ static void put_change(const struct canvas *canvas, struct column *column)
                       &(struct banner){
                           TONE_YELLOW, "alert",
                           TF(canvas, MSG_TICKET_MOVED, moment_words(canvas, ticket->was_at)), why});
+    } else if (ticket->was_at == 0 && ticket_is_open(ticket) && hours != NULL &&
+               !str_equal(hours, text_span(canvas->arena, ticket->starts_at, ticket->ends_at))) {
+        column_banner(column, &(struct banner){TONE_YELLOW, "alert",
+                                               TF(canvas, MSG_TICKET_MOVED, hours), why});
     }
     ticket_put_new_place(canvas, column, ticket->was_at == 0 ? why : NULL);
 }
@@ -403,7 +408,8 @@ static const char *event_note(const struct canvas *canvas, const struct lookup_e
     bool is_rebook = str_equal(event->kind, op_kind_word(OP_REBOOK));
     return (is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)
                ? TF(canvas, MSG_TICKET_WAS_AT, moment_words(canvas, was_at))
-           : is_rebook ? TF(canvas, MSG_REBOOK_PARTY_WAS, event->note)
+           : str_equal(event->kind, "resized") ? TF(canvas, MSG_TICKET_WAS_AT, event->note)
+           : is_rebook                         ? TF(canvas, MSG_REBOOK_PARTY_WAS, event->note)
                        : wall_translate(canvas->app->setup.catalogue, canvas->arena, canvas->lang,
                                         event->note);
 }

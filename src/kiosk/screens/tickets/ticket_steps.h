@@ -25,6 +25,8 @@ void ticket_put_facts(const struct canvas *canvas, struct column *column);
 /* ticket_place.c: empty where it is not known here, or confidential. */
 struct facts ticket_find_facts(const struct canvas *canvas);
 /* … whether its session has got another place since it was booked. */
+/* The hours that the booking had at first if it has another length now; otherwise NULL. */
+const char *ticket_find_old_hours(const struct lookup_ticket *ticket);
 bool ticket_is_relocated(const struct lookup_ticket *ticket);
 /* … nothing unless the session has another place. `why` may be NULL. */
 void ticket_put_new_place(const struct canvas *canvas, struct column *column, const char *why);

@@ -1,0 +1,230 @@
+/* The ops by which bookings follow the content. Each op is one step for one booking, because a
+ * ticket gets one event from an op. The body has all that was decided, so a replay decides nothing.
+ *
+ *   change  session step [booking] [starts_at ends_at]
+ *
+ * The times are those that the booking has after its last step. */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/i18n/text.h"
+#include "features/booking/heard.h"
+#include "features/booking/places.h"
+#include "features/booking/promise.h"
+
+/* ---- effects ---- */
+
+struct step {
+    struct application *a;
+    const char *ticket;
+    struct booking_row row;
+    instant starts_at, ends_at;
+};
+
+static void call_off(struct step *step)
+{
+    struct session_plan plan;
+    booking_move(step->a, step->ticket, &step->row, BOOKING_CANCELLED);
+    change_tell(step->a, step->ticket, "called_off", "", step->row.facts.starts_at);
+    if (session_lookup(step->a->store, step->row.session, &plan) && !plan.is_withdrawn) {
+        session_promote_later(step->a, step->row.session); /* A later slot was the reason. */
+    }
+}
+
+static void cut_short(struct step *step)
+{
+    change_tell(step->a, step->ticket, "called_off", "", step->row.facts.starts_at);
+}
+
+static void restore(struct step *step)
+{
+    struct application *a = step->a;
+    struct session_plan plan;
+    if (step->row.facts.state == BOOKING_CANCELLED &&
+        session_lookup(a->store, step->row.session, &plan)) {
+        session_ensure(a->store, step->row.session, &plan);
+        slots_set(a, step->ticket, &step->row, step->ends_at);
+        booking_move(a, step->ticket, &step->row, change_find_state_before(a, step->ticket));
+        session_promote_later(a, step->row.session);
+    }
+    change_tell(a, step->ticket, "held", "", step->row.facts.starts_at);
+}
+
+static void set_times(struct step *step, instant starts_at)
+{
+    instant ends_at = starts_at + step->ends_at - step->starts_at;
+    db_run(step->a->store->db, "UPDATE booking SET starts_at = ?2, ends_at = ?3 WHERE ticket = ?1",
+           "sii", step->ticket, starts_at, ends_at);
+    booking_follow_end(step->a, step->ticket, ends_at);
+}
+
+static void resize(struct step *step)
+{
+    struct arena arena = {0};
+    const struct booking_move_facts *was = &step->row.facts;
+    slots_set(step->a, step->ticket, &step->row, step->ends_at);
+    if (was->ends_at - was->starts_at != step->ends_at - step->starts_at) {
+        set_times(step, was->starts_at);
+        change_tell(step->a, step->ticket, EVENT_RESIZED,
+                    text_span(&arena, was->starts_at, was->ends_at),
+                    heard_read(step->a->store, step->ticket).printed_at);
+    }
+    arena_fini(&arena);
+}
+
+/* A visitor who checked in for the earlier time has to check in again. */
+static void undo_early_check_in(struct step *step)
+{
+    struct session_plan plan;
+    if (step->row.facts.state == BOOKING_CHECKED_IN &&
+        step->a->judged_at < booking_check_in_opens(step->starts_at) &&
+        session_lookup(step->a->store, step->row.session, &plan) && !plan.series->is_collected) {
+        booking_move(step->a, step->ticket, &step->row, BOOKING_BOOKED);
+    }
+}
+
+static void move(struct step *step)
+{
+    char was[MINUTE_TEXT_SIZE];
+    instant was_at = step->row.facts.starts_at;
+    if (step->row.turn_s >= step->ends_at - step->starts_at) {
+        change_drop_turn(step->a, step->ticket, &step->row);
+    } else if (was_at != step->starts_at) {
+        minute_write(was_at, was);
+        change_tell(step->a, step->ticket, "moved", was, was_at);
+    }
+    set_times(step, step->starts_at);
+    undo_early_check_in(step);
+}
+
+static void relocate(struct step *step)
+{
+    struct arena arena = {0};
+    change_tell_place(step->a, step->ticket, step->row.facts.starts_at,
+                      session_read_place(step->a->store, step->row.session, &arena));
+    arena_fini(&arena);
+}
+
+void change_step_apply(struct application *a)
+{
+    static const struct {
+        const char *name;
+        void (*apply)(struct step *step);
+    } steps[] = {{"off", call_off},  {"cut_short", cut_short}, {"restore", restore},
+                 {"length", resize}, {"start", move},          {"place", relocate}};
+    struct step step = {.a = a,
+                        .ticket = row_text(a->body.json, "booking"),
+                        .starts_at = row_int(a->body.json, "starts_at"),
+                        .ends_at = row_int(a->body.json, "ends_at")};
+    const char *name = row_text(a->body.json, "step");
+    if (str_equal(name, "session")) {
+        session_set_times(a, step.starts_at, step.ends_at);
+        return;
+    }
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        if (str_equal(name, steps[i].name) && booking_read(a, step.ticket, &step.row)) {
+            steps[i].apply(&step);
+        }
+    }
+}
+
+/* ---- making the ops ---- */
+
+struct follower {
+    struct store *store;
+    instant now;
+    enum status status;
+};
+
+static void submit(struct follower *follower, const char *step, const char *session,
+                   const char *ticket, instant starts_at, instant ends_at)
+{
+    char body[CONTENT_ID_SIZE + TICKET_SIZE + 160];
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = follower->now, .by_staff = true};
+    (void)snprintf(body, sizeof body,
+                   "{\"session\":\"%s\",\"step\":\"%s\",\"booking\":\"%s\",\"starts_at\":%" PRId64
+                   ",\"ends_at\":%" PRId64 "}",
+                   session, step, ticket, starts_at, ends_at);
+    if (follower->status == OK) {
+        follower->status =
+            store_submit(follower->store, OP_CHANGE, body, NULL, &context, NULL, &verdict);
+    }
+}
+
+static void follow_promise(struct follower *follower, const struct promise *promise,
+                           const struct promise_fate *fate)
+{
+    if (fate->is_given_away) {
+        staff_tell(follower->store, follower->now, ITEM_GIVEN_AWAY, promise->ticket, "");
+    }
+    if (fate->is_off) {
+        if (!promise->is_off) {
+            submit(follower, fate->is_cut_short ? "cut_short" : "off", promise->session,
+                   promise->ticket, 0, 0);
+        }
+        return;
+    }
+    const struct {
+        const char *name;
+        bool is_needed;
+    } steps[] = {
+        {"restore", promise->is_off},
+        {"length", fate->ends_at - fate->starts_at != promise->ends_at - promise->starts_at ||
+                       fate->slots != promise->slots},
+        {"start", fate->starts_at != promise->starts_at || fate->loses_turn},
+        {"place", fate->is_relocated},
+    };
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        if (steps[i].is_needed) {
+            submit(follower, steps[i].name, promise->session, promise->ticket, fate->starts_at,
+                   fate->ends_at);
+        }
+    }
+}
+
+/* Gives the next session by id that is not over its time and place. Returns false at the end. */
+static bool follow_next_session(struct follower *follower, char id[CONTENT_ID_SIZE])
+{
+    struct session_plan plan;
+    struct query *query = db_query(follower->store->db,
+                                   "SELECT s.id, s.starts_at, s.ends_at FROM session s"
+                                   " WHERE s.id > ?1 AND s.ends_at > ?2 ORDER BY s.id LIMIT 1",
+                                   "si", id, follower->now);
+    if (!query_next(query)) {
+        return false;
+    }
+    instant starts_at = query_int(query, 1), ends_at = query_int(query, 2);
+    str_copy(id, CONTENT_ID_SIZE, query_text(query, 0));
+    query_end(query);
+    if (session_lookup(follower->store, id, &plan) && !plan.is_withdrawn) {
+        if (!text_is_empty(plan.where)) {
+            session_keep_place(follower->store, id, &plan);
+        }
+        if (starts_at != plan.starts_at || ends_at != plan.ends_at) {
+            submit(follower, "session", id, "", plan.starts_at, plan.ends_at);
+        }
+    }
+    return follower->status == OK;
+}
+
+void change_follow_content(struct store *store, instant now)
+{
+    struct arena arena = {0};
+    struct follower follower = {store, now, OK};
+    char session[CONTENT_ID_SIZE] = "";
+    struct promises promises = promise_read(store, now, &arena);
+    const struct promise_fate *fates =
+        promise_decide(&promises, store_catalogue_locked(store), now, &arena);
+    /* Bookings that return come last, when the others have given up their places. */
+    for (size_t i = 0; i < 2 * promises.n; i++) {
+        if (promises.all[i % promises.n].is_off == (i >= promises.n)) {
+            follow_promise(&follower, &promises.all[i % promises.n], &fates[i % promises.n]);
+        }
+    }
+    /* After a failure, which is logged, the batch fails as a whole and is tried again. */
+    while (follow_next_session(&follower, session)) {
+    }
+    arena_fini(&arena);
+}

@@ -1,0 +1,223 @@
+#include "features/booking/promise.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/timetable.h"
+#include "features/booking/heard.h"
+#include "features/booking/places.h"
+
+/* ---- reading ---- */
+
+static struct promise read_promise(struct query *query, struct arena *arena)
+{
+    struct promise promise = {.ticket = arena_strdup(arena, query_text(query, 0)),
+                              .programme = arena_strdup(arena, query_text(query, 1)),
+                              .session = arena_strdup(arena, query_text(query, 2)),
+                              .place = arena_strdup(arena, query_text(query, 3)),
+                              .starts_at = query_int(query, 4),
+                              .ends_at = query_int(query, 5),
+                              .seats = (int32_t)query_int(query, 6),
+                              .turn_s = (int32_t)query_int(query, 7),
+                              .slots = 1 + (int32_t)query_int(query, 8),
+                              .capacity = (int32_t)query_int(query, 9),
+                              .hub_left = (int32_t)query_int(query, 10),
+                              .is_off = query_int(query, 11) != 0};
+    promise.state = (enum booking_state)booking_state_parse(query_text(query, 12));
+    return promise;
+}
+
+static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    size_t n = catalogue != NULL ? catalogue->notices_len : 0;
+    struct session_off *offs = arena_array(arena, n, sizeof *offs);
+    for (size_t i = 0; i < n; i++) {
+        if (catalogue->notices[i].is_sudden) {
+            offs[promises->offs_n++] = (struct session_off){
+                .session = arena_strdup(arena, catalogue->notices[i].sessions[0]), .why = {"", ""}};
+        }
+    }
+    promises->offs = offs;
+}
+
+struct promises promise_read(struct store *store, instant now, struct arena *arena)
+{
+    size_t max =
+        (size_t)db_int(store->db, 0, "SELECT count(*) FROM booking WHERE ends_at > ?1", "i", now);
+    struct promise *all = arena_array(arena, max, sizeof *all);
+    struct promises promises = {.all = all};
+    /* The || keeps SQLite from reading all bookings in the order of their sessions. */
+    struct query *query = db_query(
+        store->db,
+        "SELECT b.ticket, b.programme, b.session, coalesce(p.place, ''), b.starts_at, b.ends_at,"
+        " b.seats, b.turn_s, (SELECT count(*) FROM booking_slot x WHERE x.op = b.op),"
+        " coalesce(s.capacity, 0), coalesce(h.granted - h.returned - h.drawn, 0),"
+        " CASE WHEN b.state = 'cancelled' OR " BOOKING_IS_CUT_SHORT " THEN 1 ELSE 0 END,"
+        " CASE WHEN b.state <> 'cancelled' THEN b.state WHEN " BOOKING_HAS_WAITED
+        "  THEN 'waiting' ELSE 'booked' END"
+        " FROM booking b LEFT JOIN session s ON s.id = b.session"
+        " LEFT JOIN session_place p ON p.session = b.session"
+        " LEFT JOIN pool h ON h.session = b.session AND h.owner = 'hub'"
+        " WHERE b.ends_at > ?1 AND (b.state IN('booked', 'waiting', 'provisional', 'checked_in')"
+        "  OR " BOOKING_IS_CALLED_OFF " AND NOT EXISTS (SELECT 1 FROM staff_item i"
+        "   WHERE i.kind = '" ITEM_GIVEN_AWAY "' AND i.ref = b.ticket))"
+        " ORDER BY b.session || '', b.op",
+        "i", now);
+    while (promises.n < max && query_next(query)) {
+        all[promises.n++] = read_promise(query, arena);
+    }
+    query_end(query);
+    read_offs(store, &promises, arena);
+    return promises;
+}
+
+/* ---- one booking ---- */
+
+/* A party keeps its hours if the room's slots still add up to them. Otherwise it gets the whole
+ * slots that lie within them, or the first slot. A party that waits does so for one slot. */
+static void fit_into_room(const struct promise *promise, const struct catalogue *catalogue,
+                          instant now, struct promise_fate *fate)
+{
+    if (fate->starts_at != promise->starts_at) {
+        fate->is_off = fate->is_off || promise->slots > 1;
+    } else if (promise->state != BOOKING_WAITING) {
+        struct slot_fit fit = slots_fit(catalogue, promise->session, promise->ends_at, now);
+        /* A party that is in the room already keeps it for as long as it can. */
+        fate->is_off = !fit.is_open && (promise->starts_at > now || fit.ends_at <= now);
+        fate->ends_at = fit.ends_at;
+        fate->slots = fit.is_open ? fit.n : fit.n - 1;
+    }
+}
+
+/* An activity that gains or loses the words for its place has not gone anywhere. */
+static bool is_relocated(const struct promise *promise, const struct session_plan *plan)
+{
+    const char *place = text_in(plan->where, LANG_ZH);
+    return place[0] != '\0' && (promise->place[0] != '\0' || plan->is_elsewhere) &&
+           !str_equal(promise->place, place);
+}
+
+/* `plan` is NULL if the session no longer exists. */
+static struct promise_fate decide_one(const struct promise *promise,
+                                      const struct catalogue *catalogue,
+                                      const struct session_plan *plan, instant now)
+{
+    struct promise_fate fate = {.is_off = true};
+    const struct series *series = timetable_find_programme(catalogue, promise->programme);
+    bool has_come = promise->state == BOOKING_CHECKED_IN;
+    /* A child who is signed in must stay on that day's list until somebody collects it. */
+    bool is_in_care = has_come && (series == NULL || series->is_collected);
+    if (plan != NULL) {
+        fate = (struct promise_fate){
+            .is_off = plan->is_withdrawn || (is_in_care && day_of_instant(plan->starts_at) !=
+                                                               day_of_instant(promise->starts_at)),
+            .starts_at = plan->starts_at,
+            .ends_at = plan->ends_at,
+            .slots = 1,
+            .capacity = plan->series->bookable.capacity,
+            .loses_turn = promise->turn_s >= plan->ends_at - plan->starts_at,
+            .is_relocated = is_relocated(promise, plan)};
+        if (plan->series->is_room) {
+            fit_into_room(promise, catalogue, now, &fate);
+        }
+    }
+    fate.is_cut_short =
+        fate.is_off && has_come && (is_in_care || promise->is_off || promise->starts_at <= now);
+    return fate;
+}
+
+/* ---- bookings among each other ---- */
+
+static bool is_returning(const struct promise *promise, const struct promise_fate *fate)
+{
+    return promise->is_off && !fate->is_off && promise->state == BOOKING_BOOKED;
+}
+
+/* The places that other parties hold in the room during the hours of booking `own`. Of the bookings
+ * that return, only those before index `returned` count. */
+static int32_t count_taken(const struct promises *promises, const struct promise_fate *fates,
+                           size_t own, size_t returned)
+{
+    int32_t seats = 0;
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *other = &promises->all[i];
+        if (i != own && !fates[i].is_off && fates[i].starts_at < fates[own].ends_at &&
+            fates[own].starts_at < fates[i].ends_at && other->state != BOOKING_WAITING &&
+            (i < returned || !is_returning(other, &fates[i])) &&
+            str_equal(other->programme, promises->all[own].programme)) {
+            seats += other->seats;
+        }
+    }
+    return seats;
+}
+
+static bool is_of_room(const struct promise *promise)
+{
+    struct session_ref ref;
+    return session_id_parse(promise->session, &ref) && ref.start_s >= 0;
+}
+
+static void mark_given_away(const struct promises *promises, struct promise_fate *fates)
+{
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *promise = &promises->all[i];
+        if (is_returning(promise, &fates[i]) && is_of_room(promise) &&
+            count_taken(promises, fates, i, i) + promise->seats > fates[i].capacity) {
+            fates[i].is_off = fates[i].is_given_away = true;
+        }
+    }
+}
+
+/* The hub promotes these parties by an op of its own, as soon as it has followed the content. */
+static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
+{
+    const char *session = "";
+    int32_t left = 0, chosen = 0;
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *promise = &promises->all[i];
+        if (promise->state != BOOKING_WAITING || promise->is_off || fates[i].is_off) {
+            continue;
+        }
+        if (!str_equal(session, promise->session)) {
+            int32_t capacity = promise->starts_at > now ? fates[i].capacity : promise->capacity;
+            session = promise->session;
+            left = is_of_room(promise) ? capacity - count_taken(promises, fates, i, promises->n)
+                                       : promise->hub_left + capacity - promise->capacity;
+        }
+        fates[i].is_promoted = booking_promote(&promise->seats, 1, left, &chosen, 1) > 0;
+        left -= fates[i].is_promoted ? promise->seats : 0;
+    }
+}
+
+const struct promise_fate *promise_decide(const struct promises *promises,
+                                          const struct catalogue *catalogue, instant now,
+                                          struct arena *arena)
+{
+    struct promise_fate *fates = arena_array(arena, promises->n, sizeof *fates);
+    struct session_plan plan;
+    bool exists = false;
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *promise = &promises->all[i];
+        if (i == 0 || !str_equal(promise->session, promises->all[i - 1].session)) {
+            exists = catalogue_find_session(catalogue, promise->session, &plan);
+        }
+        fates[i] = decide_one(promise, catalogue, exists ? &plan : NULL, now);
+    }
+    mark_given_away(promises, fates);
+    mark_promoted(promises, fates, now);
+    return fates;
+}
+
+enum promise_news promise_find_news(const struct promise *promise, const struct promise_fate *fate)
+{
+    if (fate->is_off || promise->is_off) {
+        return !promise->is_off ? PROMISE_CALLED_OFF
+               : fate->is_off   ? PROMISE_KEPT
+                                : PROMISE_RESTORED;
+    }
+    bool is_moved = fate->starts_at != promise->starts_at || fate->ends_at != promise->ends_at ||
+                    fate->loses_turn;
+    return fate->is_promoted    ? PROMISE_PROMOTED
+           : is_moved           ? PROMISE_MOVED
+           : fate->is_relocated ? PROMISE_RELOCATED
+                                : PROMISE_KEPT;
+}

@@ -1,0 +1,91 @@
+/* The review counts the bookings that a draft will change, whatever their date or station. */
+#include "core/domain/number.h"
+#include "features/booking/guest.h"
+#include "features/objects/office.h"
+#include "features/studio/state.h"
+#include "support/check.h"
+
+static bool is_affected(struct office *office, struct editor *editor, const char *words)
+{
+    return office_says(objects_affected(office_studio(editor), LANG_EN, &office->arena), words);
+}
+
+static size_t count_to_tell(struct office *office, const char *station)
+{
+    struct concerned_row rows[4];
+    return guest_concerned(office->world.hub.store, station, office->world.clock.wall, rows, 4);
+}
+
+static void book(struct office *office, int kiosk, const char *id, const char *date)
+{
+    char ticket[TICKET_SIZE];
+    (void)link_book(&office->world.kiosks[kiosk], arena_printf(&office->arena, "%s.%s", id, date),
+                    1, "hub", 0, ticket);
+    station_settle(&office->world);
+    CHECK_STR(world_state(office->world.hub.store, ticket), "booked");
+}
+
+static void test_a_dated_draft(struct office *office)
+{
+    struct editor *head = &office->head;
+    day_number day = day_of_date((struct date){2026, 12, 2});
+    const char *id = office_create(office, head, CONTENT_SERIES, "{" CLASS ",'opens_days':21}");
+    book(office, 0, id, "2026-11-25");
+    book(office, 0, id, "2026-12-02");
+    book(office, 0, id, "2026-12-09");
+    office_change(office, head, CONTENT_SERIES, id, "'ends':'09:30'");
+    CHECK(is_affected(office, head, "3 bookings will move"));
+    studio_set_days(office_studio(head), day, day);
+    CHECK(is_affected(office, head, "1 booking will move"));
+    (void)office_publish(office, head);
+    CHECK_INT(count_to_tell(office, "demo"), 1);
+}
+
+static void test_a_holiday_at_another_station(struct office *office)
+{
+    const char *id =
+        office_create(office, &office->hill, CONTENT_SERIES,
+                      "{" CLASS ",'name':'山上的课','opens_days':21,"
+                      "'repeat':{'every':'week','weekdays':['thu'],'skip_holidays':true}}");
+    book(office, HILL_KIOSK, id, "2026-12-03");
+    office_change(office, &office->chief, CONTENT_CALENDAR, "2026",
+                  "'holidays':[{'name':'节','from':'2026-12-03','until':'2026-12-03'}]");
+    CHECK(is_affected(office, &office->chief, "“山上的课”: 1 booking will be cancelled"));
+    (void)office_publish(office, &office->chief);
+    CHECK_INT(count_to_tell(office, "hill"), 1);
+}
+
+/* It shows today's slots on every date, and its op names no end. */
+static void test_an_older_kiosk_books_an_hour(struct office *office)
+{
+    char ticket[TICKET_SIZE];
+    struct guest_row row = {.seats = 0};
+    struct test_kiosk *kiosk = &office->world.kiosks[0];
+    day_number day = day_of_date((struct date){2026, 11, 27});
+    instant starts_at = instant_of_day(day, 19 * HOUR_S);
+    office_change(office, &office->head, CONTENT_ROOM, "meeting", "'slot_minutes':30");
+    studio_set_days(office_studio(&office->head), day, 0);
+    (void)office_publish(office, &office->head);
+    number_make(1, 77, ticket);
+    (void)world_do(kiosk->store, &kiosk->env, OP_BOOK, ticket,
+                   arena_printf(&office->arena,
+                                ",\"session\":\"meeting.2026-11-27.1900\",\"seats\":1,"
+                                "\"pool\":\"hub\",\"starts_at\":%lld",
+                                (long long)starts_at),
+                   PROOF_NONE);
+    station_settle(&office->world);
+    CHECK(guest_find(office->world.hub.store, ticket, &office->arena, &row));
+    CHECK_INT(row.ends_at, starts_at + HOUR_S);
+    CHECK_INT(world_int(office->world.hub.store, "SELECT count(*) FROM booking_slot"), 1);
+}
+
+int main(void)
+{
+    struct office office;
+    office_open(&office);
+    test_a_dated_draft(&office);
+    test_a_holiday_at_another_station(&office);
+    test_an_older_kiosk_books_an_hour(&office);
+    office_close(&office);
+    return check_done();
+}
