@@ -486,7 +486,8 @@ static void add_called_off(struct store *store, struct catalogue *catalogue)
     enum { SHOWN_S = 60 * DAY_S }; /* longer than anybody shows a ticket of it */
     struct db *db = store->db;
     struct arena *arena = &store->catalogue_arena;
-    instant since = store->env->wall(store->env->ctx) - SHOWN_S;
+    /* A hub also shows the lists and figures of old sessions. */
+    instant since = is_hub(store) ? 0 : store->env->wall(store->env->ctx) - SHOWN_S;
     size_t max = (size_t)db_int(db, 0, "SELECT count(*) FROM session_off", ""), n = 0;
     struct session_off *offs = arena_array(arena, max, sizeof *offs);
     struct query *query =

@@ -466,6 +466,9 @@ bool studio_make_review(struct maker *maker)
     put_cautions(maker);
     timetable_put_question(maker);
     put_dangling(maker);
+    if (timetable_is_edited(studio)) {
+        maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));
+    }
     for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
         put_clash(maker, i);
     }

@@ -367,6 +367,22 @@ static void test_files_leave_the_past_alone(void)
     end(&scene);
 }
 
+static void test_a_session_stays_called_off(void)
+{
+    struct scene scene;
+    struct session_plan plan;
+    begin(&scene);
+    CHECK_INT(editor_send(&scene.editor, OP_SESSION_OFF,
+                          "\"session\":\"rider-tea.2026-11-25\",\"note\":\"下雨\"")
+                  .reason,
+              REASON_NONE);
+    station_wait(&scene.world, 100);
+    catalogue_forget(scene.hub);
+    CHECK(catalogue_find_session(store_catalogue(scene.hub), "rider-tea.2026-11-25", &plan) &&
+          plan.is_withdrawn);
+    end(&scene);
+}
+
 static void test_an_offline_kiosk_knows_the_plan(void)
 {
     struct scene scene;
@@ -470,6 +486,7 @@ int main(void)
     test_an_edit_in_the_middle_of_a_day();
     test_single_sessions_of_two_timetables();
     test_files_leave_the_past_alone();
+    test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();
     test_an_older_kiosk_books_across_a_dated_change();
     test_an_edit_by_a_clock_that_was_ahead();

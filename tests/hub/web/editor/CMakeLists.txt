@@ -15,3 +15,9 @@ yizhan_test(test_editor_sections REPEATS SOURCES test_sections.c bench.c filled.
   LINKS store_fixture hub)
 yizhan_test_seconds(30 test_editor_sections)
 yizhan_long_tests(test_counter_editor test_editor_merge test_editor_sections)
+
+add_test(NAME counter_timetable
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_timetable.py)
+set_tests_properties(counter_timetable PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(counter_timetable)
