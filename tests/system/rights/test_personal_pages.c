@@ -60,7 +60,7 @@ static void add_path(struct crawl *crawl, const char *path)
 
 static void check_silent(const char *path, const char *text)
 {
-    if (find_mark(text) != '\0') {
+    if (text != NULL && find_mark(text) != '\0') {
         check_fail("%s: a kiosk would speak “%s”", path, text);
     }
 }
