@@ -97,38 +97,6 @@ static bool is_let_in(const struct application *a)
     return row_int(a->body.json, "there") != 0;
 }
 
-/* A kiosk of an earlier release names no end, and shows today's timetable on every date. Returns
- * the length that it has shown if the session's date has another one; otherwise 0. */
-static instant find_length_shown(const struct application *a, instant starts_at)
-{
-    struct session_plan plan;
-    if (!is_hub(a->store) || str_equal(a->op->kiosk, "hub") || is_let_in(a) ||
-        !session_lookup(a->store, a->body.session, &plan) || plan.change != NULL) {
-        return 0;
-    }
-    const struct series *today =
-        catalogue_find_bookable(store_catalogue_locked(a->store), plan.series->id);
-    if (today == NULL ||
-        (!today->is_room && today->bookable.starts_s != second_of_instant(starts_at))) {
-        return 0;
-    }
-    const struct bookable *shown = &today->bookable;
-    instant length_s = today->is_room ? shown->slot_s : shown->ends_s - shown->starts_s;
-    int64_t slots = row_int(a->body.json, "slots");
-    return length_s != plan.ends_at - plan.starts_at ? length_s * (slots > 1 ? slots : 1) : 0;
-}
-
-instant booking_read_said_end(const struct application *a)
-{
-    instant starts_at = row_int(a->body.json, "starts_at");
-    instant ends_at = row_int(a->body.json, "ends_at");
-    if (a->kind == OP_BOOK && ends_at == 0 && starts_at > 0 && starts_at < INT64_MAX / 2) {
-        ends_at = starts_at + find_length_shown(a, starts_at);
-    }
-    bool is_valid = starts_at > 0 && ends_at > starts_at && ends_at - starts_at <= DAY_S;
-    return a->kind == OP_BOOK && is_valid ? ends_at : 0;
-}
-
 static void book_judge(struct application *a)
 {
     slots_aim(a);
@@ -308,61 +276,7 @@ static void book_effect(struct application *a)
     feed_mark(a->store, "session", a->body.session);
 }
 
-/* ---- moves of a booking ---- */
-
-static bool takes_place(enum booking_state state)
-{
-    return state == BOOKING_BOOKED || state == BOOKING_CHECKED_IN;
-}
-
-void booking_move(struct application *a, const char *ticket, const struct booking_row *row,
-                  enum booking_state to)
-{
-    struct db *db = a->store->db;
-    enum booking_state from = row->facts.state;
-    db_run(db, "UPDATE booking SET state = ?2, is_offered = 0, answer_by = 0 WHERE ticket = ?1",
-           "ss", ticket, booking_state_word(to));
-    if ((from == BOOKING_WAITING) != (to == BOOKING_WAITING)) {
-        int64_t parties = to == BOOKING_WAITING ? 1 : -1;
-        db_run(db,
-               "UPDATE session SET waiting_seats = waiting_seats + ?2,"
-               " waiting_parties = waiting_parties + ?3 WHERE id = ?1",
-               "sii", row->session, parties * row->seats, parties);
-    }
-    if ((from == BOOKING_CHECKED_IN) != (to == BOOKING_CHECKED_IN)) {
-        check_in_mark_figures(a, row);
-    }
-    if (takes_place(from) && !takes_place(to)) {
-        pool_give_up(a, row->session, row->seats);
-        extent_give_up(a, ticket, row);
-    } else if (!takes_place(from) && takes_place(to)) {
-        pool_draw(a, row->session, "hub", row->seats, ticket);
-        extent_take(a, ticket, row);
-    }
-    if (from != BOOKING_BOOKED && from != BOOKING_WAITING && from != BOOKING_PROVISIONAL &&
-        takes_place(to)) {
-        change_follow_reopened(a, row);
-    }
-    feed_mark(a->store, "session", row->session);
-}
-
-void booking_follow_end(struct application *a, const char *ticket, instant ends_at)
-{
-    db_run(a->store->db,
-           "UPDATE envelope SET erase_at = ?2 + erase_days * 86400 WHERE erase_at IS NOT NULL"
-           " AND op = (SELECT op FROM booking WHERE ticket = ?1)",
-           "si", ticket, ends_at);
-    collect_follow_dates(a, ticket);
-}
-
-void booking_settle(struct application *a, struct verdict verdict)
-{
-    a->verdict = verdict;
-    a->verdict.judged_at = a->judged_at;
-    if (!is_hub(a->store) && verdict.code == VERDICT_ACCEPTED) {
-        verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
-    }
-}
+/* ---- cancel ---- */
 
 static void cancel_judge(struct application *a)
 {

@@ -264,16 +264,6 @@ void change_late_booking(struct application *a, const struct session_plan *plan)
     }
 }
 
-void change_follow_reopened(struct application *a, const struct booking_row *row)
-{
-    struct session_plan plan;
-    if (a->kind != OP_CHANGE &&
-        (!session_lookup(a->store, row->session, &plan) || plan.is_withdrawn ||
-         plan.starts_at != row->facts.starts_at || plan.ends_at != row->facts.ends_at)) {
-        due_set_content(a->store);
-    }
-}
-
 bool change_has_called_off(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,

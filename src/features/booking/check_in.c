@@ -1,7 +1,6 @@
 /* Checking in: by a slip, by staff, or by a scan that an offline kiosk could only record. */
 #include "base/str.h"
 #include "core/staff/right.h"
-#include "core/store/counted_changes.h"
 #include "core/store/retired.h"
 #include "features/booking/check_in_undo.h"
 #include "features/booking/collect.h"
@@ -138,7 +137,7 @@ void check_in_effect(struct application *a)
         return;
     }
     if (row.facts.state == BOOKING_CHECKED_IN && party_is_answered(a)) {
-        check_in_mark_figures(a, &row);
+        booking_mark_figures(a, &row);
     } else {
         booking_move(a, a->body.ticket, &row, BOOKING_CHECKED_IN);
         ticket_event_add(a, a->body.ticket, "check_in", "");
@@ -155,14 +154,4 @@ bool check_in_was_to_cancel(struct application *a, const struct booking_row *row
                   " LIMIT 1",
                   "si", a->body.ticket, a->judged_at - SCAN_TO_CANCEL_S) != 0 &&
            !collect_is_over(a->store, a->body.ticket);
-}
-
-void check_in_mark_figures(struct application *a, const struct booking_row *row)
-{
-    struct arena arena = {0};
-    const struct series *series = find_series(a->store, row->session, &arena);
-    if (series != NULL && !series->is_room && is_hub(a->store)) {
-        counted_changes_mark_day(a->store, series->station, day_of_instant(row->facts.starts_at));
-    }
-    arena_fini(&arena);
 }

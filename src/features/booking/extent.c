@@ -52,6 +52,39 @@ struct slot_fit slots_fit(const struct catalogue *catalogue, const char *session
     return fit;
 }
 
+/* A kiosk of an earlier release names no end, and shows today's timetable on every date. Returns
+ * the length that it has shown if the session's date has another one; otherwise 0. */
+static instant find_length_shown(const struct application *a, instant starts_at)
+{
+    struct session_plan plan;
+    if (!is_hub(a->store) || str_equal(a->op->kiosk, "hub") ||
+        row_int(a->body.json, "there") != 0 || !session_lookup(a->store, a->body.session, &plan) ||
+        plan.change != NULL) {
+        return 0;
+    }
+    const struct series *today =
+        catalogue_find_bookable(store_catalogue_locked(a->store), plan.series->id);
+    if (today == NULL ||
+        (!today->is_room && today->bookable.starts_s != second_of_instant(starts_at))) {
+        return 0;
+    }
+    const struct bookable *shown = &today->bookable;
+    instant length_s = today->is_room ? shown->slot_s : shown->ends_s - shown->starts_s;
+    int64_t slots = row_int(a->body.json, "slots");
+    return length_s != plan.ends_at - plan.starts_at ? length_s * (slots > 1 ? slots : 1) : 0;
+}
+
+instant booking_read_said_end(const struct application *a)
+{
+    instant starts_at = row_int(a->body.json, "starts_at");
+    instant ends_at = row_int(a->body.json, "ends_at");
+    if (a->kind == OP_BOOK && ends_at == 0 && starts_at > 0 && starts_at < INT64_MAX / 2) {
+        ends_at = starts_at + find_length_shown(a, starts_at);
+    }
+    bool is_valid = starts_at > 0 && ends_at > starts_at && ends_at - starts_at <= DAY_S;
+    return a->kind == OP_BOOK && is_valid ? ends_at : 0;
+}
+
 void slots_aim(struct application *a)
 {
     struct session_plan first;

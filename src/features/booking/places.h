@@ -45,7 +45,7 @@ bool facts_is_sharer(struct application *application);
 bool booking_gather_holder(struct application *application, const char *session,
                            struct booking_facts *facts);
 
-/* booking.c */
+/* move.c */
 /* The verdict on a move: a kiosk refuses what it knows to be impossible; only the hub accepts. */
 void booking_settle(struct application *application, struct verdict verdict);
 /* The new state, and what it means for places and the waiting list: a place that comes free goes to
@@ -54,8 +54,8 @@ void booking_move(struct application *application, const char *ticket,
                   const struct booking_row *row, enum booking_state to);
 /* Personal data is erased a set number of days after the booking ends, so this moves that date. */
 void booking_follow_end(struct application *application, const char *ticket, instant ends_at);
-/* The end that the visitor read when booking. It is 0 if the op does not say, or is no booking. */
-instant booking_read_said_end(const struct application *application);
+/* Has the figures of the booking's month counted again. */
+void booking_mark_figures(struct application *application, const struct booking_row *row);
 
 /* check_in.c */
 void check_in_judge(struct application *application);
@@ -63,8 +63,6 @@ void check_in_effect(struct application *application);
 /* Whether the op, a cancellation at an offline kiosk, follows the scan that opened the slip there
  * and has checked the booking in. */
 bool check_in_was_to_cancel(struct application *application, const struct booking_row *row);
-/* Has the figures of the booking's month counted again. */
-void check_in_mark_figures(struct application *application, const struct booking_row *row);
 
 /* party.c: whether the op says who of the party came, why that is refused, and its effect. */
 bool party_is_answered(const struct application *application);
@@ -81,6 +79,8 @@ struct slot_fit {
  * that is over at `now` may be withdrawn. */
 struct slot_fit slots_fit(const struct catalogue *catalogue, const char *session, instant until,
                           instant now);
+/* The end that the visitor read when booking. It is 0 if the op does not say, or is no booking. */
+instant booking_read_said_end(const struct application *application);
 /* Sets the op's number of slots by the end that the visitor read, since the slots may have another
  * length by now. */
 void slots_aim(struct application *application);
@@ -143,8 +143,6 @@ void pool_follow_content(struct application *application);
 /* A booking that was just made by what a terminal knew: what has become of its session since
  * (hub). */
 void change_late_booking(struct application *application, const struct session_plan *plan);
-/* A booking that was closed is open again, and may have missed a change. */
-void change_follow_reopened(struct application *application, const struct booking_row *row);
 /* Adds the event, and puts the holder on the list of people to tell. `was_at` is the old start. */
 void change_tell(struct application *application, const char *ticket, const char *event,
                  const char *note, instant was_at);
