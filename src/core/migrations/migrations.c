@@ -588,6 +588,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_39_party},
     {format_40_timelines},
     {format_41_posts},
+    {format_42_visits},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -80,6 +80,14 @@ static void come_back(struct store *store, instant now)
            "UPDATE due SET at = ?1 WHERE at > ?1"
            " AND kind IN('ladder','staff_watch','staff_news','sensor','alarm_chain','drill')",
            "i", now);
+    /* The reminder of a transfer is never more than a week away. */
+    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 + ?2 AND kind = 'care_move'", "ii", now,
+           7 * (int64_t)DAY_S);
+    /* News goes out once under its key, which names a day that is yet to come. */
+    db_run(store->db,
+           "UPDATE notification SET key = 'ahead/' || key WHERE created_at >= ?1"
+           " AND topic = 'staff_news' AND substr(key, 1, 5) = 'news/'",
+           "i", instant_of_day(day_of_instant(now) + 1, 0));
     /* An edit of a timetable would not count before the day on which it seemed to be made. */
     db_run(store->db,
            "INSERT INTO due(kind, key, at) SELECT 'timelines', '', 1"

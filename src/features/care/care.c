@@ -53,6 +53,7 @@ static const struct replica_row rows[] = {
 static const struct derived_row derived[] = {
     {"care_file", "person, station, steward, is_carried, sealed, opened_at, signed_at, closed_at"},
     {"care_rhythm", "person, kind, since, consent"},
+    /* An upgrade gives earlier entries the present building, so that is not compared. */
     {"care_entry", "id, op, person, day, at, turn, way, result, member, grid, undone, back_on"},
     {"care_event", "person, turn, at, kind, member, ref, consent"},
     {0},

@@ -102,10 +102,12 @@ void care_enter_effect(struct application *a)
     hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
     db_run(a->store->db,
            "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
-           " back_on) VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11) ON CONFLICT DO NOTHING",
-           "sisiiissssi", id, a->n, row_text(a->body.json, "person"), row_int(a->body.json, "day"),
-           a->judged_at, a->turn, row_text(a->body.json, "way"), word,
-           result == CARE_UNSEEN ? "" : a->body.by, file.person.grid, read_back(a));
+           " back_on, estate, building)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13) ON CONFLICT DO NOTHING",
+           "sisiiissssisi", id, a->n, row_text(a->body.json, "person"),
+           row_int(a->body.json, "day"), a->judged_at, a->turn, row_text(a->body.json, "way"), word,
+           result == CARE_UNSEEN ? "" : a->body.by, file.person.grid, read_back(a),
+           file.person.estate, (int64_t)file.person.building);
     feed_mark(a->store, "care_entry", id);
     if (has_file && care_result_tells_register(result)) {
         tell_register(a, &file.person);

@@ -18,7 +18,7 @@ const char *const care_consents[CARE_CONSENTS] = {"self", "spouse", "child", "gu
 
 /* ---- reading ---- */
 
-bool care_file_find(struct store *store, const char *person, struct care_file *out)
+static bool read_file(struct store *store, const char *person, struct care_file *out)
 {
     *out = (struct care_file){.is_over = true};
     if (!people_find(store, person, &out->person)) {
@@ -41,6 +41,17 @@ bool care_file_find(struct store *store, const char *person, struct care_file *o
     out->is_over = out->closed_at != 0 || person_has_ended(&out->person);
     query_end(query);
     return true;
+}
+
+bool care_file_find(struct store *store, const char *person, struct care_file *out)
+{
+    struct member steward;
+    bool is_there = read_file(store, person, out);
+    if (out->steward[0] != '\0' && !(member_find(store, out->steward, &steward) &&
+                                     care_may_be_steward(&steward, out->person.station))) {
+        out->steward[0] = '\0';
+    }
+    return is_there;
 }
 
 struct care_files care_files_of(struct store *store, const char *station, bool is_over,
@@ -368,7 +379,7 @@ void care_file_put(struct store *store, const char *person)
     struct care_file file;
     struct buf body = {0};
     char scope[48];
-    if (!care_file_find(store, person, &file)) {
+    if (!read_file(store, person, &file)) {
         return;
     }
     buf_printf(&body, "{\"is_carried\":%d", file.is_carried);

@@ -27,7 +27,7 @@ extern const char *const care_consents[CARE_CONSENTS];
 
 struct care_file {
     struct person person;
-    char steward[CONTENT_ID_SIZE]; /* "": nobody */
+    char steward[CONTENT_ID_SIZE]; /* "": nobody, or somebody who is no longer in post */
     bool is_carried, is_over;
     int64_t sealed; /* hub: the op whose envelope has needs and ability; 0: none */
     instant opened_at, signed_at, closed_at;

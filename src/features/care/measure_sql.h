@@ -4,9 +4,9 @@
 
 #include "core/store/measure_sql.h"
 
-#define CARED(result)                                                                                            \
-    "SELECT e.day, 1, e.grid, '', e.person, '', p.estate, p.building, 0 FROM care_file f"                        \
-    " JOIN resident p ON p.id = f.person JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS( \
+#define CARED(result)                                                                              \
+    "SELECT e.day, 1, e.grid, '', e.person, '', e.estate, e.building, 0 FROM care_file f"          \
+    " JOIN care_entry e ON e.person = f.person WHERE f.station = ?1" ON_DAYS(                      \
         "e.day") " AND e.result = '" result "' AND e.undone = ''"
 
 #endif

@@ -90,7 +90,10 @@ bool care_move_is_open(const struct care_move *move)
 
 bool care_move_is_late(const struct care_move *move, instant now)
 {
-    return care_move_is_open(move) && now - move->asked_at >= CARE_MOVE_LATE_DAYS * (instant)DAY_S;
+    /* If the clock was ahead when it was asked for, nobody knows how long it has waited. */
+    instant waited_s = now - move->asked_at;
+    return care_move_is_open(move) &&
+           (waited_s >= CARE_MOVE_LATE_DAYS * (instant)DAY_S || waited_s < -DAY_S);
 }
 
 bool care_move_can_reach(const struct catalogue *catalogue, const char *origin,

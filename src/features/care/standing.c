@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/replica.h"
 
 enum { LATER_DAYS = 3, AWAY_DAYS = 3, HOSPITAL_DAYS = 7, SHUT_LOOKS = 2, UNKEPT_VISIT_DAYS = 7 };
 
@@ -272,12 +273,23 @@ static void read_rhythms(struct store *store, const struct care_file *file,
     }
 }
 
+/* Whether the state dates from when the resident was entered, which is no news of her. After a
+ * merge that can be later than her first visits. Only the hub can tell. */
+static bool is_as_entered(struct store *store, const struct person *person)
+{
+    struct op_id first = {0};
+    return is_hub(store) && hex_decode(person->id, first.bytes, sizeof first.bytes) &&
+           db_int(store->db, 0, "SELECT judged_at FROM op WHERE id = ?1", "b", first.bytes,
+                  sizeof first.bytes) == person->state_at;
+}
+
 /* Staff may say in the register, and in no entry, that somebody is in hospital or back. */
-static void count_register(struct tally *tally, const struct person *person,
+static void count_register(struct store *store, struct tally *tally, const struct person *person,
                            enum person_state by_entries)
 {
     day_number day = day_of_instant(person->state_at);
-    if (person->state_at > tally->file->opened_at) {
+    if (tally->failed_on != 0 && person->state_at > tally->file->opened_at &&
+        !is_as_entered(store, person)) {
         tally->failed_on = 0;
     }
     tally->stay = person->state == PERSON_IN_HOSPITAL ? begin_stay(day, person->state_at)
@@ -294,16 +306,26 @@ static void count_register(struct tally *tally, const struct person *person,
     }
 }
 
+/* The last day of which an entry can tell. Later ones were made while the hub's clock was ahead,
+ * and would outweigh everything until their day came. A kiosk cannot trust its clock so far. */
+static day_number find_last_day(struct store *store, instant now)
+{
+    instant wall = store->env->wall(store->env->ctx);
+    return is_hub(store) && wall >= EARLIEST_CLOCK ? day_of_instant(wall > now ? wall : now) + 1
+                                                   : INT32_MAX;
+}
+
 /* What came before the last visit that found them has no bearing. Without a recent one, a failed
  * visit or a stay in hospital must not be forgotten merely because it is old. */
-static int64_t find_first_day(struct store *store, const struct person *person, day_number today)
+static int64_t find_first_day(struct store *store, const struct person *person, day_number today,
+                              day_number last)
 {
     day_number reach = today - CARE_REACH_DAYS;
     int64_t seen_on =
         db_int(store->db, 0,
-               "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND way = 'visit'"
-               " AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
-               "si", person->id, (int64_t)reach);
+               "SELECT day FROM care_entry WHERE person = ?1 AND day > ?2 AND day <= ?3"
+               " AND way = 'visit' AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
+               "sii", person->id, (int64_t)reach, (int64_t)last);
     if (seen_on != 0) {
         return seen_on;
     }
@@ -313,28 +335,35 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
     return least(reach, care_find_last_contact(store, person->id));
 }
 
-static void read_entries(struct store *store, const struct person *person, day_number today,
+static void read_entries(struct store *store, const struct person *person, instant now,
                          struct tally *tally)
 {
     enum person_state by_entries = PERSON_HERE;
     bool is_register_due = true; /* its word is not counted yet, and came of no entry */
-    int64_t first = find_first_day(store, person, today);
+    day_number last = find_last_day(store, now);
+    int64_t first = find_first_day(store, person, day_of_instant(now), last);
     struct query *query = db_query(store->db,
-                                   "SELECT day, way, result, at, back_on FROM care_entry"
-                                   " WHERE person = ?1"
-                                   " AND day >= ?2 AND undone = '' ORDER BY day, at, turn",
-                                   "si", person->id, first);
+                                   "SELECT day, way, result, at, back_on, op FROM care_entry"
+                                   " WHERE person = ?1 AND day >= ?2 AND day <= ?3"
+                                   " AND undone = '' ORDER BY day, at, turn",
+                                   "sii", person->id, first, (int64_t)last);
     while (query_next(query)) {
         day_number day = (day_number)query_int(query, 0);
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
         bool is_later = query_int(query, 3) >= person->state_at;
+        /* The register has heard of this stay, and says that it is over. A merge can lose its end.
+         */
+        if (result == CARE_HOSPITAL && person->state == PERSON_HERE &&
+            query_int(query, 3) > person->state_at && (is_hub(store) || query_int(query, 5) == 0)) {
+            result = CARE_HOME;
+        }
         if (care_result_tells_register(result)) {
             is_register_due = is_register_due && query_int(query, 3) != person->state_at &&
                               !(is_later && by_entries == person->state);
         }
         if (is_register_due && is_later && day >= day_of_instant(person->state_at)) {
-            count_register(tally, person, by_entries);
+            count_register(store, tally, person, by_entries);
             is_register_due = false;
         }
         by_entries = result == CARE_SEEN || result == CARE_HOME ? PERSON_HERE
@@ -348,7 +377,7 @@ static void read_entries(struct store *store, const struct person *person, day_n
         }
     }
     if (is_register_due) {
-        count_register(tally, person, by_entries);
+        count_register(store, tally, person, by_entries);
     }
 }
 
@@ -431,9 +460,21 @@ static day_number find_unkept(const struct tally *tally, day_number today)
     return first;
 }
 
-static void stand_under(struct store *store, const struct care_file *file,
+/* What the register was told while the clock was ahead counts from when the file was opened. */
+static struct care_file correct_times(struct store *store, struct care_file file, instant now)
+{
+    day_number last = find_last_day(store, now);
+    if (day_of_instant(file.person.state_at) > last) {
+        file.person.state_at =
+            day_of_instant(file.opened_at) > last ? EARLIEST_CLOCK : file.opened_at;
+    }
+    return file;
+}
+
+static void stand_under(struct store *store, const struct care_file *stored,
                         const struct care_plan *plan, instant now, struct care_standing *out)
 {
+    const struct care_file corrected = correct_times(store, *stored, now), *file = &corrected;
     struct tally tally = {.out = out, .file = file};
     *out = (struct care_standing){.alert = CARE_CALM};
     if (file->is_over) {
@@ -448,7 +489,7 @@ static void stand_under(struct store *store, const struct care_file *file,
         out->stay = find_stay(store, &tally);
         return;
     }
-    read_entries(store, &file->person, day_of_instant(now), &tally);
+    read_entries(store, &file->person, now, &tally);
     for (size_t i = 0; i < out->dues_len; i++) {
         out->dues[i].day = later_of(out->dues[i].day, out->dues[i].since);
     }

@@ -36,16 +36,18 @@ static void remind(struct store *store, const struct due_row *due, instant now)
     struct message_context context = message_begin(store, &arena, station, now);
     instant allowed_at = escalation_after_quiet(context.settings, now);
     int64_t late = 0;
-    bool is_open = false;
+    const struct care_move *own = NULL;
     for (size_t i = care_move_list_open(store, &arena, &moves); i-- > 0;) {
         if (concerns(&moves[i], station)) {
             late += care_move_is_late(&moves[i], now);
-            is_open = is_open || str_equal(make_key(&arena, moves[i].op, station), due->key);
+            own = str_equal(make_key(&arena, moves[i].op, station), due->key) ? &moves[i] : own;
         }
     }
-    if (!is_open) {
+    if (own == NULL) {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
+    } else if (!care_move_is_late(own, now)) { /* The clock has come back. */
+        due_set(store, due->kind, due->key, own->asked_at + WEEK_S);
     } else if (allowed_at > now) {
         due_set(store, due->kind, due->key, allowed_at);
     } else {

@@ -24,7 +24,9 @@ static void start(struct scene *scene)
 {
     *scene = (struct scene){.hub = NULL};
     stage_start_with(&scene->stage, ",'mute':['kiosk']",
-                     ",['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}]");
+                     ",['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}],"
+                     "['estate','far',{'id':'far','station':'next','grid':'g2','name':'Far',"
+                     "'buildings':[{'first':1,'last':1}]}]");
     scene->hub = scene->stage.world.hub.store;
     stage_add_channel(&scene->stage, "robot", MESSAGING_WECOM, "demo");
     stage_add_channel(&scene->stage, "hook", MESSAGING_WEBHOOK, "demo");
@@ -386,6 +388,127 @@ static void test_new_terms_are_not_shown_as_signed(void)
     stop(&scene);
 }
 
+static void ask_for_transfer(struct scene *scene)
+{
+    submit(scene, OP_CARE_MOVE,
+           json_pack("{ss ss ss ss}", "person", scene->person, "to", "next", "estate", "far",
+                     "consent", "self"),
+           NULL);
+}
+
+/* Returns the routes of the messages at that time. The monotonic clock does not follow. */
+static const char *set_hub_clock(struct scene *scene, int day, int hour)
+{
+    scene->stage.world.clock.wall = instant_of_day(day_of_instant(TEST_NOW) + day, hour * HOUR_S);
+    stage_clear(&scene->stage);
+    stage_pass(&scene->stage, 1);
+    return stage_take_routes(&scene->stage);
+}
+
+static bool hears(struct scene *scene, int day, const char *words)
+{
+    (void)set_hub_clock(scene, day, 10);
+    return stage_has_said(&scene->stage, words);
+}
+
+static void test_a_transfer_outlasts_a_wrong_clock(bool is_asked_ahead)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "week");
+    if (!is_asked_ahead) {
+        ask_for_transfer(&scene);
+    }
+    CHECK_INT(hears(&scene, 400, "转档"), !is_asked_ahead);
+    if (is_asked_ahead) {
+        ask_for_transfer(&scene);
+    }
+    CHECK_INT(hears(&scene, 1, "转档"), is_asked_ahead);
+    CHECK(!hears(&scene, 6, "转档"));
+    (void)set_hub_clock(&scene, 8, 3);
+    CHECK(hears(&scene, 9, "转档"));
+    stop(&scene);
+}
+
+static void test_follow_ups_outlast_a_wrong_clock(void)
+{
+    struct scene scene;
+    start(&scene);
+    const char *ill = add_elder(&scene, "week"), *silent = add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    CHECK(hears(&scene, 20, "上门没见到"));
+    enter(&scene, "visit", "seen");
+    scene.person = ill;
+    enter(&scene, "visit", "hospital");
+    CHECK_STR(set_hub_clock(&scene, 1, 10), "");
+    scene.person = silent;
+    enter(&scene, "visit", "no_answer");
+    CHECK(hears(&scene, 3, "上门没见到"));
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED);
+    CHECK(hears(&scene, 10, "上门没见到"));
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED | CARE_CONCERN_HOSPITAL);
+    /* The day that the clock had shown gets its message too. */
+    add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    CHECK(hears(&scene, 20, "上门没见到"));
+    stop(&scene);
+}
+
+static void merge(struct scene *scene, const char *duplicate, const char *kept)
+{
+    submit(scene, OP_RESIDENT,
+           json_pack("{ss ss si ss si ss si}", "station", "demo", "estate", "e", "building", 77,
+                     "person", kept, "version", 1, "merge", duplicate, "merge_version", 1),
+           json_pack("{ss}", "name", MARKER));
+    scene->person = kept;
+}
+
+static void test_a_merge_keeps_a_failed_visit(void)
+{
+    struct scene scene;
+    start(&scene);
+    const char *duplicate = add_elder(&scene, "week");
+    enter(&scene, "visit", "no_answer");
+    (void)leap(&scene, 1, 10);
+    merge(&scene, duplicate, add_elder(&scene, "week"));
+    CHECK_STR(leap(&scene, 2, 9), TOLD);
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED);
+    stop(&scene);
+}
+
+/* The duplicate's stay was ended in the register, which the merge forgets. */
+static void test_a_merge_brings_back_no_stay(void)
+{
+    struct scene scene;
+    start(&scene);
+    const char *kept = add_elder(&scene, "week"), *duplicate = add_elder(&scene, "week");
+    (void)leap(&scene, 1, 10);
+    enter(&scene, "visit", "hospital");
+    (void)leap(&scene, 2, 10);
+    submit(&scene, OP_RESIDENT_STATE, json_pack("{ss ss}", "person", duplicate, "state", "here"),
+           NULL);
+    merge(&scene, duplicate, kept);
+    enter(&scene, "visit", "no_answer");
+    CHECK_STR(leap(&scene, 4, 9), TOLD);
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED);
+    stop(&scene);
+}
+
+/* No op leaves a file in this state, so the test changes the table itself. */
+static void test_a_steward_out_of_post_counts_as_none(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "week");
+    CHECK_INT(list_concerns(&scene), 0);
+    db_script(store_db(scene.hub), "UPDATE member SET station = 'next' WHERE id = 'liu'");
+    CHECK_INT(list_concerns(&scene), CARE_CONCERN_NO_STEWARD);
+    CHECK(is_reminded(&scene, &scene.stage.head, "care.without"));
+    CHECK(says(open_path(&scene, &scene.stage.head.member, "care/files/without"), MARKER));
+    db_script(store_db(scene.hub), "UPDATE member SET station = 'demo' WHERE id = 'liu'");
+    stop(&scene);
+}
+
 /* One knock in ten is unanswered. Those elders are rung or seen late on the next day. */
 static void test_an_ordinary_month_disturbs_nobody(void)
 {
@@ -439,5 +562,11 @@ int main(int argc, char **argv)
     test_a_manager_of_two_stations_finds_the_alert();
     test_an_entry_is_taken_back_and_restored();
     test_new_terms_are_not_shown_as_signed();
+    test_a_transfer_outlasts_a_wrong_clock(false);
+    test_a_transfer_outlasts_a_wrong_clock(true);
+    test_follow_ups_outlast_a_wrong_clock();
+    test_a_merge_keeps_a_failed_visit();
+    test_a_merge_brings_back_no_stay();
+    test_a_steward_out_of_post_counts_as_none();
     return check_done();
 }

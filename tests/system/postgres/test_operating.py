@@ -151,6 +151,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE alarm DROP COLUMN ticket CASCADE, DROP COLUMN is_discreet CASCADE;"
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"
              "ALTER TABLE care_entry DROP COLUMN back_on CASCADE;"
+             "ALTER TABLE care_entry DROP COLUMN estate CASCADE, DROP COLUMN building CASCADE;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
              "ALTER TABLE channel DROP COLUMN limits; ALTER TABLE channel DROP COLUMN party;"
              "ALTER TABLE channel_try DROP COLUMN service;"
