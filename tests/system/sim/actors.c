@@ -19,6 +19,7 @@
 #include "programme.h"
 #include "riders.h"
 #include "scans.h"
+#include "timetables.h"
 #include "trace.h"
 
 enum {
@@ -210,9 +211,7 @@ static void act_book(struct act *act, const struct session_pick *wanted)
     const char *helper = rng_chance(act->rng, 100) ? ",\"helper\":\"officer-1\"" : "";
     buf_printf(&act->body, "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\"%s",
                act->told.ticket, pick.id, (int)seats, is_online ? "hub" : act->kiosk_id, helper);
-    if (pick.is_time_said) {
-        buf_printf(&act->body, ",\"starts_at\":%lld", (long long)pick.starts_at);
-    }
+    programme_put_read(&pick, &act->body);
     buf_putc(&act->body, '}');
 }
 
@@ -415,6 +414,7 @@ static void visit(struct world *world, struct kiosk_node *kiosk, struct rng *rng
     if (dice < 46) {
         struct session_pick pick = programme_pick_session(rng, true_now(world));
         editors_offer_session(world, kiosk, true_now(world), &pick);
+        timetables_offer(world, kiosk, true_now(world), &pick);
         if (take_number(&act)) {
             act_book(&act, &pick);
             submit(&act);

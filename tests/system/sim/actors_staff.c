@@ -14,6 +14,7 @@
 #include "hub_node.h"
 #include "namesakes.h"
 #include "relocations.h"
+#include "timetables.h"
 #include "trace.h"
 
 enum op_kind actors_staff_move(struct rng *rng, const char *state)
@@ -285,6 +286,9 @@ void actors_staff(struct world *world)
         }
         if (hub_stands(world)) {
             relocations_act(world);
+        }
+        if (hub_stands(world)) {
+            timetables_act(world);
         }
         if (hub_stands(world)) {
             editors_act(world);

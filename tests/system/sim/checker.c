@@ -21,6 +21,7 @@
 #include "scans.h"
 #include "sensors.h"
 #include "sightings.h"
+#include "timetables.h"
 #include "trace.h"
 
 /* ---- personal data ---- */
@@ -89,6 +90,9 @@ void expect_no_rows(struct world *world, struct db *db, const char *sql, const c
     db_clear(db);
 }
 
+#define HAS_RETURNED                                                                               \
+    "EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = i.ref AND e.kind = 'held')"
+
 static void check_places(struct world *world, struct db *db)
 {
     expect_no_rows(
@@ -97,7 +101,8 @@ static void check_places(struct world *world, struct db *db)
         " (SELECT s.id, s.capacity,"
         "   coalesce((SELECT sum(granted - returned - drawn) FROM pool WHERE session = s.id), 0)"
         "    AS pools,"
-        "   coalesce((SELECT sum(seats) FROM booking WHERE session = s.id"
+        "   coalesce((SELECT sum(seats) FROM booking WHERE op IN (SELECT op FROM booking"
+        "    WHERE session = s.id UNION ALL SELECT op FROM booking_slot WHERE session = s.id)"
         "    AND state IN('booked','checked_in')), 0) AS taken FROM session s)"
         " WHERE pools + taken <> capacity",
         "places do not add up");
@@ -123,19 +128,29 @@ static void check_places(struct world *world, struct db *db)
             "SELECT s.id, 'overbooked and nobody was told' FROM session s WHERE s.capacity <"
             " (SELECT coalesce(sum(seats), 0) FROM booking b WHERE b.session = s.id"
             "  AND b.state IN('booked','checked_in')) AND NOT EXISTS (SELECT 1 FROM staff_item i"
-            "  WHERE i.kind = 'excess' AND i.detail = s.id)",
+            "  WHERE i.kind = 'excess'"
+            "  AND (i.detail = s.id OR i.ref = s.id AND i.detail = 'capacity'))",
             "overbooked");
     } else {
         /* … but for who came in time and whose offer lapsed before the hub heard of it. The place
-         * of an absentee is held back until every kiosk has synced. */
+         * of an absentee is held back until every kiosk has synced. Bookings also stay, or return
+         * to their session, if staff lower its capacity; staff are then told of the excess. */
         expect_no_rows(world, db,
                        "SELECT session, owner || ' has ' || (granted - returned - drawn)"
                        " FROM pool p WHERE granted - returned - drawn < 0 AND NOT EXISTS (SELECT 1"
                        "  FROM booking b JOIN op c ON c.ticket = b.ticket JOIN op m"
                        "  ON m.ticket = b.ticket WHERE b.session = p.session"
                        "  AND c.kind = 'check_in' AND c.code = 'accepted' AND m.kind = 'lapse'"
-                       "  AND m.code = 'accepted' AND c.judged_at <= m.judged_at)",
+                       "  AND m.code = 'accepted' AND c.judged_at <= m.judged_at)"
+                       " AND NOT (owner = 'hub' AND EXISTS (SELECT 1 FROM staff_item i"
+                       "  WHERE i.kind = 'excess' AND (i.ref = p.session AND i.detail = 'capacity'"
+                       "  OR i.detail = p.session AND " HAS_RETURNED ")))",
                        "overbooked");
+        expect_no_rows(world, db,
+                       "SELECT b.ticket, b.session FROM staff_item i JOIN booking b"
+                       " ON b.ticket = i.ref WHERE i.kind = 'excess' AND b.state = 'booked'"
+                       " AND b.pool = 'hub' AND NOT " HAS_RETURNED,
+                       "the hub gave a place that it did not have");
     }
 }
 
@@ -176,13 +191,13 @@ static void check_contacts(struct world *world, struct db *db)
 
 static bool is_modelled(const char *kind)
 {
-    static const char *const by_machines[] = {"member",           "miss",          "publish",
-                                              "enroll",           "retire",        "grant",
-                                              "give_back",        "erase",         "promote",
-                                              "change",           "lapse",         "alarm_ahead",
-                                              "alarm_link_lapse", "posting_lapse", "release",
-                                              "channel_add",      "staff_phone",   "read",
-                                              "job_stop",         "card_end",      "timelines"};
+    static const char *const by_machines[] = {
+        "member",           "miss",          "publish",   "enroll",
+        "retire",           "grant",         "give_back", "erase",
+        "promote",          "change",        "lapse",     "alarm_ahead",
+        "alarm_link_lapse", "posting_lapse", "release",   "channel_add",
+        "staff_phone",      "read",          "job_stop",  "card_end",
+        "timelines",        "edit_begin",    "edit_end"};
     for (size_t i = 0; i < sizeof by_machines / sizeof by_machines[0]; i++) {
         if (strcmp(kind, by_machines[i]) == 0) {
             return false;
@@ -530,6 +545,7 @@ void checker_conclude(struct world *world)
     duplicates_check(world);
     namesakes_check(world);
     relocations_check(world);
+    timetables_check(world);
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"
                    " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"

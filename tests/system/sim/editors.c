@@ -34,15 +34,18 @@ static const char *pick_own(struct studio *studio, enum content_kind kind, struc
     return id;
 }
 
-static void create(struct studio *studio, enum content_kind kind, struct arena *arena)
+static void create(struct studio *studio, enum content_kind kind, const char *json,
+                   struct arena *arena)
 {
-    bool is_class = kind == CONTENT_SERIES;
-    json_t *object = json_loads(is_class ? new_class : new_form, 0, NULL);
-    json_t *category = json_pack("{s:s, s:s, s:s}", "of", is_class ? "activities" : "requests",
-                                 "icon", "doc", "name", "新");
-    struct object_change change = {.kind = CONTENT_CATEGORY, .object = category};
-    const char *id = objects_put(studio, &change, LANG_ZH, arena).id;
-    json_object_set_new(object, "category", json_string(id));
+    json_t *object = json_loads(json, 0, NULL);
+    json_t *category =
+        json_pack("{s:s, s:s, s:s}", "of", kind == CONTENT_SERIES ? "activities" : "requests",
+                  "icon", "doc", "name", "新");
+    if (kind != CONTENT_ROOM) {
+        struct object_change change = {.kind = CONTENT_CATEGORY, .object = category};
+        const char *id = objects_put(studio, &change, LANG_ZH, arena).id;
+        json_object_set_new(object, "category", json_string(id));
+    }
     (void)objects_put(studio, &(struct object_change){.kind = kind, .object = object}, LANG_ZH,
                       arena);
     json_decref(category);
@@ -69,28 +72,48 @@ static void change(struct studio *studio, enum content_kind kind, const char *id
     json_decref(object);
 }
 
-static void publish(struct world *world, struct rng *rng)
+static struct studio *open_studio(struct world *world)
 {
     const struct env *env = &world->hub.env.env;
     struct studio_world around = {.store = world->hub.ctl, .now = env->wall(env->ctx)};
     struct studio *studio = NULL;
-    struct arena arena = {0};
-    enum content_kind kind = rng_chance(rng, 700) ? CONTENT_SERIES : CONTENT_REQUEST;
     studio_open(&around, &world->staff[0].member, "demo", &studio);
     db_clear(store_db(world->hub.ctl));
-    const char *id = pick_own(studio, kind, rng, &arena);
-    if (id == NULL || rng_chance(rng, 150)) {
-        create(studio, kind, &arena);
-    } else if (rng_chance(rng, 650)) {
-        change(studio, kind, id, rng, &arena);
-    } else {
-        (void)objects_retire(studio, kind, id, LANG_ZH, &arena);
-    }
+    return studio;
+}
+
+static void publish_and_close(struct world *world, struct studio *studio)
+{
     struct studio_next next = objects_publish(studio, LANG_ZH);
     if (next.body != NULL) {
         actors_say_at_hub(world, next.kind, "", next.body);
     }
     studio_close(studio);
+}
+
+void editors_create(struct world *world, enum content_kind kind, const char *json)
+{
+    struct arena arena = {0};
+    struct studio *studio = open_studio(world);
+    create(studio, kind, json, &arena);
+    publish_and_close(world, studio);
+    arena_fini(&arena);
+}
+
+static void publish(struct world *world, struct rng *rng)
+{
+    struct arena arena = {0};
+    enum content_kind kind = rng_chance(rng, 700) ? CONTENT_SERIES : CONTENT_REQUEST;
+    struct studio *studio = open_studio(world);
+    const char *id = pick_own(studio, kind, rng, &arena);
+    if (id == NULL || rng_chance(rng, 150)) {
+        create(studio, kind, kind == CONTENT_SERIES ? new_class : new_form, &arena);
+    } else if (rng_chance(rng, 650)) {
+        change(studio, kind, id, rng, &arena);
+    } else {
+        (void)objects_retire(studio, kind, id, LANG_ZH, &arena);
+    }
+    publish_and_close(world, studio);
     arena_fini(&arena);
 }
 

@@ -3,11 +3,15 @@
 #ifndef SYSTEM_SIM_EDITORS_H
 #define SYSTEM_SIM_EDITORS_H
 
+#include "core/content/load/content.h"
+
 #include "programme.h"
 #include "world.h"
 
 /* Now and then makes one publication or take-back at the hub, which must be up. */
 void editors_act(struct world *world);
+/* Publishes a new object, given as JSON, at the hub. */
+void editors_create(struct world *world, enum content_kind kind, const char *json);
 /* These sometimes replace a visitor's pick by something that staff made and this kiosk offers. */
 void editors_offer_session(struct world *world, struct kiosk_node *kiosk, instant now,
                            struct session_pick *pick);

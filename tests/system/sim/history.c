@@ -165,6 +165,7 @@ static void end(struct world *world)
     messages_end(world);
     queue_fini(&world->queue);
     model_fini(&world->model);
+    buf_fini(&world->past.lines);
 }
 
 void world_run(const struct world_options *options, struct world_result *out)

@@ -150,6 +150,20 @@ void programme_publish_body(int64_t revision, struct buf *out)
     buf_puts(out, "]}");
 }
 
+void programme_put_read(const struct session_pick *pick, struct buf *body)
+{
+    if (pick->is_time_said) {
+        buf_printf(body, ",\"starts_at\":%lld", (long long)pick->starts_at);
+    }
+    if (pick->ends_at != 0) {
+        buf_printf(body, ",\"ends_at\":%lld,\"where\":\"%s\"", (long long)pick->ends_at,
+                   pick->where);
+    }
+    if (pick->slots > 1) {
+        buf_printf(body, ",\"slots\":%d", (int)pick->slots);
+    }
+}
+
 struct session_pick programme_pick_session(struct rng *rng, instant now)
 {
     int64_t ticket = rng_range(rng, 0, WEIGHTS - 1);

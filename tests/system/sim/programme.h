@@ -21,7 +21,13 @@ struct session_pick {
     instant starts_at;
     int32_t party_max;
     bool is_time_said; /* the booking carries starts_at, which a hub without the activity needs */
+    instant ends_at;   /* If not 0, the booking also carries this and the next two. */
+    int32_t slots;
+    char where[32];
 };
+
+/* Appends the members of a booking that say what the visitor has read. */
+void programme_put_read(const struct session_pick *pick, struct buf *body);
 
 /* A session that lies ahead at `now`, sometimes one that is over or not open yet. Early ones and
  * scarce ones more often. */

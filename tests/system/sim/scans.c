@@ -58,11 +58,14 @@ void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
     " WHERE c.body ->> 'slip' = 1 AND made.code = 'accepted' AND NOT EXISTS (SELECT 1"             \
     "  FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind NOT IN('check_in', 'miss'))"
 #define IS_IN_TIME "(c.judged_at >= b.starts_at - 3600 AND c.judged_at < b.ends_at)"
+/* The editors' activities and rooms, whose ids have a dash, belong to the first station. */
+#define IS_ELSEWHERE                                                                               \
+    "(b.programme LIKE '%-%' AND c.kiosk IN (SELECT id FROM kiosk WHERE station <> 'demo'))"
 
 void scans_check(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
-                   SCANS " AND " IS_IN_TIME " AND b.state <> 'checked_in'"
+                   SCANS " AND " IS_IN_TIME " AND NOT " IS_ELSEWHERE " AND b.state <> 'checked_in'"
                          " AND c.reason NOT IN('unknown_ticket', 'retired')"
                          " AND NOT EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket"
                          "  AND m.kind = 'miss' AND m.at <= c.judged_at)",
@@ -71,6 +74,8 @@ void scans_check(struct world *world, struct db *db)
                    SCANS " AND NOT " IS_IN_TIME " AND c.code = 'accepted'"
                          " AND b.starts_at = made.body ->> 'starts_at'",
                    "a scan out of its time has checked in");
+    expect_no_rows(world, db, SCANS " AND " IS_ELSEWHERE " AND c.code = 'accepted'",
+                   "a scan at another station has checked in");
     expect_no_rows(world, db,
                    "SELECT ticket, came || ' of ' || seats FROM report_booking"
                    " WHERE (came > 0) <> (state = 'checked_in') OR came > seats",

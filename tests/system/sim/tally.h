@@ -2,6 +2,9 @@
 #ifndef SYSTEM_SIM_TALLY_H
 #define SYSTEM_SIM_TALLY_H
 
+#define EDIT_OF(key) "kind = 'edit' AND code = 'accepted' AND body LIKE '%\"key\":\"" key "\"%'"
+#define STEP(name) "kind = 'change' AND body ->> 'step' = '" name "'"
+
 /* X(NAME, in words, which of the hub's ops) */
 #define TALLY_LIST(X)                                                                              \
     X(ALARMS, "alarms", "kind IN('sos', 'whistle') AND code = 'accepted'")                         \
@@ -41,7 +44,28 @@
     X(RELOCATIONS, "new places told",                                                              \
       "kind = 'change' AND turn IN (SELECT turn FROM ticket_event WHERE kind = 'relocated')")      \
     X(HAND_OVERS, "hand-overs that moved files",                                                   \
-      "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")
+      "kind = 'hand_over' AND turn IN (SELECT turn FROM care_event)")                              \
+    X(NEW_HOURS, "new hours", EDIT_OF("ends"))                                                     \
+    X(NEW_SLOTS, "new slots", EDIT_OF("slot_minutes"))                                             \
+    X(NEW_DAYS, "new days", EDIT_OF("repeat.weekdays"))                                            \
+    X(NEW_PLACES, "new places", EDIT_OF("where"))                                                  \
+    X(NEW_CAPACITIES, "new capacities", EDIT_OF("capacity"))                                       \
+    X(ROOMS_CLOSED, "rooms closed", EDIT_OF("repeat.except"))                                      \
+    X(ROOMS_NEEDED, "rooms needed or freed by a class", EDIT_OF("room"))                           \
+    X(DATED, "edits from a date",                                                                  \
+      "kind = 'edit' AND code = 'accepted' AND body ->> 'starts_at' > 0")                          \
+    X(DATES_PASSED, "dates of edits passed",                                                       \
+      "kind IN('edit_begin', 'edit_end') AND code = 'accepted'")                                   \
+    X(TAKEN_BACK, "edits taken back", "kind = 'edit_back' AND code = 'accepted'")                  \
+    X(SOLD_OUTDATED, "bookings sold offline by an old timetable",                                  \
+      "kind = 'book' AND body ->> 'ends_at' > 0 AND body ->> 'pool' <> 'hub'"                      \
+      " AND turn IN (SELECT turn FROM ticket_event)")                                              \
+    X(BOOKINGS_OFF, "bookings called off", STEP("off"))                                            \
+    X(BOOKINGS_RESTORED, "restored", STEP("restore"))                                              \
+    X(BOOKINGS_MOVED, "moved", STEP("start"))                                                      \
+    X(BOOKINGS_RESIZED, "resized", STEP("length"))                                                 \
+    X(HOLDERS_TOLD, "holders told",                                                                \
+      "kind = 'tell' AND code = 'accepted' AND body ->> 'ends_at' > 0")
 
 #define TALLY_ENUM(name, words, which) TALLY_##name,
 enum tally { TALLY_LIST(TALLY_ENUM) TALLY_COUNT };

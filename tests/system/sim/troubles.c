@@ -175,6 +175,12 @@ static void retire(struct world *world, struct kiosk_node *kiosk)
     hub_stands(world);
 }
 
+void troubles_cut_line(struct world *world, struct kiosk_node *kiosk, int64_t length_ms)
+{
+    kiosk->is_cut_off = true;
+    later(world, length_ms, TROUBLE_LINE_UP, kiosk->index);
+}
+
 static void happen_to_kiosk(struct world *world, struct kiosk_node *kiosk, enum trouble trouble)
 {
     switch (trouble) {
@@ -196,8 +202,7 @@ static void happen_to_kiosk(struct world *world, struct kiosk_node *kiosk, enum 
         kiosk_stop(world, kiosk, rng_range(&world->rng, 500, 20000));
         break;
     case TROUBLE_LINE_DOWN:
-        kiosk->is_cut_off = true;
-        later(world, rng_range(&world->rng, 30000, 1500000), TROUBLE_LINE_UP, kiosk->index);
+        troubles_cut_line(world, kiosk, rng_range(&world->rng, 30000, 1500000));
         break;
     case TROUBLE_LINE_UP:
         kiosk->is_cut_off = false;

@@ -11,5 +11,7 @@ void troubles_happen(struct world *world, const struct event *event);
 void troubles_at_rush(struct world *world);
 /* Everything is repaired: the rest of the history must come to rest. */
 void troubles_end(struct world *world);
+/* The kiosk's line goes down for so long. */
+void troubles_cut_line(struct world *world, struct kiosk_node *kiosk, int64_t length_ms);
 
 #endif

@@ -11,6 +11,7 @@
 #include <stdio.h>
 
 #include "base/arena.h"
+#include "base/buf.h"
 #include "base/plant.h"
 #include "core/crypto/enrolment.h"
 #include "core/crypto/keys.h"
@@ -117,6 +118,13 @@ struct colleague {
     struct member_keys keys;
 };
 
+/* The sessions that were over when the checker last looked (timetables.h). */
+struct past_sessions {
+    instant until;
+    int64_t restored_ms;
+    struct buf lines;
+};
+
 struct world_options {
     uint64_t seed;
     int64_t length_ms;
@@ -139,6 +147,7 @@ struct world {
     struct colleague staff[STAFF];
     struct messages *messages; /* messages.h */
     struct model model;
+    struct past_sessions past;
     bool has_old_copies; /* a hub or kiosk was set back: excess may happen, but must be told */
     bool is_calm;        /* faults have stopped, people have gone home */
     int64_t operations, faults, violations;
