@@ -288,16 +288,19 @@ static void count_register(struct store *store, struct tally *tally, const struc
                            enum person_state by_entries)
 {
     day_number day = day_of_instant(person->state_at);
-    if (tally->failed_on != 0 && person->state_at > tally->file->opened_at &&
-        !is_as_entered(store, person)) {
+    bool is_resting = day < tally->rests_until;
+    bool is_news = (tally->failed_on != 0 || is_resting) &&
+                   person->state_at > tally->file->opened_at && !is_as_entered(store, person);
+    if (is_news) {
         tally->failed_on = 0;
     }
     tally->stay = person->state == PERSON_IN_HOSPITAL ? begin_stay(day, person->state_at)
                                                       : (struct care_stay){.since = 0};
-    if (person->state == by_entries) {
+    bool is_back = is_news && is_resting && person->state == PERSON_HERE;
+    if (person->state == by_entries && !is_back) {
         return;
     }
-    for (size_t i = 0; by_entries != PERSON_HERE && i < tally->out->dues_len; i++) {
+    for (size_t i = 0; (is_back || by_entries != PERSON_HERE) && i < tally->out->dues_len; i++) {
         tally->out->dues[i].day = least(tally->out->dues[i].day, day + 1);
     }
     tally->rests_until = 0;

@@ -288,6 +288,24 @@ static void test_an_absence_is_no_silence(void)
     stop(&scene);
 }
 
+static void test_a_return_in_the_register_ends_an_absence(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "week");
+    for (int hour = 15; hour < 17; hour++) {
+        enter(&scene, "visit", "away");
+        (void)leap(&scene, 0, hour);
+        submit(&scene, OP_RESIDENT_STATE,
+               json_pack("{ss ss}", "person", scene.person, "state",
+                         hour == 15 ? "in_hospital" : "here"),
+               NULL);
+    }
+    enter(&scene, "visit", "no_answer");
+    CHECK_STR(leap(&scene, 2, 9), TOLD);
+    stop(&scene);
+}
+
 static void test_the_steward_is_asked_about_a_hospital(bool by_register)
 {
     struct scene scene;
@@ -557,6 +575,7 @@ int main(int argc, char **argv)
     test_all_share_one_message();
     test_a_visit_is_put_off_only_once();
     test_an_absence_is_no_silence();
+    test_a_return_in_the_register_ends_an_absence();
     test_the_steward_is_asked_about_a_hospital(false);
     test_the_steward_is_asked_about_a_hospital(true);
     test_a_manager_of_two_stations_finds_the_alert();

@@ -218,6 +218,7 @@ void elders_visit_offline(struct run *run)
         if (!elder->is_gone && station_of_grid(elder->grid) == 0 && pick(run, 3) == 0) {
             struct fact fact = {.kind = kinds[pick(run, sizeof kinds / sizeof kinds[0])],
                                 .day = day_of_instant(now_of(run))};
+            run_set_clock(run, now_of(run) + 1);
             stage_make(
                 &run->stage, &run->clerks[0], OP_CARE_ENTER,
                 TEXT(run, "{'by':'staff0','person':'%s',%s}", elder->id, say_entry(run, fact)),

@@ -52,7 +52,7 @@ static void hear_news(struct story *story, const struct fact *fact)
     } else if (fact->kind != PHONED) { /* A call can reach a ward. */
         story->is_in_hospital = false;
     }
-    story->looked_on = story->absent_until != 0 ? story->absent_until : fact->day;
+    story->looked_on = story->absent_until != 0 ? story->absent_until : day_of_instant(fact->at);
     story->visited_on = fact->kind == SEEN ? fact->day : story->visited_on;
     story->shut = fact->kind == SEEN ? 0 : story->shut;
 }
@@ -80,6 +80,8 @@ static void hear(struct story *story, const struct fact *fact)
     case SAID_HOME:
         if (story->is_in_hospital != (fact->kind == SAID_HOSPITAL)) {
             hear_news(story, fact);
+        } else if (fact->is_fixed) { /* It was news in one of two merged files. */
+            story->failed_on = 0;
         }
         break;
     case LATER:
