@@ -112,7 +112,8 @@ void slots_gather(struct application *a, const struct session_plan *first,
 
 static void free_if_held(const struct booking_row *held, struct booking_facts *slot)
 {
-    if (held->facts.state == BOOKING_BOOKED && held->facts.starts_at <= slot->starts_at &&
+    bool holds = held->facts.state == BOOKING_BOOKED || held->facts.state == BOOKING_CHECKED_IN;
+    if (holds && held->facts.starts_at <= slot->starts_at &&
         slot->starts_at < held->facts.ends_at) {
         slot->pool_left += held->seats;
         slot->waiting_parties = 0;

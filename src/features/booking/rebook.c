@@ -56,6 +56,12 @@ static struct verdict decide(struct application *a, const struct booking_row *ro
         facts.held.state = BOOKING_BOOKED; /* another date is what they need */
     }
     (void)booking_gather_holder(a, a->body.session, &facts.to);
+    if (until != 0 && !is_moved) {
+        /* A party that has come, or may have, can leave earlier or stay on. */
+        facts.held.state =
+            row->facts.state == BOOKING_CHECKED_IN ? BOOKING_BOOKED : row->facts.state;
+        facts.to.is_there = a->judged_at >= booking_check_in_opens(row->facts.starts_at);
+    }
     if (until != 0) {
         slots_gather_instead(a, row, until, &facts.to);
     }

@@ -205,7 +205,8 @@ static void put_held(const struct desk *desk, const struct ticket_view *view, st
     put_int(out, "is_called_off", is_called_off(&held));
     put_int(out, "starts_at", held.starts_at);
     buf_puts(out, ",\"ends\":[");
-    if (is_room) {
+    if (is_room || (facts.state == BOOKING_CHECKED_IN &&
+                    catalogue_find_room(source.catalogue, held.programme) != NULL)) {
         put_ends(view, &source, out);
     }
     buf_puts(out, "],\"dates\":[");

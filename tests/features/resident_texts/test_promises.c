@@ -238,6 +238,24 @@ static void test_staff_change_the_hours(struct stage *s)
     CHECK_STR(the_one(s).ticket, waits);
 }
 
+static void test_a_party_in_the_room_gets_another_end(struct stage *s)
+{
+    const char *ticket = book_hours(s, HALL("1400"), 2);
+    book_hours(s, HALL("1700"), 1);
+    s->world.clock.wall = at(3, 14) + 10 * MINUTE_S;
+    act(s, OP_CHECK_IN, ticket, "");
+    CHECK_INT(change_hours(s, ticket, HALL("1500"), 17), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(change_hours(s, ticket, HALL("1400"), 18), REASON_FULL);
+    CHECK_INT(change_hours(s, ticket, HALL("1400"), 17), REASON_NONE);
+    CHECK_STR(look(s, ticket), "checked_in 14:00–17:00");
+    const char *waits = book_hours(s, HALL("1600"), 1);
+    CHECK_STR(look(s, waits), "waiting 16:00–17:00");
+    CHECK_INT(change_hours(s, ticket, HALL("1400"), 15), REASON_NONE);
+    CHECK_STR(look(s, ticket), "checked_in 14:00–15:00");
+    CHECK_STR(look(s, waits), "booked 16:00–17:00");
+    CHECK_STR(the_one(s).ticket, waits);
+}
+
 static void test_no_text_promises_a_time_that_has_passed(struct stage *s)
 {
     const char *first = book_hours(s, HALL("1400"), 1), *waits = book_hours(s, HALL("1400"), 1);
@@ -286,6 +304,7 @@ int main(void)
                  {test_slots_of_another_length, 0},
                  {test_several_hours_return, 0},
                  {test_staff_change_the_hours, 0},
+                 {test_a_party_in_the_room_gets_another_end, 0},
                  {test_no_text_promises_a_time_that_has_passed, TEXTS},
                  {test_a_larger_party_after_closing, 0},
                  {test_an_old_op_replays_as_before, 0}};
