@@ -34,7 +34,8 @@ static void replace(json_t **place, json_t *value)
 /* ---- what follows from the draft ---- */
 
 /* Returns the timelines as they will be if the draft is published on its days. */
-static json_t *forecast_draft(const struct studio *studio, const json_t *base, const json_t *before)
+static json_t *forecast_draft(const struct studio *studio, json_t *edits, const json_t *base,
+                              const json_t *before)
 {
     struct publication_rows rows = {xalloc((studio->pending.n + 1) * sizeof *rows.all), 0};
     for (; rows.n < studio->pending.n; rows.n++) {
@@ -46,7 +47,7 @@ static json_t *forecast_draft(const struct studio *studio, const json_t *base, c
             studio->first > studio_today(studio) ? instant_of_day(studio->first, 0) : studio->now,
         .ends_at = studio->last != 0 ? instant_of_day(studio->last + 1, 0) : 0,
         .state = PUBLICATION_PLANNED,
-        .edits = studio->edits};
+        .edits = edits};
     (void)str_copy(draft->station, sizeof draft->station, studio->station);
     json_t *timelines = forecast_timelines(
         &(struct forecast){studio->features, before, base, base, rows, studio->now});
@@ -61,7 +62,7 @@ static bool load_catalogue(struct studio *studio, const json_t *copy)
         return false;
     }
     json_t *timelines = forecast_is_concerned(studio->edits)
-                            ? forecast_draft(studio, studio->base, studio->timelines)
+                            ? forecast_draft(studio, studio->edits, studio->base, studio->timelines)
                             : json_incref(studio->timelines);
     timetable_load(&studio->catalogue, timelines, &studio->derived);
     json_decref(timelines);
@@ -413,6 +414,42 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
     json_decref(before);
 }
 
+/* Appends the edits that publishing the draft would make at another station. */
+static void add_edits_at(const struct studio *studio, struct store *store, const char *station,
+                         json_t *edits)
+{
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    int left_out = 0;
+    size_t n = store_content(store, station, &arena, &rows);
+    json_t *before = copy_of_rows(rows, n);
+    json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
+    json_t *after = edits_apply_sound(studio->features, before, theirs, EDITS_PREVAIL,
+                                      studio_today(studio), &left_out);
+    json_t *done = edits_between(studio->features, before, after);
+    json_array_extend(edits, done);
+    json_decref(done);
+    json_decref(after);
+    json_decref(theirs);
+    json_decref(before);
+    arena_fini(&arena);
+}
+
+/* Returns the draft's edits at every station to which it goes. The caller owns them. */
+static json_t *list_edits_everywhere(const struct studio *studio, struct store *store)
+{
+    json_t *edits = json_copy(studio->edits), *name = NULL;
+    const char *id = NULL;
+    json_object_foreach(studio->stations, id, name)
+    {
+        if (!str_equal(id, studio->station) &&
+            (json_place(studio->to, ALL_STATIONS) >= 0 || json_place(studio->to, id) >= 0)) {
+            add_edits_at(studio, store, id, edits);
+        }
+    }
+    return edits;
+}
+
 /* Returns the catalogue of all stations with the draft, or NULL. */
 static const struct catalogue *load_everywhere(struct studio *studio, struct store *store)
 {
@@ -420,18 +457,21 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
     struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
     size_t n = store_content(store, "", &studio->read, &rows);
     json_t *base = copy_of_rows(rows, n), *copy = json_deep_copy(base);
-    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
-        struct edit edit = edit_at(studio->edits, i);
+    json_t *edits = list_edits_everywhere(studio, store);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
         (void)edit_apply(copy, &edit);
     }
     bool is_loaded = copy_load_catalogue(studio->features, copy, studio->revision, &studio->read,
                                          catalogue) == OK;
     if (is_loaded) {
-        json_t *before = store_timelines(store, ""), *after = forecast_draft(studio, base, before);
+        json_t *before = store_timelines(store, ""),
+               *after = forecast_draft(studio, edits, base, before);
         timetable_load(catalogue, after, &studio->read);
         json_decref(after);
         json_decref(before);
     }
+    json_decref(edits);
     json_decref(copy);
     json_decref(base);
     return is_loaded ? catalogue : NULL;
@@ -451,9 +491,9 @@ static void read_references(struct studio *studio, struct store *store)
         (kinds & (KIND(SERIES) | KIND(ROOM) | KIND(NOTICE) | KIND(CHANGE) | KIND(CALENDAR))) != 0;
     studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
                                                    : (struct promises){.n = 0};
-    studio->everywhere = studio->promises.n > 0 && (kinds & KIND(CALENDAR)) != 0
-                             ? load_everywhere(studio, store)
-                             : NULL;
+    bool reaches_others = (kinds & KIND(CALENDAR)) != 0 || json_array_size(studio->to) > 0;
+    studio->everywhere =
+        studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
     if (studio->references != NULL || studio->promises.n > 0) {
         if (copy_load_catalogue(studio->features, studio->base, studio->revision, &studio->read,
                                 &studio->in_force) != OK) {
@@ -477,8 +517,8 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     arena_reset(&studio->read);
     read_records(studio, world->store);
     read_drafts(studio, world->store);
-    read_references(studio, world->store);
     replace(&studio->stations, unpublished_stations(world->store, studio->station));
+    read_references(studio, world->store);
 }
 
 void studio_note_seats(struct studio *studio, const char *session, int seats, bool is_off)

@@ -1,5 +1,7 @@
 /* The review counts the bookings that a draft will change, whatever their date or station. */
+#include "base/str.h"
 #include "core/domain/number.h"
+#include "core/store/revision.h"
 #include "features/booking/guest.h"
 #include "features/objects/office.h"
 #include "features/studio/state.h"
@@ -55,6 +57,53 @@ static void test_a_holiday_at_another_station(struct office *office)
     CHECK_INT(count_to_tell(office, "hill"), 1);
 }
 
+static void edit_notice(struct editor *editor, const json_t *was, const json_t *now)
+{
+    studio_step_to(office_studio(editor), json_pack("[{ss ss ss sO* sO*}]", "kind", "notice", "id",
+                                                    "cut", "key", "", "was", was, "now", now));
+}
+
+static void load_with_session(struct office *office, const char *notice, const char *session)
+{
+    struct content_row *rows = NULL;
+    int64_t revision = 0;
+    size_t n = store_content(office->world.hub.store, "", &office->arena, &rows);
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(rows[i].id, notice)) {
+            rows[i].json = arena_printf(&office->arena, "{\"sessions\":[\"%s\"],%s", session,
+                                        rows[i].json + 1);
+        }
+    }
+    CHECK_INT(revision_publish(office->world.hub.store, rows, n, NULL, &revision), OK);
+    station_settle(&office->world);
+}
+
+/* The other station's files have made its copy of the notice call off a class. */
+static void test_a_draft_for_several_stations(struct office *office)
+{
+    char twin[CONTENT_NAME_MAX + 1];
+    struct editor *chief = &office->chief;
+    const char *class = office_create(office, &office->hill, CONTENT_SERIES,
+                                      "{" CLASS ",'name':'山下的课','opens_days':21}");
+    book(office, HILL_KIOSK, class, "2026-12-09");
+    json_t *notice = office_json(
+        office,
+        "{'id':'cut','station':'demo','kind':'closed','title':{'zh':'停电'},'from':'2026-11-24','until':'2026-12-09'}");
+    edit_notice(chief, NULL, notice);
+    json_array_append_new(office_studio(chief)->to, json_string(ALL_STATIONS));
+    (void)office_publish(office, chief);
+    size_t others = count_to_tell(office, "hill");
+    edit_make_id("notice", "cut", "hill", twin);
+    load_with_session(office, twin, arena_printf(&office->arena, "%s.2026-12-09", class));
+    CHECK_INT(count_to_tell(office, "hill"), others + 1);
+    edit_notice(chief, office_find(office, "notice", "cut"), NULL);
+    CHECK(!is_affected(office, chief, "山下的课"));
+    json_array_append_new(office_studio(chief)->to, json_string("hill"));
+    CHECK(is_affected(office, chief, "“山下的课”: 1 "));
+    (void)office_publish(office, chief);
+    CHECK_INT(count_to_tell(office, "hill"), others);
+}
+
 /* It shows today's slots on every date, and its op names no end. */
 static void test_an_older_kiosk_books_an_hour(struct office *office)
 {
@@ -85,6 +134,7 @@ int main(void)
     office_open(&office);
     test_a_dated_draft(&office);
     test_a_holiday_at_another_station(&office);
+    test_a_draft_for_several_stations(&office);
     test_an_older_kiosk_books_an_hour(&office);
     office_close(&office);
     return check_done();
