@@ -150,8 +150,12 @@ static int check_unloaded(struct publishing *publishing, const char *dir,
     if (!overwrites || publishing->replaces) {
         return EXIT_SUCCESS;
     }
-    if (content_read(mechanisms, dir, day_of_instant(publishing->now), &publishing->arena, &report,
-                     &rows, &n) != OK) {
+    struct content_source source = {.features = mechanisms,
+                                    .dir = dir,
+                                    .today = day_of_instant(publishing->now),
+                                    .lang = LANG_EN,
+                                    .allows_any_session = true};
+    if (content_read_source(&source, &publishing->arena, &report, &rows, &n) != OK) {
         return publishing_fail(publishing, SAY(publishing, MSG_EXPORT_MISTAKES, dir));
     }
     json_t *files = copy_of_rows(rows, n);

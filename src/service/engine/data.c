@@ -223,8 +223,12 @@ enum status hub_data_content(struct hub_data *data, const char *content_dir, con
     int64_t revision = revision_in_force(data->store);
     day_number today = day_of_instant(env->wall(env->ctx));
     bool is_empty = revision == 0;
-    enum status status =
-        content_read(mechanisms, content_dir, today, &arena, &report, &rows, &rows_len);
+    struct content_source source = {.features = mechanisms,
+                                    .dir = content_dir,
+                                    .today = today,
+                                    .lang = LANG_EN,
+                                    .allows_any_session = !is_empty};
+    enum status status = content_read_source(&source, &arena, &report, &rows, &rows_len);
     if (status != OK && is_empty) {
         print_errors(&arena, &report);
         snprintf(why, why_size,

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
+#include "core/content/export/export.h"
 #include "core/store/internal.h"
 #include "core/store/revision.h"
 #include "features/booking/session_off.h"
@@ -248,7 +249,7 @@ static void test_plans_overlap_and_are_taken_back(void)
 
 #define MOVE(session, date)                                                                        \
     "[['change','rain','',{'id':'rain','station':'demo','session':'" session "','date':'" date     \
-    "','starts':'10:00','ends':'11:00','why':{'zh':'下雨'}}]]"
+    "','starts':'10:00','ends':'11:00','why':'下雨'}]]"
 
 static void test_the_past_survives_every_edit(void)
 {
@@ -316,6 +317,34 @@ static void test_an_edit_in_the_middle_of_a_day(void)
 }
 
 /* Moves and notices belong to the timetable of their own dates. */
+/* Exports the hub's content, replaces the first `old` in the files, and checks them as a load does.
+ */
+static enum status load_export(struct scene *scene, const char *old, const char *now)
+{
+    struct export_result exported;
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    struct content_source source = {.features = store_mechanisms(scene->hub),
+                                    .today = day_of_instant(scene->world.clock.wall)};
+    CHECK_INT(revision_read(scene->hub, &scene->arena, &source.in_force, &source.in_force_len), OK);
+    CHECK_INT(export_prepare_files(source.features, NULL, 0, source.in_force, source.in_force_len,
+                                   source.today, &scene->arena, &exported),
+              OK);
+    for (size_t i = 0; old != NULL && i < exported.changes_len; i++) {
+        struct content_file *file = &exported.changes[i];
+        const char *at = strstr(file->text, old);
+        if (at != NULL) {
+            file->text = arena_printf(&scene->arena, "%.*s%s%s", (int)(at - file->text), file->text,
+                                      now, at + strlen(old));
+            file->len = strlen(file->text);
+        }
+    }
+    source.files = exported.changes;
+    source.files_len = exported.changes_len;
+    return content_read_source(&source, &scene->arena, &report, &rows, &n);
+}
+
 static void test_single_sessions_of_two_timetables(void)
 {
     struct scene scene;
@@ -326,7 +355,7 @@ static void test_single_sessions_of_two_timetables(void)
                   "['series','rider-tea','room','meeting']]",
                   "2026-12-01", "2026-12-14");
     (void)publish(&scene,
-                  "[['change','snow','',{'id':'snow','station':'demo','why':{'zh':'下雪'},"
+                  "[['change','snow','',{'id':'snow','station':'demo','why':'下雪',"
                   "'session':'rider-tea.2026-12-04','starts':'16:00','ends':'17:00'}]]",
                   NULL, NULL);
     for (int round = 0; round < 2; round++) {
@@ -335,6 +364,8 @@ static void test_single_sessions_of_two_timetables(void)
         CHECK_STR(say(&scene, "meeting.2026-12-11.1400"), "off");
         CHECK(str_starts(say(&scene, "meeting.2026-11-25.1400"), "11-25"));
         CHECK(str_starts(say(&scene, "rider-tea.2026-12-23"), "12-24 10:00-11:00"));
+        CHECK_INT(load_export(&scene, NULL, NULL), OK);
+        CHECK_INT(load_export(&scene, "rider-tea.2026-12-23", "rider-tea.2026-12-22"), ERR_PARSE);
         go_to(&scene, "2026-12-02 09:00");
     }
     end(&scene);

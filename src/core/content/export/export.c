@@ -460,7 +460,8 @@ static void prove(struct job *job, const struct content_file *files, size_t n, d
                                     .files = files,
                                     .files_len = n,
                                     .today = today,
-                                    .lang = job->lang};
+                                    .lang = job->lang,
+                                    .allows_any_session = true};
     const struct content_row *rows = NULL;
     size_t rows_len = 0;
     if (content_read_source(&source, job->arena, &job->report, &rows, &rows_len) != OK) {

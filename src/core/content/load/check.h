@@ -77,6 +77,7 @@ struct checker {
     size_t notes_kept[CONTENT_WARNING + 1];
     size_t errors; /* found, also those that were not kept */
     struct content_fonts fonts;
+    const struct content_source *source; /* NULL for an edit */
     struct object *objects, **objects_tail;
     size_t objects_len;
     struct reference *references;

@@ -211,7 +211,8 @@ static struct checker make_checker(const struct content_source *source, struct a
                             .folder = ".",
                             .station = "",
                             .lang = source->lang,
-                            .fonts = source->fonts};
+                            .fonts = source->fonts,
+                            .source = source};
 }
 
 enum status content_read_trees(const struct content_source *source,

@@ -90,6 +90,9 @@ struct content_source {
      * an error if its folder has lost one of them. */
     const struct content_row *in_force;
     size_t in_force_len;
+    /* A notice or move may belong to a timetable of other dates, which files do not have. It gets a
+     * warning instead of an error if `in_force` names its session too, or if this is set. */
+    bool allows_any_session;
     struct content_fonts fonts;
 };
 enum status content_read_source(const struct content_source *source, struct arena *arena,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/load/json_tree.h"
 #include "core/content/load/rules_sense.h"
 #include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_rules.h"
@@ -236,6 +237,49 @@ static const char *list_fitting(struct checker *checker, const struct reference 
                              : text_get(checker->lang, MSG_FILE_NONE_YET);
 }
 
+static bool is_held_in_row(struct checker *checker, const struct content_row *row,
+                           const struct session_ref *session)
+{
+    struct spots spots = {.arena = checker->arena};
+    const struct rule rule = {.shape = section_of_name(&checker->sections, row->kind)->shape};
+    json_t *json = json_loads(row->json, 0, NULL);
+    const struct node *node =
+        json_tree_make(&spots, (struct content_problem){.key = ""}, json, &rule, 0);
+    bool is_held = session_is_held(checker, node, session);
+    json_decref(json);
+    free(spots.all);
+    return is_held;
+}
+
+/* Whether a published notice or move names the session although today's timetable lacks it. It then
+ * belongs to a timetable of other dates, and it is not these files that take its session away. */
+static bool is_published_unheld(struct checker *checker, const struct session_ref *session)
+{
+    const struct content_source *source = checker->source;
+    char id[CONTENT_ID_SIZE];
+    bool is_named = false, is_held = false;
+    session_id_make(session->bookable, session->day, session->start_s, id);
+    const char *quoted = arena_printf(checker->arena, "\"%s\"", id);
+    for (size_t i = 0; i < source->in_force_len; i++) {
+        const struct content_row *row = &source->in_force[i];
+        if (str_equal(row->kind, "notice") || str_equal(row->kind, "change")) {
+            is_named = is_named || strstr(row->json, quoted) != NULL;
+        } else if ((str_equal(row->kind, "series") || str_equal(row->kind, "room")) &&
+                   str_equal(row->id, session->bookable)) {
+            is_held = is_held_in_row(checker, row, session);
+        }
+    }
+    return is_named && !is_held;
+}
+
+/* An activity that changes its weekday does not make its past notices wrong. */
+static bool may_name_unheld(struct checker *checker, const struct session_ref *session)
+{
+    return session->day < checker->today ||
+           (checker->source != NULL &&
+            (checker->source->allows_any_session || is_published_unheld(checker, session)));
+}
+
 static void check_reference(struct checker *checker, const struct index *index,
                             const struct reference *reference)
 {
@@ -264,11 +308,10 @@ static void check_reference(struct checker *checker, const struct index *index,
                   list_fitting(checker, reference));
     } else if (reference->session != NULL &&
                !session_is_held(checker, object_node(object), reference->session)) {
-        /* An activity that changes its weekday does not make its past notices wrong. */
         enum msg msg = object->kind == CONTENT_ROOM ? MSG_CHECK_NO_SLOT : MSG_CHECK_NO_SESSION;
         const struct note *last = checker->notes;
         check_tell(checker,
-                   reference->session->day < checker->today ? CONTENT_WARNING : CONTENT_ERROR,
+                   may_name_unheld(checker, reference->session) ? CONTENT_WARNING : CONTENT_ERROR,
                    reference->at, (int)msg, id, (const char *)NULL);
         if (checker->notes != last) {
             checker->notes->is_unheld = true;
