@@ -211,6 +211,7 @@ static void recall_dates(const struct app *app, struct intent_answer *answer)
         if (booking_judge_cancel(&facts, app->setup.now).code == VERDICT_ACCEPTED) {
             answer->dates[answer->dates_n++] = (struct date_answer){
                 .starts_at = date->starts_at,
+                .ends_at = date->ends_at,
                 .code = recall_code(date->state),
                 .seats = date->seats != lookup->ticket.seats ? date->seats : 0};
         }
@@ -324,6 +325,8 @@ static void follow_start(struct app *app)
         (shown_end != 0 && shown_end != submission->ends_at)) {
         submission->starts_at = starts_at;
         submission->turn_at = turn_at;
+        submission->answer.dates[0].starts_at = starts_at;
+        submission->answer.dates[0].ends_at = submission->ends_at;
         submission->is_slip_old = true;
         app->is_stale = true;
     }

@@ -1,5 +1,8 @@
 #include "kiosk/layout/booked.h"
 
+#include "base/str.h"
+#include "core/content/catalogue/timetable.h"
+
 /* ---- before it is sent ---- */
 
 static enum verdict_code code_of(enum session_mark mark)
@@ -30,6 +33,7 @@ void booked_load(struct app *app)
         struct session_info *info = &dates->items[dates->n++];
         session_id_make(first->series->id, draft->extras.dates[i].day, -1, id);
         *info = (struct session_info){.starts_at = draft->extras.dates[i].starts_at,
+                                      .ends_at = draft->extras.dates[i].ends_at,
                                       .mark = SESSION_WITHDRAWN};
         if (agenda_find(&source, id, info)) {
             info->mark = session_mark_for(info, draft->seats, app->setup.now);
@@ -88,16 +92,96 @@ static const char *list_days(const struct canvas *canvas, const struct date_answ
     return text_join(canvas->arena, canvas->lang, runs, runs_n);
 }
 
-static size_t put_dates(const struct canvas *canvas, const struct date_answer *dates, size_t n,
+const struct date_answer *booked_find_first(const struct date_answer *dates, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (dates[i].code != VERDICT_REFUSED) {
+            return &dates[i];
+        }
+    }
+    return dates;
+}
+
+struct text booked_find_place(const struct canvas *canvas, const struct series *series,
+                              const struct date_answer *date)
+{
+    day_number day = day_of_instant(date->starts_at);
+    struct text where = series->facts.where;
+    for (struct session_walk walk = timetable_walk(canvas->app->setup.catalogue, series, day, day);
+         timetable_next(&walk);) {
+        where = walk.plan.where;
+        if (walk.plan.starts_at == date->starts_at) {
+            break;
+        }
+    }
+    return where;
+}
+
+/* Says the words of each date for which they differ from the first date's. Dates with the same
+ * words share a line. Returns NULL if none differs. */
+static const char *list_others(const struct canvas *canvas, const struct date_answer *dates,
+                               size_t n, const char **words)
+{
+    const char *usual = words[booked_find_first(dates, n) - dates], *lines = NULL;
+    for (size_t i = 0; i < n; i++) {
+        const struct date_answer *days[BOOKING_DATES_MAX];
+        const char *own = words[i];
+        size_t found = 0;
+        for (size_t k = i; k < n && !str_equal(own, usual); k++) {
+            if (dates[k].code != VERDICT_REFUSED && str_equal(words[k], own)) {
+                days[found++] = &dates[k];
+                words[k] = usual;
+            }
+        }
+        if (found > 0) {
+            lines = arena_printf(canvas->arena, "%s%s%s %s", lines != NULL ? lines : "",
+                                 lines != NULL ? "\n" : "", list_days(canvas, days, found), own);
+        }
+    }
+    return lines;
+}
+
+/* `series` is NULL for another station's activity. */
+static size_t put_others(const struct canvas *canvas, const struct series *series,
+                         const struct date_answer *dates, size_t n, struct fact out[2])
+{
+    const char *hours[BOOKING_DATES_MAX], *places[BOOKING_DATES_MAX];
+    for (size_t i = 0; i < n; i++) {
+        hours[i] = text_span(canvas->arena, dates[i].starts_at, dates[i].ends_at);
+        places[i] = series != NULL && !series->is_confidential
+                        ? canvas_text(canvas, booked_find_place(canvas, series, &dates[i]))
+                        : "";
+    }
+    const struct fact facts[] = {{.icon = "clock",
+                                  .label = T(canvas, MSG_STUDIO_MOVE_WHY),
+                                  .value = list_others(canvas, dates, n, hours)},
+                                 {.icon = "pin",
+                                  .label = T(canvas, MSG_SESSIONS_WHY_PLACE),
+                                  .value = list_others(canvas, dates, n, places)}};
+    size_t lines = 0;
+    for (size_t i = 0; i < 2; i++) {
+        if (facts[i].value != NULL) {
+            out[lines++] = facts[i];
+        }
+    }
+    return lines;
+}
+
+static size_t put_dates(const struct canvas *canvas, const char *session,
+                        const struct date_answer *dates, size_t n,
                         struct fact out[BOOKED_LINES_MAX])
 {
+    struct session_ref ref;
+    if (n == 0 || !session_id_parse(session, &ref)) {
+        return 0;
+    }
     static const struct {
         const char *icon;
         enum msg label;
-    } of[BOOKED_LINES_MAX] = {[VERDICT_ACCEPTED] = {"calendar", MSG_DATES_ACCEPTED},
-                              [VERDICT_WAITING] = {"users", MSG_DATES_WAITING},
-                              [VERDICT_PROVISIONAL] = {"clock", MSG_DATES_PROVISIONAL},
-                              [VERDICT_REFUSED] = {"close", MSG_DATES_REFUSED}};
+    } of[VERDICT_PARKED] = {[VERDICT_ACCEPTED] = {"calendar", MSG_DATES_ACCEPTED},
+                            [VERDICT_WAITING] = {"users", MSG_DATES_WAITING},
+                            [VERDICT_PROVISIONAL] = {"clock", MSG_DATES_PROVISIONAL},
+                            [VERDICT_REFUSED] = {"close", MSG_DATES_REFUSED}};
     size_t lines = 0;
     for (enum verdict_code code = 0; code < VERDICT_PARKED; code++) {
         const struct date_answer *days[BOOKING_DATES_MAX];
@@ -114,7 +198,9 @@ static size_t put_dates(const struct canvas *canvas, const struct date_answer *d
                               .value = list_days(canvas, days, found)};
         }
     }
-    return lines;
+    return lines + put_others(canvas,
+                              catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable),
+                              dates, n, out + lines);
 }
 
 size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX])
@@ -124,15 +210,17 @@ size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LI
     size_t n = canvas->app->visit.draft.extras.dates_n > 0 ? agenda->n : 0;
     for (size_t i = 0; i < n; i++) {
         dates[i] = (struct date_answer){.starts_at = agenda->items[i].starts_at,
+                                        .ends_at = agenda->items[i].ends_at,
                                         .code = code_of(agenda->items[i].mark)};
     }
-    return put_dates(canvas, dates, n, out);
+    return put_dates(canvas, canvas->app->visit.draft.ref, dates, n, out);
 }
 
 size_t booked_answer_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX])
 {
     const struct intent_answer *answer = &canvas->app->visit.submission.answer;
-    return put_dates(canvas, answer->dates, (size_t)answer->dates_n, out);
+    return put_dates(canvas, canvas->app->visit.submission.intent.book.session, answer->dates,
+                     (size_t)answer->dates_n, out);
 }
 
 /* ---- other words ---- */

@@ -281,9 +281,16 @@ static void note_as_read(const struct catalogue *catalogue, struct intent *out)
     instant more_s = extras->slots > 1 ? (extras->slots - 1) * (plan.ends_at - plan.starts_at) : 0;
     out->book.starts_at = plan.starts_at;
     out->book.ends_at = plan.ends_at + more_s;
-    /* A slip with several dates shows the usual place. */
-    struct text where = extras->dates_n == 0 ? plan.where : plan.series->facts.where;
-    (void)str_copy(out->book.where, sizeof out->book.where, text_in(where, LANG_ZH));
+    (void)str_copy(out->book.where, sizeof out->book.where, text_in(plan.where, LANG_ZH));
+    for (int32_t i = 0; i < extras->dates_n; i++) {
+        char id[CONTENT_ID_SIZE];
+        session_id_make(plan.series->id, extras->dates[i].day, -1, id);
+        /* A confidential booking shows no place but the first. */
+        struct text where = plan.series->is_confidential
+                                ? plan.where
+                                : catalogue_session_where(catalogue, plan.series, id);
+        (void)str_copy(out->book.further_where[i], INTENT_WHERE_SIZE, text_in(where, LANG_ZH));
+    }
 }
 
 bool intent_compose(const struct draft *draft, const struct catalogue *catalogue, day_number today,

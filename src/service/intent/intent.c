@@ -301,8 +301,10 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
     enum status status = OK;
     struct intent *one = memcpy(xalloc(sizeof *one), intent, sizeof *one);
     struct intent_answer made;
-    answer->dates[0] = (struct date_answer){
-        .op = answer->op, .starts_at = intent->book.starts_at, .code = answer->verdict.code};
+    answer->dates[0] = (struct date_answer){.op = answer->op,
+                                            .starts_at = intent->book.starts_at,
+                                            .ends_at = intent->book.ends_at,
+                                            .code = answer->verdict.code};
     answer->dates_n = is_booking ? n + 1 : 0;
     for (int32_t i = 0; i < n && status == OK; i++) {
         if (is_booking) {
@@ -311,6 +313,7 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
             str_copy(one->book.session, sizeof one->book.session, session);
             one->book.starts_at = intent->book.extras.dates[i].starts_at;
             one->book.ends_at = intent->book.extras.dates[i].ends_at;
+            str_copy(one->book.where, sizeof one->book.where, intent->book.further_where[i]);
             str_copy(one->book.lead, sizeof one->book.lead, answer->ticket);
         } else {
             str_copy(one->move.ticket, sizeof one->move.ticket, intent->move.others[i]);
@@ -318,8 +321,10 @@ static enum status submit_others(struct op_maker *maker, const struct intent *in
         }
         made = (struct intent_answer){.status = OK};
         status = submit_other(maker, one, envelope, *context, &made);
-        answer->dates[i + 1] = (struct date_answer){
-            .op = made.op, .starts_at = one->book.starts_at, .code = made.verdict.code};
+        answer->dates[i + 1] = (struct date_answer){.op = made.op,
+                                                    .starts_at = one->book.starts_at,
+                                                    .ends_at = one->book.ends_at,
+                                                    .code = made.verdict.code};
     }
     keys_wipe(one, sizeof *one);
     free(one);

@@ -85,8 +85,8 @@ struct intent {
             char session[CONTENT_ID_SIZE];
             int32_t seats;
             instant starts_at, ends_at; /* as the visitor read it; 0: not known */
-            /* The place that the visitor read, in Chinese. */
-            char where[INTENT_WHERE_SIZE];
+            /* The place that the visitor read, in Chinese, and that of each further date. */
+            char where[INTENT_WHERE_SIZE], further_where[BOOKING_DATES_MAX - 1][INTENT_WHERE_SIZE];
             bool is_there; /* staff let them in now: the helper */
             bool was_open; /* the visitor read that there is room */
             struct booking_extras extras;
@@ -180,7 +180,7 @@ struct intent_answer {
     /* BOOK of several dates, the first among them: `verdict` is the best of theirs. */
     struct date_answer {
         struct op_id op;
-        instant starts_at;
+        instant starts_at, ends_at;
         enum verdict_code code;
         int32_t seats; /* 0: as the slip says of all */
     } dates[BOOKING_DATES_MAX];

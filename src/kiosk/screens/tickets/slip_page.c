@@ -23,14 +23,9 @@ static const char *words(enum lang lang, struct text text)
     return text_in(text, lang);
 }
 
-static instant first_date(const struct intent_answer *answer)
+static const struct date_answer *first_date(const struct intent_answer *answer)
 {
-    for (int i = 0; i < answer->dates_n; i++) {
-        if (answer->dates[i].code != VERDICT_REFUSED) {
-            return answer->dates[i].starts_at;
-        }
-    }
-    return answer->dates[0].starts_at;
+    return booked_find_first(answer->dates, (size_t)answer->dates_n);
 }
 
 /* From when to when; of several dates the first, of a turn its beginning. */
@@ -40,10 +35,12 @@ static struct slip_field when_booked(const struct canvas *canvas)
     const char *day = text_day(canvas->arena, canvas->lang, submission->starts_at);
     const char *span = text_span(canvas->arena, submission->starts_at, submission->ends_at);
     if (submission->answer.dates_n > 0) {
-        const char *first = text_day(canvas->arena, canvas->lang, first_date(&submission->answer));
+        const struct date_answer *first = first_date(&submission->answer);
         return (struct slip_field){
             TF(canvas, MSG_DATES_FIRST, TN(canvas, submission->answer.dates_n)),
-            arena_printf(canvas->arena, "%s\n%s", first, span)};
+            arena_printf(canvas->arena, "%s\n%s",
+                         text_day(canvas->arena, canvas->lang, first->starts_at),
+                         text_span(canvas->arena, first->starts_at, first->ends_at))};
     }
     bool has_turn = submission->turn_at != 0;
     return (struct slip_field){
@@ -92,8 +89,8 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     const struct facts *facts = &series->facts;
     enum lang lang = canvas->lang;
     struct text where =
-        submission->answer.dates_n > 1
-            ? facts->where
+        submission->answer.dates_n > 0
+            ? booked_find_place(canvas, series, first_date(&submission->answer))
             : catalogue_session_where(canvas->app->setup.catalogue, series, intent->book.session);
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
                                      slip_place_words(canvas->arena, lang, where)};
