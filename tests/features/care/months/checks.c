@@ -3,8 +3,8 @@
 
 #include "base/str.h"
 #include "core/pages/ledger.h"
-#include "features/care/file.h"
 #include "features/care/months/run.h"
+#include "features/care/standing.h"
 #include "features/stats/indicators/measure.h"
 #include "lib/db/db.h"
 #include "support/check.h"
@@ -120,6 +120,13 @@ static void check_elder(struct view *view, const struct elder *elder)
                (model_is_in_post(run->posts[elder->steward], view->station) &&
                 str_equal(file.steward, run->clerks[elder->steward].member.id)),
            "the file has the wrong steward");
+    if (is.is_visit_due) {
+        struct care_standing standing;
+        care_stand(hub_of(run), &file, now_of(run), &standing);
+        expect(view, elder,
+               care_due_by(&standing, CARE_BY_VISIT)->day <= day_of_instant(now_of(run)),
+               "a knock has moved the visit");
+    }
     view->uncovered +=
         elder->steward == NOBODY && model_covers(run->posts[view->viewer], elder->grid);
     const struct outline_part *sought =

@@ -7,7 +7,7 @@ enum { WEEK = 7, ABSENCE_DAYS = 3, ANSWER_DAYS = 2 };
 struct story {
     day_number failed_on, absent_until, told_on, looked_on, visited_on;
     instant told_at, sign_at, news_at;
-    bool is_in_hospital;
+    bool is_in_hospital, has_knocked;
     int shut;
 };
 
@@ -41,6 +41,7 @@ bool model_covers(struct post post, int grid)
 static void hear_news(struct story *story, const struct fact *fact)
 {
     story->failed_on = story->absent_until = 0;
+    story->has_knocked = false;
     story->news_at = fact->at;
     if (fact->kind == AWAY) {
         story->absent_until = fact->back_on != 0 ? fact->back_on + 1 : fact->day + ABSENCE_DAYS;
@@ -70,6 +71,8 @@ static void hear(struct story *story, const struct fact *fact)
         if (story->failed_on == 0 && !story->is_in_hospital && fact->day >= story->absent_until) {
             story->failed_on = fact->day;
         }
+        story->has_knocked =
+            story->failed_on != 0 && (story->has_knocked || fact->kind == NO_ANSWER);
         break;
     case OPEN:
     case SHUT:
@@ -108,6 +111,7 @@ struct expectation model_expect(const struct elder *elder, instant now)
         .has_failed = story.failed_on != 0,
         .is_failure_late = story.failed_on != 0 && today > story.failed_on + 1,
         .is_failure_open = story.news_at < elder->merged_at,
+        .is_visit_due = story.failed_on != 0 && story.has_knocked,
         .is_in_hospital = story.is_in_hospital,
         .has_sign = story.is_in_hospital && story.sign_at != 0,
         .is_asked = story.is_in_hospital && now >= asked_at,
