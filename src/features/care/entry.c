@@ -158,7 +158,11 @@ static void restore_register(struct application *a, const struct person *person)
     (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
     struct query *query = db_query(
         a->store->db,
-        "SELECT turn, judged_at, 0, 'here' FROM op WHERE id = ?2"
+        /* A transfer may have brought her while she was in hospital. */
+        "SELECT o.turn, coalesce(CAST(e.ref AS INTEGER), o.judged_at), 0,"
+        " CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END FROM op o"
+        " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
+        " AND e.kind = 'resident_state' WHERE o.id = ?2"
         " UNION ALL SELECT turn, judged_at, 0, body ->> 'state' FROM op"
         "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
         "  AND kind IN('resident_state', 'resident')"

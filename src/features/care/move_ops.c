@@ -1,4 +1,7 @@
 /* Asking for a transfer, ending it, and accepting it. */
+#include <inttypes.h>
+#include <stdio.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
@@ -246,6 +249,10 @@ static void apply_arrival(struct application *a, const char *from)
     take_rhythms(a, from, own.person.id);
     if (known[0] == '\0' && old.person.state == PERSON_IN_HOSPITAL) {
         people_restore_state(a, &own.person, PERSON_IN_HOSPITAL, old.person.state_at);
+        /* Taking back a later entry returns to this stay, of which the op says nothing. */
+        char since[24];
+        (void)snprintf(since, sizeof since, "%" PRId64, old.person.state_at);
+        care_event_add(a, own.person.id, OP_RESIDENT_STATE, since);
     }
     people_restore_state(a, &old.person, PERSON_MOVED, a->judged_at);
     db_run(a->store->db,

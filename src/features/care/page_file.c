@@ -159,6 +159,7 @@ static void put_events(struct ledger_call *call, const struct care_case *one, bo
     struct query *query =
         db_query(call->store->db,
                  "SELECT kind, ref, consent, at, member FROM care_event WHERE person = ?1"
+                 " AND kind <> 'resident_state'"
                  " AND CASE WHEN kind = 'care_look' THEN 1 ELSE 0 END = ?2"
                  " ORDER BY turn DESC, kind DESC",
                  "si", one->file.person.id, (int64_t)of_looks);

@@ -310,6 +310,13 @@ static void test_merged_while_in_hospital(void)
     CHECK(people_find(s.hub, s.last, &person) && person.state == PERSON_IN_HOSPITAL);
     CHECK_INT(person.state_at, since);
     CHECK_INT(care_escape_of(s.hub, s.last), CARE_CARRY);
+
+    /* A mistaken entry at the new station does not make the stay forgotten. */
+    s.elder = s.last;
+    MUST(&s, "other", OP_CARE_ENTER, entry(&s, "visit", "home"));
+    MUST(&s, "other", OP_CARE_UNDO, TEXT(&s, HER ",'op':'%s','restores':1", s.last));
+    CHECK(people_find(s.hub, s.elder, &person) && person.state == PERSON_IN_HOSPITAL);
+    CHECK_INT(person.state_at, since);
     stop(&s);
 }
 
