@@ -57,6 +57,35 @@ static bool lacks_end(struct store *store, const char *ticket, const struct hear
     return lacks;
 }
 
+/* A holder who has checked in since the last telling knew the start and the place of that moment.
+ */
+static void follow_check_in(struct store *store, const char *ticket, instant starts_at,
+                            struct heard *heard)
+{
+    struct heard seen = *heard;
+    bool has_come = false, is_moved = false;
+    struct query *query = db_query(
+        store->db,
+        "SELECT kind, note FROM ticket_event WHERE ticket = ?1"
+        " AND turn > coalesce((SELECT turn FROM heard WHERE ticket = ?1), 0) ORDER BY turn",
+        "s", ticket);
+    while (query_next(query)) {
+        const char *kind = query_text(query, 0);
+        if (str_equal(kind, "check_in")) {
+            has_come = true;
+            seen.starts_at = starts_at;
+            seen.is_off = seen.lacks_place = is_moved = false;
+        } else if (str_equal(kind, "moved") && !is_moved) {
+            is_moved = minute_read(query_text(query, 1), &seen.starts_at);
+        } else if (str_equal(kind, EVENT_RELOCATED)) {
+            seen.lacks_place = true;
+        } else if (str_equal(kind, "rebook") && strchr(query_text(query, 1), '-') != NULL) {
+            has_come = false; /* The holder has a slip for another date. */
+        }
+    }
+    *heard = has_come ? seen : *heard;
+}
+
 struct heard heard_read(struct store *store, const char *ticket)
 {
     struct heard heard = {.at = 0};
@@ -67,7 +96,7 @@ struct heard heard_read(struct store *store, const char *ticket)
         "  AND p.place <> coalesce(h.place, " PRINTED_PLACE ") THEN 1 ELSE 0 END,"
         " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'promoted'"
         "  AND e.turn > coalesce(h.turn, 0)), " BOOKING_IS_RESIZED ","
-        " CASE WHEN " BOOKING_HAS_COME_SINCE " THEN 1 ELSE 0 END" FROM_BOOKING,
+        " EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind = 'check_in')" FROM_BOOKING,
         "s", ticket);
     if (!query_next(query)) {
         return heard;
@@ -85,8 +114,7 @@ struct heard heard_read(struct store *store, const char *ticket)
     query_end(query);
     heard.lacks_end = is_resized && lacks_end(store, ticket, &heard);
     if (has_come) {
-        heard.starts_at = starts_at;
-        heard.is_off = heard.lacks_place = false;
+        follow_check_in(store, ticket, starts_at, &heard);
     }
     return heard;
 }

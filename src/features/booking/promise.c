@@ -80,9 +80,12 @@ static void fit_into_room(const struct promise *promise, const struct catalogue 
     if (fate->starts_at != promise->starts_at) {
         fate->is_off = fate->is_off || promise->slots > 1;
     } else if (promise->state != BOOKING_WAITING) {
-        struct slot_fit fit = slots_fit(catalogue, promise->session, promise->ends_at, now);
-        /* A party that is in the room already keeps it for as long as it can. */
-        fate->is_off = !fit.is_open && (promise->starts_at > now || fit.ends_at <= now);
+        /* A party that is in the room already keeps it for as long as it can. One that was called
+         * off returns only to all its hours, and not because the closed ones have passed. */
+        bool is_in_room = !promise->is_off && promise->starts_at <= now;
+        struct slot_fit fit =
+            slots_fit(catalogue, promise->session, promise->ends_at, is_in_room ? now : 0);
+        fate->is_off = !fit.is_open && (!is_in_room || fit.ends_at <= now);
         fate->ends_at = fit.ends_at;
         fate->slots = fit.is_open ? fit.n : fit.n - 1;
     }
@@ -167,7 +170,8 @@ static void mark_given_away(const struct promises *promises, struct promise_fate
     }
 }
 
-/* The hub promotes these parties by an op of its own, as soon as it has followed the content. */
+/* The hub promotes these parties by an op of its own, as soon as it has followed the content. It
+ * looks at an activity's waiting list only if the session's capacity or hours have changed. */
 static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
 {
     const char *session = "";
@@ -180,8 +184,12 @@ static void mark_promoted(const struct promises *promises, struct promise_fate *
         if (!str_equal(session, promise->session)) {
             int32_t capacity = promise->starts_at > now ? fates[i].capacity : promise->capacity;
             session = promise->session;
+            bool has_changed = capacity != promise->capacity ||
+                               fates[i].starts_at != promise->starts_at ||
+                               fates[i].ends_at != promise->ends_at;
             left = is_of_room(promise) ? capacity - count_taken(promises, fates, i, promises->n)
-                                       : promise->hub_left + capacity - promise->capacity;
+                   : has_changed       ? promise->hub_left + capacity - promise->capacity
+                                       : 0;
         }
         fates[i].is_promoted = booking_promote(&promise->seats, 1, left, &chosen, 1) > 0;
         left -= fates[i].is_promoted ? promise->seats : 0;

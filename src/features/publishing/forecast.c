@@ -127,7 +127,7 @@ static json_t *list_steps(const struct forecast *forecast)
         struct turning turning = {forecast->features, NULL, day_of_instant(at), true};
         bool begins = is_planned(row);
         row->state = begins ? PUBLICATION_IN_FORCE : PUBLICATION_OVER;
-        copy = begins ? turn_begin(turning, row, copy) : turn_end(turning, row, rows, copy);
+        copy = begins ? turn_begin(turning, row, rows, copy) : turn_end(turning, row, rows, copy);
         row->revision = revision++;
         add_step(steps, at, copy);
     }

@@ -220,10 +220,9 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
         json_t *before = copy_for_edits(a->store, row->station, row->edits);
         struct turning turning = {a->store->mechanisms, a->store, day_of_instant(now_of(a)),
                                   guard_has_dates(a)};
-        struct publication_rows others =
-            ends ? publication_rows_in_force(a->store, row->station) : (struct publication_rows){0};
-        json_t *after =
-            ends ? turn_end(turning, row, others, before) : turn_begin(turning, row, before);
+        struct publication_rows others = publication_rows_in_force(a->store, row->station);
+        json_t *after = ends ? turn_end(turning, row, others, before)
+                             : turn_begin(turning, row, others, before);
         write_copy(a, before, after);
         row->revision = revision;
         publication_rows_fini(&others);

@@ -79,8 +79,8 @@ struct publication_rows publication_rows_pending(struct store *store)
 {
     return read_rows(db_query(store->db,
                               "SELECT " COLUMNS " FROM publication WHERE " IS_LIVE
-                              " OR (state = 'in_force' AND revision > (SELECT min(revision)"
-                              "  FROM publication WHERE state = 'in_force' AND ends_at <> 0))"
+                              " OR (state = 'in_force' AND EXISTS"
+                              "  (SELECT 1 FROM publication WHERE " IS_LIVE "))"
                               " ORDER BY at, op, station <> origin, station",
                               ""));
 }

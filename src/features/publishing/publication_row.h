@@ -24,8 +24,8 @@ struct publication_rows {
 /* That of its origin first. */
 struct publication_rows publication_rows_of(struct store *store, const char *id);
 struct publication_rows publication_rows_in_force(struct store *store, const char *station);
-/* Returns the rows that have yet to begin or end, and the later ones in force that may take over
- * their edits, in the order in which they were made. */
+/* Returns the rows that have yet to begin or end, in the order in which they were made. If there
+ * are any, the others in force are among them, because they may take over edits (turn.h). */
 struct publication_rows publication_rows_pending(struct store *store);
 void publication_rows_fini(struct publication_rows *rows);
 

@@ -20,11 +20,128 @@ static json_t *apply(struct turning turning, const json_t *edits, const json_t *
     return after;
 }
 
-/* A key that was so already stays among the edits, because the publication that made it so may end
- * first. */
-json_t *turn_begin(struct turning turning, struct publication_row *row, const json_t *before)
+/* ---- activities and rooms that another publication has retired ---- */
+
+/* Such a programme may return, so the retiring publication keeps it in its edit, and that copy
+ * follows the publications that begin and end meanwhile. */
+
+static bool is_programme(const struct edit *edit)
+{
+    return thing_kind(&edit->thing) == CONTENT_SERIES || thing_kind(&edit->thing) == CONTENT_ROOM;
+}
+
+/* Returns the index of the edit by which `other` has removed the object, or SIZE_MAX. */
+static size_t find_removal(const struct publication_row *row, const struct publication_row *other,
+                           const struct thing *object)
+{
+    size_t at = edits_find(other->edits, object);
+    return other->state == PUBLICATION_IN_FORCE && !str_equal(other->id, row->id) &&
+                   str_equal(other->station, row->station) && at < json_array_size(other->edits) &&
+                   edit_at(other->edits, at).now == NULL
+               ? at
+               : SIZE_MAX;
+}
+
+/* Returns a copy that also has the retired programmes which the row edits. It does not have one
+ * that the row creates anew. The caller owns the copy. */
+static json_t *add_retired(struct turning turning, const struct publication_row *row,
+                           struct publication_rows others, const json_t *before)
+{
+    json_t *copy = json_copy((json_t *)before);
+    for (size_t i = 0; turning.has_dates && i < json_array_size(row->edits); i++) {
+        struct edit edit = edit_at(row->edits, i);
+        struct thing object = {edit.thing.kind, edit.thing.id, "", ""};
+        bool is_wanted = is_programme(&edit) && !(edit_is_whole(&edit) && edit.now != NULL) &&
+                         copy_object(copy, object.kind, object.id) == NULL;
+        for (size_t r = 0; is_wanted && r < others.n; r++) {
+            size_t at = find_removal(row, &others.all[r], &object);
+            if (at != SIZE_MAX) {
+                struct edit removal = edit_at(others.all[r].edits, at);
+                (void)edit_apply(copy, &(struct edit){object, NULL, removal.was});
+            }
+        }
+    }
+    return copy;
+}
+
+/* Takes the programme out of `after` again, with whatever leads to it by now. */
+static json_t *retire_again(struct turning turning, const struct publication_row *row,
+                            struct publication_rows others, const struct edit *removal,
+                            json_t *after)
 {
     int left_out = 0;
+    json_t *edits = json_array();
+    edit_append(edits, removal);
+    json_t *without = apply(turning, edits, after, EDITS_PREVAIL, &left_out);
+    json_t *done = edits_between(turning.features, after, without);
+    for (size_t r = 0; r < others.n; r++) {
+        struct publication_row *other = &others.all[r];
+        if (find_removal(row, other, &removal->thing) == SIZE_MAX) {
+            continue;
+        }
+        for (size_t i = 0; i < json_array_size(done); i++) {
+            struct edit edit = edit_at(done, i);
+            if (json_array_set(other->edits, edits_find(other->edits, &edit.thing),
+                               json_array_get(done, i)) != 0) {
+                edit_append(other->edits, &edit);
+            }
+        }
+        if (turning.store != NULL) {
+            publication_row_write(turning.store, other);
+        }
+    }
+    json_decref(done);
+    json_decref(edits);
+    json_decref(after);
+    return without;
+}
+
+/* Undoes add_retired, which has made `lifted` of `before`. Takes `lifted` and `after`. */
+static json_t *remove_retired(struct turning turning, const struct publication_row *row,
+                              struct publication_rows others, const json_t *before, json_t *lifted,
+                              json_t *after)
+{
+    json_t *added = edits_between(turning.features, before, lifted);
+    for (size_t i = 0; i < json_array_size(added); i++) {
+        struct edit removal = {.thing = edit_at(added, i).thing};
+        removal.was = copy_object(after, removal.thing.kind, removal.thing.id);
+        if (edit_is_whole(&removal) && removal.was != NULL) {
+            after = retire_again(turning, row, others, &removal, after);
+        }
+    }
+    json_decref(added);
+    json_decref(lifted);
+    return after;
+}
+
+/* A programme, move or notice whose publication ends must not return with the end of another. */
+static void forget_created(struct turning turning, const struct publication_row *row,
+                           struct publication_rows others)
+{
+    for (size_t i = 0; turning.has_dates && i < json_array_size(row->edits); i++) {
+        struct edit edit = edit_at(row->edits, i);
+        enum content_kind kind = thing_kind(&edit.thing);
+        bool is_created = edit_is_whole(&edit) && edit.was == NULL &&
+                          (is_programme(&edit) || kind == CONTENT_CHANGE || kind == CONTENT_NOTICE);
+        for (size_t r = 0; is_created && r < others.n; r++) {
+            struct publication_row *other = &others.all[r];
+            if (json_array_remove(other->edits, find_removal(row, other, &edit.thing)) == 0 &&
+                turning.store != NULL) {
+                publication_row_write(turning.store, other);
+            }
+        }
+    }
+}
+
+/* ---- beginning and ending ---- */
+
+/* A key that was so already stays among the edits, because the publication that made it so may end
+ * first. */
+json_t *turn_begin(struct turning turning, struct publication_row *row,
+                   struct publication_rows others, const json_t *in_force)
+{
+    int left_out = 0;
+    json_t *before = add_retired(turning, row, others, in_force);
     json_t *after = apply(turning, row->edits, before, EDITS_PREVAIL, &left_out);
     json_t *done = edits_between(turning.features, before, after);
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
@@ -45,7 +162,7 @@ json_t *turn_begin(struct turning turning, struct publication_row *row, const js
         json_decref(row->edits);
         row->edits = done;
     }
-    return after;
+    return remove_retired(turning, row, others, in_force, before, after);
 }
 
 /* Returns the index of the edit that sets this key, or the number of edits. */
@@ -89,12 +206,14 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
 }
 
 json_t *turn_end(struct turning turning, struct publication_row *row,
-                 struct publication_rows others, const json_t *before)
+                 struct publication_rows others, const json_t *in_force)
 {
+    json_t *before = add_retired(turning, row, others, in_force);
     json_t *own = hand_down(turning.store, row, others), *inverse = edits_inverse(own);
     row->left_out = (int)(json_array_size(row->edits) - json_array_size(own));
     json_t *after = apply(turning, inverse, before, EDITS_YIELD, &row->left_out);
     json_decref(inverse);
     json_decref(own);
-    return after;
+    forget_created(turning, row, others);
+    return remove_retired(turning, row, others, in_force, before, after);
 }

@@ -14,10 +14,13 @@ struct turning {
     bool has_dates; /* as guard_has_dates says */
 };
 
-/* Returns the new copy, which the caller owns. The row's edits become what they really did. */
-json_t *turn_begin(struct turning turning, struct publication_row *row, const json_t *before);
-/* The same for the end. `others` has the rows in force, which may take over some of the edits. */
+/* Returns the new copy, which the caller owns. The row's edits become what they really did.
+ * `others` has the rows in force. A programme that one of them has retired follows the edits too,
+ * so that it returns as it should be by then. */
+json_t *turn_begin(struct turning turning, struct publication_row *row,
+                   struct publication_rows others, const json_t *in_force);
+/* The same for the end. The others may take over some of the edits. */
 json_t *turn_end(struct turning turning, struct publication_row *row,
-                 struct publication_rows others, const json_t *before);
+                 struct publication_rows others, const json_t *in_force);
 
 #endif

@@ -43,6 +43,25 @@ static void test_a_dated_draft(struct office *office)
     CHECK_INT(count_to_tell(office, "demo"), 1);
 }
 
+/* One person waits behind a pair, although one place is free. */
+static void test_an_edit_that_frees_no_place(struct office *office)
+{
+    static const int seats[] = {2, 2, 1};
+    char ticket[TICKET_SIZE];
+    const char *id = office_create(office, &office->head, CONTENT_SERIES,
+                                   "{" CLASS ",'capacity':3,'party_max':2,'waiting_max':3}");
+    for (int i = 0; i < 3; i++) {
+        (void)link_book(&office->world.kiosks[0], arena_printf(&office->arena, "%s.2026-12-02", id),
+                        seats[i], "hub", i + 1, ticket);
+        station_settle(&office->world);
+    }
+    office_change(office, &office->head, CONTENT_SERIES, id, "'cost':'5 元'");
+    CHECK(is_affected(office, &office->head, "it has 3 bookings"));
+    CHECK(!is_affected(office, &office->head, "will get a place"));
+    (void)office_publish(office, &office->head);
+    CHECK_STR(world_state(office->world.hub.store, ticket), "waiting");
+}
+
 static void test_a_holiday_at_another_station(struct office *office)
 {
     const char *id =
@@ -133,6 +152,7 @@ int main(void)
     struct office office;
     office_open(&office);
     test_a_dated_draft(&office);
+    test_an_edit_that_frees_no_place(&office);
     test_a_holiday_at_another_station(&office);
     test_a_draft_for_several_stations(&office);
     test_an_older_kiosk_books_an_hour(&office);

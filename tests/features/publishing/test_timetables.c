@@ -371,6 +371,61 @@ static void test_single_sessions_of_two_timetables(void)
     end(&scene);
 }
 
+static void test_a_session_moves_into_another_timetable(void)
+{
+    struct scene scene;
+    begin(&scene);
+    const char *ticket = book(&scene, "rider-tea.2026-11-25");
+    (void)publish(&scene,
+                  "[['series','rider-tea','repeat.weekdays',['fri']],"
+                  "['series','rider-tea','where',{'zh':'大厅'}]]",
+                  "2026-11-26", NULL);
+    (void)publish(&scene, MOVE("rider-tea.2026-11-25", "2026-11-28"), NULL, NULL);
+    CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
+    CHECK_STR(world_state(scene.hub, ticket), "booked");
+
+    /* The retirement removes the move, but the session has begun. */
+    go_to(&scene, "2026-11-28 10:30");
+    (void)publish(&scene, "[['series','rider-tea','']]", NULL, NULL);
+    CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
+    end(&scene);
+}
+
+static void test_plans_begin_and_end_during_a_break(void)
+{
+    struct scene scene;
+    begin(&scene);
+    (void)publish(&scene, "[['series','rider-tea','capacity',30]]", NULL, "2026-12-01");
+    (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-12-01", NULL);
+    (void)publish(&scene, "[['series','rider-tea','']]", "2026-11-30", "2026-12-06");
+    (void)publish(&scene, "[['series','rider-tea','']]", "2026-12-05", "2026-12-13");
+    static const char *const times[] = {"2026-11-25 08:00", "2026-12-08 08:00", "2026-12-15 08:00"};
+    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
+        go_to(&scene, times[i]);
+        CHECK_STR(say(&scene, "rider-tea.2026-12-02"), "none");
+        CHECK_STR(say(&scene, "rider-tea.2026-12-09"), "none");
+        CHECK_STR(say(&scene, "rider-tea.2026-12-16"), "12-16 14:00-15:00 15 小哥休息区");
+    }
+    end(&scene);
+}
+
+static void test_a_retirement_reopens_no_running_session(void)
+{
+    struct scene scene;
+    begin(&scene);
+    const char *ticket = book(&scene, "rider-tea.2026-11-25");
+    (void)publish(&scene,
+                  "[['notice','shut','',{'id':'shut','station':'demo','kind':'closed','title':"
+                  "{'zh':'修灯'},'from':'2026-11-24','until':'2026-11-25',"
+                  "'sessions':['rider-tea.2026-11-25']}]]",
+                  NULL, NULL);
+    go_to(&scene, "2026-11-25 14:40");
+    (void)publish(&scene, "[['series','rider-tea','']]", NULL, NULL);
+    CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "off");
+    CHECK_STR(world_state(scene.hub, ticket), "cancelled");
+    end(&scene);
+}
+
 static void test_files_leave_the_past_alone(void)
 {
     struct scene scene;
@@ -516,6 +571,9 @@ int main(void)
     test_the_past_survives_every_edit();
     test_an_edit_in_the_middle_of_a_day();
     test_single_sessions_of_two_timetables();
+    test_a_session_moves_into_another_timetable();
+    test_plans_begin_and_end_during_a_break();
+    test_a_retirement_reopens_no_running_session();
     test_files_leave_the_past_alone();
     test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();

@@ -142,6 +142,26 @@ static void test_a_visitor_who_has_checked_in(struct stage *s)
     CHECK(the_one(s).is_called_off);
 }
 
+static void test_a_visitor_who_came_to_the_new_time(struct stage *s)
+{
+    const char *ticket = book(s, YOGA, MOBILE, "");
+    plan(s, (struct timetable){.starts = "08:00", .ends = "09:30", .where = "广场"});
+    s->world.clock.wall = at(3, 7) + 30 * MINUTE_S;
+    act(s, OP_CHECK_IN, ticket, "");
+    CHECK_INT(to_phone(s), 0);
+    plan(s, (struct timetable){0});
+    CHECK(the_one(s).was_at == at(3, 8) && the_one(s).lacks_place);
+}
+
+static void test_a_room_stays_off_when_its_closed_hour_has_passed(struct stage *s)
+{
+    const char *ticket = book_hours(s, HALL("1400"), 3);
+    plan(s, (struct timetable){.rows = CLOSED("1400")});
+    s->world.clock.wall = at(3, 15) + MINUTE_S;
+    plan(s, (struct timetable){.rows = CLOSED("1400"), .where = "广场"});
+    CHECK_STR(look(s, ticket), "cancelled 14:00–17:00");
+}
+
 static void test_a_session_that_is_cut_short(struct stage *s)
 {
     const char *ticket = book(s, YOGA, MOBILE, "");
@@ -298,6 +318,8 @@ int main(void)
     } tests[] = {{test_a_new_end_is_told, TEXTS},
                  {test_an_end_that_changes_back, 0},
                  {test_a_visitor_who_has_checked_in, 0},
+                 {test_a_visitor_who_came_to_the_new_time, 0},
+                 {test_a_room_stays_off_when_its_closed_hour_has_passed, 0},
                  {test_a_session_that_is_cut_short, TEXTS},
                  {test_a_kiosk_that_missed_the_change, 0},
                  {test_a_kiosk_that_sells_the_old_slots, 0},

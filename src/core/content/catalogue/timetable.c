@@ -134,20 +134,29 @@ static void apply_change(const struct catalogue *catalogue, struct session_plan 
     plan->room = plan->is_elsewhere ? change->room : plan->room;
 }
 
-/* Plans the session by these rules and by its change at that instant. The plan has no series if
- * there is no such session. */
-static struct session_plan plan_by(const struct question *question, struct rules rules, instant at)
+/* Plans the session by these rules and this change, which may be NULL. The plan has no series if
+ * there is no such session. Staff have chosen the day of a session that they moved to another one,
+ * so the activity's rhythm and the holidays no longer decide whether it takes place. */
+static struct session_plan plan_by(const struct question *question, struct rules rules,
+                                   const struct session_change *change)
 {
     struct session_plan plan = {0};
-    if (rules.series == NULL || !session_times(&rules.series->bookable, rules.calendar,
-                                               question->ref, &plan.starts_at, &plan.ends_at)) {
+    const struct session_ref *ref = question->ref;
+    if (rules.series == NULL) {
+        return plan;
+    }
+    const struct bookable *bookable = &rules.series->bookable;
+    if (change != NULL && day_of_instant(change->starts_at) != ref->day && bookable->slot_s == 0 &&
+        ref->start_s < 0) {
+        plan.starts_at = instant_of_day(ref->day, bookable->starts_s);
+    } else if (!session_times(bookable, rules.calendar, ref, &plan.starts_at, &plan.ends_at)) {
         return plan;
     }
     plan.series = rules.series;
     plan.where = rules.series->facts.where;
     plan.room = rules.series->room;
-    plan.change = find_change(question, at);
-    if (plan.change != NULL) {
+    plan.change = change;
+    if (change != NULL) {
         apply_change(question->catalogue, &plan);
     }
     return plan;
@@ -193,7 +202,27 @@ struct decision {
     struct session_plan plan;
     struct rules rules;
     instant busy_until; /* A new slot must not overlap one that had begun. */
+    instant at;         /* of the content that it has followed last */
 };
+
+/* Returns the change that the session has from `at` on. It keeps its earlier one if it would
+ * otherwise lie in the past. */
+static const struct session_change *choose_change(const struct question *question, instant at,
+                                                  const struct decision *decision)
+{
+    const struct session_plan *plan = &decision->plan;
+    const struct session_change *change = find_change(question, at);
+    if (plan->series == NULL || change == plan->change) {
+        return change;
+    }
+    const struct bookable *usual = &plan->series->bookable;
+    const struct session_ref *ref = question->ref;
+    int32_t start_s = ref->start_s >= 0 ? ref->start_s : usual->starts_s;
+    int32_t end_s = ref->start_s >= 0 ? start_s + usual->slot_s : usual->ends_s;
+    instant starts_at = change != NULL ? change->starts_at : instant_of_day(ref->day, start_s);
+    instant ends_at = change != NULL ? change->ends_at : instant_of_day(ref->day, end_s);
+    return (plan->starts_at <= at ? ends_at : starts_at) <= at ? plan->change : change;
+}
 
 /* The content changes at `at`, before the session is over. No change puts a session into the past,
  * and one that has begun keeps its timetable, though it can still be moved or called off. */
@@ -201,17 +230,21 @@ static void follow_boundary(const struct question *question, instant at, struct 
 {
     bool exists = decision->plan.series != NULL;
     bool has_begun = exists && decision->plan.starts_at <= at;
-    struct rules rules = has_begun ? decision->rules : find_rules(question, at);
-    struct session_plan next = plan_by(question, rules, at);
+    struct rules rules = find_rules(question, at);
     instant running_end = find_running_end(question, at);
     decision->busy_until = running_end > decision->busy_until ? running_end : decision->busy_until;
-    if (exists && next.series != NULL && !has_begun && next.starts_at <= at) {
-        rules = decision->rules;
-        next = plan_by(question, rules, at);
+    if (has_begun && rules.series == NULL) {
+        return; /* A retirement removes its change and its notice, but it keeps both. */
     }
-    bool is_ahead = (has_begun ? next.ends_at : next.starts_at) > at &&
-                    (exists || next.starts_at >= decision->busy_until);
-    if (next.series == NULL || is_ahead) {
+    decision->at = at;
+    const struct session_change *change = choose_change(question, at, decision);
+    struct session_plan next = plan_by(question, rules, change);
+    struct session_plan kept = plan_by(question, decision->rules, change);
+    if ((has_begun && kept.series != NULL && kept.starts_at <= at) ||
+        (exists && next.series != NULL && next.starts_at <= at)) {
+        decision->plan = kept.series != NULL ? kept : decision->plan;
+    } else if (next.series == NULL ||
+               (next.starts_at > at && (exists || next.starts_at >= decision->busy_until))) {
         decision->plan = next;
         decision->rules = rules;
     }
@@ -229,9 +262,9 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
     question.of_calendar = find_periods(catalogue, "");
     question.of_session = find_periods(catalogue, question.id);
     instant at = find_earliest(&question);
-    struct decision decision = {.rules = find_rules(&question, at)};
+    struct decision decision = {.rules = find_rules(&question, at), .at = at};
     struct session_plan *plan = &decision.plan;
-    *plan = plan_by(&question, decision.rules, at);
+    *plan = plan_by(&question, decision.rules, find_change(&question, at));
     for (;;) {
         /* Once its day is over, only a change can bring a session about. */
         instant end = plan->series != NULL ? plan->ends_at
@@ -250,7 +283,7 @@ bool catalogue_plan_session(const struct catalogue *catalogue, const struct seri
     if (plan->series == NULL) {
         return false;
     }
-    plan->notice = find_notice(&question, at);
+    plan->notice = find_notice(&question, decision.at);
     plan->user = plan->series->is_room
                      ? catalogue_room_user(catalogue, series->id, plan->starts_at, plan->ends_at)
                      : NULL;

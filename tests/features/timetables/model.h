@@ -1,0 +1,92 @@
+/* The sessions that staff expect after their publications. It uses none of the product's code.
+ *
+ * A date follows the publications that cover it, and the one that began last wins. A session that
+ * has begun keeps its timetable, one that is over keeps everything, and no edit puts a session into
+ * the past. Days count from the first day of the history, and times are seconds since its start. */
+#ifndef FEATURES_TIMETABLES_MODEL_H
+#define FEATURES_TIMETABLES_MODEL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum { DAYS = 13, DAY = 86400, HOUR = 3600, HALF_HOUR = 1800, SLOTS = 48, FOR_GOOD = INT32_MAX };
+enum { FIRST_WEEKDAY = 1 /* Tuesday */, PUBLICATIONS_MAX = 200 };
+
+/* Each of the two stations has these. The morning class may need the station's room. */
+enum sort { MORNING, EVENING, ROOM, SORTS };
+enum { PROGRAMMES = 2 * SORTS, CALENDAR = PROGRAMMES };
+
+/* Sets of days are bit masks. A key that the content leaves out is 0. */
+enum key {
+    KEY_WEEKDAYS,
+    KEY_WORKING_DAYS,
+    KEY_EXCEPT,
+    KEY_ALSO,
+    KEY_FROM,
+    KEY_UNTIL,
+    KEY_SKIP_HOLIDAYS,
+    KEY_STARTS,
+    KEY_ENDS,
+    KEY_SLOT_MINUTES,
+    KEY_SLOTS_MAX,
+    KEY_CAPACITY,
+    KEY_PARTY_MAX,
+    KEY_WAITING_MAX,
+    KEY_KIOSK_PLACES,
+    KEY_TURN_MINUTES,
+    KEY_ROOM,
+    KEY_WHERE,
+    KEY_WHEN,
+    KEY_WHO,
+    KEY_COST,
+    KEY_RETIRED,
+    KEY_HOLIDAYS, /* of CALENDAR */
+    KEYS,
+};
+struct timetable {
+    int of[KEYS];
+};
+
+/* An activity's slot is 0, and a room's counts the half hours of the day. */
+struct date_of {
+    int programme, day, slot;
+};
+struct hours {
+    int start, end;
+};
+
+struct model_publication {
+    enum { SETS_KEYS, MOVES, CLOSES } does;
+    struct date_of about; /* SETS_KEYS has only the programme. */
+    int from, until;
+    unsigned keys; /* 1 << enum key */
+    struct timetable values;
+    struct hours moved_to;
+    int moved_where; /* 0: the usual place */
+};
+
+struct model_session {
+    bool exists, is_off, needs_room;
+    struct hours hours;
+    int where;
+    struct timetable timetable;
+    const struct model_publication *move;
+};
+
+struct model {
+    struct timetable first[PROGRAMMES + 1];
+    struct model_publication publications[PUBLICATIONS_MAX];
+    int publications_len;
+    bool is_called_off[PROGRAMMES][DAYS][SLOTS]; /* by staff, at short notice */
+    struct model_session sessions[PROGRAMMES][DAYS][SLOTS];
+};
+
+enum sort model_sort(int programme);
+struct timetable model_timetable(const struct model *model, int programme, int day);
+const struct model_session *model_session(const struct model *model, struct date_of date);
+/* Call this after each publication, take-back and call-off. */
+void model_follow(struct model *model, int now);
+/* Whether a room's slots add up to these hours, and all that are not over are open. */
+bool model_has_hours(const struct model *model, int room, struct hours hours, int now);
+
+#endif
