@@ -42,7 +42,7 @@ notices:
   - id: autumn-insurance
     kind: news
     title: {zh: 明年的居民医保开始缴费, en: Pay next year's health insurance}
-    body: {zh: 手机上就能交。不会操作的，带身份证到一楼窗口，我们帮您。, en: "You can pay on your phone. If you need help, bring your ID card to the ground-floor desk."}
+    body: {zh: 手机上就能交。不会操作的，带身份证到一楼服务台，我们帮您。, en: "You can pay on your phone. If you need help, bring your ID card to the ground-floor desk."}
     from: 2026-09-01
     until: 2026-11-30
   - id: autumn-vaccine

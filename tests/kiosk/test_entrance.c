@@ -69,7 +69,7 @@ static void test_retired_while_it_waits(void)
     struct world *world = begin();
     app_wipe(&world->app, SCREEN_ATTRACT, &world->effects);
     tell(world, retired);
-    CHECK(saying(world, "这台机器已停用") && saying(world, "咨询台"));
+    CHECK(saying(world, "这台机器已停用") && saying(world, "服务台"));
     CHECK(!world_tap(world, "#attract.start") && !world_tap(world, "#menu.book"));
     finish(world);
 }

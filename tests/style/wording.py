@@ -59,3 +59,64 @@ def wording(tree):
     for file in tree.files("assets/lang/**/*.po"):
         problems += said(tree, file, EVERYWHERE, lambda line: "" if line.startswith("#") else line)
     return problems
+
+
+# Each thing's one name, and the synonyms that must not come back.
+NAMES = {
+    "服务台": "前台|咨询台|柜台|(?<!另一个)(?<!文件夹)窗口",
+    "驿站机": "自助机|终端(?!里)",
+    "值班台": "工作台|工作人员网页|值班台网页",
+    "技术员": "技术人员|(?<!网络)(?<!数据库)管理员",
+    "楼栋长": "楼长",
+    "the desk": r"(?i)\b(front|service|help) desk|counter's PC",
+    "building rep": r"(?i)building \{?head",
+    "manager": r"(?i)head of the station|station head",
+    "People to tell": r"To notify|(?i:people to (notify|ring))",
+    "waiting list": r"(?i)waitlist",
+}
+# The manual needs these words for other things, such as a database server or a shell's terminal.
+NAMES_IN_MESSAGES = {
+    "中心": "(?<!时间)服务器",
+    "驿站机": "(?<!这台)机器(?!人)",
+    "kiosk": r"(?i)\bterminal",
+    "staff web page": r"staff page",
+    "technician": r"(?i)(?<!network's )administrator|\boperator",
+    "event": r"(?i)\bactivit(y|ies)",
+}
+# Providers have registered the templates word for word, and the other messages list what people
+# may type or import.
+FIXED_MESSAGES = (r"template_wording\.|search\.words|cell\.plain|title\.(plain|after)|role\.other"
+                  r"|column\.")
+# These speak of a database server, or of activity as opposed to a state.
+OTHER_MEANINGS = r"health\.(no_server|pg_dump)|key_hint\.figure\.red|on_screen\.figure_share"
+
+
+def find_synonyms(place: str, text: str, names: dict[str, str]) -> list[str]:
+    return [f"{place}: “{m[0]}”; expected {name}"
+            for name, pattern in names.items() for m in re.finditer(pattern, text)]
+
+
+@check("synonyms",
+       bad=[{"assets/lang/care/zh.po": 'msgid "a"\nmsgstr "请到咨询台"\n'},
+            {"assets/lang/zh.po": 'msgid "a"\nmsgstr "连不上服务器"\n'},
+            {"assets/lang/en.po": 'msgid "a"\nmsgstr "People to ring"\n'},
+            {"src/hub/web/guide/index.html": "<h2>前台值班</h2>\n"},
+            {"assets/manual/product.md": "A building head reports it.\n"}],
+       good=[{"assets/lang/zh.po": 'msgid "template_wording.a"\nmsgstr "请到前台"\n\n'
+                                   'msgid "b"\nmsgstr "这台机器叫不到服务台"\n',
+              "assets/manual/technicians/postgresql.md": "请数据库管理员启动服务器。\n"}])
+def synonyms(tree):
+    """Messages, the staff's guide and the manual use one name for one thing."""
+    problems = []
+    for file in tree.files("assets/lang/**/*.po"):
+        for key, text in re.findall(r'msgid "(.+)"\nmsgstr "(.*)"', file.read_text(encoding="utf-8")):
+            if re.match(FIXED_MESSAGES, key):
+                continue
+            place = f"{tree.path(file)}: {key}"
+            problems += find_synonyms(place, text, NAMES)
+            if file.stem in ("zh", "en") and not re.match(OTHER_MEANINGS, key):
+                problems += find_synonyms(place, text, NAMES_IN_MESSAGES)
+    for file in tree.files("README.md", "assets/manual/**/*.md", "src/hub/web/guide/*.html"):
+        for n, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1):
+            problems += find_synonyms(f"{tree.path(file)}:{n}", line, NAMES)
+    return problems

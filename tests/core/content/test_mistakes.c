@@ -358,7 +358,7 @@ static const struct {
      "s/x.yaml:2:75: \"hall\" has no slot at that time; expected one of its days and slots (also in line 3)"},
     {"changes:\n"
      "- {id: a, session: good.2026-01-05, starts: 15:00, ends: 16:00, why: W, where: P}\n",
-     "s/x.yaml:2:20: a session of \"good\" is in another place, but the activity names no usual one; expected its place"},
+     "s/x.yaml:2:20: a session of \"good\" is in another place, but the event names no usual one; expected its place"},
     {"changes:\n"
      "- {id: a, session: good.2026-01-05, starts: 15:00, ends: 14:00, why: W}\n"
      "- {id: b, session: good.2026-01-06, starts: 15:00, ends: 16:00}\n"

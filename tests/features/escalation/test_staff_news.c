@@ -62,7 +62,7 @@ static void test_a_long_bundle_fits_a_robot(void)
     stage_sync(&stage);
     stage_pass(&stage, 2 * MINUTE_S);
     CHECK_SENT(&stage, "robot bundle");
-    CHECK(stage.words.len < 2048 && stage_has_said(&stage, "more on the staff page"));
+    CHECK(stage.words.len < 2048 && stage_has_said(&stage, "more on the staff web page"));
     stage_stop(&stage);
 }
 

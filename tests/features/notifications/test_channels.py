@@ -216,7 +216,7 @@ class ChannelTest(PageTest):
         self.assertIn("请填 0 到 1000", browser.text())
         self.enter(browser, "10")
         browser.follow(part("channel.confirm"))
-        self.assertRegex(browser.text(), r"电话：每小时\s+留给新的报警：3\s+10")
+        self.assertRegex(browser.text(), r"电话：每小时\s+留给新的警报：3\s+10")
         self.show(browser, "channel-limits")
         self.service.answer = {"Code": "isv.AMOUNT_NOT_ENOUGH"}
         browser.follow(part("test.call"))

@@ -137,7 +137,7 @@ static const struct retirement {
     const char *(*read)(struct story *story, const char *argument);
     const char *argument, *keeps;
 } retirements[] = {
-    {"station", "demo", .warns = "这里的工作人员|这里还在用的机器"},
+    {"station", "demo", .warns = "这里的工作人员|这里还在用的驿站机"},
     {"grids", "g1", .warns = "管这个网格的工作人员|这个网格还有|队伍名册里还有"},
     {"series", "calligraphy", "", read_list, "concerned", "1800667800,\"is_called_off\":1"},
     {"series", "half-past-four", "", read_page, "events/month", "四点半课堂"},

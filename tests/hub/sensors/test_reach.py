@@ -104,7 +104,7 @@ class ReachTest(Station):
     def a_task_waits_for_a_kiosk(self):
         self.push("door-1", battery_value=5, door_state=1)
         self.assertIn("1 个问题没能生成待办", text(self.manager.get("/counter")))
-        self.assertRegex(text(self.manager.get(SENSORS)), "(?s)本站还没有终端.*电池快没电了")
+        self.assertRegex(text(self.manager.get(SENSORS)), "(?s)本站还没有驿站机.*电池快没电了")
         os.makedirs(os.path.join(self.stage.folder, "visitor"))
         self.file(self.hub.enrol(), 0, "")
         self.pass_hours(1)

@@ -46,7 +46,7 @@ class TroubleTest(PageTest):
         self.hub.stop()
         browser.click(".side [href$='/guests']")
         browser.wait_for("main > .lost")
-        self.assertIn("急事先在驿站的终端上办", browser.text())
+        self.assertIn("急事先在驿站机上办", browser.text())
         self.show(browser, "page-lost")
         self.hub.start()
         self.end_login(browser)

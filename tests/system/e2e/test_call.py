@@ -4,7 +4,7 @@ hear."""
 import ending
 from stage import StageTest
 
-TOLD, COMING, UNTOLD = "已告诉咨询台", "马上来", "通知不到咨询台"
+TOLD, COMING, UNTOLD = "已告诉服务台", "马上来", "通知不到服务台"
 
 
 class CallTest(StageTest):

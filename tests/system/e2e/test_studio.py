@@ -48,7 +48,7 @@ class StudioTest(MemberTest):
         self.assertEqual(tiles(tree)[:5], ["book", "services", "request", "report", "policy"])
         self.assertEqual(tree.node("menu.report").name, "报修")
         self.assertIn("停水", tree.text())
-        here.wait(lambda tree: "每台机器都更新了" in tree.text(), "both to have answered")
+        here.wait(lambda tree: "每台驿站机都更新了" in tree.text(), "both to have answered")
 
         # The files of before would undo it, and say so; exported ones are the same.
         refused = self.hub.ctl("load", self.files, check=False)
@@ -98,7 +98,7 @@ class StudioTest(MemberTest):
         self.assertEqual(there.settled().screen, "activities")
         there.end_visit()
         there.wait(lambda tree: tiles(tree)[2:3] == ["about"], "the new menu")
-        here.wait(lambda tree: "每台机器都更新了" in tree.text(), "both to have answered")
+        here.wait(lambda tree: "每台驿站机都更新了" in tree.text(), "both to have answered")
 
         self.assertIn("undoes a change at demo", self.hub.ctl("load", self.files, "--replace"))
         there.wait(lambda tree: tiles(tree) == self.usual, "the menu of the files")

@@ -8,11 +8,11 @@ export const column = "guide";
 const STEPS = [
   { zh: ["预约一场活动", "点*预约活动*，挑一场约上。小票会从打印机出来。"],
     en: ["Book an event", "Tap *Events* and book one. The printer gives you a slip (receipt)."] },
-  { zh: ["反映一个问题", "点*反映问题*，比如*路灯坏了*。柜台会收到一张接单条。"],
+  { zh: ["反映一个问题", "点*反映问题*，比如*路灯坏了*。服务台会收到一张接单条。"],
     en: ["Report a problem", "Tap *Report*, then *Street light*. The counter gets an order slip."] },
   { zh: ["骑手签到", "点一张骑手卡，再在屏幕上点*签到*。"],
     en: ["Check in as a rider", "Click a rider's card, then tap *Check in* on the kiosk."] },
-  { zh: ["当一回工作人员", "打开*值班台网页*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
+  { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
          "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Done*. Then click its slip."] },
   { zh: ["改首页", "点*屏幕内容*、*首页和公告*，选一格*改名*，再*去发布*、*发布*。驿站机没人用时就换上。"],
@@ -33,7 +33,7 @@ function step([title, sentence]) {
 function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(
-      "居民和骑手用驿站机，工作人员用值班台网页。这里都可以试，还能演练一次报警。",
+      "居民和骑手用驿站机，工作人员用值班台。这里都可以试，还能演练一次报警。",
       "Residents and riders use the kiosk, and staff use a web page. Try both, and an alarm drill."));
   }
   return el("p", { id: "kiosk-lang", role: "note" },

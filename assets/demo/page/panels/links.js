@@ -28,7 +28,7 @@ export function create(demo) {
   };
   return {
     element: el("nav", { "aria-label": demo.text("网页", "Web pages") },
-      link("staff-page", "/counter", "board", demo.text("值班台网页", "Staff web page"),
+      link("staff-page", "/counter", "board", demo.text("值班台", "Staff web page"),
            demo.text("以站长的身份登录", "Signs you in as the manager"),
            () => openStaffPage(demo, head)),
       link("phone-page", location.href, "sms", demo.text("手机上的小票", "Slip on a phone"),

@@ -12,9 +12,9 @@ const TRAYS = {
             "Book or report something at the kiosk, and its slip appears here."],
   },
   orders: {
-    title: ["柜台接单条", "Order slips"],
+    title: ["服务台接单条", "Order slips"],
     name: ["接单条", "order slip"],
-    empty: ["有人反映问题、预约今天的活动或叫人帮忙，柜台的打印机就给工作人员出一张接单条。",
+    empty: ["有人反映问题、预约今天的活动或叫人帮忙，服务台的打印机就给工作人员出一张接单条。",
             "The printer behind the counter tells staff of each request, booking for today and call for help."],
   },
 };

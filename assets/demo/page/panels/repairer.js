@@ -12,7 +12,7 @@ export function create(demo) {
     if (path) {
       showPhone(demo, path, title);
     } else {
-      demo.toast(demo.text("还没有派工单。先在值班台网页打开一件事，点“转给别人”，转给外单位。",
+      demo.toast(demo.text("还没有派工单。先在值班台打开一件事，点“转给别人”，转给外单位。",
                            "There is no job yet. On the staff web page, open a request and transfer it to a partner."));
     }
   };

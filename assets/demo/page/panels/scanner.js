@@ -23,7 +23,7 @@ export function create(demo) {
     code(person.badge, null, `${person.name} · ${demo.text(...ROLES[person.role])}`,
          [demo.text("密码 ", "PIN "), el("b", { class: "pin" }, person.pin)]),
     el("button", { class: "sign-in", onclick: () => openStaffPage(demo, person),
-                   title: demo.text(`以${person.name}的身份打开值班台网页`,
+                   title: demo.text(`以${person.name}的身份打开值班台`,
                                     `Open the staff web page as ${person.name}`) },
        demo.text("网页", "Web")));
   const receipt = one => el("li", {}, code(one.code, null, one.title[demo.lang]),
