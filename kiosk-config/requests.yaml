@@ -306,7 +306,7 @@ requests:
         required: true
         label: {zh: 说的是谁, en: "Who is it about?"}
         options:
-          - {id: desk, name: {zh: 窗口, en: The desk}}
+          - {id: desk, name: {zh: 服务台, en: The desk}}
           - {id: officer, name: {zh: 网格员, en: Community workers}}
           - {id: team, name: {zh: 志愿服务队, en: Volunteers}}
           - {id: head, name: {zh: 站长, en: The manager}}
@@ -361,7 +361,7 @@ requests:
           - id: danger
             name: {zh: 有危险，如燃气味、漏电, en: "Danger, such as gas or a live wire"}
             urgency: danger
-            warning: {zh: 先让人离开现场，到室外打 119, en: "Leave the place first, then ring 119 from outside"}
+            warning: {zh: 先让人离开现场，到室外打 119, en: "Leave the place first, then call 119 from outside"}
           - {id: soon, name: {zh: 要尽快, en: Soon}, urgency: soon}
           - {id: usual, name: {zh: 不急, en: Not urgent}}
       - {id: place, kind: place, place: spot, class: staff, label: {zh: 在哪里, en: "Where?"}}

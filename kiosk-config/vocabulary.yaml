@@ -256,12 +256,12 @@ vocabulary:
       - 手机 phone mobile + 不会 教 学 不懂 弄不 怎么用 设置 teach learn how-use
       - 微信 视频 扫码 付款 挂号 打车 + 不会 学 教 弄不来 不懂
   - id: appointment
-    offered_as: 约个时间 服务窗口 请网格员联系
+    offered_as: 约个时间 服务台 服务窗口 请网格员联系
     zh: 约时间 约个时间 面谈 当面说 当面问 预约办事
     en: appointment
     hints: 预约
   - id: queue-number
-    offered_as: 服务窗口 取号
+    offered_as: 服务台 服务窗口 取号
     zh: 取号 排号 排队 拿号 叫号 窗口 柜台 前台
     en: queue take-number counter front-desk line-up
     hints: 打印 复印 print photocopy
@@ -473,7 +473,7 @@ vocabulary:
       - 电话 短信 微信 陌生人 call text message stranger + 转钱 打钱 要钱 密码 银行卡 money password transfer
       - 让我 叫我 要我 催我 + 转账 汇款 打钱 转钱 验证码
   - id: lost-property
-    offered_as: 失物 留言 民警 服务窗口
+    offered_as: 失物 留言 民警 服务台 服务窗口
     zh: 失物招领 丢东西 东西丢 捡到 钱包 手机丢 遗失 落下了 捡了 拾到 丢了东西 招领
     en: lost-found lost-property wallet lost-phone left-behind
     hints: 丢 丢了 lost

@@ -11,19 +11,19 @@
 source: demo
 # These keys describe the demo's own house and people, so every example loses them.
 omit: [where, grid, room, photo, members, works]
-# Every example of a section gets these keys.
+# Every example of a section gets these keys. Screens work out a missing `when` from the days and hours.
 defaults:
-  series: {where: {zh: 驿站, en: At the station}}
-  rooms: {where: {zh: 驿站, en: At the station}}
+  series: {when: "", where: {zh: 驿站, en: At the station}}
+  rooms: {when: "", where: {zh: 驿站, en: At the station}}
 # These words are replaced in every text of a programme.
-reword: {一楼窗口: 窗口, 咨询台: 窗口, ground-floor desk: desk, 银发管家: 网格员}
+reword: {一楼服务台: 服务台, ground-floor desk: desk, 志愿银发管家: 助老志愿者, 银发管家: 网格员}
 
 # The head's answers are added to these.
 grid:
   portrait: {zh: 社区的一个网格，有事都可以找网格员。, en: One part of our community. Its community worker is here to help.}
   plan: {zh: 听您说，帮您办；办不了的，替您找人。, en: "We listen and help, or find someone who can."}
   steward: {zh: 网格员, en: Community worker}
-  steward_hours: {zh: 窗口开着的时候可找, en: When the desk is open}
+  steward_hours: {zh: 服务台开着的时候可找, en: When the desk is open}
 
 # A station is checked before it gets its programmes, and the check wants a menu.
 first_menu: {id: first, audience: resident, items: [{id: tickets, size: bar, icon: ticket, name: 查进度, target: tickets}]}
@@ -50,22 +50,68 @@ questions:
   served: {section: gifts, key: until, label: {zh: 供应到哪天, en: Last day}, hint: {zh: 如：2月28日, en: As YYYY-MM-DD}}
   live: {section: broadcasts, key: live, label: {zh: 直播的网址, en: Address of the live stream}, hint: {zh: 居民扫码就打开这个网址, en: Visitors open it by scanning a code}}
 
+# A programme asks these about its first object, or about the objects that its `about` names. A service
+# stands for the event or form that it opens. A question applies to the sections in `of`, if the example
+# has the key `if` and none of the keys in `unless`. service/setup/question.h lists the types.
+# A `required` question starts empty, and any other starts with the example's value. `says` words the
+# answer for the programme's summary, and `unsaid` leaves it out.
+facts:
+  - {id: name, of: teams rooms, key: name, type: text, unsaid: true, label: {zh: 叫什么, en: Name}}
+  - {id: days, of: series rooms queues services, key: repeat, type: rhythm, required: true, label: {zh: 哪天, en: Days}}
+  - {id: dates, of: series, key: repeat.dates, required: true, label: {zh: 哪天办, en: Dates}, hint: {zh: 如 5月1日、10月1日, en: "YYYY-MM-DD, …"}}
+  - {id: hours, of: series rooms queues services, key: starts, type: hours, required: true, label: {zh: 几点到几点, en: Hours}, hint: {zh: 如 9:00-11:00, en: "9:00-11:00"}}
+  - {id: where, of: series rooms services, unless: target, key: where, type: text, required: true, label: {zh: 在哪里, en: Place}}
+  - {id: where, of: requests, if: where, key: where, type: text, required: true, label: {zh: 在哪里, en: Place}}
+  - {id: from, of: series, key: repeat.from, required: true, label: {zh: 从哪天开始, en: First day}, hint: {zh: 如 7月5日, en: YYYY-MM-DD}, says: {zh: "#起", en: "from #"}}
+  - {id: until, of: series, key: repeat.until, required: true, label: {zh: 到哪天为止, en: Last day}, hint: {zh: 如 7月30日, en: YYYY-MM-DD}, says: {zh: "到#", en: "until #"}}
+  - {id: served, of: gifts, key: until, required: true, label: {zh: 供应到哪天, en: Last day}, hint: {zh: 如 2月28日, en: YYYY-MM-DD}, says: {zh: "供应到#", en: "Until #"}}
+  - {id: live, of: broadcasts, key: live, required: true, unsaid: true, label: {zh: 直播的网址, en: Stream's address}, hint: {zh: "https://…", en: "https://…"}}
+  - {id: days, of: requests, if: urgencies.usual.as_chosen, key: fields.when.weekdays, type: weekdays, required: true, label: {zh: 哪天上门, en: Days for visits}, says: {zh: "#上门", en: "#"}}
+  - {id: days, of: requests, if: fields.when.weekdays, key: fields.when.weekdays, type: weekdays, required: true, label: {zh: 哪天能约, en: Days}}
+  - {id: days, of: requests, key: fields.minded.weekdays, type: weekdays, required: true, label: {zh: 哪天能约, en: Days}}
+  - id: limit
+    of: requests
+    unless: confidential urgencies.usual.as_chosen
+    key: urgencies.usual.within
+    type: limit
+    choices: "desk-hours:2 desk-hours:4 working-days:1 working-days:2 working-days:3 working-days:5 working-days:7 working-days:10"
+    label: {zh: 多久以内, en: Time limit}
+  - {id: leak, of: requests, key: urgencies.leak.within, type: limit, folded: true, choices: "hours:2 hours:4 desk-hours:2 desk-hours:4 working-days:1", label: {zh: 漏水多久到, en: Time for leaks}, says: {zh: "漏水的，#", en: "leaks: #"}}
+  - {id: where, of: lendables supplies, key: line, type: text, label: {zh: 在哪里拿, en: Where to get it}}
+  - {id: count, of: lendables supplies, key: count, unsaid: true, label: {zh: 起初有多少, en: Starting stock}}
+  - {id: period, of: lendables, key: days, type: period, choices: "hours:2 hours:4 hours:6 hours:24 days:3 days:7 days:14 days:30", label: {zh: 能借多久, en: Loan period}, says: {zh: "#内还", en: "return within #"}}
+  - {id: months, of: supplies, key: months, folded: true, label: {zh: 哪几个月发, en: Months}, says: {zh: "# 月发", en: "in months #"}}
+  - {id: cost, of: series rooms requests services, unless: target, key: cost, type: price, folded: true, label: {zh: 费用, en: Cost}}
+  - {id: places, of: series, unless: turn_minutes, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
+  - {id: places, of: rooms, if: party_max, key: capacity, folded: true, label: {zh: 名额, en: Places}, says: {zh: "# 个位子", en: "room for #"}}
+  - {id: turn, of: series, key: turn_minutes, folded: true, label: {zh: 每位几分钟, en: Minutes each}, says: {zh: "每位 # 分钟", en: "# minutes each"}}
+  - {id: whom, of: series rooms requests services supplies, unless: target, key: whom, type: text, folded: true, unsaid: true, label: {zh: 给谁, en: For whom}}
+  - {id: who, of: series rooms requests services, unless: target, key: who, type: text, folded: true, unsaid: true, label: {zh: 谁来办, en: Run by}}
+
 # A programme has the name and line of the first object that it `takes`, unless it has its own. `each`
 # stands for one programme for each id, which also takes the rest. The key `station` is added to the
 # station. A programme is ticked in the wizard only if it needs nobody but the station's staff, at no
 # fixed time. A confidential programme takes `appointment`, the ordinary request whose name its slips show.
+# A `dropped` programme is recognised at stations that have it, but is not offered: it nearly repeats
+# another one, or describes the demo's own fair.
 groups:
   - name: {zh: 日常帮忙, en: Everyday help}
     programmes:
       - {takes: [services/lend-a-hand], ticked: true}
       - {takes: [requests/property], ticked: true}
       - {takes: [requests/appointment], ticked: true}
+      - {takes: [requests/steward-call, pages/grids], name: {zh: 找网格员, en: Community workers}}
+      - {takes: [menus/demo-resident], name: {zh: 居民首页, en: Home screen for residents}, line: {zh: 把居民常用的放在前面, en: Puts their services first}}
       - each: {services: [home-repair, key-keep], requests: [come-by, biz-help]}
+  - name: {zh: 反映问题, en: Reports and feedback}
+    programmes:
+      - each: {requests: [fire-risk, flood, road, street-light, looks, rider-voice, praise]}
   - name: {zh: 调解、法律和政策, en: "Mediation, law and benefits"}
     programmes:
       - {takes: [services/policy-answer], ticked: true}
       - {takes: [services/mediation, requests/appointment], ticked: true}
-      - {each: {services: [law-advice, heart-station], requests: [legal]}, takes: [requests/appointment]}
+      - {each: {services: [law-advice, heart-station]}, takes: [requests/appointment]}
+      - {takes: [requests/legal, requests/appointment], dropped: true}
       - each: {series: [police-hour, mind-class], pages: [policies]}
       - {each: {pages: [old-age, low-income, care-elsewhere, residence, work-injury]}, takes: [pages/policies]}
   - name: {zh: 老人, en: Seniors}
@@ -83,8 +129,8 @@ groups:
   - name: {zh: 健康, en: Health}
     programmes:
       - each: {services: [bp-sugar, medicine-guide, doctor-home, fair-25], requests: [pressure-home], series: [doctor-day]}
-      - {takes: [pages/fair-stalls, services/fair-25, occasions/fairs, pages/together]}
-      - {each: {queues: [bones, eyes, herbs, knives]}, takes: [services/fair-25]}
+      - {takes: [pages/fair-stalls, services/fair-25, occasions/fairs, pages/together], dropped: true}
+      - {each: {queues: [bones, eyes, herbs, knives]}, takes: [services/fair-25], dropped: true}
   - name: {zh: 孩子, en: Children}
     programmes:
       - each: {services: [half-past-four, child-mind, children-home], series: [clay-time, nature-class, clean-home]}
@@ -94,14 +140,16 @@ groups:
   - name: {zh: 课堂和文艺, en: Classes and the arts}
     programmes:
       - each: {series: [micro-class, calligraphy, choir, dance-team, opera-corner, open-rehearsal], services: [elder-univ-7, reading-room]}
-      - {each: {series: [feast-show, court-show, neighbours-day]}, asks: [dates]}
-      - {takes: [services/live-room, broadcasts/studio], asks: [live]}
+      - {each: {series: [feast-show, neighbours-day]}, asks: [dates]}
+      - {takes: [series/court-show], asks: [dates], dropped: true}
+      - {takes: [services/live-room, broadcasts/studio], about: [services/live-room, broadcasts/studio], asks: [live]}
   - name: {zh: 邻里一起, en: Neighbours together}
     programmes:
       - {takes: [pages/wishes, walls/wish-wall, pages/together]}
       - {takes: [pages/works, walls/works-wall, pages/together]}
-      - {takes: [pages/topics, walls/topics-wall, series/tree-talk, pages/together]}
-      - each: {series: [tree-talk, grid-council], requests: [moving-lounge, volunteer-ask], services: [volunteer-join]}
+      - {takes: [pages/topics, walls/topics-wall, series/tree-talk, pages/together], about: series/tree-talk}
+      - {takes: [series/tree-talk], dropped: true}
+      - each: {series: [grid-council], requests: [moving-lounge, volunteer-ask], services: [volunteer-join]}
       - {takes: [pages/five-steps, requests/moving-lounge, pages/together]}
       - {takes: [pages/offers, matching/demo-matching, requests/resource-offer, requests/skill-offer, requests/resource-need, pages/together]}
       - {takes: [services/jobs-board, requests/biz-help, matching/demo-matching, pages/together]}
@@ -115,36 +163,38 @@ groups:
     programmes:
       - each: {teams: [nursing-group, pharmacy-group, mind-group, law-group, repair-group, barber-group, children-group, culture-group, patrol-group, fraud-group]}
         takes: [pages/together]
-  - name: {zh: 场地和窗口, en: Rooms and the desk}
+  - name: {zh: 场地和服务台, en: Rooms and the desk}
     programmes:
-      - each: {rooms: [meeting, parlour, classroom, dance, rehearsal, gym, studio, kitchen]}
-      - {takes: [queues/counter], name: {zh: 窗口取号, en: Queue numbers}}
+      - each: {rooms: [meeting, parlour, classroom, dance, gym, studio, kitchen]}
+      - {takes: [rooms/rehearsal], dropped: true}
+      - {takes: [queues/counter], name: {zh: 排队取号, en: Queue numbers}}
   - name: {zh: 骑手, en: Riders}
     programmes:
       - takes: [menus/demo-rider]
         name: {zh: 骑手首页, en: Home screen for riders}
         line: {zh: 骑手签到、随手报, en: Riders check in and report hazards}
         station: {check_in: {hours: 3}}
-      - {takes: [services/rider-station, amenities/water, amenities/toilet]}
-      - {takes: [series/rider-tea]}
+      - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
+      - {takes: [series/rider-tea, requests/rider-voice]}
       - {each: {gifts: [ginger-tea, mung-soup]}, takes: [menus/demo-rider], asks: [served]}
   - name: {zh: 驿站设施, en: Facilities}
     programmes:
-      - each: {amenities: [water, toilet, seats, phone-charge, battery, microwave, fridge, warm, medkit, rack, tools, nursing]}
-        takes: [pages/facilities]
+      - each: {amenities: [water, toilet, seats, phone-charge, battery, microwave, fridge, warm, medkit, nursing, wifi, parking, lockers]}
+        takes: [pages/facilities, requests/amenity-repair]
+      - {each: {amenities: [rack, tools]}, takes: [pages/facilities], dropped: true}
   - name: {zh: 借东西, en: Things to borrow}
     programmes:
       - each: {lendables: [umbrellas, raincoats, power-banks, wheelchairs, crutches, toolboxes, pumps, books]}
   - name: {zh: 领东西, en: Supplies}
     programmes:
-      - each: {supplies: [bottled-water, heat-packs, gloves, masks, winter-parcels]}
+      - each: {supplies: [bottled-water, cooling-packs, heat-packs, gloves, masks, winter-parcels]}
   - name: {zh: 平安和网格工作, en: Safety and grid work}
     programmes:
       - {takes: [series/fire-drill]}
       - {takes: [pages/shelters, pages/together]}
       - {takes: [roster/demo-roster, requests/post-offer], name: {zh: 网格队伍和六个一, en: The grid team}, line: {zh: 岗位、培训和例行工作, en: "Posts, training and routines"}}
       - {each: {sensors: [smoke-detector, sos-button, door-sensor]}, line: {zh: 设备要另外买，再登记, en: The devices are bought and registered separately}}
-      - each: {overviews: [four-lists, year]}
+      - each: {overviews: [portrait, nine-tables, contest, four-lists, year]}
 
 # An entry here changes the examples with its ids, and any other id is a new object, which may be `like`
 # another. A key may be a path, whose steps are keys, ids of entries, places from 0, or + for a new
@@ -160,7 +210,7 @@ content:
         - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
         - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
         - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
-        - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
+        - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
@@ -181,6 +231,8 @@ content:
       items.health.line: ""
       items.book.line: ""
       items.services.with: services
+      items.steward.line: ""
+      items.errand.line: ""
       items.book.with: series
     - id: demo-family
       items.book.line: ""
@@ -189,6 +241,9 @@ content:
       items.together.line: ""
       items.about.line: ""
       items.reading: ""
+      items.talk.line: ""
+      items.after-school.line: ""
+      items.after-school.name: {zh: 课后课堂, en: After school}
       items.rooms.with: rooms
   pages:
     - id: grids
@@ -205,6 +260,12 @@ content:
           body: {zh: 拿来就用，不用问、不用签字。坏了说一声就行。, en: "Just help yourself. If something is broken, please tell us."}
     - id: policies
       sections.12.body: {zh: 知道哪个孩子没人照看，或家里有难处，请在下面告诉我们，我们上门。, en: "If a child has no care or a family is struggling, tell us below. We will visit."}
+      sections.0.body: {zh: 给本地户口的高龄老人。多大年纪能领、能领多少，请带身份证、户口簿、银行卡，到服务台问。, en: "For the oldest locally registered residents. Ask at the desk about the age and the amount, with your ID card, household register and bank card."}
+    - {id: old-age, sections.0.body: {zh: 给本地户口的高龄老人。多大年纪能领、能领多少，请问服务台。, en: "For the oldest locally registered residents. Ask at the desk about the age and the amount."}}
+    - id: low-income
+      sections.0.body: {zh: 给人均收入低于本地标准的家庭。标准是多少，服务台帮您算。, en: "For families whose income per person is below the local limit. The desk will work it out with you."}
+      card.questions.1.hint: {zh: 有工作也能问, en: "You can ask even if you work"}
+      card.questions.1.options.0.name: {zh: 很少，日子紧, en: "Very little"}
     - {id: together, line: {zh: 大家的事，大家一起办, en: What neighbours do together}, sections.8.heading: {zh: 大学生实践, en: Student placements}, sections.8.body: {zh: 来社区做志愿服务。, en: Volunteer in the community.}}
     - {id: together, sections.+: {heading: {zh: 大集有哪些摊位, en: Stalls at the fair}, body: {zh: 去之前先看看。, en: Look before you go.}, ref: fair-stalls}}
     - {id: together, sections.+: {heading: {zh: 暴雨寒潮怎么办, en: Storms and cold snaps}, body: {zh: 平时先记一下。, en: Read this beforehand.}, ref: shelters}}
@@ -221,7 +282,7 @@ content:
       line: {zh: 社区的队伍, en: Our teams}
       found_by: {zh: 队伍 志愿者, en: teams volunteers}
       sections:
-        - {heading: {zh: 怎么参加, en: How to take part}, body: {zh: 想来看、来学，或者请队伍来，请问窗口。, en: "To watch, join or invite a team, please ask at the desk."}}
+        - {heading: {zh: 怎么参加, en: How to take part}, body: {zh: 想来看、来学，或者请队伍来，请问服务台。, en: "To watch, join or invite a team, please ask at the desk."}}
     - {id: fair-stalls, line: {zh: 摊位都不收钱, en: All stalls are free}}
     - id: shelters
       name: {zh: 暴雨寒潮怎么办, en: Storms and cold snaps}
@@ -232,10 +293,55 @@ content:
   # An entry that removes a question or an option also removes the conditions that name it.
   requests:
     - {id: [fire-risk, flood, road, street-light, property, small-help, biz-help], who: {zh: 网格员, en: A community worker}}
-    - {id: [errand-paper, mediation], when: {zh: 窗口开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
+    - {id: [errand-paper, mediation], when: {zh: 服务台开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: policy-visit, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: rider-voice, when: {zh: 随时, en: Any time}}
-    - {id: legal, who: {zh: 志愿律师, en: A volunteer lawyer}}
+    - {id: legal, when: "", line: {zh: 我们替您约律师，替您保密, en: "We book a lawyer for you, in confidence"}, who: {zh: 志愿律师, en: "A volunteer lawyer"}, urgencies.usual.promise: {zh: 1 个工作日内联系, en: "Contact within 1 working day"}}
+    - id: steward-call
+      line: {zh: 留个话，网格员来联系您, en: A community worker will get in touch}
+      when: ""
+      fields.time: ""
+      urgencies.morning: ""
+      urgencies.afternoon: ""
+      urgencies.evening: ""
+      urgencies.usual.promise: {zh: 工作时间 2 小时内联系您, en: Contact within 2 working hours}
+    - id: errand-shop
+      line: {zh: 买好送到家，照小票付钱, en: We shop and deliver; you pay as on the receipt}
+      who: {zh: 网格员, en: A community worker}
+      not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}
+      fields.when: {id: when, kind: halfdays, min: 1, max: 4, working: true, required: true, label: {zh: 什么时候送, en: "When shall we deliver?"}}
+      fields.goods.hint: {zh: 哪种、多少，买之前先问您, en: We ask about kinds and amounts before we buy}
+      urgencies: [{id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 按您方便的时间送到, en: Delivered at a time that you chose}, within: {unit: working-days, n: 3}, as_chosen: true}]
+      fields.goods.options.rice.details: ""
+      fields.goods.options.flour.details: ""
+      fields.goods.options.noodles.details: ""
+      fields.goods.options.oil.details: ""
+      fields.goods.options.salt.details: ""
+      fields.goods.options.sauce.details: ""
+      fields.goods.options.eggs.details: ""
+      fields.goods.options.milk.details: ""
+      fields.goods.options.greens.details: ""
+      fields.goods.options.tofu.details: ""
+      fields.goods.options.meat.details: ""
+      fields.goods.options.potatoes.details: ""
+      fields.goods.options.onions.details: ""
+      fields.goods.options.fruit.details: ""
+      fields.goods.options.buns.details: ""
+      fields.goods.options.water.details: ""
+      fields.goods.options.paper.details: ""
+      fields.goods.options.soap.details: ""
+      fields.goods.options.bulb.details: ""
+      fields.goods.options.plaster.details: ""
+    - {id: [errand-shop, home-repair, home-service, heart-talk, child-mind, elder-fit, topic, invite-show, invite-team], when: ""}
+    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}}
+    - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
+    - {id: elder-fit, line: {zh: 扶手、防滑、浴室, en: "Handrails, floors, bathroom"}, who: {zh: 驿站的工作人员, en: "Station staff"}}
+    - {id: property, line: {zh: 楼道灯、门禁、扶手, en: "Lights, gates, rails"}}
+    - {id: policy-visit, line: {zh: 社保、医保、养老，到家里讲, en: "Benefits explained at your home"}}
+    - {id: biz-help, line: {zh: 招人、办证、找场地, en: "Staff, permits, space"}}
+    - {id: resource-offer, line: {zh: 场地、设备、技术, en: "Space, tools, skills"}}
+    - {id: resource-need, line: {zh: 场地、设备、帮手, en: "Space, tools, helpers"}}
+    - {id: small-wish, not_done: {zh: 只限小物件和小事，不给现金, en: "Small things and favours only, and no cash"}}
     - {id: property, fields.what.options.leak.warning: ""}
     - {id: skill-offer, fields.grid: ""}
     - {id: escort, fields.hospital: {id: hospital, kind: text, max: 30, required: true, label: {zh: 去哪家医院, en: "Which hospital?"}}, fields.words: ""}
@@ -254,7 +360,8 @@ content:
     - {id: doctor-home, like: home-service, name: {zh: 约医生上门, en: Ask for a home doctor}, line: {zh: 下不了楼，家庭医生来看, en: If you cannot get downstairs}, subjects: [home-doctor], found_by: "", who: {zh: 家庭医生, en: A family doctor}, cost: {zh: 上门免费，药费照医保, en: The visit is free; medicine is charged as insured}}
     - {id: nursing-home, like: home-service, name: {zh: 约上门护理, en: Ask for nursing at home}, line: {zh: 第一次上门先看看情况, en: "The first visit is to see what is needed"}, subjects: [nursing-care], found_by: "", who: {zh: 养老服务机构的护理员, en: A carer from a care provider}, cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}}
     - {id: bath-home, like: nursing-home, name: {zh: 约上门洗澡, en: Ask for help with bathing}, subjects: [bathing]}
-    - {id: child-mind, who: {zh: 值班员, en: Staff on duty}}
+    - {id: child-mind, line: {zh: 临时有事，帮您看一会儿, en: "For when something comes up"}, where: {zh: 驿站, en: "At the station"}, who: {zh: 值班员, en: "Staff on duty"}, fields.minded.hint: {zh: 几点到几点，联系时再商量, en: "We agree the hours when we get in touch"}}
+    - {id: look-after, whom: {zh: 一个人住的老人, en: "Older people who live alone"}, found_by: {zh: 探访 探望 结对 报平安, en: "visits"}}
     - {id: curtain-watch, like: look-after, name: {zh: 请每天看看窗帘, en: Ask for a curtain check}, line: {zh: 两天没拉开，我们来敲门, en: We knock if it stays shut for two days}, subjects: "", found_by: "", fields.how: ""}
     - {id: look-after, line: {zh: 每周上门、平安电话, en: Weekly visits and daily calls}, fields.how.options.curtain: ""}
     - id: [invite-show, join-arts]
@@ -281,46 +388,74 @@ content:
   services:
     - id: errand-paper
       found_by: {zh: 办证 盖章 开证明, en: forms documents certificates}
-    - {id: [errand-paper, lend-a-hand, mediation], when: {zh: 窗口开着的时候, en: When the desk is open}}
+    # These show the days, hours and place of their event or form.
+    - {id: [errand-shop, errand-paper, lend-a-hand, mediation, haircut-home, nail-care, companion, home-repair, bath-home, nursing-home, doctor-home, escort, elder-fit], when: ""}
+    - {id: [child-mind, law-advice, heart-station, fair-25, elder-univ-7, half-past-four, live-room], when: ""}
+    - {id: care-bed, when: {zh: 服务台开着的时候, en: "When the desk is open"}}
+    - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay as on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
+    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}}
+    - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
+    - {id: elder-fit, who: {zh: 驿站的工作人员, en: "Station staff"}}
+    - {id: elder-univ-7, name: {zh: 老年大学, en: "Seniors' college"}, line: {zh: 每次学一样新东西, en: "Something new each time"}}
+    - {id: half-past-four, name: {zh: 课后课堂, en: "After-school class"}, line: {zh: 写作业、读书，等家长来接, en: "Homework and reading until pickup"}, whom: {zh: 小学 1–4 年级, en: "Grades 1 to 4"}}
+    # A detail follows a change only where the service and its form say the same.
+    - {id: [companion, bath-home, nursing-home, doctor-home], whom: {zh: 出门不方便的老人, en: "Older people who cannot get out"}}
+    - {id: [solo-care, curtain-watch], whom: {zh: 一个人住的老人, en: "Older people who live alone"}, who: {zh: 那一片的网格员, en: "The community worker for that area"}}
+    - {id: volunteer-join, whom: {zh: 居民、骑手, en: "Residents, riders"}}
     - {id: [errand-paper, mediation, policy-answer, care-bed, rider-station], who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: lend-a-hand, who: {zh: 网格员, en: A community worker}}
-    - {id: [haircut, haircut-home, nail-care, reading-room], who: {zh: 志愿者, en: Volunteers}}
+    - {id: [haircut, haircut-home, companion, nail-care, reading-room], who: {zh: 志愿者, en: Volunteers}}
     - {id: [bath-home, nursing-home], who: {zh: 养老服务机构的护理员, en: A carer from a care provider}, cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}}
     - {id: [heart-station, solo-care, curtain-watch, rider-station, fair-25, elder-univ-7, half-past-four, live-room], special: ""}
     - {id: [haircut-home, companion, doctor-home, nursing-home, bath-home, curtain-watch], settles: ""}
-    - {id: haircut-home, ref: haircut-home}
+    - {id: haircut-home, ref: haircut-home, line: {zh: 到家里剪，时间您来选, en: "At a time that suits you"}}
     - {id: companion, ref: companion}
     - {id: doctor-home, ref: doctor-home, who: {zh: 家庭医生, en: A family doctor}}
     - {id: nursing-home, ref: nursing-home}
     - {id: bath-home, ref: bath-home}
-    - {id: child-mind, who: {zh: 值班员, en: Staff on duty}}
-    - {id: curtain-watch, ref: curtain-watch}
-    - {id: bp-sugar, target: "", ref: "", settles: "", where: {zh: 驿站, en: At the station}, who: {zh: 护士, en: A nurse}}
+    - {id: child-mind, line: {zh: 临时有事，帮您看一会儿, en: "For when something comes up"}, whom: {zh: 3–10 岁孩子的家长, en: "Parents of children aged 3 to 10"}, who: {zh: 值班员, en: "Staff on duty"}}
+    - {id: curtain-watch, ref: curtain-watch, found_by: {zh: 独居, en: alone}}
+    - {id: bp-sugar, line: {zh: 不用预约，来了就测, en: "Just walk in"}, target: "", ref: "", settles: "", where: {zh: 驿站, en: At the station}, who: {zh: 护士, en: A nurse}}
     - {id: medicine-guide, where: {zh: 驿站, en: At the station}, who: {zh: 药师, en: A pharmacist}}
-    - {id: haircut, line: {zh: 来驿站，每月一次, en: Monthly at the station}, ways: ""}
-    - {id: nail-care, line: {zh: 每月 20 日，在驿站, en: At the station on the 20th}}
-    - {id: law-advice, who: {zh: 志愿律师, en: A volunteer lawyer}}
+    - {id: haircut, line: {zh: 约好时间再来，不用等, en: "Book a time and skip the wait"}, ways: ""}
+    - {id: nail-care, line: {zh: 剪指甲、修脚, en: "Fingernails and toenails"}}
+    - {id: law-advice, line: {zh: 和律师当面聊, en: "Talk to a lawyer"}, who: {zh: 志愿律师, en: A volunteer lawyer}}
     - {id: heart-station, name: {zh: 找人聊聊, en: Someone to talk to}}
-    - {id: fair-25, line: {zh: 每月 25 日，不用预约, en: "On the 25th, without booking"}, who: {zh: 来帮忙的单位和志愿者, en: Partners and volunteers}}
-    - {id: children-home, not_done: {zh: 这里不托管, en: This is not child care}}
-    - {id: reading-room, name: {zh: 社区书屋, en: Reading room}, line: {zh: 来看书，免费, en: Come and read}}
-    - {id: live-room, name: {zh: 社区直播间, en: Community live stream}}
-    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for riders}, when: {zh: 驿站开着的时候, en: When the station is open}}
-    - {id: shared-rooms, with: rooms, line: {zh: 按小时预约, en: Book by the hour}, when: ""}
+    - {id: fair-25, line: {zh: 不用预约，来了就行, en: "No booking is needed"}, found_by: {zh: 体检 义诊 赶集, en: check-ups checkups}, who: {zh: 来帮忙的单位和志愿者, en: Partners and volunteers}}
+    - {id: children-home, when: {zh: 每天 9:00–18:00, en: "Daily, 9:00–18:00"}, who: {zh: 值班员, en: "Staff on duty"}, not_done: {zh: 这里不托管, en: This is not child care}}
+    - {id: reading-room, name: {zh: 社区书屋, en: Reading room}, line: {zh: 来坐坐，看看书, en: Come and read}}
+    - {id: live-room, line: {zh: 扫码看，也能到现场, en: "Watch online or in person"}, whom: {zh: 所有人, en: "Everyone"}, name: {zh: 社区直播间, en: Community live stream}}
+    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for riders}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
+    - {id: shared-rooms, with: rooms, line: {zh: 按小时预约, en: Book by the hour}, when: "", cost: {zh: 请看各个房间, en: "See each room"}}
   series:
     - {id: [calligraphy, haircut-day, haircut-nails, clay-time, clean-home, holiday-care, new-year-prints], who: {zh: 志愿者, en: Volunteers}}
-    - {id: [holiday-care, new-year-prints, feast-show, court-show, neighbours-day], when: ""}
+    - {id: elder-univ-7, name: {zh: 老年大学, en: "Seniors' college"}, line: {zh: 每次学一样新东西, en: "Something new each time"}}
+    - {id: half-past-four, name: {zh: 课后课堂, en: "After-school class"}}
+    - {id: holiday-care, line: {zh: 放假了，孩子有人照看, en: "Care during school holidays"}}
+    - {id: mind-class, name: {zh: 心理小课, en: "Wellbeing class"}, line: {zh: 学着照顾自己的心情, en: "Learn to look after yourself"}}
+    - {id: clean-home, line: {zh: 一起打扫院子, en: "We tidy a courtyard together"}}
+    - {id: feast-show, line: {zh: 街坊们一起热闹热闹, en: "Celebrate with your neighbours"}}
+    - {id: opera-corner, found_by: {zh: 唱戏 听戏, en: "singing"}}
+    - {id: open-rehearsal, line: {zh: 来试一试，有人带, en: "Come and try, with a guide"}}
+    - {id: [choir, opera-corner, dance-team, feast-show, court-show], who: {zh: 志愿者, en: "Volunteers"}}
+    - {id: haircut-day, name: {zh: 理发日, en: "Haircut day"}, line: {zh: 约好时间再来，不用等, en: "Book a time and skip the wait"}}
+    - {id: haircut-nails, name: {zh: 修甲日, en: "Nail care day"}, line: {zh: 剪指甲、修脚, en: "Fingernails and toenails"}, whom: {zh: 70 岁以上, en: "Ages 70 and over"}, not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}}
+    - {id: police-hour, line: {zh: 关上门，单独说, en: "Talk in private"}, found_by: {zh: 警察 警官 派出所, en: "police"}, not_done: {zh: 急事别等，请打 110, en: "In an emergency, don't wait: call 110"}}
+    - {id: [clay-time, nature-class, clean-home, new-year-prints], not_done: {zh: 大人和孩子各占一个位子, en: Book a place for each adult and each child}}
     - {id: calligraphy, name: {zh: 书法班, en: Calligraphy class}}
     - {id: choir, name: {zh: 合唱排练, en: Choir practice}}
     - {id: clay-time, name: {zh: 亲子黏土课, en: Clay for families}}
     - {id: tree-talk, name: {zh: 居民议事会, en: "Residents' meeting"}}
-    - {id: live-friday, name: {zh: 社区直播间, en: Community live stream}}
-    - {id: fair-25, line: {zh: 不用预约，来了就行, en: No booking is needed}, who: {zh: 来帮忙的单位和志愿者, en: Partners and volunteers}}
-    - {id: doctor-day, who: {zh: 医生, en: A doctor}}
-    - {id: law-thursday, who: {zh: 志愿律师, en: A volunteer lawyer}}
-    - {id: rider-tea, who: {zh: 网格员, en: A community worker}}
+    - {id: live-friday, found_by: {zh: 回放, en: replay}, name: {zh: 社区直播间, en: Community live stream}}
+    - {id: fair-25, found_by: {zh: 体检 义诊 赶集, en: check-ups checkups}, line: {zh: 不用预约，来了就行, en: No booking is needed}, who: {zh: 来帮忙的单位和志愿者, en: Partners and volunteers}}
+    - {id: doctor-day, line: {zh: 约好时间，当面问医生, en: "Book a time to see the doctor"}, who: {zh: 医生, en: A doctor}}
+    - {id: law-thursday, line: {zh: 和律师当面聊, en: "Talk to a lawyer"}, who: {zh: 志愿律师, en: A volunteer lawyer}}
+    - {id: rider-tea, cost: {zh: 免费, en: Free}, who: {zh: 网格员, en: A community worker}}
   rooms:
-    - {id: meeting, line: {zh: 开会、商量事, en: For meetings}}
+    - {id: meeting, line: {zh: 开会、商量事, en: For meetings}, whom: {zh: 居民和社团, en: "Residents and clubs"}}
+    - {id: gym, line: {zh: 来锻炼锻炼, en: "For exercise"}}
+    - {id: studio, line: {zh: 开直播、录视频, en: "For live streams and videos"}}
+    - {id: kitchen, line: {zh: 邻居一起做饭, en: "Cook with your neighbours"}, slot_minutes: 60}
     - {id: parlour, line: {zh: 家里人商量事, en: For family gatherings}}
     - {id: classroom, line: {zh: 上课、读书会, en: For classes and reading groups}}
     - {id: dance, line: {zh: 跳舞、排练, en: For dancing and rehearsals}}
@@ -333,15 +468,18 @@ content:
     - {id: [toilet, seats, phone-charge, battery, microwave, warm, nursing], line: {zh: 谁来都能用, en: For everyone}, places: "", minutes: "", percent: ""}
     - {id: rack, line: {zh: 湿雨衣挂这里, en: For wet raincoats}}
     - {id: tools, line: {zh: 用完请放回, en: Please put them back}}
+    - {id: wifi, icon: wifi, name: {zh: 无线网, en: "Wi-Fi"}, line: {zh: 谁来都能用, en: "For everyone"}, found_by: {zh: 上网 wifi, en: "internet"}}
+    - {id: parking, icon: scooter, name: {zh: 临时停车, en: "Parking"}, line: {zh: 电动车请停整齐, en: "For scooters and bikes"}, found_by: {zh: 停车 车位, en: "scooter"}}
+    - {id: lockers, icon: lock, name: {zh: 储物柜, en: "Lockers"}, line: {zh: 放头盔和衣服, en: "For helmets and clothes"}, found_by: {zh: 存东西 寄存, en: "storage"}}
   gifts:
     - {id: [ginger-tea, mung-soup], line: {zh: 免费，自己接, en: Help yourself}, from: ""}
-    - {id: rider-hour, with: [series/rider-tea, menus/demo-rider], line: {zh: 上次说的事当面回话, en: Hear what became of last time}}
   lendables:
-    - {id: [umbrellas, raincoats, power-banks, wheelchairs, crutches, toolboxes, pumps, books], line: {zh: 免费借，用完请还回来, en: Free to borrow}, instead: ""}
+    - {id: [umbrellas, raincoats, power-banks, wheelchairs, crutches, toolboxes, pumps, books], line: {zh: 在驿站里, en: At the station}, instead: ""}
     - {id: [umbrellas, raincoats, power-banks], count: 10}
     - {id: books, count: 100}
   supplies:
-    - {id: [bottled-water, heat-packs, gloves, masks, winter-parcels], line: {zh: 免费，请到窗口领, en: Free at the desk}, count: 100, instead: ""}
+    - {id: [bottled-water, heat-packs, gloves, masks, winter-parcels], line: {zh: 在驿站里, en: At the station}, count: 100, instead: ""}
+    - {id: cooling-packs, like: heat-packs, icon: sun, group: cool, name: {zh: 清凉贴, en: "Cooling patches"}, found_by: {zh: 防暑 降温, en: "heat"}, subjects: "", months: [6, 7, 8, 9]}
   teams:
     - {id: [opera-group, choir-group, dance-group, fashion-group, taichi-group, band-group, recital-group, clappers-group, yangge-group], line: {zh: 可以来看，也可以请他们来演, en: Watch them or invite them}}
     - {id: [nursing-group, pharmacy-group, mind-group, law-group, repair-group, barber-group, children-group, culture-group, patrol-group, fraud-group], line: {zh: 可以请他们来讲课、摆摊, en: Invite them for a talk or a stall}}
@@ -355,7 +493,7 @@ content:
     - {id: fairs, sayings: [{zh: 摊位都出摊了, en: All stalls were open}]}
     - {id: goods-given, sayings.2: "", sayings.1: ""}
   broadcasts:
-    - {id: studio, replay: "", programme: ""}
+    - {id: studio, replay: "", themes: "", programme: ""}
   helps:
     - {id: [venue, equipment, counsel, things, safety, sponsoring, other-help], with: [matching/demo-matching, requests/resource-need]}
     - {id: mending, with: [matching/demo-matching, requests/home-repair]}
@@ -388,6 +526,7 @@ content:
   care:
     id: demo-care
     kinds.safety-round: ""
+    kinds.blue-watch.name: {zh: 看窗帘, en: Curtain watch}
     kinds.blue-watch.with: services/curtain-watch
   reports:
     - {id: street-monthly, line: ""}

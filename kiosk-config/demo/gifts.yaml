@@ -7,13 +7,13 @@ gifts:
   - id: ginger-tea
     icon: cup
     name: {zh: 热姜茶, en: Hot ginger tea}
-    line: {zh: 咨询台旁的保温桶，自己接, en: In the urn by the desk; help yourself}
+    line: {zh: 服务台旁的保温桶，自己接, en: In the urn by the desk; help yourself}
     from: 2026-11-01
     until: 2027-02-28
   - id: mung-soup
     icon: bowl
     name: {zh: 绿豆汤, en: Mung bean soup}
-    line: {zh: 咨询台旁的凉桶，自己接, en: In the cooler by the desk; help yourself}
+    line: {zh: 服务台旁的凉桶，自己接, en: In the cooler by the desk; help yourself}
     from: 2027-05-15
     until: 2027-09-15
   - id: rider-hour

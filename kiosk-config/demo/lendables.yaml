@@ -24,7 +24,7 @@ lendables:
     hours: 24
     count: 30
     unit: 件
-    instead: {zh: 咨询台有一次性雨衣, en: "The desk has disposable ones"}
+    instead: {zh: 服务台有一次性雨衣, en: "The desk has disposable ones"}
   - id: umbrellas
     icon: umbrella
     group: umbr
@@ -40,7 +40,7 @@ lendables:
     icon: powerbank
     group: powr
     name: {zh: 充电宝, en: Power bank}
-    line: {zh: 在咨询台旁边的架子上, en: "On the shelf beside the desk"}
+    line: {zh: 在服务台旁边的架子上, en: "On the shelf beside the desk"}
     found_by: {zh: 没电, en: power banks charger}
     lent: scanned
     hours: 6
@@ -50,7 +50,7 @@ lendables:
     icon: wheelchair
     group: chair
     name: {zh: 轮椅, en: Wheelchair}
-    line: {zh: 在咨询台取，用之前请试试刹车, en: "At the desk; try the brakes first"}
+    line: {zh: 在服务台取，用之前请试试刹车, en: "At the desk; try the brakes first"}
     lent: scanned
     days: 3
     count: 4
@@ -63,7 +63,7 @@ lendables:
     icon: crutch
     group: crut
     name: {zh: 拐杖, en: Crutches}
-    line: {zh: 在咨询台取，高度能调, en: "At the desk; the height is adjustable"}
+    line: {zh: 在服务台取，高度能调, en: "At the desk; the height is adjustable"}
     lent: scanned
     days: 7
     count: 6

@@ -27,7 +27,7 @@ menus:
       - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
-      - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
+      - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-elder
@@ -44,7 +44,7 @@ menus:
       - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 老年大学、戏曲, en: "Classes, opera"}, target: activities}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 高龄津贴、医保, en: "Allowances"}, target: page, ref: policies}
       - {id: community, icon: steward, name: {zh: 我的网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
-      - {id: queue, icon: queue, name: {zh: 窗口取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
+      - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
 
   - id: demo-family

@@ -44,39 +44,39 @@ pages:
   - id: policies
     icon: shield
     name: {zh: 看政策, en: Policies}
-    line: {zh: 能不能领、能领多少，窗口帮您算, en: Ask at the desk what you can get}
+    line: {zh: 能不能领、能领多少，服务台帮您算, en: Ask at the desk what you can get}
     found_by: {zh: 社保 医保 养老 高龄津贴 低保 工伤 补贴 救助 退休金, en: pensions health insurance allowances injury benefits}
     sections:
       - heading: {zh: 高龄津贴, en: Old-age allowance}
         ref: old-age
-        body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼窗口。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
+        body: {zh: 本地户口、满 80 岁就能领。比如 80 岁起每月 100 元，90 岁起 200 元，100 岁起 500 元。这是举例，年龄和钱数各地不一样。请带身份证、户口簿、银行卡，到一楼服务台。, en: "For people registered here, from age 80. For example, 100 yuan a month from 80, 200 from 90 and 500 from 100; ages and amounts differ from place to place. Bring your ID, household register and bank card to the desk."}
       - heading: {zh: 去外地看病, en: Treatment elsewhere}
         ref: care-elsewhere
-        body: {zh: 交了医保，要去外地看病，请先带身份证、医保卡到一楼窗口备案。, en: "If you are insured and need treatment elsewhere, register first. Bring your ID and insurance card to the desk."}
+        body: {zh: 交了医保，要去外地看病，请先带身份证、医保卡到一楼服务台备案。, en: "If you are insured and need treatment elsewhere, register first. Bring your ID and insurance card to the desk."}
       - heading: {zh: 医保报销, en: Health insurance claims}
-        body: {zh: 交了医保就能来问。请带医保卡、发票、病历，到一楼窗口。, en: "If you are insured, we help you claim. Bring your insurance card, receipts and records to the desk."}
+        body: {zh: 交了医保就能来问。请带医保卡、发票、病历，到一楼服务台。, en: "If you are insured, we help you claim. Bring your insurance card, receipts and records to the desk."}
       - heading: {zh: 养老金每年认证, en: Pensions}
-        body: {zh: 领养老金的，每年要认证一次。请带身份证到一楼窗口；出门不方便，我们上门。, en: "If you draw a pension, you need to confirm it once a year. Bring your ID to the desk, or ask us to visit."}
+        body: {zh: 领养老金的，每年要认证一次。请带身份证到一楼服务台；出门不方便，我们上门。, en: "If you draw a pension, you need to confirm it once a year. Bring your ID to the desk, or ask us to visit."}
         request: errand-paper
       - heading: {zh: 低保和特困补助, en: Income support}
         ref: low-income
-        body: {zh: 家里人均收入低于本地标准，有工作也能问。请带户口簿和家里的收入说明，到一楼窗口，我们帮您算。, en: For households whose income per person is below the local limit. You can ask even if you work. Bring your household register and details of your income to the desk.}
+        body: {zh: 家里人均收入低于本地标准，有工作也能问。请带户口簿和家里的收入说明，到一楼服务台，我们帮您算。, en: For households whose income per person is below the local limit. You can ask even if you work. Bring your household register and details of your income to the desk.}
       - heading: {zh: 临时救助, en: Emergency relief}
-        body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼窗口说说情况。, en: "For anyone in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
+        body: {zh: 家里突然遇到难处就来问，外地来打工的也可以。请带身份证，到一楼服务台说说情况。, en: "For anyone in sudden hardship, including workers from elsewhere. Bring your ID to the desk and tell us what happened."}
       - heading: {zh: 残疾人两项补贴, en: Allowances for disabled people}
-        body: {zh: 有残疾人证就可以来问。请带残疾人证、身份证、银行卡，到一楼窗口。, en: "If you have a disability card, bring it to the desk with your ID and bank card."}
+        body: {zh: 有残疾人证就可以来问。请带残疾人证、身份证、银行卡，到一楼服务台。, en: "If you have a disability card, bring it to the desk with your ID and bank card."}
       - heading: {zh: 长期要人照顾, en: Long-term care}
         body: {zh: 卧床或生活要人照顾的，可以来问护理补助。请带病历、医保卡，家里人代办也行。, en: "For people who are bedridden or need daily care. Bring medical records and the insurance card; a relative can come instead."}
       - heading: {zh: 老楼装电梯, en: Lifts for older buildings}
-        body: {zh: 老楼想装电梯，请先和邻居商量，再到一楼窗口拿表。, en: "If your building has no lift, talk to your neighbours first, then pick up the form at the desk."}
+        body: {zh: 老楼想装电梯，请先和邻居商量，再到一楼服务台拿表。, en: "If your building has no lift, talk to your neighbours first, then pick up the form at the desk."}
       - heading: {zh: 居住证, en: Residence permit}
         ref: residence
-        body: {zh: 从外地来、在这里住满半年就能办。请带身份证、租房合同，到一楼窗口。, en: You can apply once you have lived here for six months. Bring your ID and lease to the desk.}
+        body: {zh: 从外地来、在这里住满半年就能办。请带身份证、租房合同，到一楼服务台。, en: You can apply once you have lived here for six months. Bring your ID and lease to the desk.}
       - heading: {zh: 自己交社保, en: Insurance for the self-employed}
-        body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼窗口。, en: "For riders and the self-employed. Bring your ID to the desk."}
+        body: {zh: 骑手、个体户、没有固定单位的，都能自己交。请带身份证，到一楼服务台。, en: "For riders and the self-employed. Bring your ID to the desk."}
       - heading: {zh: 跑单受了伤, en: Injury at work}
         ref: work-injury
-        body: {zh: 先去看医生，留好接单记录和病历，再到一楼窗口，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
+        body: {zh: 先去看医生，留好接单记录和病历，再到一楼服务台，我们帮您问职业伤害保障。, en: "If you are hurt on a delivery, see a doctor first. Keep the order and your medical records, then come to the desk."}
       - heading: {zh: 孩子没人照看, en: Children in need}
         body: {zh: 知道哪个孩子没人照看，或家里有难处，请打 000-0101 或在下面告诉我们，我们上门。, en: "If a child has nobody to look after them or the family is struggling, call 000-0101 or tell us below. We will visit."}
         request: look-after
@@ -88,11 +88,11 @@ pages:
     found_by: {zh: 老人补贴 老年补贴 长寿金, en: elderly seniors}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给本地户口的高龄老人。比如 80 岁起每月 100 元，90 岁起 200 元。这是举例，年龄和钱数请问一楼窗口。, en: "For older people registered here: for example, 100 yuan a month from 80 and 200 from 90. These are examples; ask the desk for ages and amounts."}
+        body: {zh: 给本地户口的高龄老人。比如 80 岁起每月 100 元，90 岁起 200 元。这是举例，年龄和钱数请问一楼服务台。, en: "For older people registered here: for example, 100 yuan a month from 80 and 200 from 90. These are examples; ask the desk for ages and amounts."}
     card:
       checked: 2026-11-02
       bring: {zh: 老人的身份证、户口簿、银行卡, en: "Their ID, household register and bank card"}
-      where: {zh: 一楼窗口, en: The ground-floor desk}
+      where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 老人多大年纪了？, en: How old are they?}
           hint: {zh: 80 岁是举例，各地不一样, en: 80 is an example; places differ}
@@ -110,11 +110,11 @@ pages:
     found_by: {zh: 最低生活保障 特困 困难补助, en: dibao hardship welfare}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给人均收入低于本地标准的家庭，比如每人每月不到 900 元。这是举例，一楼窗口帮您算。, en: "For households whose income per person is below the local limit, say 900 yuan a month. This is an example; the desk works it out with you."}
+        body: {zh: 给人均收入低于本地标准的家庭，比如每人每月不到 900 元。这是举例，一楼服务台帮您算。, en: "For households whose income per person is below the local limit, say 900 yuan a month. This is an example; the desk works it out with you."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、户口簿、家里的收入说明；看病、上学的单据也带上, en: "ID, household register, details of income, and any medical or school bills"}
-      where: {zh: 一楼窗口, en: The ground-floor desk}
+      where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 家里有人是本地户口吗？, en: Does anyone at home have a local hukou?}
           options:
@@ -135,11 +135,11 @@ pages:
     found_by: {zh: 异地就医 跨省 转诊, en: insurance province referral}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给交了医保、要在外地看病的人。先备案，在联网的医院就能刷医保卡。能报多少，请问一楼窗口。, en: "For insured people who need care in another place. Once registered, you can use your card at linked hospitals there. Ask the desk what is covered."}
+        body: {zh: 给交了医保、要在外地看病的人。先备案，在联网的医院就能刷医保卡。能报多少，请问一楼服务台。, en: "For insured people who need care in another place. Once registered, you can use your card at linked hospitals there. Ask the desk what is covered."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、医保卡；有转诊单也带上, en: "ID, insurance card, and a referral if you have one"}
-      where: {zh: 一楼窗口, en: The ground-floor desk}
+      where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 医保是在本市交的吗？, en: Are you insured in this city?}
           otherwise: {zh: 备案要找交医保的地方，多数在手机上就能办，我们教您。, en: "You register where you are insured, usually on your phone. We can show you how."}
@@ -155,11 +155,11 @@ pages:
     found_by: {zh: 暂住证 居住登记, en: migrant registration}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼窗口。, en: "For people from elsewhere who have been registered here for a while, for example six months. Ask the desk for the exact period."}
+        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼服务台。, en: "For people from elsewhere who have been registered here for a while, for example six months. Ask the desk for the exact period."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、照片，再带租房合同、劳动合同或学生证, en: "ID, a photo, and your lease, work contract or student card"}
-      where: {zh: 一楼窗口, en: The ground-floor desk}
+      where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 户口是外地的吗？, en: Is your hukou elsewhere?}
           otherwise: {zh: 本市户口一般用不着居住证。, en: "With a local hukou, you usually don't need a permit."}
@@ -175,11 +175,11 @@ pages:
     found_by: {zh: 工伤 受伤 摔伤 职伤, en: hurt accident courier}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼窗口，我们帮您问。, en: "For riders and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
+        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼服务台，我们帮您问。, en: "For riders and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
     card:
       checked: 2026-11-02
       bring: {zh: 身份证、接单记录、病历和发票；有事故认定书也带上, en: "ID, the order, medical records, receipts, and any police report"}
-      where: {zh: 一楼窗口, en: The ground-floor desk}
+      where: {zh: 一楼服务台, en: The ground-floor desk}
       questions:
         - label: {zh: 您是在平台上接单的吗？, en: Do you work through a platform?}
           hint: {zh: 送餐、跑腿、开网约车、同城送货, en: "Meals, errands, rides or freight"}
@@ -259,4 +259,4 @@ pages:
       - {heading: {zh: 年轻人和夜生活, en: Young people}, body: {zh: 实践、夜市、工人文化宫。, en: "Placements, night market, workers' club."}, ref: young-people}
 
 photos:
-  - {id: how-to-ask, name: {zh: 带证件，到窗口，等消息, en: "Bring papers, visit the desk, hear back"}, picture: how-to-ask.png}
+  - {id: how-to-ask, name: {zh: 带证件，到服务台，等消息, en: "Bring papers, visit the desk, hear back"}, picture: how-to-ask.png}

@@ -8,7 +8,7 @@ queues:
   - id: counter
     icon: queue
     letter: A
-    name: {zh: 服务窗口, en: Service desk}
+    name: {zh: 服务台, en: The desk}
     line: {zh: 大厅进门正对面, en: "In the hall, facing the door"}
     repeat: {every: working-day}
     starts: 08:30

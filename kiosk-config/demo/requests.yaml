@@ -659,17 +659,17 @@ requests:
     category: home
     icon: key
     name: {zh: 存一把钥匙, en: Leave a spare key}
-    line: {zh: 约个时间，到窗口当面封好, en: We seal it with you at the desk}
+    line: {zh: 约个时间，到服务台当面封好, en: We seal it with you at the desk}
     subjects: [spare-key]
     whom: {zh: 一个人住的老人、白天家里没人的, en: "Older people living alone, families out at work"}
     when: {zh: 1 个工作日内联系，约好再来, en: Contact within 1 working day}
-    where: {zh: 一楼窗口, en: The desk}
+    where: {zh: 一楼服务台, en: The desk}
     cost: {zh: 免费, en: Free}
-    who: {zh: 窗口两人在场, en: "Two of our staff, together"}
+    who: {zh: 服务台两人在场, en: "Two of our staff, together"}
     bring: {zh: 钥匙、身份证（只看一眼，不复印）, en: The key and your ID card (we only look at it)}
     not_done: {zh: 钥匙上不写门牌，只交给您或您说好的人, en: The key carries no address and goes only to you or someone you name}
     fields:
-      - {id: when, kind: halfdays, max: 5, working: true, required: true, label: {zh: 哪些半天能来窗口, en: When can you come by?}, hint: {zh: 哪天来，联系时再约定, en: We agree the day with you}}
+      - {id: when, kind: halfdays, max: 5, working: true, required: true, label: {zh: 哪些半天能来服务台, en: When can you come by?}, hint: {zh: 哪天来，联系时再约定, en: We agree the day with you}}
       - {id: house, kind: place, place: building, required: true, label: {zh: 是哪栋楼的钥匙, en: "Which building is it for?"}, hint: {zh: 门牌号当面再说, en: Tell us the door in person}}
     urgencies:
       - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: Contact within 1 working day}, within: {unit: working-days, n: 1}, days_after_contact: 10}

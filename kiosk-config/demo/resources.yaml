@@ -263,7 +263,7 @@ requests:
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在了解, en: Looking into it}}
       done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。有人用得上，社区再联系您。, en: Thank you. We will get in touch when someone needs it.}}
-      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: skill-offer
     category: give
@@ -300,7 +300,7 @@ requests:
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在了解, en: Looking into it}}
       done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。有人用得上，社区再联系您。, en: Thank you. We will get in touch when someone needs it.}}
-      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: donate
     category: give
@@ -331,8 +331,8 @@ requests:
       unrated: true
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在安排, en: Being arranged}}
-      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。送出去都有记录，可以到咨询台看。, en: Thank you. The desk can show you the record of deliveries.}}
-      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
+      done: {name: {zh: 登记好了, en: Registered}, line: {zh: 谢谢您。送出去都有记录，可以到服务台看。, en: Thank you. The desk can show you the record of deliveries.}}
+      refused: {name: {zh: 这次用不上, en: Not needed now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
 
   - id: resource-need
     category: voice
@@ -378,7 +378,7 @@ pages:
     found_by: {zh: 资源共享 合伙人 借场地 共建 合伙单位, en: partners sharing}
     sections:
       - heading: {zh: 资源共享清单, en: What is shared here}
-        body: {zh: 合伙单位和邻居愿意出场地、设备和手艺。需要什么，或者想出份力，请告诉咨询台。, en: "Partners and neighbours offer space, equipment and skills. Tell the desk what you need, or what you can give."}
+        body: {zh: 合伙单位和邻居愿意出场地、设备和手艺。需要什么，或者想出份力，请告诉服务台。, en: "Partners and neighbours offer space, equipment and skills. Tell the desk what you need, or what you can give."}
   - id: jobs
     icon: briefcase
     name: {zh: 家门口的岗位, en: Jobs nearby}
@@ -386,4 +386,4 @@ pages:
     found_by: {zh: 找工作 找活 招聘 招工 打工 兼职 零工, en: work vacancies}
     sections:
       - heading: {zh: 想找活, en: Looking for work}
-        body: {zh: 咨询台有社区核实过的岗位。谁要押金、扣证件，都别给。, en: The desk has jobs that we have checked. Never pay a deposit or leave your ID.}
+        body: {zh: 服务台有社区核实过的岗位。谁要押金、扣证件，都别给。, en: The desk has jobs that we have checked. Never pay a deposit or leave your ID.}

@@ -79,4 +79,4 @@ requests:
       filed: {name: {zh: 等社区联系, en: Awaiting contact}}
       taken: {name: {zh: 社区在了解, en: Looking into it}}
       done: {name: {zh: 商量好了, en: Agreed}, line: {zh: 谢谢您愿意出这份力。, en: Thank you for helping.}}
-      refused: {name: {zh: 这次没排上, en: No post for now}, line: {zh: 谢谢您的心意。有疑问，请问咨询台。, en: Thank you for offering. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次没排上, en: No post for now}, line: {zh: 谢谢您的心意。有疑问，请问服务台。, en: Thank you for offering. Please ask at the desk if you have questions.}}

@@ -33,7 +33,7 @@ services:
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
     whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
-    where: {zh: 窗口交材料，也可上门取, en: "Hand in at the desk, or we collect"}
+    where: {zh: 服务台交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
     bring: {zh: 证件复印件、委托书, en: Copies of your documents and a signed letter of authority}
@@ -234,7 +234,7 @@ services:
     found_by: {zh: 敬老院, en: nursing home}
     whom: {zh: 老人和家里人, en: Older people and their families}
     when: {zh: 工作日 8:30–17:30, en: "Working days 8:30–17:30"}
-    where: {zh: 咨询台, en: "The desk"}
+    where: {zh: 服务台, en: "The desk"}
     cost: {zh: 免费, en: Free}
     who: {zh: 安和养老服务中心, en: Anhe care centre}
     bring: {zh: 老人的病历（有就带上）, en: "Medical records, if you have them"}
@@ -246,9 +246,9 @@ services:
     line: {zh: 当面封好，只写编号, en: "Sealed in front of you, with a number"}
     whom: {zh: 一个人住的老人、白天家里没人的, en: "Older people living alone, families out at work"}
     when: {zh: 先说一声，我们和您约时间, en: "Tell us first, and we arrange a time"}
-    where: {zh: 一楼窗口, en: The desk}
+    where: {zh: 一楼服务台, en: The desk}
     cost: {zh: 免费, en: Free}
-    who: {zh: 窗口两人在场, en: "Two of our staff, together"}
+    who: {zh: 服务台两人在场, en: "Two of our staff, together"}
     bring: {zh: 身份证（只看一眼，不复印）, en: Your ID card (we only look at it)}
     not_done: {zh: 钥匙上不写门牌，只交给您或您说好的人, en: The key carries no address and goes only to you or someone you name}
     target: request
@@ -318,11 +318,11 @@ services:
     line: {zh: 社保、医保、养老、救助, en: "Pensions, health insurance, hardship"}
     found_by: {zh: 补贴 退休金 政策明白人, en: allowance}
     whom: {zh: 居民, en: Residents}
-    when: {zh: 窗口开着就能问，也能约上门, en: "At the desk, or at home"}
-    where: {zh: 窗口直接问；要上门，点下面的按钮, en: "Ask at the desk, or use the button below for a home visit"}
+    when: {zh: 服务台开着就能问，也能约上门, en: "At the desk, or at home"}
+    where: {zh: 服务台直接问；要上门，点下面的按钮, en: "Ask at the desk, or use the button below for a home visit"}
     cost: {zh: 免费, en: Free}
     who: {zh: 懂政策的工作人员，能说方言, en: "Our advisers, in dialect if you like"}
-    not_done: {zh: 能领多少各人不一样，窗口帮您算, en: "Amounts vary; the desk will work out yours"}
+    not_done: {zh: 能领多少各人不一样，服务台帮您算, en: "Amounts vary; the desk will work out yours"}
     target: request
     ref: policy-visit
   - id: children-home
@@ -370,7 +370,7 @@ services:
     found_by: {zh: 找工作 招工 招聘 就业, en: work employment}
     whom: {zh: 找工作的、招人的, en: "Job seekers, shops"}
     when: {zh: 随时看；岗位每 14 天核实一次, en: Any time; jobs are checked every 14 days}
-    where: {zh: 驿站机或一楼窗口, en: Kiosk or desk}
+    where: {zh: 驿站机或一楼服务台, en: Kiosk or desk}
     cost: {zh: 免费, en: Free}
     who: {zh: 帮忙找工作的社区工作者, en: Our jobs adviser}
     not_done: {zh: 这里的工作，社区都先问清楚了, en: We check every job before we list it}
@@ -384,7 +384,7 @@ services:
     found_by: {zh: 志愿者 义工, en: volunteer}
     whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
     when: {zh: 随时, en: Any time}
-    where: {zh: 驿站机或窗口, en: Kiosk or desk}
+    where: {zh: 驿站机或服务台, en: Kiosk or desk}
     cost: {zh: 不花钱，也没有报酬, en: "It costs nothing, and is unpaid"}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 没空了说一声就行, en: You can stop whenever you like}

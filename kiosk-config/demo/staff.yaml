@@ -8,4 +8,4 @@
 # YZB-DEMO-DEMO-DEMO-DEM2. Make new ones before a station opens.
 staff:
   - {id: wang, name: {zh: 王师傅, en: Mr Wang}, badge: "e666374899fe5804eec679866e10ba38"}
-  - {id: desk, name: {zh: 咨询台, en: The desk}, badge: "170b95c4705f2801a7c23dd139a436da"}
+  - {id: desk, name: {zh: 服务台值班员, en: The desk}, badge: "170b95c4705f2801a7c23dd139a436da"}

@@ -2,7 +2,7 @@
 # needed and keep their first key. Ids are shared by all stations, so start new ones with the
 # station's id, as in hill-water.
 #   id (the folder's name), name, area, address, hours (as text), phone and desk are required
-#   desk   窗口时间: {opens: 08:30, closes: 17:30}. Time limits in desk hours count these hours. On working
+#   desk   服务台时间: {opens: 08:30, closes: 17:30}. Time limits in desk hours count these hours. On working
 #          days, visitors who call for help in these hours are told that staff are in; duties.yaml adds others
 #   text_phone  短信号码: a mobile number that staff check for texts from visitors who cannot hear. It is shown
 #             next to the phone on screens and slips
@@ -30,7 +30,7 @@ station:
   area: {zh: 示范街道梧桐里社区, en: "Wutongli community, Shifan Street"}
   address: {zh: 梧桐路 18 号一层, en: "18 Wutong Road, ground floor"}
   hours:
-    zh: 大厅每天 7:00–21:00；小哥休息区 6:00–24:00；窗口周一至周五 8:30–17:30，周六上午
+    zh: 大厅每天 7:00–21:00；小哥休息区 6:00–24:00；服务台周一至周五 8:30–17:30，周六上午
     en: "Hall 7:00–21:00 daily; riders' room 6:00–24:00; desk Mon–Fri 8:30–17:30 and Sat morning"
   phone: 000-0101
   night_phone: 000-0102

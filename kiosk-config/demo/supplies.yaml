@@ -27,7 +27,7 @@ supplies:
     icon: patch
     group: heat
     name: {zh: 暖贴, en: Heat packs}
-    line: {zh: 在咨询台旁的筐里, en: In the basket by the desk}
+    line: {zh: 在服务台旁的筐里, en: In the basket by the desk}
     found_by: {zh: 暖宝宝, en: hand warmers}
     months: [11, 12, 1, 2]
     count: 2000
@@ -55,7 +55,7 @@ supplies:
     icon: gift
     group: parcel
     name: {zh: 冬季慰问品, en: Winter parcel}
-    line: {zh: 一楼窗口，上班时间来领, en: "At the desk, while it is open"}
+    line: {zh: 一楼服务台，上班时间来领, en: "At the desk, while it is open"}
     whom: {zh: 80 岁以上老人、困难家庭, en: "People over 80, families in need"}
     months: [11, 12, 1]
     count: 90

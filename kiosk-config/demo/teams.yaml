@@ -454,7 +454,7 @@ requests:
       filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
       taken: {name: {zh: 在和队里商量, en: Asking the team}}
       done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“我们的队伍”里这支队伍。, en: See the team under Our teams for when it meets.}}
-      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问服务台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
 
   - id: join-helpers
     category: give
@@ -489,7 +489,7 @@ requests:
       filed: {name: {zh: 报上名了, en: Applied}, line: {zh: 社区会联系您，说说什么时候来。, en: We will get in touch about when you can come.}}
       taken: {name: {zh: 在和队里商量, en: Asking the team}}
       done: {name: {zh: 欢迎入队, en: Welcome aboard}, line: {zh: 什么时候活动，请看“我们的队伍”里这支队伍。, en: See the team under Our teams for when it meets.}}
-      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问咨询台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次没能加入, en: Not this time}, line: {zh: 谢谢您报名。有疑问，请问服务台。, en: Thank you for applying. Please ask at the desk if you have questions.}}
 
   - id: volunteer-ask
     category: give
@@ -501,7 +501,7 @@ requests:
     when: {zh: 3 个工作日内联系, en: Contact within 3 working days}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区工作者, en: Community workers}
-    not_done: {zh: 证明只写记下的时长，请到窗口盖章领取, en: "A certificate shows the hours on record, and is stamped at the desk"}
+    not_done: {zh: 证明只写记下的时长，请到服务台盖章领取, en: "A certificate shows the hours on record, and is stamped at the desk"}
     fields:
       - id: what
         kind: choice
@@ -538,7 +538,7 @@ pages:
         body: {zh: 告诉我们是什么，我们和您约时间。现金、药和过期的食品不收。, en: "Tell us what you have, and we'll arrange a time. No cash, medicine or expired food."}
         request: donate
       - heading: {zh: 给了谁, en: Who gets it}
-        body: {zh: 每送出一批都有记录，不写收到的人是谁。想看全部记录，请问咨询台。, en: "We record every delivery, without names. Ask at the desk to see the list."}
+        body: {zh: 每送出一批都有记录，不写收到的人是谁。想看全部记录，请问服务台。, en: "We record every delivery, without names. Ask at the desk to see the list."}
 
   - id: fair-stalls
     icon: stall

@@ -164,7 +164,7 @@ requests:
       taken: {name: {zh: 社区看到了, en: We have read it}}
       posted: {name: {zh: 上墙征求意见, en: Open for views}, line: {zh: 商量到哪一步，都会写在这里。, en: Each step of the discussion will appear here.}}
       done: {name: {zh: 有结果了, en: Concluded}, line: {zh: 谢谢您提出来。, en: Thank you for raising it.}}
-      refused: {name: {zh: 这次不商量, en: Not taken up}, line: {zh: 谢谢您提出来。有疑问，请问咨询台。, en: Thank you for raising it. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次不商量, en: Not taken up}, line: {zh: 谢谢您提出来。有疑问，请问服务台。, en: Thank you for raising it. Please ask at the desk if you have questions.}}
 
   - id: topic-opinion
     category: voice
@@ -237,7 +237,7 @@ requests:
       taken: {name: {zh: 社区在核实, en: Being checked}, line: {zh: 核实以后才上墙，墙上不写您的名字。, en: "Once checked, it goes on the wall without your name."}}
       posted: {name: {zh: 上墙了, en: On the wall}, line: {zh: 心愿靠邻居认领，说不准哪天。有消息会写在这里。, en: "It depends on a neighbour, so we cannot name a day. Any news will appear here."}}
       done: {name: {zh: 心愿圆了, en: Wish granted}}
-      refused: {name: {zh: 这次没能圆, en: Not granted}, line: {zh: 对不起。有疑问，请问咨询台。, en: We are sorry. Please ask at the desk if you have questions.}}
+      refused: {name: {zh: 这次没能圆, en: Not granted}, line: {zh: 对不起。有疑问，请问服务台。, en: We are sorry. Please ask at the desk if you have questions.}}
 
   - id: wish-claim
     category: give
@@ -273,7 +273,7 @@ pages:
     found_by: {zh: 微心愿 认领, en: wishes}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 小心愿核实以后不写名字上墙，由邻居认领，社区转交。想许愿或者认领，请问咨询台。, en: "Small wishes go on the wall without a name. A neighbour claims one, and we pass it on. Please ask at the desk."}
+        body: {zh: 小心愿核实以后不写名字上墙，由邻居认领，社区转交。想许愿或者认领，请问服务台。, en: "Small wishes go on the wall without a name. A neighbour claims one, and we pass it on. Please ask at the desk."}
   - id: works
     icon: wrench
     name: {zh: 微实事, en: Improvements}
@@ -281,7 +281,7 @@ pages:
     found_by: {zh: 太阳能灯 长椅 民生实事, en: improvements small works}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 加盏灯、装扶手这样的小事，居民提，社区办。钱从哪来、做到哪一步，请问咨询台。, en: "Residents suggest small improvements, such as a lamp or a handrail. Ask at the desk about progress and who is paying."}
+        body: {zh: 加盏灯、装扶手这样的小事，居民提，社区办。钱从哪来、做到哪一步，请问服务台。, en: "Residents suggest small improvements, such as a lamp or a handrail. Ask at the desk about progress and who is paying."}
   - id: topics
     icon: talk
     name: {zh: 意见征集, en: Have your say}
@@ -289,4 +289,4 @@ pages:
     found_by: {zh: 民意 议题 协商 梧桐树下, en: opinions}
     sections:
       - heading: {zh: 怎么参加, en: How to take part}
-        body: {zh: 小区的事在议事会上一起商量，不是投票。正在商量什么、定了什么，请问咨询台。, en: We discuss local issues at the meeting; it is not a vote. Ask at the desk about current topics and decisions.}
+        body: {zh: 小区的事在议事会上一起商量，不是投票。正在商量什么、定了什么，请问服务台。, en: We discuss local issues at the meeting; it is not a vote. Ask at the desk about current topics and decisions.}

@@ -3,4 +3,4 @@ gifts:
   - id: hot-water
     icon: cup
     name: {zh: 热水和姜糖, en: Hot water and ginger sweets}
-    line: {zh: 门口的台子上，自己拿, en: On the counter by the door}
+    line: {zh: 门口的台子上，自己拿, en: On the table by the door}

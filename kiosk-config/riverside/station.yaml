@@ -4,7 +4,7 @@ station:
   name: {zh: 临河 · 小哥驿站, en: Riverside rest stop}
   area: {zh: 临河街道, en: Linhe Street}
   address: {zh: 临河路 7 号, en: 7 Linhe Road}
-  hours: {zh: 每天 6:00–24:00；窗口周一至周五 9:00–18:00, en: "Daily 6:00–24:00; desk Mon–Fri 9:00–18:00"}
+  hours: {zh: 每天 6:00–24:00；服务台周一至周五 9:00–18:00, en: "Daily 6:00–24:00; desk Mon–Fri 9:00–18:00"}
   phone: 000-0201
   night_phone: 000-0202
   text_phone: 000-0209

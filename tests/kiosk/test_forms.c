@@ -382,7 +382,7 @@ static void test_times_follow_the_contact(struct world *world)
         CHECK(on_friday != 0 && (on_friday & 0xFF) == 0);
     }
     begin(world, SCREEN_FORM, "key-keep");
-    CHECK(shows(world, "哪些半天能来窗口") && shows(world, "周四上午") && !shows(world, "周六"));
+    CHECK(shows(world, "哪些半天能来服务台") && shows(world, "周四上午") && !shows(world, "周六"));
     begin(world, SCREEN_FORM, "child-mind");
     CHECK(shows(world, "哪些半天要人看"));
     world->app.visit.lang = LANG_EN;

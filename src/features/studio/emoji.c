@@ -1,7 +1,8 @@
+#include "features/studio/emoji.h"
+
 #include <string.h>
 
 #include "base/utf8.h"
-#include "features/studio/pages.h"
 
 /* No font of a kiosk has emoji, and the hub has no fonts to ask. */
 const char *studio_find_emoji(const char *text, struct arena *arena)

@@ -4,6 +4,7 @@
 #ifndef FEATURES_STUDIO_PAGES_H
 #define FEATURES_STUDIO_PAGES_H
 
+#include "features/studio/emoji.h"
 #include "features/studio/maker.h"
 
 #define STUDIO_PAGE_LIST(X)                                                                        \
@@ -51,8 +52,6 @@ bool tiles_fit(const struct mechanism *const *features, json_t *tile, struct are
 /* Adds the tile to the menu under an id of its own, and returns that id. */
 const char *tiles_add(json_t *after, const struct thing *menu, json_t *tile, struct arena *arena);
 bool tiles_has_offer(const json_t *menu, const json_t *offer);
-/* Returns the text's first emoji, which no font of a kiosk has, or NULL. */
-const char *studio_find_emoji(const char *text, struct arena *arena);
 /* Makes the page ask for the value of maker->key, which is a text, a phone number or a time. */
 void values_put_input(struct maker *maker, const json_t *value);
 /* Of the menu that was looked at last. */

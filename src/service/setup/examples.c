@@ -212,6 +212,8 @@ static void add_programme(struct examples *examples, const struct node *group,
             .line = read_text(entry, first->node, "line", lang),
             .when = read_text(entry, first->node, "when", lang),
             .is_ticked = node_flag(entry, "ticked"),
+            .is_dropped = node_flag(entry, "dropped"),
+            .entry = entry,
             .takes = takes,
             .asks = yaml_first(entry, "asks"),
             .station = yaml_get(entry, "station")};

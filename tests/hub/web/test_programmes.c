@@ -243,6 +243,9 @@ static void test_each_is_reachable_alone(void)
         OK);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         adoption_begin(&adoption, &examples, station, bare);
+        if (adoption_has(&adoption, &examples.programmes[i])) {
+            continue;
+        }
         adoption_take(&adoption, &examples.programmes[i]);
         struct addition addition = adoption_finish(&adoption);
         check_reachable(examples.programmes[i].key, bare, addition.content);
@@ -303,6 +306,9 @@ static void test_the_editor(bool is_all)
         at += strlen(LINK);
         const char *key = arena_strndup(&arena, at, strcspn(at, "?"));
         const char *section = arena_strndup(&arena, key, strcspn(key, "."));
+        if (str_starts(strstr(at, "</a>"), "</a> <span")) {
+            continue; /* Every station has it. */
+        }
         if (!is_all && key_list_has(sections, section) &&
             strstr(in_wizard, FORMAT(TICK "%s\"", key)) != NULL) {
             continue;

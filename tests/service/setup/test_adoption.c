@@ -15,6 +15,7 @@ static const struct {
     {"station grids estates", "the wizard asks for the station's own"},
     {"roads plans maps photos", "they picture the demo's own streets"},
     {"staff duties partners", "they are the demo's people and their phones"},
+    {"gifts/rider-hour", "it repeats the day and hour of an event"},
     {"notices", "they are the demo's news of certain days"},
     {"pages/rider-info pages/for-children", "they only list the demo's places"},
 };

@@ -132,7 +132,7 @@ static size_t check_no_demo(struct bench *bench)
                                         "示范",     "000-0",      "\"demo", "-demo",  "example.org",
                                         "二楼",     "消防志愿队", "应急队", "安和",   "剧团小院",
                                         "商街",     "墨香",       "墨韵",   "守护者", "便民服务队",
-                                        "人民医院", "一楼窗口",   "Anhe"};
+                                        "人民医院", "一楼服务台", "Anhe"};
     const struct content_row *rows = NULL;
     size_t n = read_rows(bench, &rows);
     for (size_t i = 0; i < n; i++) {

@@ -163,7 +163,7 @@ class BookingsTest(AfternoonTest):
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *badge)
         self.touch("staff.calling", "next.counter")
-        self.reads("A1", "服务窗口", kiosk=other)
+        self.reads("A1", "服务台", kiosk=other)
 
     def test_two_with_one_phone_and_a_typed_number(self):
         self.begin("2027-03-09 14:00")

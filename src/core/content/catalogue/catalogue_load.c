@@ -228,6 +228,29 @@ static void mark_used_photos(const struct parsed *parsed, size_t len, struct cat
     }
 }
 
+/* A service that does not say when or where shows what its event or form says. */
+static void complete_services(struct catalogue *catalogue)
+{
+    for (size_t i = 0; i < catalogue->services_len; i++) {
+        struct service *service = (struct service *)&catalogue->services[i];
+        const struct series *series = service->action == SERVICE_ACTION_SERIES
+                                          ? catalogue_find_bookable(catalogue, service->action_ref)
+                                          : NULL;
+        const struct request_kind *kind =
+            service->action == SERVICE_ACTION_REQUEST
+                ? catalogue_find_request(catalogue, service->action_ref)
+                : NULL;
+        const struct facts *facts = series != NULL ? &series->facts
+                                    : kind != NULL ? &kind->facts
+                                                   : NULL;
+        if (facts != NULL && service->ways_len == 0) {
+            struct facts *own = &service->facts;
+            own->when = text_is_empty(own->when) ? facts->when : own->when;
+            own->where = text_is_empty(own->where) ? facts->where : own->where;
+        }
+    }
+}
+
 static void keep_subjects(struct arena *arena, const struct content_row *rows, size_t n,
                           struct catalogue *out)
 {
@@ -287,6 +310,7 @@ static enum status load_rows(const struct mechanism *const *features,
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
     mark_used_photos(parsed, len, &catalogue);
+    complete_services(&catalogue);
     keep_subjects(arena, rows, n, &catalogue);
     read_subject_references(&reader, parsed, len, &catalogue);
     size_t count;

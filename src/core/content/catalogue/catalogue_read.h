@@ -84,6 +84,7 @@ void read_duty(struct reader *reader, const json_t *row, void *out);
 void read_catalogue_text(struct reader *reader, const json_t *row, void *out);
 
 /* Parts that several kinds share. */
+struct recurrence read_recurrence(struct reader *reader, const json_t *row);
 struct facts read_facts(struct reader *reader, const json_t *row);
 struct contact_policy read_contact(struct reader *reader, const json_t *row);
 uint32_t read_visitors(struct reader *reader, const json_t *row);

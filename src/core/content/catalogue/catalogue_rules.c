@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/inferred.h"
+#include "core/content/catalogue/rhythm_words.h"
 
 enum {
     SEATS_MAX = 100000,
@@ -29,7 +30,7 @@ static_assert(sizeof weekday_list / sizeof weekday_list[0] == SUNDAY + 1, "as en
 static_assert(sizeof every_list / sizeof every_list[0] == RECUR_DATES + 1, "as recurrence_kind");
 static_assert(sizeof unit_list / sizeof unit_list[0] == TERM_SAME_DAY + 1, "as enum term_unit");
 
-static struct recurrence read_recurrence(struct reader *reader, const json_t *row)
+struct recurrence read_recurrence(struct reader *reader, const json_t *row)
 {
     const json_t *repeat = json_object_get(row, "repeat");
     struct recurrence recurrence = {
@@ -100,6 +101,9 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->line = read_text(reader, row, "line");
     series->found_by = read_text(reader, row, "found_by");
     series->facts = read_facts(reader, row);
+    if (text_is_empty(series->facts.when)) {
+        series->facts.when = rhythm_say(reader->arena, &series->bookable);
+    }
     series->is_confidential = read_bool(reader, row, "confidential");
     series->shown = series->is_confidential ? read_text(reader, row, "shown") : series->name;
     series->contact = read_contact(reader, row);
@@ -373,6 +377,9 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->facts = read_facts(reader, row);
     struct urgency *urgencies = read_urgencies(reader, row, kind);
     read_fields(reader, row, kind);
+    if (text_is_empty(kind->facts.when)) {
+        kind->facts.when = rhythm_say_form(reader->arena, kind);
+    }
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         if (read_bool(reader, json_array_get(json_object_get(row, "urgencies"), i), "as_chosen")) {
             follow_question(kind, &urgencies[i].term);

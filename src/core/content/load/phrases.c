@@ -94,10 +94,12 @@ bool phrase_is_all(struct sentence sentence, enum msg phrases)
 
 uint32_t phrase_weekdays(struct sentence sentence)
 {
+    return phrase_is_in(sentence, MSG_PHRASES_DAY_DOUBTS) ? 0 : phrase_any_weekdays(sentence);
+}
+
+uint32_t phrase_any_weekdays(struct sentence sentence)
+{
     uint32_t mask = 0, bit = 1;
-    if (phrase_is_in(sentence, MSG_PHRASES_DAY_DOUBTS)) {
-        return 0;
-    }
     for (const char *names = text_get(sentence.lang, MSG_PHRASES_WEEKDAYS); names != NULL;
          bit <<= 1) {
         mask |= find(sentence.text, names, &(int64_t){0}) != NULL ? bit : 0;

@@ -22,5 +22,7 @@ bool phrase_is_all(struct sentence sentence, enum msg phrases);
 /* Returns the weekdays that it names, with bit 0 for Monday. Returns 0 if it may name them as
  * exceptions or deadlines. */
 uint32_t phrase_weekdays(struct sentence sentence);
+/* The same, whatever the sentence says about them. */
+uint32_t phrase_any_weekdays(struct sentence sentence);
 
 #endif

@@ -1,0 +1,120 @@
+#include "core/content/catalogue/rhythm_words.h"
+
+#include <string.h>
+
+enum { ALL_WEEK = 0x7F, RANGE_LEAST = 3, LONGEST_MONTH = 31 };
+
+const char *rhythm_pick_word(struct arena *arena, enum lang lang, enum msg list, int place)
+{
+    const char *at = text_get(lang, list);
+    for (; place > 0 && *at != '\0'; at++) {
+        place -= *at == '|';
+    }
+    return arena_strndup(arena, at, strcspn(at, "|"));
+}
+
+static const char *say_weekdays(struct arena *arena, enum lang lang, unsigned mask)
+{
+    const char *names[SUNDAY + 1] = {""};
+    int n = 0, first = 0, last = 0;
+    for (int day = MONDAY; day <= SUNDAY; day++) {
+        if ((mask >> day & 1U) != 0) {
+            first = n == 0 ? day : first;
+            last = day;
+            names[n++] = text_fmt(arena, lang, MSG_RHYTHM_PLURAL,
+                                  rhythm_pick_word(arena, lang, MSG_RHYTHM_WEEKDAY_NAMES, day));
+        }
+    }
+    if (n >= RANGE_LEAST && last - first + 1 == n) {
+        return text_fmt(arena, lang, MSG_RHYTHM_RANGE, names[0], names[n - 1]);
+    }
+    const char *words = names[0];
+    for (int i = 1; i < n; i++) {
+        words =
+            text_fmt(arena, lang, i + 1 < n ? MSG_RHYTHM_MORE : MSG_RHYTHM_LAST, words, names[i]);
+    }
+    return words;
+}
+
+static const char *say_month_day(struct arena *arena, enum lang lang, int day)
+{
+    int ending = day / 10 != 1 && day % 10 <= 3 ? day % 10 : 0;
+    return arena_printf(arena, "%d%s", day,
+                        rhythm_pick_word(arena, lang, MSG_RHYTHM_DAY_ENDINGS, ending));
+}
+
+const char *rhythm_say_days(struct arena *arena, enum lang lang, const struct recurrence *days)
+{
+    switch (days->kind) {
+    case RECUR_WEEKLY:
+        return days->weekday_mask == 0 ? ""
+               : days->weekday_mask == ALL_WEEK
+                   ? text_get(lang, MSG_RHYTHM_DAILY)
+                   : text_fmt(arena, lang, MSG_RHYTHM_WEEKLY,
+                              say_weekdays(arena, lang, days->weekday_mask));
+    case RECUR_MONTHLY_DAY:
+        return days->month_day == LONGEST_MONTH && days->or_last
+                   ? text_get(lang, MSG_RHYTHM_MONTH_END)
+                   : text_fmt(arena, lang, MSG_RHYTHM_MONTH_DAY,
+                              say_month_day(arena, lang, days->month_day));
+    case RECUR_MONTHLY_NTH:
+        return text_fmt(
+            arena, lang, MSG_RHYTHM_MONTH_WEEKDAY,
+            rhythm_pick_word(arena, lang, MSG_RHYTHM_WEEK_NAMES, days->nth),
+            rhythm_pick_word(arena, lang, MSG_RHYTHM_WEEKDAY_NAMES, (int)days->weekday));
+    case RECUR_QUARTER_END_DAY:
+        return text_fmt(arena, lang, MSG_RHYTHM_QUARTER,
+                        say_month_day(arena, lang, days->month_day));
+    case RECUR_SCHOOL_DAYS:
+        return text_get(lang, MSG_RHYTHM_SCHOOL);
+    case RECUR_WORKING_DAYS:
+        return text_get(lang, MSG_RHYTHM_WORKING);
+    case RECUR_DAILY:
+        return text_get(lang, MSG_RHYTHM_DAILY);
+    default:
+        return "";
+    }
+}
+
+const char *rhythm_say_clock(struct arena *arena, int32_t second)
+{
+    second -= second > DAY_S ? DAY_S : 0;
+    return arena_printf(arena, "%d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
+}
+
+static const char *say_all(struct arena *arena, enum lang lang, const struct bookable *bookable)
+{
+    const struct recurrence *days = &bookable->recurrence;
+    const char *words = rhythm_say_days(arena, lang, days);
+    if (words[0] == '\0') {
+        return "";
+    }
+    words = text_fmt(arena, lang, MSG_RHYTHM_HOURS, words,
+                     arena_printf(arena, "%s\u2013%s", rhythm_say_clock(arena, bookable->starts_s),
+                                  rhythm_say_clock(arena, bookable->ends_s)));
+    /* A first day alone is soon history, and the list of dates shows it until then. */
+    if (days->from != 0 && days->until != 0) {
+        words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words,
+                         text_date(arena, lang, instant_of_day(days->from, 0)));
+    }
+    return days->until == 0 ? words
+                            : text_fmt(arena, lang, MSG_RHYTHM_UNTIL, words,
+                                       text_date_year(arena, lang, instant_of_day(days->until, 0)));
+}
+
+struct text rhythm_say(struct arena *arena, const struct bookable *bookable)
+{
+    return (struct text){say_all(arena, LANG_ZH, bookable), say_all(arena, LANG_EN, bookable)};
+}
+
+struct text rhythm_say_form(struct arena *arena, const struct request_kind *kind)
+{
+    struct recurrence days = {.kind = RECUR_WEEKLY};
+    for (size_t i = 0; i < kind->fields_len && days.weekday_mask == 0; i++) {
+        if (kind->fields[i].condition.kind != CONDITION_IF) {
+            days.weekday_mask = kind->fields[i].days.weekday_mask;
+        }
+    }
+    return (struct text){rhythm_say_days(arena, LANG_ZH, &days),
+                         rhythm_say_days(arena, LANG_EN, &days)};
+}

@@ -1,0 +1,210 @@
+#include "core/content/facts/follow.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/facts/stated.h"
+#include "core/content/load/phrases.h"
+
+/* One changed object. */
+struct change {
+    const json_t *before;
+    struct arena *arena;
+    const char *name;
+    const json_t *was, *now;
+};
+
+/* An object, tile or urgency that may repeat its facts. */
+struct follower {
+    const json_t *was;
+    json_t *now;
+};
+
+static void follow_details(const struct change *change, struct follower follower)
+{
+    static const char *const keys[] = {"name", "whom", "where", "cost", "who", "bring"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        const char *old = json_text(json_object_get(change->was, keys[i]), LANG_ZH);
+        json_t *value = json_object_get(change->now, keys[i]);
+        if (old[0] != '\0' && value != NULL && !stated_is_same(change->was, change->now, keys[i]) &&
+            stated_is_same(follower.was, follower.now, keys[i]) &&
+            str_equal(old, json_text(json_object_get(follower.now, keys[i]), LANG_ZH))) {
+            json_object_set(follower.now, keys[i], value);
+        }
+    }
+}
+
+/* A written sentence may lack the "every" before its weekdays. */
+static bool states_only(const char *written, const char *times)
+{
+    size_t len = strlen(written), whole = strlen(times);
+    uint32_t weekdays = phrase_weekdays((struct sentence){written, LANG_ZH});
+    return len > 0 && len <= whole && str_equal(times + whole - len, written) &&
+           (len == whole ||
+            (weekdays != 0 && weekdays == phrase_weekdays((struct sentence){times, LANG_ZH})));
+}
+
+static void follow_times(const struct change *change, struct follower follower)
+{
+    const struct bookable old_times = stated_read_times(change->was, change->arena),
+                          new_times = stated_read_times(change->now, change->arena);
+    const struct text was = rhythm_say(change->arena, &old_times),
+                      now = rhythm_say(change->arena, &new_times);
+    if (str_equal(was.zh, now.zh) || !stated_is_same(follower.was, follower.now, "when") ||
+        !states_only(json_text(json_object_get(follower.now, "when"), LANG_ZH), was.zh)) {
+        return;
+    }
+    if (text_is_empty(now)) {
+        json_object_del(follower.now, "when");
+    } else {
+        json_object_set_new(follower.now, "when", json_make_text(now.zh, now.en));
+    }
+}
+
+/* ---- time limits ---- */
+
+static const char *say_within(const json_t *urgency, enum lang lang, struct arena *arena)
+{
+    const char *limit = stated_say_limit(json_object_get(urgency, "within"), lang, arena);
+    return limit[0] != '\0' ? text_fmt(arena, lang, MSG_TIME_LIMIT_WITHIN, limit) : "";
+}
+
+/* The text changes only if each of its languages names the old limit. */
+static void replace_limit(struct follower follower, const char *key, const json_t *was,
+                          const json_t *now, struct arena *arena)
+{
+    const char *texts[LANG_COUNT];
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *text = json_text_only(json_object_get(follower.now, key), lang);
+        const char *old = say_within(was, lang, arena), *words = say_within(now, lang, arena);
+        const char *at = words[0] != '\0' ? stated_find_words(text, old) : NULL;
+        if (at == NULL && (lang == LANG_ZH || text[0] != '\0')) {
+            return;
+        }
+        texts[lang] = at == NULL ? ""
+                                 : arena_printf(arena, "%.*s%s%s", (int)(at - text), text, words,
+                                                at + strlen(old));
+    }
+    if (stated_is_same(follower.was, follower.now, key)) {
+        json_object_set_new(follower.now, key, json_make_text(texts[LANG_ZH], texts[LANG_EN]));
+    }
+}
+
+static void follow_limits(const struct change *change, struct follower follower)
+{
+    const json_t *earlier = json_object_get(change->was, "urgencies");
+    for (size_t i = 0; i < json_array_size(earlier); i++) {
+        const json_t *was = json_array_get(earlier, i);
+        const char *id = json_word(was, "id");
+        const json_t *now = stated_find_entry(json_object_get(change->now, "urgencies"), id);
+        if (stated_is_same(was, now, "within")) {
+            continue;
+        }
+        json_t *own = stated_find_entry(json_object_get(follower.now, "urgencies"), id);
+        replace_limit((struct follower){was, own}, "promise", was, now, change->arena);
+        size_t alike = 0;
+        for (size_t k = 0; k < json_array_size(earlier); k++) {
+            alike += stated_is_same(was, json_array_get(earlier, k), "within");
+        }
+        if (alike == 1) {
+            replace_limit(follower, "line", was, now, change->arena);
+            replace_limit(follower, "when", was, now, change->arena);
+        }
+    }
+}
+
+/* ---- who follows ---- */
+
+static void follow_team(const struct change *change, json_t *form)
+{
+    const char *answer = json_word(change->now, "settles");
+    size_t len = strcspn(answer, ".");
+    const json_t *field = stated_find_entry(json_object_get(form, "fields"),
+                                            arena_strndup(change->arena, answer, len));
+    json_t *option = answer[len] == '.'
+                         ? stated_find_entry(json_object_get(field, "options"), answer + len + 1)
+                         : NULL;
+    follow_details(change, (struct follower){option, option});
+}
+
+static size_t count_services(const json_t *content, const char *target)
+{
+    const char *name;
+    json_t *object;
+    size_t n = 0;
+    json_object_foreach((json_t *)content, name, object)
+    {
+        n += stated_leads_to(object, target);
+    }
+    return n;
+}
+
+/* Returns the object as it follows the change, or NULL if the two are unrelated. */
+static json_t *follow_one(const struct change *change, const char *name, const json_t *object)
+{
+    const char *id = json_word(object, "id");
+    bool is_self = str_equal(name, change->name),
+         is_service = stated_leads_to(object, change->name);
+    bool is_target = stated_leads_to(change->now, name) && stated_leads_to(change->was, name) &&
+                     count_services(change->before, name) == 1;
+    bool is_form = copy_is_of_kind(change->name, "team") && copy_is_of_kind(name, "request") &&
+                   (str_equal(json_word(change->now, "request"), id) ||
+                    str_equal(json_word(change->now, "join"), id));
+    if (!is_self && !is_service && !is_target && !is_form &&
+        json_object_get(object, KEY_ORDER) == NULL) {
+        return NULL;
+    }
+    const struct follower follower = {json_object_get(change->before, name),
+                                      json_deep_copy(object)};
+    const json_t *tiles = json_object_get(follower.now, KEY_ORDER);
+    if (is_self || is_service) {
+        follow_times(change, follower);
+        follow_limits(change, follower);
+    }
+    if (is_service || is_target) {
+        follow_details(change, follower);
+    }
+    if (is_form) {
+        follow_team(change, follower.now);
+    }
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        json_t *tile = json_array_get(tiles, i);
+        const json_t *was =
+            stated_find_entry(json_object_get(follower.was, KEY_ORDER), json_word(tile, "id"));
+        if (stated_leads_to(tile, change->name)) {
+            follow_limits(change, (struct follower){was, tile});
+        }
+    }
+    return follower.now;
+}
+
+static void follow_change(const struct change *change, json_t *after, enum follow_scope scope)
+{
+    const char *name;
+    json_t *object;
+    json_object_foreach(after, name, object)
+    {
+        bool may = stated_is_same(object, change->now, "station") &&
+                   (scope == FOLLOW_EVERYWHERE || !copy_is_of_kind(name, "request"));
+        json_t *followed = may ? follow_one(change, name, object) : NULL;
+        if (followed != NULL && !json_equal(followed, object)) {
+            json_object_iter_set(after, json_object_key_to_iter(name), followed);
+        }
+        json_decref(followed);
+    }
+}
+
+void follow_changes(const json_t *before, json_t *after, enum follow_scope scope,
+                    struct arena *arena)
+{
+    json_t *edited = json_copy(after), *now;
+    const char *name;
+    json_object_foreach(edited, name, now)
+    {
+        const json_t *was = json_object_get(before, name);
+        if (was != NULL && !json_equal(was, now)) {
+            follow_change(&(struct change){before, arena, name, was, now}, after, scope);
+        }
+    }
+    json_decref(edited);
+}

@@ -1,0 +1,21 @@
+/* Keeps the copies of a fact in step when an edit changes it:
+ *
+ * - A service and the event or form that it opens share the details in which they agreed.
+ * - A `when` that only stated the days and hours states the new ones.
+ * - "Within 3 working days" in a form's, service's or tile's sentences follows the time limit.
+ * - The choice that stands for a team in a form has the team's name.
+ *
+ * A text that the edit has changed itself is left alone, and so is another station's object. */
+#ifndef CORE_CONTENT_FACTS_FOLLOW_H
+#define CORE_CONTENT_FACTS_FOLLOW_H
+
+#include "core/content/diff/copy.h"
+
+/* Only a manager may change forms. */
+enum follow_scope { FOLLOW_EVERYWHERE, FOLLOW_OUTSIDE_FORMS };
+
+/* Adds to `after` what follows from its differences to `before`. */
+void follow_changes(const json_t *before, json_t *after, enum follow_scope scope,
+                    struct arena *arena);
+
+#endif

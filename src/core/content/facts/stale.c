@@ -1,0 +1,209 @@
+#include "core/content/facts/stale.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/facts/stated.h"
+#include "core/content/load/key_forms.h"
+#include "core/content/load/phrases.h"
+
+enum { OLD_WORDS_MAX = 32 };
+
+/* The keys whose texts may state facts. */
+static const char sentence_keys[] =
+    "name line whom when where cost who bring not_done promise hint warning instead title heading body";
+
+/* What one changed object no longer says, in one language. */
+struct old_facts {
+    enum lang lang;
+    unsigned weekdays;
+    bool is_moved, was_free;
+    struct {
+        const char *was, *now;
+    } words[OLD_WORDS_MAX];
+    size_t n;
+};
+
+struct search {
+    struct arena *arena;
+    const char *name;
+    const json_t *was, *now;
+    struct old_facts old[LANG_COUNT];
+    const char *holder; /* KIND/ID of the object that is being read */
+    struct stale_sentence *found;
+    size_t n;
+};
+
+static bool add_words(struct old_facts *old, const char *was, const char *now)
+{
+    if (was[0] != '\0' && !str_equal(was, now) && old->n < OLD_WORDS_MAX) {
+        old->words[old->n].was = was;
+        old->words[old->n++].now = now;
+    }
+    return !str_equal(was, now);
+}
+
+static unsigned find_weekdays(const json_t *object, const struct recurrence *days)
+{
+    const json_t *fields = json_object_get(object, "fields");
+    unsigned mask = days->kind == RECUR_MONTHLY_NTH ? 1U << days->weekday : days->weekday_mask;
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        mask |= stated_read_weekdays(json_object_get(json_array_get(fields, i), "weekdays"));
+    }
+    return mask;
+}
+
+static void list_times(const struct search *search, struct old_facts *old)
+{
+    struct arena *arena = search->arena;
+    const struct bookable was = stated_read_times(search->was, arena),
+                          now = stated_read_times(search->now, arena);
+    old->weekdays =
+        find_weekdays(search->was, &was.recurrence) & ~find_weekdays(search->now, &now.recurrence);
+    old->is_moved = !stated_is_same(json_object_get(search->was, "repeat"),
+                                    json_object_get(search->now, "repeat"), "dates");
+    old->is_moved |= add_words(old, rhythm_say_days(arena, old->lang, &was.recurrence),
+                               rhythm_say_days(arena, old->lang, &now.recurrence));
+    old->is_moved |= add_words(old, rhythm_say_clock(arena, was.starts_s),
+                               rhythm_say_clock(arena, now.starts_s));
+    old->is_moved |=
+        add_words(old, rhythm_say_clock(arena, was.ends_s), rhythm_say_clock(arena, now.ends_s));
+}
+
+/* The space keeps "9 places" apart from "9:00". */
+static const char *say_count(const json_t *object, const char *key, struct arena *arena)
+{
+    json_int_t n = json_integer_value(json_object_get(object, key));
+    return n > 0 ? arena_printf(arena, "%d ", (int)n) : "";
+}
+
+static bool list_old_facts(const struct search *search, struct old_facts *old)
+{
+    struct arena *arena = search->arena;
+    const json_t *urgencies = json_object_get(search->was, "urgencies");
+    const char *texts = "name where cost who", *counts = "capacity turn_minutes days hours",
+               *key = NULL;
+    list_times(search, old);
+    while ((key = key_list_next(&texts, arena)) != NULL) {
+        (void)add_words(old, json_text_only(json_object_get(search->was, key), old->lang),
+                        json_text(json_object_get(search->now, key), old->lang));
+    }
+    while ((key = key_list_next(&counts, arena)) != NULL) {
+        (void)add_words(old, say_count(search->was, key, arena),
+                        say_count(search->now, key, arena));
+    }
+    for (size_t i = 0; i < json_array_size(urgencies); i++) {
+        const json_t *was = json_array_get(urgencies, i);
+        const json_t *now =
+            stated_find_entry(json_object_get(search->now, "urgencies"), json_word(was, "id"));
+        (void)add_words(old, stated_say_limit(json_object_get(was, "within"), old->lang, arena),
+                        stated_say_limit(json_object_get(now, "within"), old->lang, arena));
+    }
+    const struct sentence before = {json_text(json_object_get(search->was, "cost"), LANG_ZH),
+                                    LANG_ZH},
+                          after = {json_text(json_object_get(search->now, "cost"), LANG_ZH),
+                                   LANG_ZH};
+    old->was_free =
+        phrase_is_in(before, MSG_PHRASES_FREE) && !phrase_is_in(after, MSG_PHRASES_FREE);
+    return old->n > 0 || old->weekdays != 0 || old->is_moved;
+}
+
+static bool names_old_fact(const struct old_facts *old, const char *text)
+{
+    const struct sentence sentence = {text, old->lang};
+    bool does = (old->weekdays != 0 && (phrase_any_weekdays(sentence) & old->weekdays) != 0) ||
+                (old->was_free && phrase_is_in(sentence, MSG_PHRASES_FREE));
+    for (size_t i = 0; !does && i < old->n; i++) {
+        const char *was = old->words[i].was, *now = old->words[i].now;
+        does = stated_find_words(text, was) != NULL &&
+               (strstr(now, was) == NULL || strstr(text, now) == NULL);
+    }
+    return does;
+}
+
+static void read_sentence(struct search *search, const char *key, const json_t *was,
+                          const json_t *now, bool is_linked)
+{
+    for (const struct old_facts *old = search->old;
+         old < search->old + LANG_COUNT && search->n < STALE_MAX; old++) {
+        const char *text = json_text_only(now, old->lang);
+        const char *name = json_text(json_object_get(search->was, "name"), old->lang);
+        bool is_about =
+            is_linked || (!str_equal(key, "name") && stated_find_words(text, name) != NULL);
+        if (text[0] != '\0' && is_about && str_equal(text, json_text_only(was, old->lang)) &&
+            (names_old_fact(old, text) || (is_linked && old->is_moved && str_equal(key, "when")))) {
+            size_t len = strcspn(search->holder, "/");
+            for (size_t i = 0; i < search->n; i++) {
+                if (search->found[i].text == text) {
+                    return;
+                }
+            }
+            search->found[search->n++] =
+                (struct stale_sentence){{arena_strndup(search->arena, search->holder, len),
+                                         search->holder + len + 1, "", ""},
+                                        search->now,
+                                        text};
+            return;
+        }
+    }
+}
+
+static bool links_to_subject(const struct search *search, const json_t *value)
+{
+    const char *id = json_word(search->now, "id");
+    return stated_leads_to(value, search->name) ||
+           (copy_is_of_kind(search->name, "series") && str_equal(json_word(value, "during"), id)) ||
+           (copy_is_of_kind(search->name, "request") && str_equal(json_word(value, "request"), id));
+}
+
+static void read_value(struct search *search, const json_t *was, const json_t *now, bool is_linked)
+{
+    const char *key;
+    json_t *member;
+    is_linked = is_linked || links_to_subject(search, now);
+    for (size_t i = 0; i < json_array_size(now); i++) {
+        const char *id = json_word(json_array_get(now, i), "id");
+        read_value(search, id[0] != '\0' ? stated_find_entry(was, id) : json_array_get(was, i),
+                   json_array_get(now, i), is_linked);
+    }
+    json_object_foreach((json_t *)now, key, member)
+    {
+        if (key_list_has(sentence_keys, key)) {
+            read_sentence(search, key, json_object_get(was, key), member, is_linked);
+        } else if (json_is_array(member) || json_is_object(member)) {
+            read_value(search, json_object_get(was, key), member, is_linked);
+        }
+    }
+}
+
+static void read_content(struct search *search, const json_t *before, const json_t *after)
+{
+    json_t *object;
+    json_object_foreach((json_t *)after, search->holder, object)
+    {
+        if (json_word(object, "station")[0] != '\0' || object == search->now) {
+            read_value(search, json_object_get(before, search->holder), object,
+                       object == search->now || stated_leads_to(search->now, search->holder));
+        }
+    }
+}
+
+size_t stale_find_sentences(const json_t *before, const json_t *after, enum lang lang,
+                            struct arena *arena, struct stale_sentence out[STALE_MAX])
+{
+    struct search search = {.arena = arena, .found = out};
+    json_object_foreach((json_t *)after, search.name, search.now)
+    {
+        search.was = json_object_get(before, search.name);
+        bool is_changed = search.was != search.now && json_object_get(search.was, "line") != NULL,
+             has_old = false;
+        for (unsigned i = 0; is_changed && i < LANG_COUNT; i++) {
+            search.old[i] = (struct old_facts){.lang = (enum lang)((lang + i) % LANG_COUNT)};
+            has_old = list_old_facts(&search, &search.old[i]) || has_old;
+        }
+        if (has_old) {
+            read_content(&search, before, after);
+        }
+    }
+    return search.n;
+}

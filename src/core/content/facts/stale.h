@@ -1,0 +1,22 @@
+/* Finds the sentences that an edit may have made untrue: they are unchanged, and still name a day,
+ * time, place, price, name or number that their subject no longer has. A sentence's subject is its
+ * own object, one that the object is linked with, or one that the sentence names. */
+#ifndef CORE_CONTENT_FACTS_STALE_H
+#define CORE_CONTENT_FACTS_STALE_H
+
+#include "core/content/diff/copy.h"
+
+enum { STALE_MAX = 24 };
+
+/* The members point into `after` or the arena. */
+struct stale_sentence {
+    struct thing object;   /* that has the sentence */
+    const json_t *subject; /* the changed object */
+    const char *text;      /* in the language that has the old fact */
+};
+
+/* A text that is stale in both languages is given in `lang`. Returns how many there are. */
+size_t stale_find_sentences(const json_t *before, const json_t *after, enum lang lang,
+                            struct arena *arena, struct stale_sentence out[STALE_MAX]);
+
+#endif

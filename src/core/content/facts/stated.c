@@ -1,0 +1,86 @@
+#include "core/content/facts/stated.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue_read.h"
+#include "core/content/load/check.h"
+
+struct bookable stated_read_times(const json_t *object, struct arena *arena)
+{
+    char why[THING_NAME_SIZE];
+    struct reader reader = {arena, "", "", why, sizeof why, false};
+    struct bookable times = {.recurrence = read_recurrence(&reader, object)};
+    (void)clock_parse(json_word(object, "starts"), &times.starts_s);
+    (void)clock_parse(json_word(object, "ends"), &times.ends_s);
+    return times;
+}
+
+unsigned stated_read_weekdays(const json_t *list)
+{
+    unsigned mask = 0;
+    for (size_t i = 0; i < words_weekday.len; i++) {
+        mask |= json_place(list, words_weekday.list[i]) >= 0 ? 1U << i : 0;
+    }
+    return mask;
+}
+
+const char *stated_say_limit(const json_t *within, enum lang lang, struct arena *arena)
+{
+    static const struct {
+        const char *unit;
+        enum msg words;
+    } units[] = {{"minutes", MSG_TIME_LIMIT_MINUTES},
+                 {"hours", MSG_TIME_LIMIT_HOURS},
+                 {"desk-hours", MSG_TIME_LIMIT_DESK_HOURS},
+                 {"days", MSG_TIME_LIMIT_DAYS},
+                 {"working-days", MSG_TIME_LIMIT_WORKING_DAYS}};
+    json_int_t n = json_integer_value(json_object_get(within, "n"));
+    for (size_t i = 0; n > 0 && i < sizeof units / sizeof units[0]; i++) {
+        if (str_equal(json_word(within, "unit"), units[i].unit)) {
+            return text_fmt(arena, lang, units[i].words, text_number(arena, n));
+        }
+    }
+    return "";
+}
+
+static bool are_digits(char a, char b)
+{
+    return isdigit((unsigned char)a) && isdigit((unsigned char)b);
+}
+
+const char *stated_find_words(const char *text, const char *words)
+{
+    size_t len = strlen(words);
+    const char *at = len > 0 ? strstr(text, words) : NULL;
+    while (at != NULL &&
+           ((at > text && are_digits(at[-1], at[0])) || are_digits(at[len - 1], at[len]))) {
+        at = strstr(at + 1, words);
+    }
+    return at;
+}
+
+json_t *stated_find_entry(const json_t *list, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (str_equal(json_word(json_array_get(list, i), "id"), id)) {
+            return json_array_get(list, i);
+        }
+    }
+    return NULL;
+}
+
+bool stated_is_same(const json_t *a, const json_t *b, const char *key)
+{
+    a = json_object_get(a, key);
+    b = json_object_get(b, key);
+    return a == b || json_equal(a, b);
+}
+
+bool stated_leads_to(const json_t *link, const char *name)
+{
+    const char *kind = json_word(link, "target");
+    return copy_is_of_kind(name, kind) &&
+           str_equal(name + strlen(kind) + 1, json_word(link, "ref"));
+}

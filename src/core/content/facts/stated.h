@@ -1,0 +1,22 @@
+/* The facts that an object of a copy (core/content/diff/copy.h) states in its keys. */
+#ifndef CORE_CONTENT_FACTS_STATED_H
+#define CORE_CONTENT_FACTS_STATED_H
+
+#include "core/content/catalogue/rhythm_words.h"
+#include "core/content/diff/copy.h"
+
+/* Reads `repeat`, `starts` and `ends`. Keys that are missing or wrong are left empty. */
+struct bookable stated_read_times(const json_t *object, struct arena *arena);
+/* The days that a list of weekdays names, with bit 0 for Monday. */
+unsigned stated_read_weekdays(const json_t *list);
+/* An urgency's `within` as "3 working days", or "" if it is an hour of the day. */
+const char *stated_say_limit(const json_t *within, enum lang lang, struct arena *arena);
+/* Returns where the text has these words, unless they are part of a longer number. Else NULL. */
+const char *stated_find_words(const char *text, const char *words);
+/* The entry of a list that has this id, or NULL. */
+json_t *stated_find_entry(const json_t *list, const char *id);
+bool stated_is_same(const json_t *a, const json_t *b, const char *key);
+/* Whether this service or tile opens the object with the name "KIND/ID". */
+bool stated_leads_to(const json_t *link, const char *name);
+
+#endif

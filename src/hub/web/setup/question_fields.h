@@ -1,0 +1,18 @@
+/* The fields in which a manager answers a programme's questions. They need no script. */
+#ifndef HUB_WEB_SETUP_QUESTION_FIELDS_H
+#define HUB_WEB_SETUP_QUESTION_FIELDS_H
+
+#include "hub/html/components.h"
+#include "service/setup/questions.h"
+
+struct turn;
+
+/* Writes the fields with their problems. The caller writes the form around them. */
+void question_fields_put(struct html *html, const struct questions *questions);
+/* Takes the answers from an encoded form. A question whose field was not sent keeps its answer.
+ * Returns false if none was sent. */
+bool question_fields_read(const char *form, struct questions *questions);
+/* The same from the request's form, or else from its query. */
+bool question_fields_take(struct turn *turn, struct questions *questions);
+
+#endif

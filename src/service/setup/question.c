@@ -1,0 +1,413 @@
+#include "service/setup/question.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/load/key_forms.h"
+#include "core/content/load/phrases.h"
+#include "features/studio/emoji.h"
+#include "service/setup/rhythm_codes.h"
+
+enum { CHOICES_MAX = 96, FIFTH_WEEK = 5 };
+
+/* A question, with the part of an object that has its keys. */
+struct slot {
+    const struct question *question;
+    json_t *holder;
+    const char *key;
+    struct arena *arena;
+    enum lang lang;
+};
+
+json_t *question_find_value(const json_t *object, const char *path, struct arena *arena)
+{
+    while (path[0] != '\0') {
+        size_t len = strcspn(path, ".");
+        const char *step = arena_strndup(arena, path, len);
+        object =
+            json_is_array(object) ? stated_find_entry(object, step) : json_object_get(object, step);
+        path += len + (path[len] == '.');
+    }
+    return (json_t *)object;
+}
+
+static struct slot find_slot(const struct question *question, const json_t *object)
+{
+    struct arena *arena = question->examples->arena;
+    const char *path = node_word(question->entry, "key"), *dot = strrchr(path, '.');
+    const char *outer = dot != NULL ? arena_strndup(arena, path, (size_t)(dot - path)) : "";
+    return (struct slot){question, question_find_value(object, outer, arena),
+                         dot != NULL ? dot + 1 : path, arena, question->lang};
+}
+
+static json_int_t get_number(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+/* ---- plain values and texts ---- */
+
+static const char *spell_value(struct slot slot, const json_t *value, bool is_in_words)
+{
+    size_t n = json_array_size(value);
+    const char **parts = arena_array(slot.arena, n, sizeof *parts);
+    for (size_t i = 0; i < n; i++) {
+        parts[i] = spell_value(slot, json_array_get(value, i), is_in_words);
+    }
+    if (is_in_words && json_day(value) != 0) {
+        return text_date(slot.arena, slot.lang, instant_of_day(json_day(value), 0));
+    }
+    return n > 0                    ? text_join(slot.arena, slot.lang, parts, n)
+           : json_is_integer(value) ? text_number(slot.arena, json_integer_value(value))
+                                    : json_text(value, slot.lang);
+}
+
+static const char *read_value(struct slot slot)
+{
+    const json_t *value = json_object_get(slot.holder, slot.key);
+    bool is_drop_in = str_equal(slot.key, "capacity") && json_integer_value(value) == 0;
+    return value != NULL && !is_drop_in ? spell_value(slot, value, false) : NULL;
+}
+
+static const char *read_words(struct slot slot)
+{
+    return json_text(json_object_get(slot.holder, slot.key), slot.lang);
+}
+
+static json_t *parse_value(struct slot slot, const char *typed, const char **problem)
+{
+    struct rule rule = *content_key_of(slot.question->example->section->shape,
+                                       node_word(slot.question->entry, "key"))
+                            .rule;
+    rule.min = rule.type == VALUE_INT && rule.min == 0 ? 1 : rule.min;
+    return content_key_read(&rule, typed, slot.question->examples->today, slot.lang, slot.arena,
+                            problem);
+}
+
+/* A past day may stay in a list that had it. */
+static bool adds_past_day(const json_t *was, const json_t *value, day_number today)
+{
+    bool does = json_day(value) != 0 && json_day(value) < today &&
+                json_place(was, json_string_value(value)) < 0;
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        does = does || adds_past_day(was, json_array_get(value, i), today);
+    }
+    return does;
+}
+
+static const char *write_value(struct slot slot, const char *typed)
+{
+    const char *problem = NULL;
+    json_t *value = parse_value(slot, typed, &problem);
+    if (adds_past_day(json_object_get(slot.holder, slot.key), value,
+                      slot.question->examples->today)) {
+        problem = text_get(slot.lang, MSG_QUESTIONS_PAST);
+    }
+    json_object_set_new(slot.holder, slot.key, value);
+    return problem;
+}
+
+static const char *write_words(struct slot slot, const char *typed)
+{
+    const char *emoji = studio_find_emoji(typed, slot.arena);
+    return emoji != NULL ? text_fmt(slot.arena, slot.lang, MSG_STUDIO_EMOJI, emoji)
+                         : write_value(slot, typed);
+}
+
+static const char *write_price(struct slot slot, const char *typed)
+{
+    int64_t yuan = -1;
+    (void)str_to_int(typed, 0, INT32_MAX, &yuan);
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        struct sentence sentence = {typed, lang};
+        if (phrase_is_all(sentence, MSG_PHRASES_FREE)) {
+            yuan = 0;
+        } else if (phrase_is_all(sentence, MSG_PHRASES_PRICE)) {
+            (void)phrase_next(&sentence, MSG_PHRASES_PRICE, &yuan);
+        }
+    }
+    if (yuan < 0) {
+        return write_words(slot, typed);
+    }
+    const char *words[LANG_COUNT];
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        words[lang] = yuan == 0 ? text_get(lang, MSG_QUESTIONS_FREE)
+                                : text_fmt(slot.arena, lang, MSG_QUESTIONS_PRICE,
+                                           text_number(slot.arena, yuan));
+    }
+    json_object_set_new(slot.holder, slot.key, json_make_text(words[LANG_ZH], words[LANG_EN]));
+    return NULL;
+}
+
+/* ---- days and hours ---- */
+
+static struct recurrence find_days(struct slot slot)
+{
+    if (slot.question->type == QUESTION_RHYTHM) {
+        return stated_read_times(slot.holder, slot.arena).recurrence;
+    }
+    return (struct recurrence){
+        .kind = RECUR_WEEKLY,
+        .weekday_mask = (uint8_t)stated_read_weekdays(json_object_get(slot.holder, slot.key))};
+}
+
+static const char *read_rhythm(struct slot slot)
+{
+    const struct recurrence days = find_days(slot);
+    return rhythm_encode(&days, slot.arena);
+}
+
+static const char *write_rhythm(struct slot slot, const char *typed)
+{
+    struct recurrence days;
+    if (!rhythm_decode(typed, &days)) {
+        return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
+    }
+    rhythm_store(slot.holder, &days);
+    return NULL;
+}
+
+static const char *write_weekdays(struct slot slot, const char *typed)
+{
+    struct recurrence days;
+    if (!rhythm_decode(typed, &days) || days.kind != RECUR_WEEKLY) {
+        return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
+    }
+    json_object_del(slot.holder, "working");
+    json_object_set_new(slot.holder, slot.key, rhythm_list_weekdays(days.weekday_mask));
+    return NULL;
+}
+
+static const char *read_hours(struct slot slot)
+{
+    const struct bookable times = stated_read_times(slot.holder, slot.arena);
+    return json_object_get(slot.holder, slot.key) == NULL
+               ? NULL
+               : arena_printf(slot.arena, "%s\u2013%s",
+                              rhythm_say_clock(slot.arena, times.starts_s),
+                              rhythm_say_clock(slot.arena, times.ends_s));
+}
+
+static bool split_hours(const char *typed, struct arena *arena, const char *parts[2])
+{
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *dash = NULL;
+        for (int i = 0; (dash = rhythm_pick_word(arena, lang, MSG_QUESTIONS_DASHES, i))[0] != '\0';
+             i++) {
+            const char *at = strstr(typed, dash);
+            if (at != NULL) {
+                parts[0] = arena_strndup(arena, typed, (size_t)(at - typed));
+                parts[1] = at + strlen(dash);
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static const char *write_hours(struct slot slot, const char *typed)
+{
+    static const char *const keys[] = {"starts", "ends"};
+    const char *parts[2], *problem = NULL;
+    if (!split_hours(typed, slot.arena, parts)) {
+        return text_get(slot.lang, MSG_QUESTIONS_HOURS);
+    }
+    for (size_t i = 0; i < 2 && problem == NULL; i++) {
+        const struct rule rule = {.key = keys[i], .type = VALUE_CLOCK};
+        json_object_set_new(slot.holder, keys[i],
+                            content_key_read(&rule, parts[i], 0, slot.lang, slot.arena, &problem));
+    }
+    const struct bookable times = stated_read_times(slot.holder, slot.arena);
+    json_int_t minutes = (times.ends_s - times.starts_s) / MINUTE_S,
+               part = get_number(slot.holder, "slot_minutes");
+    json_object_del(slot.holder, "overnight");
+    if (problem == NULL && minutes <= 0) {
+        problem = text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
+    } else if (problem == NULL && part > 0 && minutes % part != 0) {
+        problem =
+            text_fmt(slot.arena, slot.lang, MSG_QUESTIONS_SLOTS, text_number(slot.arena, part));
+    }
+    return problem;
+}
+
+/* ---- time limits and loan periods ---- */
+
+static const char *read_limit(struct slot slot)
+{
+    const json_t *within = json_object_get(slot.holder, slot.key);
+    return get_number(within, "n") == 0
+               ? NULL
+               : arena_printf(slot.arena, "%s:%d", json_word(within, "unit"),
+                              (int)get_number(within, "n"));
+}
+
+static const char *read_period(struct slot slot)
+{
+    const char *unit = get_number(slot.holder, "days") > 0 ? "days" : "hours";
+    return arena_printf(slot.arena, "%s:%d", unit, (int)get_number(slot.holder, unit));
+}
+
+/* The code is one of the question's choices, or was read from an object. */
+static json_t *decode_length(const char *code)
+{
+    size_t len = strcspn(code, ":");
+    int64_t n = 0;
+    (void)str_to_int(code + len + (code[len] == ':'), 1, INT32_MAX, &n);
+    return json_pack("{s:s%, s:I}", "unit", code, len, "n", (json_int_t)n);
+}
+
+static const char *say_length(const char *code, enum lang lang, struct arena *arena)
+{
+    json_t *length = decode_length(code);
+    const char *words = stated_say_limit(length, lang, arena);
+    json_decref(length);
+    return words;
+}
+
+static const char *write_length(struct slot slot, const char *typed)
+{
+    if (strchr(typed, ' ') != NULL ||
+        !key_list_has(node_word(slot.question->entry, "choices"), typed)) {
+        return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
+    }
+    json_t *length = decode_length(typed);
+    if (slot.question->type == QUESTION_LIMIT) {
+        json_object_set(slot.holder, slot.key, length);
+    } else {
+        json_object_del(slot.holder, "days");
+        json_object_del(slot.holder, "hours");
+        json_object_set(slot.holder, json_word(length, "unit"), json_object_get(length, "n"));
+    }
+    json_decref(length);
+    return NULL;
+}
+
+/* ---- any type ---- */
+
+static const struct {
+    const char *word;
+    const char *other_keys; /* that an answer may change, beside the question's own */
+    const char *(*read)(struct slot slot);
+    const char *(*write)(struct slot slot, const char *typed);
+} types[QUESTION_TYPES] = {
+    [QUESTION_VALUE] = {"", "", read_value, write_value},
+    [QUESTION_TEXT] = {"text", "", read_words, write_words},
+    [QUESTION_PRICE] = {"price", "", read_words, write_price},
+    [QUESTION_RHYTHM] = {"rhythm", "", read_rhythm, write_rhythm},
+    [QUESTION_HOURS] = {"hours", "repeat ends overnight capacity party_max kiosk_places",
+                        read_hours, write_hours},
+    [QUESTION_WEEKDAYS] = {"weekdays", "working", read_rhythm, write_weekdays},
+    [QUESTION_LIMIT] = {"limit", "", read_limit, write_length},
+    [QUESTION_PERIOD] = {"period", "hours", read_period, write_length},
+};
+
+enum question_type question_parse_type(const char *word)
+{
+    enum question_type type = QUESTION_PERIOD;
+    while (type != QUESTION_VALUE && !str_equal(types[type].word, word)) {
+        type--;
+    }
+    return type;
+}
+
+const char *question_read(const struct question *question, const json_t *object, enum lang lang)
+{
+    struct slot slot = find_slot(question, object);
+    slot.lang = lang;
+    return slot.holder != NULL ? types[question->type].read(slot) : NULL;
+}
+
+const char *question_write(const struct question *question, json_t *object)
+{
+    const char *typed = question->typed != NULL ? question->typed : "";
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        if (question->present[lang] != NULL && str_equal(question->present[lang], typed)) {
+            return NULL;
+        }
+    }
+    if (typed[0] == '\0') {
+        bool is_chosen = types[question->type].read == read_rhythm;
+        return text_get(question->lang,
+                        is_chosen ? MSG_QUESTIONS_UNCHOSEN : MSG_QUESTIONS_UNANSWERED);
+    }
+    return types[question->type].write(find_slot(question, object), typed);
+}
+
+void question_copy(const struct question *question, const json_t *from, json_t *to)
+{
+    const struct slot source = find_slot(question, from), target = find_slot(question, to);
+    bool is_sentence =
+        question->example->section->kind == CONTENT_SERVICE && question->type == QUESTION_HOURS;
+    const char *others = is_sentence ? "when" : types[question->type].other_keys;
+    for (const char *key = source.key; key != NULL && source.holder != NULL;
+         key = key_list_next(&others, source.arena)) {
+        json_object_del(target.holder, key);
+        json_object_set_new(target.holder, key,
+                            json_deep_copy(json_object_get(source.holder, key)));
+    }
+}
+
+const char *question_say(const struct question *question, const json_t *object)
+{
+    const struct slot slot = find_slot(question, object);
+    const char *answer = question_read(question, object, slot.lang);
+    if (answer == NULL) {
+        return "";
+    }
+    const struct recurrence days = find_days(slot);
+    switch (question->type) {
+    case QUESTION_RHYTHM:
+    case QUESTION_WEEKDAYS:
+        return rhythm_say_days(slot.arena, slot.lang, &days);
+    case QUESTION_LIMIT:
+        return json_text(json_object_get(slot.holder, "promise"), slot.lang);
+    case QUESTION_PERIOD:
+        return say_length(answer, slot.lang, slot.arena);
+    case QUESTION_VALUE:
+        return spell_value(slot, json_object_get(slot.holder, slot.key), true);
+    default:
+        return answer;
+    }
+}
+
+/* Rare rhythms are listed only while they are the answer. Several weekdays are ticked instead. */
+static size_t list_rhythms(const struct question *question, struct question_choice *all)
+{
+    struct arena *arena = question->examples->arena;
+    struct recurrence days;
+    size_t n = 0;
+    for (int i = 0; rhythm_get(i, &days); i++) {
+        if ((days.weekday_mask & (days.weekday_mask - 1)) != 0) {
+            continue;
+        }
+        const char *code = rhythm_encode(&days, arena);
+        enum msg group = days.month_day != 0 ? MSG_QUESTIONS_MONTHLY
+                         : days.nth != 0     ? MSG_QUESTIONS_MONTHLY_WEEKDAY
+                                             : MSG_QUESTIONS_WEEKLY;
+        if ((days.kind != RECUR_QUARTER_END_DAY && days.nth != FIFTH_WEEK) ||
+            (question->typed != NULL && str_equal(question->typed, code))) {
+            all[n++] = (struct question_choice){text_get(question->lang, group), code,
+                                                rhythm_say_days(arena, question->lang, &days)};
+        }
+    }
+    return n;
+}
+
+size_t question_list_choices(const struct question *question, const struct question_choice **out)
+{
+    struct arena *arena = question->examples->arena;
+    struct question_choice *all = arena_array(arena, CHOICES_MAX, sizeof *all);
+    const char *codes = node_word(question->entry, "choices"), *code = question->present[LANG_ZH];
+    size_t n = 0;
+    *out = all;
+    if (question->type == QUESTION_RHYTHM) {
+        return list_rhythms(question, all);
+    }
+    if (code != NULL && !key_list_has(codes, code)) {
+        codes = arena_printf(arena, "%s %s", code, codes);
+    }
+    while (n < CHOICES_MAX && (code = key_list_next(&codes, arena)) != NULL) {
+        all[n++] = (struct question_choice){"", code, say_length(code, question->lang, arena)};
+    }
+    return n;
+}

@@ -1,0 +1,380 @@
+#include "service/setup/questions.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/facts/follow.h"
+#include "core/content/load/json_tree.h"
+#include "core/content/load/key_forms.h"
+#include "service/setup/rhythm_codes.h"
+
+enum { QUESTIONS_MOST = 16 };
+
+static struct thing name_object(const struct example *example)
+{
+    return (struct thing){content_kind_word(example->section->kind),
+                          example->own != NULL ? example->own : "", "", ""};
+}
+
+static const json_t *find_object(const json_t *content, const struct example *example)
+{
+    const struct thing thing = name_object(example);
+    return copy_holder(content, &thing);
+}
+
+/* Returns a copy of the station's object, or NULL. Without content it returns the example. */
+static json_t *open_object(const struct examples *examples, const struct example *example,
+                           const json_t *content)
+{
+    struct checker checker = examples_make_checker(examples);
+    json_t *object = content != NULL
+                         ? json_deep_copy(find_object(content, example))
+                         : check_object(&checker, example->node, example->section->shape);
+    if (example->section->kind == CONTENT_SERVICE) {
+        rhythm_unpack(object, examples->arena);
+    }
+    return object;
+}
+
+/* Takes the object. */
+static void store_object(json_t *content, const struct example *example, json_t *object)
+{
+    const struct thing thing = name_object(example);
+    if (content != NULL && object != NULL && !json_equal(object, copy_holder(content, &thing))) {
+        (void)copy_set(content, &thing, object);
+    }
+    json_decref(object);
+}
+
+/* ---- listing ---- */
+
+static void take_answer(struct question *question, const json_t *object)
+{
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        question->present[lang] =
+            arena_strdup(question->examples->arena, question_read(question, object, lang));
+    }
+    question->typed = question->present[question->lang];
+}
+
+static bool applies(const struct question *question, const json_t *object)
+{
+    struct arena *arena = question->examples->arena;
+    const char *unless = node_word(question->entry, "unless"), *path = NULL;
+    bool does = question_find_value(object, node_word(question->entry, "if"), arena) != NULL;
+    while (does && (path = key_list_next(&unless, arena)) != NULL) {
+        does = question_find_value(object, path, arena) == NULL;
+    }
+    const char *answer = does ? question_read(question, object, LANG_ZH) : NULL;
+    return answer != NULL && (question->is_required || answer[0] != '\0');
+}
+
+static void ask_about(struct questions *questions, const struct example *example)
+{
+    const struct examples *examples = questions->examples;
+    json_t *object = NULL;
+    for (const struct node *entry = yaml_first(examples->plan, "facts"); entry != NULL;
+         entry = entry->next) {
+        if (!key_list_has(node_word(entry, "of"), example->section->key)) {
+            continue;
+        }
+        struct question question = {
+            .name = arena_printf(examples->arena, "f.%s.%s", questions->programme->key,
+                                 node_word(entry, "id")),
+            .label = examples_text(yaml_get(entry, "label"), questions->lang),
+            .hint = examples_text(yaml_get(entry, "hint"), questions->lang),
+            .type = question_parse_type(node_word(entry, "type")),
+            .is_required = node_flag(entry, "required"),
+            .is_folded = node_flag(entry, "folded"),
+            .examples = examples,
+            .example = example,
+            .entry = entry,
+            .lang = questions->lang};
+        object = object != NULL ? object : open_object(examples, example, NULL);
+        bool is_new = questions->n < QUESTIONS_MOST;
+        for (size_t i = 0; i < questions->n; i++) {
+            is_new = is_new && !str_equal(questions->all[i].name, question.name);
+        }
+        if (is_new && applies(&question, object)) {
+            if (!question.is_required) {
+                take_answer(&question, object);
+            }
+            questions->all[questions->n++] = question;
+        }
+    }
+    json_decref(object);
+}
+
+/* A service's facts are those of the event or form that it opens. */
+static const struct example *find_home(const struct examples *examples, const char *name)
+{
+    const struct example *example = examples_find(examples, name, NULL);
+    const char *target = example != NULL ? node_word(example->node, "target") : "";
+    const char *section = str_equal(target, "request")  ? "requests"
+                          : str_equal(target, "series") ? target
+                                                        : NULL;
+    return section == NULL ? example
+                           : examples_find(examples,
+                                           arena_printf(examples->arena, "%s/%s", section,
+                                                        node_word(example->node, "ref")),
+                                           NULL);
+}
+
+struct questions questions_list(const struct examples *examples, const struct programme *programme,
+                                enum lang lang)
+{
+    struct questions questions = {
+        arena_array(examples->arena, QUESTIONS_MOST, sizeof(struct question)), 0, examples,
+        programme, lang};
+    const struct node *first = examples_first(programme->takes),
+                      *about = yaml_get(programme->entry, "about");
+    about = about != NULL ? about : first;
+    for (const struct node *name = examples_first(about); name != NULL;
+         name = examples_next(about, name)) {
+        const struct example *home = find_home(examples, name->text);
+        if (home != NULL && !home->is_shared) {
+            ask_about(&questions, home);
+        }
+    }
+    return questions;
+}
+
+void questions_read(struct questions *questions, const json_t *content)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < questions->n; i++) {
+        struct question question = questions->all[i];
+        json_t *object = open_object(questions->examples, question.example, content);
+        if (question_read(&question, object, LANG_ZH) != NULL) {
+            take_answer(&question, object);
+            questions->all[kept++] = question;
+        }
+        json_decref(object);
+    }
+    questions->n = kept;
+}
+
+/* ---- filling ---- */
+
+static json_int_t get_number(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+static json_int_t count_turns(const json_t *event, struct arena *arena)
+{
+    const struct bookable times = stated_read_times(event, arena);
+    json_int_t minutes = get_number(event, "turn_minutes");
+    return minutes > 0 ? (times.ends_s - times.starts_s) / MINUTE_S / minutes : -1;
+}
+
+/* An event that had one place for each turn keeps that, and the limits of a booking follow the
+ * number of places. Returns false if no turn fits. */
+static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
+{
+    json_int_t before = get_number(was, "capacity");
+    json_int_t places =
+        count_turns(was, arena) == before ? count_turns(now, arena) : get_number(now, "capacity");
+    if (places == before || before == 0) {
+        return true;
+    }
+    json_object_set_new(now, "capacity", json_integer(places));
+    if (get_number(now, "party_max") > places) {
+        json_object_set_new(now, "party_max", json_integer(places));
+    }
+    if (get_number(now, "kiosk_places") > 0) {
+        json_object_set_new(now, "kiosk_places",
+                            json_integer(get_number(now, "kiosk_places") * places / before));
+    }
+    return places > 0;
+}
+
+static const char *find_error(const struct question *question, const json_t *object)
+{
+    struct checker checker = examples_make_checker(question->examples);
+    struct spots spots = {.arena = checker.arena};
+    const struct rule rule = {.type = VALUE_OBJECT, .shape = question->example->section->shape};
+    const struct content_problem spot = {.kind = "", .id = "", .item = "", .key = ""};
+    checker.lang = question->lang;
+    json_decref(check_object(&checker, json_tree_make(&spots, spot, object, &rule, 0), rule.shape));
+    for (const struct note *one = checker.notes; one != NULL; one = one->next) {
+        if (one->note.severity == CONTENT_ERROR) {
+            return one->note.text;
+        }
+    }
+    return NULL;
+}
+
+/* Answers the questions about one object. A fault that takes several answers is reported at the
+ * last one that is always in view. */
+static bool fill_object(struct question *first, size_t n, json_t *content)
+{
+    struct arena *arena = first->examples->arena;
+    json_t *was = open_object(first->examples, first->example, content), *now = json_deep_copy(was);
+    struct question *last = first, *hours = first;
+    bool is_sound = true;
+    for (struct question *one = first; one < first + n; one++) {
+        one->problem = question_write(one, now);
+        is_sound = is_sound && one->problem == NULL;
+        last = one->is_folded ? last : one;
+        hours = one->type == QUESTION_HOURS ? one : hours;
+    }
+    if (is_sound && !fit_places(was, now, arena)) {
+        hours->problem = text_fmt(arena, first->lang, MSG_QUESTIONS_TURNS,
+                                  text_number(arena, get_number(now, "turn_minutes")));
+        is_sound = false;
+    }
+    if (first->example->section->kind == CONTENT_SERVICE) {
+        rhythm_pack(now, arena);
+    }
+    if (is_sound && now != NULL) {
+        last->problem = find_error(first, now);
+        is_sound = last->problem == NULL;
+    }
+    store_object(content, first->example, now);
+    json_decref(was);
+    return is_sound;
+}
+
+static bool fill_objects(struct questions *questions, json_t *content)
+{
+    bool is_sound = true;
+    for (size_t first = 0, end = 0; first < questions->n; first = end) {
+        while (end < questions->n && questions->all[end].example == questions->all[first].example) {
+            end++;
+        }
+        is_sound = fill_object(&questions->all[first], end - first, content) && is_sound;
+    }
+    return is_sound;
+}
+
+/* A confidential form hides behind an ordinary one's name, and another time limit would reveal it.
+ */
+static void match_twins(const json_t *ordinary, json_t *content, struct arena *arena)
+{
+    json_t *within = question_find_value(ordinary, "urgencies.usual.within", arena);
+    json_t *forms = within != NULL ? copy_list(content, "request") : NULL;
+    for (size_t i = 0; i < json_array_size(forms); i++) {
+        const json_t *form = json_array_get(forms, i);
+        if (stated_is_same(form, ordinary, "station") &&
+            str_equal(json_text(json_object_get(form, "shown"), LANG_ZH),
+                      json_text(json_object_get(ordinary, "name"), LANG_ZH)) &&
+            !json_equal(within, question_find_value(form, "urgencies.usual.within", arena))) {
+            json_t *twin = json_deep_copy(form);
+            json_object_set(question_find_value(twin, "urgencies.usual", arena), "within", within);
+            (void)copy_set(content, &(struct thing){"request", json_word(form, "id"), "", ""},
+                           twin);
+            json_decref(twin);
+        }
+    }
+    json_decref(forms);
+}
+
+/* Takes `before`. */
+static void spread_answers(const struct questions *questions, json_t *before, json_t *content)
+{
+    const struct examples *examples = questions->examples;
+    for (const struct node *name = examples_first(questions->programme->takes); name != NULL;
+         name = name->next) {
+        const struct example *example = examples_find(examples, name->text, NULL);
+        if (example != NULL) {
+            match_twins(find_object(content, example), content, examples->arena);
+        }
+    }
+    follow_changes(before, content, FOLLOW_EVERYWHERE, examples->arena);
+    json_decref(before);
+}
+
+bool questions_check(struct questions *questions)
+{
+    return fill_objects(questions, NULL);
+}
+
+bool questions_fill(struct questions *questions, json_t *content)
+{
+    json_t *before = json_copy(content);
+    if (!fill_objects(questions, content)) {
+        json_object_update_new(content, before);
+        return false;
+    }
+    spread_answers(questions, before, content);
+    return true;
+}
+
+void questions_carry(const struct questions *questions, const json_t *from, json_t *to)
+{
+    json_t *before = json_copy(to);
+    for (size_t i = 0; i < questions->n; i++) {
+        const struct question *question = &questions->all[i];
+        json_t *object = json_deep_copy(find_object(to, question->example));
+        question_copy(question, find_object(from, question->example), object);
+        store_object(to, question->example, object);
+    }
+    spread_answers(questions, before, to);
+}
+
+/* ---- the summary ---- */
+
+static const char *say_answer(const struct question *question, const json_t *content)
+{
+    struct arena *arena = question->examples->arena;
+    const char *pattern = examples_text(yaml_get(question->entry, "says"), question->lang),
+               *hole = strchr(pattern, '#');
+    if (node_flag(question->entry, "unsaid")) {
+        return "";
+    }
+    json_t *before =
+        json_pack("{s:o*}", "any/", open_object(question->examples, question->example, content));
+    json_t *after = json_deep_copy(before);
+    bool is_answered =
+        content != NULL || question_write(question, json_object_get(after, "any/")) == NULL;
+    follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
+    const char *words =
+        is_answered ? arena_strdup(arena, question_say(question, json_object_get(after, "any/")))
+                    : "";
+    json_decref(before);
+    json_decref(after);
+    return hole == NULL || words[0] == '\0'
+               ? words
+               : arena_printf(arena, "%.*s%s%s", (int)(hole - pattern), pattern, words, hole + 1);
+}
+
+const char *questions_summarise(const struct questions *questions, const json_t *content)
+{
+    struct arena *arena = questions->examples->arena;
+    const char *line = "";
+    for (size_t i = 0; i < questions->n; i++) {
+        const struct question *question = &questions->all[i];
+        const char *words = say_answer(question, content);
+        if (line[0] == '\0' || words[0] == '\0') {
+            line = line[0] == '\0' ? words : line;
+        } else if (question->type == QUESTION_HOURS || question->type == QUESTION_PRICE) {
+            line =
+                text_fmt(arena, questions->lang,
+                         question->type == QUESTION_HOURS ? MSG_RHYTHM_HOURS : MSG_QUESTIONS_PART,
+                         line, words);
+        } else {
+            line = text_join(arena, questions->lang, (const char *const[]){line, words}, 2);
+        }
+    }
+    return line[0] != '\0' ? line : questions->programme->line;
+}
+
+json_t *questions_save(const struct questions *questions)
+{
+    json_t *answers = json_object();
+    for (size_t i = 0; i < questions->n; i++) {
+        json_object_set_new(answers, questions->all[i].name, json_string(questions->all[i].typed));
+    }
+    return answers;
+}
+
+void questions_load(struct questions *questions, const json_t *answers)
+{
+    for (size_t i = 0; i < questions->n; i++) {
+        const char *typed = json_string_value(json_object_get(answers, questions->all[i].name));
+        if (typed != NULL) {
+            questions->all[i].typed = arena_strdup(questions->examples->arena, typed);
+        }
+    }
+}

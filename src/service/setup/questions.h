@@ -1,0 +1,40 @@
+/* What a programme asks its station: days, hours, places, prices, names and time limits. The
+ * questions are listed in programmes.yaml. Each answer is stored in one object's keys and nowhere
+ * else, so it can be read back whichever page has changed it. All texts are in the examples' arena.
+ *
+ * A function that takes content finds the objects by the ids of the current adoption. */
+#ifndef SERVICE_SETUP_QUESTIONS_H
+#define SERVICE_SETUP_QUESTIONS_H
+
+#include "service/setup/question.h"
+
+struct questions {
+    struct question *all;
+    size_t n;
+    const struct examples *examples;
+    const struct programme *programme;
+    enum lang lang;
+};
+
+/* Required questions have no answer yet, and the others have a suggested one. */
+struct questions questions_list(const struct examples *examples, const struct programme *programme,
+                                enum lang lang);
+/* Takes the answers from a station's objects. Call it before you change an installed programme. A
+ * question is removed if staff have changed its object so that it no longer applies. */
+void questions_read(struct questions *questions, const json_t *content);
+/* Whether all are answered and can be used. Sets each question's problem. */
+bool questions_check(struct questions *questions);
+/* Writes the answers, and what follows from them. After false the content is unchanged, and some
+ * questions have a problem. */
+bool questions_fill(struct questions *questions, json_t *content);
+/* Copies a station's facts into another edition of the same objects. */
+void questions_carry(const struct questions *questions, const json_t *from, json_t *to);
+/* The facts on one line, or the programme's own line if it has none. If `content` is NULL, they are
+ * taken from the answers given so far. */
+const char *questions_summarise(const struct questions *questions, const json_t *content);
+
+/* The answers as {name: typed}, which the caller owns. Loading passes over other names. */
+json_t *questions_save(const struct questions *questions);
+void questions_load(struct questions *questions, const json_t *answers);
+
+#endif
