@@ -296,7 +296,7 @@ content:
     - {id: [errand-paper, mediation], when: {zh: 服务台开着的时候, en: When the desk is open}, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: policy-visit, who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: rider-voice, when: {zh: 随时, en: Any time}}
-    - {id: legal, when: "", line: {zh: 我们替您约律师，替您保密, en: "We book a lawyer for you, in confidence"}, who: {zh: 志愿律师, en: "A volunteer lawyer"}, urgencies.usual.promise: {zh: 1 个工作日内联系, en: "Contact within 1 working day"}}
+    - {id: legal, when: "", who: {zh: 志愿律师, en: A volunteer lawyer}}
     - id: steward-call
       line: {zh: 留个话，网格员来联系您, en: A community worker will get in touch}
       when: ""
@@ -419,7 +419,7 @@ content:
     - {id: medicine-guide, where: {zh: 驿站, en: At the station}, who: {zh: 药师, en: A pharmacist}}
     - {id: haircut, line: {zh: 约好时间再来，不用等, en: "Book a time and skip the wait"}, ways: ""}
     - {id: nail-care, line: {zh: 剪指甲、修脚, en: "Fingernails and toenails"}}
-    - {id: law-advice, line: {zh: 和律师当面聊, en: "Talk to a lawyer"}, who: {zh: 志愿律师, en: A volunteer lawyer}}
+    - {id: law-advice, who: {zh: 志愿律师, en: A volunteer lawyer}}
     - {id: heart-station, name: {zh: 找人聊聊, en: Someone to talk to}}
     - {id: fair-25, line: {zh: 不用预约，来了就行, en: "No booking is needed"}, found_by: {zh: 体检 义诊 赶集, en: check-ups checkups}, who: {zh: 来帮忙的单位和志愿者, en: Partners and volunteers}}
     - {id: children-home, when: {zh: 每天 9:00–18:00, en: "Daily, 9:00–18:00"}, who: {zh: 值班员, en: "Staff on duty"}, not_done: {zh: 这里不托管, en: This is not child care}}
@@ -440,7 +440,7 @@ content:
     - {id: [choir, opera-corner, dance-team, feast-show, court-show], who: {zh: 志愿者, en: "Volunteers"}}
     - {id: haircut-day, name: {zh: 理发日, en: "Haircut day"}, line: {zh: 约好时间再来，不用等, en: "Book a time and skip the wait"}}
     - {id: haircut-nails, name: {zh: 修甲日, en: "Nail care day"}, line: {zh: 剪指甲、修脚, en: "Fingernails and toenails"}, whom: {zh: 70 岁以上, en: "Ages 70 and over"}, not_done: {zh: 有糖尿病的，修脚前请先问医生, en: "If you have diabetes, please ask your doctor first"}}
-    - {id: police-hour, line: {zh: 关上门，单独说, en: "Talk in private"}, found_by: {zh: 警察 警官 派出所, en: "police"}, not_done: {zh: 急事别等，请打 110, en: "In an emergency, don't wait: call 110"}}
+    - {id: police-hour, line: {zh: 关上门，单独说, en: "Talk in private"}, found_by: {zh: 警察 警官 派出所, en: "police"}}
     - {id: [clay-time, nature-class, clean-home, new-year-prints], not_done: {zh: 大人和孩子各占一个位子, en: Book a place for each adult and each child}}
     - {id: calligraphy, name: {zh: 书法班, en: Calligraphy class}}
     - {id: choir, name: {zh: 合唱排练, en: Choir practice}}

@@ -550,11 +550,11 @@ requests:
     category: talks
     icon: scales
     name: {zh: 法律问题, en: Legal question}
-    line: {zh: 我们替您约周四的律师，替您保密, en: "We book you a lawyer for a Thursday, in confidence"}
+    line: {zh: 我们替您约律师，替您保密, en: "We book a lawyer for you, in confidence"}
     subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪, en: lawyer}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
-    when: {zh: 周四 14:00–17:00 当面, en: "Thursdays 14:00–17:00"}
+    when: {zh: 法律咨询日当面谈, en: "In person, on a legal advice day"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 法律服务站志愿律师, en: Volunteer lawyers}
@@ -575,7 +575,7 @@ requests:
         hint: {zh: 可以不写, en: Optional}
         options: [{id: wages, name: {zh: 工钱没结, en: Unpaid wages}}, {id: deposit, name: {zh: 押金不退, en: Deposit kept}}, {id: crash, name: {zh: 撞车了, en: An accident}}]
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系，约好周四见, en: "Contact within 1 working day, to meet on a Thursday"}, within: {unit: working-days, n: 1}, days_after_contact: 10}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内联系, en: "Contact within 1 working day"}, within: {unit: working-days, n: 1}, days_after_contact: 10}
     contact: {phone: required, name: surname}
 
   - id: policy-visit

@@ -7,6 +7,7 @@
 #     also: [extra dates]
 #     for the last day of each month: month-day (day: 31, or_last: true)
 #   starts, ends: the time of day; set overnight: true if it ends the next day
+#   when: the days and hours in your own words; leave it out, and screens word them from the keys above
 #   capacity: the number of places; 0 means that anyone can come without booking
 #   party_max: the most places in one booking; waiting_max: the places on the waiting list
 #   opens_days: booking opens this many days ahead; closes_minutes: it closes this long before the start
@@ -584,7 +585,7 @@ series:
     where: {zh: 一楼谈心室, en: "Quiet room, ground floor"}
     cost: {zh: 免费, en: Free}
     who: {zh: 社区民警, en: The local police officer}
-    not_done: {zh: 急事别等周一，请打 110, en: "In an emergency, don't wait: call 110"}
+    not_done: {zh: 急事别等，请打 110, en: "In an emergency, don't wait: call 110"}
     repeat: {every: week, weekdays: [mon], skip_holidays: true}
     starts: 15:00
     ends: 17:00

@@ -300,7 +300,7 @@ services:
     category: law
     icon: scales
     name: {zh: 法律咨询, en: Legal advice}
-    line: {zh: 周四下午，每位 20 分钟, en: "Thursdays, 20 minutes each"}
+    line: {zh: 和律师当面聊, en: "Talk to a lawyer"}
     found_by: {zh: 律师 打官司 欠薪, en: lawyer wages}
     whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00, en: "Thursdays 14:00–17:00"}

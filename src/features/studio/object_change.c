@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/privacy.h"
+#include "core/content/facts/follow.h"
 #include "features/publishing/guard.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
@@ -387,6 +388,9 @@ struct object_result objects_try(const struct studio *studio, const struct objec
         .problems = arena_array(arena, PROBLEMS_MAX, sizeof *attempt.problems)};
     if (apply(&attempt)) {
         page_photos_settle(studio->copy, attempt.after, studio->station);
+        follow_changes(
+            studio->copy, attempt.after,
+            studio->member.role == MEMBER_HEAD ? FOLLOW_EVERYWHERE : FOLLOW_OUTSIDE_FORMS, arena);
         check_privacy(&attempt);
         find_emoji(&attempt, copy_holder(attempt.after, &attempt.thing), "");
         run_checker(&attempt);

@@ -1,6 +1,7 @@
 /* Retiring an object, with the things that only lead to it. */
 #include "base/str.h"
 #include "core/content/diff/release.h"
+#include "core/content/facts/team_choices.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
 
@@ -139,6 +140,9 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         release_references(studio->features, studio->copy, retiring.after, retiring.wording.today);
         objects_release(&retiring.wording, retiring.after, &retiring.thing);
         page_photos_settle(studio->copy, retiring.after, studio->station);
+        if (studio->member.role == MEMBER_HEAD) {
+            team_choices_follow(studio->copy, retiring.after, arena);
+        }
         list_released(&retiring);
         list_errors(&retiring);
         if (kind == CONTENT_WALL) {

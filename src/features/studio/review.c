@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/facts/stale.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -426,6 +427,23 @@ static void put_dangling(struct maker *maker)
     }
 }
 
+static void put_stale_sentences(struct maker *maker)
+{
+    enum { QUOTED_MAX = 120 };
+    struct stale_sentence all[STALE_MAX];
+    const struct studio *studio = maker->studio;
+    size_t n = stale_find_sentences(studio->base, studio->copy, maker->lang, maker->arena, all);
+    for (size_t i = 0; i < n; i++) {
+        const struct thing *object = &all[i].object;
+        maker_put_note(
+            maker, OUTLINE_CAUTION,
+            TF(maker, MSG_FACTS_STALE,
+               json_text(json_object_get(all[i].subject, "name"), maker->lang),
+               words_brief(&maker->wording, all[i].text, QUOTED_MAX)),
+            words_with_kind(&maker->wording, object->kind, copy_holder(studio->copy, object)));
+    }
+}
+
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -466,6 +484,7 @@ bool studio_make_review(struct maker *maker)
     put_cautions(maker);
     timetable_put_question(maker);
     put_dangling(maker);
+    put_stale_sentences(maker);
     if (timetable_is_edited(studio)) {
         maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));
     }

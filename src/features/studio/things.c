@@ -200,9 +200,11 @@ static const char *line_of(struct maker *maker, const struct thing *thing, const
     case CONTENT_SERIES: {
         struct thing also = {thing->kind, thing->id, "", "repeat.also"};
         const json_t *days = json_object_get(json_object_get(object, "repeat"), "also");
+        const struct series *series = catalogue_find_series(&maker->studio->catalogue, thing->id);
         return days != NULL
                    ? TF(maker, MSG_STUDIO_HAS_EXTRA, words_of_value(&maker->wording, &also, days))
-                   : maker_keep(maker, json_text(json_object_get(object, "when"), maker->lang));
+                   : maker_keep(maker,
+                                series != NULL ? text_in(series->facts.when, maker->lang) : "");
     }
     case CONTENT_AMENITY:
         return broken >= studio_today(maker->studio)

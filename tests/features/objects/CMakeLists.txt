@@ -10,3 +10,5 @@ yizhan_test(test_objects_random REPEATS
 yizhan_test_seconds(18 test_objects_random)
 yizhan_long_tests(test_objects_affected
   test_objects_edits test_objects_random test_objects_retiring test_objects_rights)
+yizhan_test(test_objects_facts SOURCES test_facts.c LINKS objects_fixture)
+yizhan_long_tests(test_objects_facts)

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/facts/stated.h"
+#include "core/content/facts/team_choices.h"
 #include "core/content/load/phrases.h"
 
 /* One changed object. */
@@ -115,18 +116,6 @@ static void follow_limits(const struct change *change, struct follower follower)
 
 /* ---- who follows ---- */
 
-static void follow_team(const struct change *change, json_t *form)
-{
-    const char *answer = json_word(change->now, "settles");
-    size_t len = strcspn(answer, ".");
-    const json_t *field = stated_find_entry(json_object_get(form, "fields"),
-                                            arena_strndup(change->arena, answer, len));
-    json_t *option = answer[len] == '.'
-                         ? stated_find_entry(json_object_get(field, "options"), answer + len + 1)
-                         : NULL;
-    follow_details(change, (struct follower){option, option});
-}
-
 static size_t count_services(const json_t *content, const char *target)
 {
     const char *name;
@@ -142,16 +131,11 @@ static size_t count_services(const json_t *content, const char *target)
 /* Returns the object as it follows the change, or NULL if the two are unrelated. */
 static json_t *follow_one(const struct change *change, const char *name, const json_t *object)
 {
-    const char *id = json_word(object, "id");
     bool is_self = str_equal(name, change->name),
          is_service = stated_leads_to(object, change->name);
     bool is_target = stated_leads_to(change->now, name) && stated_leads_to(change->was, name) &&
                      count_services(change->before, name) == 1;
-    bool is_form = copy_is_of_kind(change->name, "team") && copy_is_of_kind(name, "request") &&
-                   (str_equal(json_word(change->now, "request"), id) ||
-                    str_equal(json_word(change->now, "join"), id));
-    if (!is_self && !is_service && !is_target && !is_form &&
-        json_object_get(object, KEY_ORDER) == NULL) {
+    if (!is_self && !is_service && !is_target && json_object_get(object, KEY_ORDER) == NULL) {
         return NULL;
     }
     const struct follower follower = {json_object_get(change->before, name),
@@ -163,9 +147,6 @@ static json_t *follow_one(const struct change *change, const char *name, const j
     }
     if (is_service || is_target) {
         follow_details(change, follower);
-    }
-    if (is_form) {
-        follow_team(change, follower.now);
     }
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         json_t *tile = json_array_get(tiles, i);
@@ -207,4 +188,7 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
         }
     }
     json_decref(edited);
+    if (scope == FOLLOW_EVERYWHERE) {
+        team_choices_follow(before, after, arena);
+    }
 }

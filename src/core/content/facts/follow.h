@@ -3,7 +3,7 @@
  * - A service and the event or form that it opens share the details in which they agreed.
  * - A `when` that only stated the days and hours states the new ones.
  * - "Within 3 working days" in a form's, service's or tile's sentences follows the time limit.
- * - The choice that stands for a team in a form has the team's name.
+ * - A form's choice of teams follows the teams (team_choices.h).
  *
  * A text that the edit has changed itself is left alone, and so is another station's object. */
 #ifndef CORE_CONTENT_FACTS_FOLLOW_H

@@ -181,9 +181,13 @@ static void read_content(struct search *search, const json_t *before, const json
     json_t *object;
     json_object_foreach((json_t *)after, search->holder, object)
     {
+        const char *id = json_word(object, "id");
         if (json_word(object, "station")[0] != '\0' || object == search->now) {
             read_value(search, json_object_get(before, search->holder), object,
-                       object == search->now || stated_leads_to(search->now, search->holder));
+                       object == search->now || stated_leads_to(search->now, search->holder) ||
+                           (copy_is_of_kind(search->name, "team") &&
+                            (str_equal(id, json_word(search->now, "request")) ||
+                             str_equal(id, json_word(search->now, "join")))));
         }
     }
 }

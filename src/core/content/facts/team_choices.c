@@ -1,0 +1,97 @@
+#include "core/content/facts/team_choices.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/facts/stated.h"
+
+/* `was` is NULL for a new team, and `now` for a removed one. */
+static void change_choice(json_t *options, const char *id, const json_t *was, const json_t *now)
+{
+    json_t *option = stated_find_entry(options, id), *name = json_object_get(now, "name");
+    if (was == NULL && option == NULL) {
+        json_array_append_new(options, json_pack("{s:s, s:O}", "id", id, "name", name));
+    } else if (str_equal(json_text(json_object_get(option, "name"), LANG_ZH),
+                         json_text(json_object_get(was, "name"), LANG_ZH))) {
+        json_object_set(option, "name", name);
+    }
+    for (size_t i = 0; now == NULL && json_array_size(options) > 1 && i < json_array_size(options);
+         i++) {
+        if (json_array_get(options, i) == option) {
+            json_array_remove(options, i);
+            return;
+        }
+    }
+}
+
+static void change_forms(json_t *content, const json_t *was, const json_t *now, struct arena *arena)
+{
+    static const char *const keys[] = {"request", "join"};
+    const json_t *team = now != NULL ? now : was;
+    const char *answer = json_word(team, "settles");
+    size_t len = strcspn(answer, ".");
+    for (size_t i = 0; answer[len] == '.' && i < sizeof keys / sizeof keys[0]; i++) {
+        const struct thing thing = {"request", json_word(team, keys[i]), "", ""};
+        json_t *form = json_deep_copy(copy_holder(content, &thing));
+        const json_t *field =
+            stated_find_entry(json_object_get(form, "fields"), arena_strndup(arena, answer, len));
+        change_choice(json_object_get(field, "options"), answer + len + 1, was, now);
+        if (field != NULL && stated_is_same(form, team, "station") &&
+            !json_equal(form, copy_holder(content, &thing))) {
+            (void)copy_set(content, &thing, form);
+        }
+        json_decref(form);
+    }
+}
+
+/* Returns the answer of a team with the same form and, if this team has one, the same answer. */
+static const char *find_fellow(const json_t *teams, const json_t *team)
+{
+    for (size_t i = 0; i < json_array_size(teams); i++) {
+        const json_t *other = json_array_get(teams, i);
+        if (stated_is_same(other, team, "request") && json_word(other, "settles")[0] != '\0' &&
+            (json_word(team, "settles")[0] == '\0' || stated_is_same(other, team, "settles"))) {
+            return json_word(other, "settles");
+        }
+    }
+    return NULL;
+}
+
+/* A new team has no answer yet, or that of the team that it was copied from. */
+static void add_team(json_t *content, const json_t *earlier, const json_t *team,
+                     struct arena *arena)
+{
+    const struct thing thing = {"team", json_word(team, "id"), "", "settles"};
+    const char *fellow = find_fellow(earlier, team);
+    if (fellow != NULL && json_object_get(team, "name") != NULL &&
+        stated_is_same(copy_object(content, "request", json_word(team, "request")), team,
+                       "station")) {
+        json_t *answer = json_sprintf("%.*s.%s", (int)strcspn(fellow, "."), fellow, thing.id);
+        (void)copy_set(content, &thing, answer);
+        change_forms(content, NULL, copy_holder(content, &thing), arena);
+        json_decref(answer);
+    }
+}
+
+void team_choices_follow(const json_t *before, json_t *after, struct arena *arena)
+{
+    json_t *earlier = copy_list(before, "team"), *later = copy_list(after, "team");
+    for (size_t i = 0; i < json_array_size(later); i++) {
+        const json_t *now = json_array_get(later, i),
+                     *was = stated_find_entry(earlier, json_word(now, "id"));
+        if (was == NULL) {
+            add_team(after, earlier, now, arena);
+        } else if (!stated_is_same(was, now, "name")) {
+            change_forms(after, was, now, arena);
+        }
+    }
+    for (size_t i = 0; i < json_array_size(earlier); i++) {
+        const json_t *was = json_array_get(earlier, i);
+        if (stated_find_entry(later, json_word(was, "id")) == NULL &&
+            find_fellow(later, was) == NULL) {
+            change_forms(after, was, NULL, arena);
+        }
+    }
+    json_decref(earlier);
+    json_decref(later);
+}

@@ -1,0 +1,144 @@
+/* A fact that the editor changes follows everywhere, or the review quotes the sentence that has it.
+ */
+#include "core/content/catalogue/catalogue.h"
+#include "features/objects/office.h"
+#include "support/check.h"
+
+#define FORMAT(...) arena_printf(&office->arena, __VA_ARGS__)
+#define STALE "这句话还对吗？"
+#define TUESDAYS "'repeat':{'every':'week','weekdays':['tue']}"
+#define LIMIT(n)                                                                                   \
+    "'urgencies':[{'id':'usual','name':'一般','within':{'unit':'working-days','n':" #n "},"        \
+    "'promise':{'zh':'1 个工作日内联系','en':'Contact within 1 working day'}}]"
+
+static const struct catalogue *read_kiosk(struct office *office)
+{
+    return store_catalogue(office->world.kiosks[0].store);
+}
+
+static bool review_says(struct editor *editor, const char *words)
+{
+    editor_do(editor, "@review");
+    CHECK(editor_can(editor, "drop-all"));
+    return editor_reads(editor, words);
+}
+
+static const char *add_service(struct office *office, const char *kind, const char *id,
+                               const char *more)
+{
+    return office_create(
+        office, &office->head, CONTENT_SERVICE,
+        FORMAT("{" SERVICE ",'line':'来试试','target':'%s','ref':'%s'%s}", kind, id, more));
+}
+
+static void test_an_event_and_its_service(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *event = office_create(office, head, CONTENT_SERIES, "{" CLASS ",'where':'东屋'}");
+    const char *service = add_service(office, "series", event, "");
+    office_change(office, head, CONTENT_SERIES, event, TUESDAYS ",'where':'西屋','cost':'5 元'");
+    CHECK(!review_says(head, STALE));
+    const char *publication = office_publish(office, head);
+    struct facts facts = catalogue_find_service(read_kiosk(office), service)->facts;
+    CHECK_STR(facts.when.zh, "每周二 9:00–10:00");
+    CHECK_STR(facts.when.en, "Tuesdays, 9:00–10:00");
+    CHECK_STR(facts.where.zh, "西屋");
+    CHECK_STR(facts.cost.zh, "5 元");
+
+    (void)office_take_back(office, head, publication);
+    facts = catalogue_find_service(read_kiosk(office), service)->facts;
+    CHECK_STR(facts.when.zh, "每周三 9:00–10:00");
+    CHECK_STR(facts.cost.zh, "免费");
+
+    office_change(office, head, CONTENT_SERVICE, service, "'cost':'8 元'");
+    (void)office_publish(office, head);
+    CHECK_STR(catalogue_find_series(read_kiosk(office), event)->facts.cost.zh, "8 元");
+}
+
+static void test_sentences_of_her_own(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *event =
+        office_create(office, head, CONTENT_SERIES,
+                      "{" CLASS ",'name':'棋社','where':'东屋','not_done':'东屋不能吸烟'}");
+    const char *service =
+        add_service(office, "series", event,
+                    ",'when':'周三 9:00–10:00','line':{'zh':'周三见','en':'On Wednesdays'}");
+    (void)office_create(
+        office, head, CONTENT_PAGE,
+        "{'icon':'doc','name':'须知','sections':[{'heading':'下棋','body':'棋社 9:00 开门'},"
+        "{'heading':'打扫','body':'周三 9:00 大扫除'}]}");
+    office_change(office, head, CONTENT_SERIES, event, TUESDAYS ",'starts':'08:00','where':'西屋'");
+    CHECK(review_says(head, STALE "“周三见”") && review_says(head, STALE "“东屋不能吸烟”"));
+    CHECK(review_says(head, STALE "“棋社 9:00 开门”") && !review_says(head, "大扫除"));
+    office_change(office, head, CONTENT_SERVICE, service,
+                  "'line':{'zh':'周二见','en':'On Wednesdays'}");
+    CHECK(!review_says(head, STALE "“周三见”") && review_says(head, STALE "“On Wednesdays”"));
+    (void)office_publish(office, head);
+    CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
+              "每周二 8:00–10:00");
+}
+
+static void test_a_form_and_its_service(struct office *office)
+{
+    struct editor *head = &office->head, *officer = &office->officer;
+    const char *form = office_create(
+        office, head, CONTENT_REQUEST,
+        "{" FORM ",'line':'只要 1 个工作日','when':'11 个工作日内办完'," LIMIT(1) "}");
+    const char *service = add_service(office, "request", form, ",'when':'1 个工作日内回话'");
+    office_change(office, head, CONTENT_REQUEST, form, LIMIT(3));
+    CHECK(review_says(head, STALE "“只要 1 个工作日”"));
+    (void)office_publish(office, head);
+    const struct request_kind *kind = catalogue_find_request(read_kiosk(office), form);
+    CHECK_STR(kind->urgencies[0].promise.en, "Contact within 3 working days");
+    CHECK_STR(kind->facts.when.zh, "11 个工作日内办完");
+    CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
+              "3 个工作日内回话");
+
+    /* An officer may not change the form. */
+    office_change(office, officer, CONTENT_SERVICE, service, "'cost':'8 元'");
+    CHECK(review_says(officer, STALE "“免费”"));
+    (void)office_publish(office, officer);
+    CHECK_STR(catalogue_find_request(read_kiosk(office), form)->facts.cost.zh, "免费");
+}
+
+static const char *list_choices(struct office *office, const char *form)
+{
+    const struct field *field = &catalogue_find_request(read_kiosk(office), form)->fields[0];
+    const char *names = "";
+    for (size_t i = 0; i < field->options_len; i++) {
+        names = FORMAT("%s[%s]", names, field->options[i].name.zh);
+    }
+    return names;
+}
+
+static void test_the_choice_of_a_team(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *form =
+        office_create(office, head, CONTENT_REQUEST,
+                      "{" FORM ",'fields':[{'id':'team','kind':'choice','label':'哪支',"
+                      "'options':[{'id':'a','name':'合唱队'}]}]}");
+    const char *keys = FORMAT("'icon':'doc','page':'policies','request':'%s'", form);
+    const char *first = office_create(office, head, CONTENT_TEAM,
+                                      FORMAT("{%s,'name':'合唱队','settles':'team.a'}", keys));
+    (void)office_create(office, head, CONTENT_TEAM, FORMAT("{%s,'name':'腰鼓队'}", keys));
+    office_change(office, head, CONTENT_TEAM, first, "'name':'晚霞合唱团'");
+    (void)office_publish(office, head);
+    CHECK_STR(list_choices(office, form), "[晚霞合唱团][腰鼓队]");
+    CHECK_INT(office_retire(office, head, CONTENT_TEAM, first).obstacles.n, 0);
+    (void)office_publish(office, head);
+    CHECK_STR(list_choices(office, form), "[腰鼓队]");
+}
+
+int main(void)
+{
+    struct office office;
+    office_open(&office);
+    test_an_event_and_its_service(&office);
+    test_sentences_of_her_own(&office);
+    test_a_form_and_its_service(&office);
+    test_the_choice_of_a_team(&office);
+    office_close(&office);
+    return check_done();
+}
