@@ -82,7 +82,7 @@ const struct assumption *assumed_list(const struct catalogue *catalogue, const c
     const struct assumption *first = NULL;
     struct listing listing = {arena, lang, &first};
     for (size_t i = 0; i < catalogue->requests_len; i++) {
-        if (station[0] == '\0' || catalogue_is_for(catalogue->requests[i].station, station)) {
+        if (station[0] == '\0' || request_is_offered(&catalogue->requests[i], station)) {
             add_request(&listing, &catalogue->requests[i]);
         }
     }

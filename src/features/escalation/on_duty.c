@@ -1,5 +1,6 @@
 #include "features/escalation/on_duty.h"
 
+#include "core/content/catalogue/staffing.h"
 #include "core/domain/phone.h"
 
 enum { DUTIES_OF_DAY_MAX = 32 };
@@ -42,8 +43,8 @@ size_t on_duty_list(const struct catalogue *catalogue, const char *station, inst
         }
     }
     int32_t second = second_of_instant(at);
-    if (calendar_is_working_day(&catalogue->calendar, today) && found->desk.opens_s <= second &&
-        second < found->desk.closes_s) {
+    struct opening_day desk = staffing_find_desk(catalogue, found, today);
+    if (opening_day_covers(&desk, second, second + 1)) {
         out[n++] = (struct on_duty){
             .kind = ON_DUTY_DESK, .phone = found->phone, .member = "", .is_certain = true};
     } else if (found->night_phone[0] != '\0') {

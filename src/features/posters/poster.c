@@ -100,7 +100,7 @@ const char *poster_name_place(const struct catalogue *catalogue, const char *sta
 
 bool poster_offers(const struct request_kind *kind, const char *station)
 {
-    return kind->is_by_phone && kind->visitors != 0 && catalogue_is_for(kind->station, station);
+    return kind->is_by_phone && kind->visitors != 0 && request_is_offered(kind, station);
 }
 
 bool poster_offers_any(const struct catalogue *catalogue, const char *station)

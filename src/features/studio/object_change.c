@@ -106,6 +106,7 @@ static void create(struct attempt *attempt, json_t *object)
     objects_name_new(studio, kind, object);
     json_object_del(object, "order");
     json_object_del(object, "known_until");
+    json_object_del(object, "replaces");
     json_object_set_new(object, "station", json_string(is_shared ? "" : studio->station));
     bool is_for_staff =
         kind == CONTENT_REQUEST && json_is_true(json_object_get(object, "for_staff"));

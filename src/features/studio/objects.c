@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/load/week.h"
 #include "features/studio/objects_private.h"
 
 /* ---- rights ---- */
@@ -47,6 +48,10 @@ bool objects_may_edit_key(const struct studio *studio, enum content_kind kind, c
 {
     const struct editable_kind *editable = editable_find(kind);
     if (editable == NULL || editable_is_fixed(editable, key)) {
+        return false;
+    }
+    if (week_replaces_key(content_kind_word(kind), key) &&
+        json_object_get(copy_object(studio->copy, "station", studio->station), "week") != NULL) {
         return false;
     }
     if (!editable->is_for_heads || studio->member.role == MEMBER_HEAD) {

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/content/load/week.h"
+#include "core/i18n/opening_words.h"
 #include "features/studio/pages.h"
 
 static void put_link(struct maker *maker, const char *id, const char *icon, const char *label,
@@ -167,8 +169,17 @@ bool studio_make_thing(struct maker *maker)
     }
     maker_put_news(maker);
     maker_put_problems(maker, &object);
+    struct opening_week week;
+    bool has_week =
+        week_read_json(json_object_get(copy_holder(maker->studio->copy, &thing), "week"), &week);
+    if (has_week) {
+        maker_put_note(maker, OUTLINE_INFO, opening_say_week(maker->arena, maker->lang, &week),
+                       T(maker, MSG_HOURS_CHANGE_ON_WEB));
+    }
     for (size_t i = 0; i < n; i++) {
-        put_key(maker, &thing, &keys[i]);
+        if (!has_week || !week_replaces_key(thing.kind, keys[i].name)) {
+            put_key(maker, &thing, &keys[i]);
+        }
     }
     put_advice(maker, &thing);
 

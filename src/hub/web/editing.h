@@ -12,4 +12,7 @@ struct sitting *editing_enter(struct turn *turn, const char *station);
  * the draft if it has changed, and applies the job's op if there is one. */
 enum counter_next editing_go_to(struct turn *turn, struct sitting *sitting, const char *link);
 
+/* After COUNTER_ROOT: the page for a station's week (hub/web/hours). */
+#define HOURS_PAGE "/hours"
+
 #endif

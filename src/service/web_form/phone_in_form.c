@@ -13,7 +13,7 @@ static bool may(const struct member *member, const char *station, bool is_confid
 bool phone_in_may_file(const struct member *member, const char *station,
                        const struct request_kind *kind)
 {
-    return catalogue_is_for(kind->station, station) && may(member, station, kind->is_confidential);
+    return request_is_offered(kind, station) && may(member, station, kind->is_confidential);
 }
 
 bool phone_in_may_book(const struct member *member, const char *station,

@@ -14,6 +14,7 @@ static const char later_keys[] = " subjects urgency.before duty.member by_phone 
                                  " station.not_on_phone station.confirm_phones partner.routes"
                                  " field.weekdays urgency.as_chosen request.wording"
                                  " urgency.days_after_contact station.no_phone_lookup"
+                                 " station.week station.declines request.replaces"
                                  " urgency.danger_to_life ";
 /* These texts were required then. Kiosks of every release read a missing text as an empty one. */
 static const char optional_since[] = " request.cost ";

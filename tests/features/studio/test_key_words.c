@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/load/check.h"
+#include "core/content/load/week.h"
 #include "service/registry/features.h"
 #include "support/check.h"
 
@@ -41,7 +42,10 @@ static size_t check_key(const struct shape *shape, const struct rule *rule, enum
         const char *word = value->words.list[i];
         check_text(key_words(lang, "key_word", rule->key, word), "key_word", rule->key, word);
     }
-    return 1 + (value->shape != NULL ? check_shape(value->shape, NULL, lang) : 0);
+    /* A week has a form of its own. */
+    return 1 + (value->shape != NULL && value->shape != &week_shape
+                    ? check_shape(value->shape, NULL, lang)
+                    : 0);
 }
 
 /* `editable` is NULL for a shape inside another. Ids are never shown. */

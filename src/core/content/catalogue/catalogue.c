@@ -66,6 +66,29 @@ const struct request_kind *catalogue_find_request(const struct catalogue *catalo
     FIND(catalogue->requests, catalogue->requests_len, id);
 }
 
+bool request_is_offered(const struct request_kind *kind, const char *station)
+{
+    for (size_t i = 0; i < kind->not_at_len; i++) {
+        if (str_equal(kind->not_at[i], station)) {
+            return false;
+        }
+    }
+    return request_is_offered(kind, station);
+}
+
+const struct request_kind *catalogue_find_offered(const struct catalogue *catalogue, const char *id,
+                                                  const char *station)
+{
+    for (size_t i = 0; id[0] != '\0' && i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        if ((str_equal(kind->id, id) || str_equal(kind->replaces, id)) &&
+            request_is_offered(kind, station)) {
+            return kind;
+        }
+    }
+    return NULL;
+}
+
 struct text catalogue_programme(const struct catalogue *catalogue, bool is_request, const char *id)
 {
     if (is_request) {
@@ -83,7 +106,7 @@ const struct request_kind *catalogue_find_repair(const struct catalogue *catalog
     const struct request_kind *found = NULL;
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (kind->is_for_amenities && catalogue_is_for(kind->station, station) &&
+        if (kind->is_for_amenities && request_is_offered(kind, station) &&
             (found == NULL || kind->station[0] != '\0')) {
             found = kind;
         }
@@ -280,7 +303,7 @@ const struct request_kind *catalogue_find_jot(const struct catalogue *catalogue,
 {
     for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (kind->visitors == 0 && catalogue_is_for(kind->station, station)) {
+        if (kind->visitors == 0 && request_is_offered(kind, station)) {
             return kind;
         }
     }

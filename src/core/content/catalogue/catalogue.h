@@ -96,7 +96,10 @@ struct station {
     const char *id;
     struct text name, area, address, hours;
     const char *phone, *night_phone, *text_phone;
-    struct desk_hours desk; /* for catalogue_due */
+    struct desk_hours desk;          /* for catalogue_due */
+    const struct opening_week *week; /* If it is not NULL, `hours` and `desk` are made from it. */
+    const char *const *declines;     /* the ids of shared forms that are not offered here */
+    size_t declines_len;
     struct printer_facts printer;
     /* Behind the counter, where orders come out for staff: tcp://HOST[:PORT]; "": there is none. */
     const char *desk_printer_uri;
@@ -251,10 +254,15 @@ struct request_kind {
     bool is_on_the_way; /* what was seen where is all that it needs (features/riders/sighting.h) */
     bool is_joinable;   /* who reports the same nearby is shown the open one; on the way, always */
     bool is_by_phone;   /* Visitors may file it on their own phones. */
-    bool is_for_amenities; /* what is filed when somebody says that one is broken */
-    bool is_for_messages;  /* what is offered in writing beside the desk's phone */
-    int32_t answer_hours;  /* counted in public (features/riders/concern.h); 0: it is not */
+    bool is_for_amenities;     /* what is filed when somebody says that one is broken */
+    bool is_for_messages;      /* what is offered in writing beside the desk's phone */
+    int32_t answer_hours;      /* counted in public (features/riders/concern.h); 0: it is not */
+    const char *replaces;      /* the shared form of which this is a station's own version, or "" */
+    const char *const *not_at; /* the stations that decline or replace this shared form */
+    size_t not_at_len;
 };
+/* Whether new requests of this kind are taken there. Those that were filed stay valid. */
+bool request_is_offered(const struct request_kind *kind, const char *station);
 
 struct menu_item {
     const char *id; /* "menu.…" */
@@ -549,6 +557,10 @@ const struct menu *catalogue_menu_of_day(const struct catalogue *catalogue, cons
                                          enum visitor visitor, day_number day);
 /* A sentence by id; empty when content has none. */
 struct text catalogue_text(const struct catalogue *catalogue, const char *id);
+
+/* The form that a station offers under this id, which may be its own version of it, or NULL. */
+const struct request_kind *catalogue_find_offered(const struct catalogue *catalogue, const char *id,
+                                                  const char *station);
 
 /* Whether an object of station `of` is for the terminal of `station`. */
 bool catalogue_is_for(const char *of, const char *station);

@@ -1,12 +1,15 @@
 /* The due time of a request, for the rule and for the screens that foretell it. */
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/opening.h"
 
 enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366 };
 
-/* An afternoon ends when the desk closes. */
+/* An afternoon ends when the desk closes. A week may end at any hour, so it does not decide. */
 static instant end_of(const struct station *station, struct chosen_time time)
 {
-    int32_t evening_s = station->desk.closes_s > NOON_S ? station->desk.closes_s : EVENING_S;
+    int32_t evening_s = station->week == NULL && station->desk.closes_s > NOON_S
+                            ? station->desk.closes_s
+                            : EVENING_S;
     return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
 }
 
@@ -26,8 +29,10 @@ static instant move_to_service_day(const struct catalogue *catalogue, const stru
 instant catalogue_due(const struct catalogue *catalogue, const struct station *station,
                       const struct term *term, instant filed_at)
 {
-    instant due_at = move_to_service_day(
-        catalogue, station, term, term_due(term, &catalogue->calendar, &station->desk, filed_at));
+    instant limit = station->week != NULL
+                        ? opening_due(station->week, &catalogue->calendar, term, filed_at)
+                        : term_due(term, &catalogue->calendar, &station->desk, filed_at);
+    instant due_at = move_to_service_day(catalogue, station, term, limit);
     const struct series *meeting =
         term->before[0] != '\0' ? catalogue_find_series(catalogue, term->before) : NULL;
     if (meeting == NULL) {

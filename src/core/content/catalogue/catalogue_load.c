@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/not_at.h"
 #include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/part.h"
 
@@ -311,6 +312,7 @@ static enum status load_rows(const struct mechanism *const *features,
     read_lists(&reader, parsed, len, &catalogue);
     mark_used_photos(parsed, len, &catalogue);
     complete_services(&catalogue);
+    not_at_fill(&catalogue, arena);
     keep_subjects(arena, rows, n, &catalogue);
     read_subject_references(&reader, parsed, len, &catalogue);
     size_t count;

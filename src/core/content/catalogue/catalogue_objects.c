@@ -1,5 +1,7 @@
 /* What people read and tap: stations, grids, services, menus, pages, places, notices. */
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/week_json.h"
+#include "core/i18n/opening_words.h"
 
 enum { PAPER_USUAL_MM = 58, PAPER_WIDE_MM = 80, SCREEN_USUAL_TENTHS = 215 };
 enum { DOTS_USUAL = 384, DOTS_WIDE = 576, DOTS_LEAST = 320, DOTS_MOST = 640 };
@@ -60,6 +62,18 @@ static struct printer_facts read_printer(struct reader *reader, const json_t *pr
     return facts;
 }
 
+static void read_week(struct reader *reader, const json_t *json, struct station *station)
+{
+    struct opening_week *week = arena_alloc(reader->arena, sizeof *week);
+    if (!week_read_json(json, week)) {
+        read_fail(reader, "week", "the hours of each day");
+    }
+    station->week = week;
+    station->desk = opening_find_desk(week);
+    station->hours = (struct text){opening_say_week(reader->arena, LANG_ZH, week),
+                                   opening_say_week(reader->arena, LANG_EN, week)};
+}
+
 void read_station(struct reader *reader, const json_t *row, void *out)
 {
     struct station *station = out;
@@ -74,6 +88,10 @@ void read_station(struct reader *reader, const json_t *row, void *out)
     const json_t *desk = json_object_get(row, "desk");
     station->desk.opens_s = read_clock(reader, desk, "opens");
     station->desk.closes_s = read_clock(reader, desk, "closes");
+    if (json_object_get(row, "week") != NULL) {
+        read_week(reader, json_object_get(row, "week"), station);
+    }
+    station->declines = read_strings(reader, row, "declines", &station->declines_len);
     /* The width stood in the station itself before there was more to say of its printer. */
     int32_t paper_mm =
         read_int(reader, row, "paper_mm", PAPER_USUAL_MM, PAPER_USUAL_MM, PAPER_WIDE_MM);

@@ -370,6 +370,7 @@ void read_request(struct reader *reader, const json_t *row, void *out)
     kind->category = read_string(reader, row, "category");
     kind->icon = read_string(reader, row, "icon");
     kind->grid = read_string(reader, row, "grid");
+    kind->replaces = read_string(reader, row, "replaces");
     kind->visitors = read_bool(reader, row, "for_staff") ? 0 : read_visitors(reader, row);
     kind->name = read_text(reader, row, "name");
     kind->line = read_text(reader, row, "line");

@@ -93,8 +93,8 @@ static void add_requests(struct search_list *items)
 {
     for (size_t i = 0; i < items->catalogue->requests_len; i++) {
         const struct request_kind *kind = &items->catalogue->requests[i];
-        if (kind->visitors == 0) {
-            continue; /* staff's */
+        if (kind->visitors == 0 || !request_is_offered(kind, items->station)) {
+            continue;
         }
         search_add(items, kind->station,
                    &(struct search_item){.kind = CONTENT_REQUEST,

@@ -1,22 +1,36 @@
 #include "core/content/catalogue/staffing.h"
 
-enum { SHIFTS_MAX = 33 }; /* that begin on one day: the desk's and the rota's */
+enum {
+    DUTIES_MAX = 32,
+    SHIFTS_MAX = DUTIES_MAX + OPENING_SPANS_MAX
+}; /* that begin on one day: the desk's and the rota's */
 
 struct shift {
     instant from, until;
 };
 
+struct opening_day staffing_find_desk(const struct catalogue *catalogue,
+                                      const struct station *station, day_number day)
+{
+    if (station->week != NULL) {
+        return *opening_find_day(station->week, &catalogue->calendar, day, OPENING_STAFFED);
+    }
+    return (struct opening_day){{{station->desk.opens_s, station->desk.closes_s}},
+                                calendar_is_working_day(&catalogue->calendar, day) ? 1 : 0};
+}
+
 static size_t list_shifts(const struct catalogue *catalogue, const struct station *station,
                           day_number day, struct shift out[SHIFTS_MAX])
 {
     const struct calendar *calendar = &catalogue->calendar;
-    const struct duty *duties[SHIFTS_MAX - 1];
-    size_t len = catalogue_list_duties(catalogue, station->id, day, duties, SHIFTS_MAX - 1), n = 0;
+    const struct duty *duties[DUTIES_MAX];
+    size_t len = catalogue_list_duties(catalogue, station->id, day, duties, DUTIES_MAX), n = 0;
     bool is_holiday = days_contain(calendar->holidays, calendar->holidays_len, day);
     instant midnight = instant_of_day(day, 0);
-    if (calendar_is_working_day(calendar, day)) {
+    struct opening_day desk = staffing_find_desk(catalogue, station, day);
+    for (int32_t i = 0; i < desk.n; i++) {
         out[n++] =
-            (struct shift){midnight + station->desk.opens_s, midnight + station->desk.closes_s};
+            (struct shift){midnight + desk.spans[i].from_s, midnight + desk.spans[i].until_s};
     }
     for (size_t i = 0; i < len; i++) {
         if (!is_holiday || duties[i]->dates_len > 0) {
@@ -88,16 +102,44 @@ bool staffing_is_there_between(const struct catalogue *catalogue, const struct s
     return next != 0 && next < until;
 }
 
+bool staffing_is_open(const struct catalogue *catalogue, const struct station *station, instant at)
+{
+    int32_t second = second_of_instant(at);
+    return station->week != NULL &&
+           opening_day_covers(opening_find_day(station->week, &catalogue->calendar,
+                                               day_of_instant(at), OPENING_OPEN),
+                              second, second + 1);
+}
+
 struct desk_phone staffing_find_phone(const struct catalogue *catalogue,
                                       const struct station *station, instant at)
 {
     if (find_end(catalogue, station, at) == 0) {
         bool has_night = station->night_phone[0] != '\0';
         return (struct desk_phone){.number = has_night ? station->night_phone : station->phone,
-                                   .is_night = has_night};
+                                   .is_night = has_night,
+                                   .is_unanswered = !has_night && station->week != NULL};
     }
     const struct duty *duty = catalogue_find_duty(catalogue, station->id, at);
     return (struct desk_phone){.number = duty != NULL ? duty->phone : station->phone, .duty = duty};
+}
+
+instant staffing_find_unkept(const struct catalogue *catalogue, const struct station *station,
+                             const struct term *term, instant from)
+{
+    enum { STEP_S = 15 * MINUTE_S, WEEK_S = 7 * DAY_S };
+    if (station->week == NULL || station->night_phone[0] != '\0' ||
+        term->unit == TERM_WORKING_DAYS || term->unit == TERM_DESK_HOURS) {
+        return 0;
+    }
+    for (instant at = from - from % STEP_S + STEP_S; at <= from + WEEK_S; at += STEP_S) {
+        if (staffing_is_open(catalogue, station, at) &&
+            !staffing_is_there_between(catalogue, station, at,
+                                       catalogue_due(catalogue, station, term, at))) {
+            return at;
+        }
+    }
+    return 0;
 }
 
 /* The station's own goes before that of all. */
@@ -107,8 +149,7 @@ const struct request_kind *staffing_find_message(const struct catalogue *catalog
     const struct request_kind *found = NULL;
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (kind->is_for_messages && kind->visitors != 0 &&
-            catalogue_is_for(kind->station, station) &&
+        if (kind->is_for_messages && kind->visitors != 0 && request_is_offered(kind, station) &&
             (found == NULL || kind->station[0] != '\0')) {
             found = kind;
         }

@@ -3,8 +3,16 @@
 #define CORE_CONTENT_CATALOGUE_STAFFING_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/opening.h"
 
-/* Somebody is there in the desk's hours on working days, and whenever the rota has a duty. On a
+/* The desk's hours on one day: the staffed hours of the station's week. A station without a week
+ * has its `desk` on working days. */
+struct opening_day staffing_find_desk(const struct catalogue *catalogue,
+                                      const struct station *station, day_number day);
+/* Whether the station has a week, and its door is open by that. */
+bool staffing_is_open(const struct catalogue *catalogue, const struct station *station, instant at);
+
+/* Somebody is there in the desk's hours, and whenever the rota has a duty. On a
  * holiday only duties with its date count: nobody is left waiting on the word of a weekday. */
 struct staffing {
     bool is_there;
@@ -24,9 +32,16 @@ struct desk_phone {
     const char *number;
     bool is_night;           /* it is the station's night phone */
     const struct duty *duty; /* NULL: the rota names nobody */
+    bool is_unanswered;      /* The station's week has nobody there, and it has no night phone. */
 };
 struct desk_phone staffing_find_phone(const struct catalogue *catalogue,
                                       const struct station *station, instant at);
+
+/* Returns the first time within a week of `from` at which a visitor could be given this time limit
+ * although nobody comes before it ends and there is no night phone. Returns 0 if there is no such
+ * time, or if the station has no week. Limits in working days or desk hours wait for staff. */
+instant staffing_find_unkept(const struct catalogue *catalogue, const struct station *station,
+                             const struct term *term, instant from);
 
 /* What a message to staff is filed as there; NULL: content has no such kind. */
 const struct request_kind *staffing_find_message(const struct catalogue *catalogue,

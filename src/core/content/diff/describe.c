@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/content/load/week.h"
+#include "core/i18n/opening_words.h"
 
 #define SAY(wording, msg, ...) text_fmt((wording)->arena, (wording)->lang, msg, __VA_ARGS__)
 
@@ -112,6 +114,9 @@ static const char *say_value(const struct wording *wording, struct slot slot, co
     case VALUE_REF:
         return name_target(wording, slot.rule->refs, word);
     case VALUE_ID:
+        if (str_equal(slot.key, "declines")) {
+            return name_target(wording, KIND(REQUEST) | KIND(JOT), word);
+        }
         return str_equal(slot.key, "category") ? name_target(wording, KIND(CATEGORY), word) : NULL;
     case VALUE_NAME:
         if (str_equal(slot.key, "of")) {
@@ -226,6 +231,27 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
                            : SAY(wording, MSG_EDIT_SET, label, from, to);
 }
 
+static const char *say_week(const struct wording *wording, const json_t *json)
+{
+    struct opening_week week;
+    if (!week_read_json(json, &week)) {
+        return "";
+    }
+    const char *words = opening_say_week(wording->arena, wording->lang, &week);
+    return week.has_shifted_as_monday ? SAY(wording, MSG_HOURS_JOIN_KINDS, words,
+                                            text_get(wording->lang, MSG_KEY_WEEK_SHIFTED_AS_MONDAY))
+                                      : words;
+}
+
+static const char *say_week_change(const struct wording *wording, const char *label,
+                                   const json_t *was, const json_t *now)
+{
+    const char *from = say_week(wording, was), *to = say_week(wording, now);
+    return was == NULL   ? SAY(wording, MSG_EDIT_SET_NEW, label, to)
+           : now == NULL ? SAY(wording, MSG_EDIT_TAKEN, label, from)
+                         : SAY(wording, MSG_EDIT_SET, label, from, to);
+}
+
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
                           const struct edit *edit)
 {
@@ -235,6 +261,9 @@ const char *describe_edit(const struct wording *wording, const struct editable_k
     const json_t *was = json_equal(edit->was, edit->now) ? NULL : edit->was;
     if (edit_is_shortened(edit)) {
         return SAY(wording, MSG_EDIT_OTHERWISE, label_of(wording, slot));
+    }
+    if (slot.rule->shape == &week_shape) {
+        return say_week_change(wording, label_of(wording, slot), was, edit->now);
     }
     return words_brief(wording, say_change(wording, slot, was, edit->now), SENTENCE_MOST);
 }

@@ -172,7 +172,7 @@ bool edit_is_face(const struct edit *edit)
         return json_object_get(edit->was, "sessions") == NULL &&
                json_object_get(edit->now, "sessions") == NULL;
     case CONTENT_STATION:
-        return !str_starts(edit->thing.key, "desk.");
+        return !str_starts(edit->thing.key, "desk.") && !str_equal(edit->thing.key, "week");
     default:
         return false;
     }

@@ -14,7 +14,7 @@ static const struct editable_kind kinds[] = {
     {CONTENT_SERVICE, false, true, SHELF_OFFERS, ""},
     {CONTENT_ROOM, false, true, SHELF_OFFERS, ""},
     {CONTENT_PAGE, false, true, SHELF_OFFERS, ""},
-    {CONTENT_REQUEST, true, true, SHELF_OFFERS, " for_staff "},
+    {CONTENT_REQUEST, true, true, SHELF_OFFERS, " for_staff replaces "},
     {CONTENT_LENDABLE, false, true, SHELF_OFFERS, " group "},
     {CONTENT_SUPPLY, false, true, SHELF_OFFERS, " group "},
     {CONTENT_QUEUE, false, true, SHELF_OFFERS, ""},

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/week_json.h"
 
 /* The keys that the studio's kinds have gained since release 9652cf89. Kiosks tell the hub how many
  * of them they know, so add a new one at the end and never remove one. test_later_keys fails
@@ -23,6 +24,8 @@ static const struct later_key keys[] = {
     {"change", "room"},
     /* Release 110ee341 ends here. */
     {"station", "no_phone_lookup"},
+    {"station", "week"},
+    {"station", "declines"},
 };
 
 size_t later_keys_count(void)
@@ -64,6 +67,9 @@ bool later_keys_remove(const char *kind, json_t *object, size_t known)
 {
     bool has_removed = false;
     for (size_t i = known; i < later_keys_count(); i++) {
+        if (str_equal(keys[i].kind, kind) && str_equal(keys[i].path, "week")) {
+            week_fill_older_keys(object);
+        }
         if (str_equal(keys[i].kind, kind) && remove_path(object, keys[i].path)) {
             has_removed = true;
         }

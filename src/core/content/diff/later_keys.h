@@ -22,7 +22,7 @@ const struct later_key *later_key_at(size_t n);
 /* Whether a kiosk that knows so many lacks a key of this kind. */
 bool later_keys_concern(const char *kind, size_t known);
 /* Removes all keys but the first `known` from an object of a copy (core/content/load/objects.h).
- * Returns whether it had any. */
+ * A week becomes `hours` and `desk`. Returns whether it had any. */
 bool later_keys_remove(const char *kind, struct json_t *object, size_t known);
 
 #endif

@@ -5,6 +5,7 @@
  * (core/content/load/keys.h). */
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/load/schema_rules.h"
+#include "core/content/load/week.h"
 
 VOCABULARY(visitor, VISITOR_LIST);
 VOCABULARY(weekday, WEEKDAY_LIST);
@@ -69,6 +70,9 @@ SHAPE(platform, "a platform", check_platform);
 VOCABULARY(station_page, STATION_PAGE_LIST);
 static const struct rule station_page_item = {.type = VALUE_WORD, .words = WORDS(station_page)};
 
+/* This and `replaces` are no references, so that a shared form can go while a station names it. */
+static const struct rule declined_item = {.type = VALUE_ID};
+
 static const struct rule station_rules[] = {
     ID,
     TEXT("name", REQUIRED, NAME),
@@ -79,6 +83,8 @@ static const struct rule station_rules[] = {
     PHONE_NUMBER("night_phone", OPTIONAL),
     PHONE_NUMBER("text_phone", OPTIONAL),
     OBJECT("desk", REQUIRED, &desk_shape),
+    OBJECT("week", OPTIONAL, &week_shape),
+    LIST_OF("declines", OPTIONAL, &declined_item, 1, MANY),
     INT("paper_mm", OPTIONAL, 58, 80), /* as in printer, where it belongs */
     OBJECT("printer", OPTIONAL, &printer_shape),
     OBJECT("desk_printer", OPTIONAL, &desk_printer_shape),
@@ -240,6 +246,7 @@ static const struct rule request_rules[] = {
     OBJECT("contact", OPTIONAL, &contact_shape),
     INT("follow_up_days", OPTIONAL, 1, FOLLOW_UP_DAYS),
     OBJECT("wording", OPTIONAL, &wording_shape),
+    {.key = "replaces", .type = VALUE_ID},
 };
 SHAPE(request, "a request", check_request);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/content/load/week.h"
 
 static struct reference *refer(struct checker *checker, const struct node *node, uint64_t kinds)
 {
@@ -110,7 +111,8 @@ static void check_missing(struct checker *checker, const struct node *node,
 {
     for (size_t i = 0; i < shape->len; i++) {
         const struct rule *rule = &shape->rules[i];
-        if (rule->presence == REQUIRED && yaml_get(node, rule->key) == NULL) {
+        if (rule->presence == REQUIRED && yaml_get(node, rule->key) == NULL &&
+            !(yaml_get(node, "week") != NULL && week_replaces_key(shape->word, rule->key))) {
             const char *label =
                 checker->is_edit ? key_words(checker->lang, "key", shape->word, rule->key) : NULL;
             check_say(checker, node->at, MSG_CHECK_MISSING, label != NULL ? label : rule->key,

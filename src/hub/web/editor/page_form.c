@@ -5,8 +5,10 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/catalogue/week_json.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
+#include "core/i18n/opening_words.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
@@ -224,6 +226,18 @@ static void put_notes(const struct sheet *sheet, struct html *html)
                          is_foreign ? html_say(html, MSG_EDITOR_IN_CHINESE) : NULL));
 }
 
+static void put_week(const struct sheet *sheet, struct html *html)
+{
+    struct opening_week week;
+    html_write(html,
+               "<p class=\"form-note\">%s <a href=\"" COUNTER_ROOT HOURS_PAGE
+               "?station=%s\">%s</a></p>",
+               week_read_json(json_object_get(sheet->seen, "week"), &week)
+                   ? opening_say_week(html->arena, html->lang, &week)
+                   : html_say(html, MSG_HOURS_BY_WEEKDAY),
+               sheet->station, html_say(html, MSG_HOURS_TITLE));
+}
+
 static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
                      struct web_draft draft)
 {
@@ -250,6 +264,10 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     }
     html_hidden(html, WARNED, warned);
     put_notes(sheet, html);
+    if (sheet->kind == CONTENT_STATION &&
+        objects_may_edit_key(sheet->studio, sheet->kind, "week")) {
+        put_week(sheet, html);
+    }
     sheet_put_front(sheet, html);
     put_reach(place, sheet, html);
     sheet_put_folded(sheet, html);

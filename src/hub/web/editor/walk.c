@@ -124,6 +124,9 @@ bool sheet_offers(const struct sheet *sheet, struct level level, const struct ru
     if (str_equal(rule->key, "id")) {
         return is_top && sheet->is_new && editable_has_chosen_id(sheet->kind);
     }
+    if (sheet->kind == CONTENT_STATION && key_list_has("week declines", rule->key)) {
+        return false; /* They have pages of their own. */
+    }
     /* A recording is kept as it was loaded. */
     return is_top ? objects_may_edit_key(sheet->studio, sheet->kind, rule->key)
                   : !(sheet->kind == CONTENT_SOUNDS && str_equal(rule->key, "file"));

@@ -18,6 +18,7 @@
 #include "hub/web/figures/figures.h"
 #include "hub/web/frame.h"
 #include "hub/web/guide/guide.h"
+#include "hub/web/hours/page.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/lending/lending.h"
 #include "hub/web/login/login.h"
@@ -156,6 +157,10 @@ static const struct route {
     {SETUP_PROGRAMMES, programmes_show_list, NULL, NAV_CONTENT, 0},
     {SETUP_PROGRAMMES "/*", programmes_show_one, programmes_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
+
+    /* Hours */
+    {HOURS_PAGE, hours_show, hours_take, NAV_CONTENT, 0},
+    {HOURS_FOLLOW, NULL, hours_follow, NAV_NONE, ROUTE_NO_DRAFT | ROUTE_SETUP},
 
     /* Administration */
     {ADMIN_ROOT, admin_show_overview, NULL, NAV_ADMIN, 0},

@@ -62,7 +62,7 @@ static void list_requests(const struct app *app, struct listing *listing)
         if (kind->visitors == 0) {
             continue; /* staff's */
         }
-        if (!catalogue_is_for(kind->station, app->setup.station)) {
+        if (!request_is_offered(kind, app->setup.station)) {
             continue;
         }
         listing->entries[listing->n++] = (struct entry){

@@ -12,8 +12,7 @@
 static const struct field *choice_of(const struct app *app, const struct request_kind *kind,
                                      const char *category)
 {
-    bool is_here = kind && kind->is_on_the_way &&
-                   catalogue_is_for(kind->station, app->setup.station) &&
+    bool is_here = kind && kind->is_on_the_way && request_is_offered(kind, app->setup.station) &&
                    (category[0] == '\0' || str_equal(kind->category, category));
     return is_here ? request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN) : NULL;
 }

@@ -1,0 +1,16 @@
+/* A station's `week` as its row has it. With a week, the row's `hours` and `desk` are not used. */
+#ifndef CORE_CONTENT_CATALOGUE_WEEK_JSON_H
+#define CORE_CONTENT_CATALOGUE_WEEK_JSON_H
+
+#include <jansson.h>
+
+#include "core/domain/opening.h"
+
+/* Returns false if the value is missing or is no week. */
+bool week_read_json(const json_t *json, struct opening_week *out);
+/* The caller owns the result. */
+json_t *week_make_json(const struct opening_week *week);
+/* Sets a station's `hours` and `desk` from its week, if it has one, for kiosks that know none. */
+void week_fill_older_keys(json_t *station);
+
+#endif

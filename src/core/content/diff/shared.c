@@ -1,0 +1,113 @@
+#include "core/content/diff/shared.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/edit.h"
+
+const json_t *shared_find(const json_t *copy, const char *id)
+{
+    const json_t *form = copy_object(copy, "request", id);
+    form = form != NULL ? form : copy_object(copy, content_kind_word(CONTENT_JOT), id);
+    return json_word(form, "station")[0] == '\0' ? form : NULL;
+}
+
+bool shared_is_declined(const json_t *copy, const char *station, const char *id)
+{
+    return json_place(json_object_get(copy_object(copy, "station", station), "declines"), id) >= 0;
+}
+
+void shared_set_declined(json_t *copy, const char *station, const char *id, bool is_declined)
+{
+    const struct thing key = {"station", station, "", "declines"};
+    if (shared_is_declined(copy, station, id) == is_declined) {
+        return;
+    }
+    json_t *list = json_array();
+    json_array_extend(list, json_object_get(copy_holder(copy, &key), key.key));
+    for (int at = json_place(list, id); at >= 0; at = json_place(list, id)) {
+        json_array_remove(list, (size_t)at);
+    }
+    if (is_declined) {
+        json_array_append_new(list, json_string(id));
+    }
+    (void)copy_set(copy, &key, json_array_size(list) > 0 ? list : NULL);
+    json_decref(list);
+}
+
+const char *shared_find_own(const json_t *copy, const char *station, const char *id)
+{
+    const char *name;
+    json_t *object;
+    json_object_foreach((json_t *)copy, name, object)
+    {
+        if ((copy_is_of_kind(name, "request") ||
+             copy_is_of_kind(name, content_kind_word(CONTENT_JOT))) &&
+            id[0] != '\0' && str_equal(json_word(object, "replaces"), id) &&
+            str_equal(json_word(object, "station"), station)) {
+            return json_word(object, "id");
+        }
+    }
+    return NULL;
+}
+
+/* A list of ids selects records, such as those that a figure counts, so it keeps the old id too. */
+static void point_to(json_t *value, const char *path, const char *id)
+{
+    size_t len = strcspn(path, ".");
+    if (path[len] == '.') {
+        point_to(json_is_array(value) ? json_array_get(value, strtoul(path, NULL, 10))
+                                      : json_object_getn(value, path, len),
+                 path + len + 1, id);
+    } else if (!json_is_array(value)) {
+        json_object_set_new(value, path, json_string(id));
+    } else if (json_place(value, id) < 0) {
+        json_array_append_new(value, json_string(id));
+    }
+}
+
+/* The checker knows every kind of reference, so it is asked what would miss the shared form. */
+static void move_references(const struct mechanism *const *features, json_t *copy,
+                            const char *station, const struct thing *shared, const char *own)
+{
+    struct arena arena = {0};
+    json_t *without = json_copy(copy);
+    (void)copy_set(without, shared, NULL);
+    json_t *edits = edits_between(features, copy, without);
+    struct content_problems problems = edits_check(features, without, edits, 0, LANG_EN, &arena);
+    for (const struct content_problem *one = problems.all; one < problems.all + problems.errors;
+         one++) {
+        const struct thing holder = {one->kind, one->id, "", ""};
+        if (str_equal(one->target, shared->id) &&
+            str_equal(json_word(copy_holder(copy, &holder), "station"), station)) {
+            json_t *object = json_deep_copy(copy_holder(copy, &holder));
+            point_to(object, one->path, own);
+            (void)copy_set(copy, &holder, object);
+            json_decref(object);
+        }
+    }
+    json_decref(edits);
+    json_decref(without);
+    arena_fini(&arena);
+}
+
+const char *shared_make_own(const struct mechanism *const *features, json_t *copy,
+                            const char *station, const char *id)
+{
+    if (shared_find(copy, id) != NULL && shared_find_own(copy, station, id) == NULL) {
+        char own[CONTENT_NAME_MAX + 1];
+        const char *kind =
+            copy_object(copy, "request", id) != NULL ? "request" : content_kind_word(CONTENT_JOT);
+        json_t *form = json_deep_copy(shared_find(copy, id));
+        edit_make_id(id, id, station, own);
+        json_object_set_new(form, "id", json_string(own));
+        json_object_set_new(form, "station", json_string(station));
+        json_object_set_new(form, "replaces", json_string(id));
+        (void)copy_set(copy, &(struct thing){kind, own, "", ""}, form);
+        json_decref(form);
+        move_references(features, copy, station, &(struct thing){kind, id, "", ""}, own);
+    }
+    return shared_find_own(copy, station, id);
+}

@@ -1,0 +1,15 @@
+/* The hours of one day as people write them: "8:30–12:00 14:00–17:30", "9点到下午5点" or "全天". */
+#ifndef CORE_PARSE_SPANS_H
+#define CORE_PARSE_SPANS_H
+
+#include "base/arena.h"
+#include "base/lang.h"
+#include "core/domain/opening.h"
+
+/* Returns NULL, or a static sentence that says what is wrong; *out has no spans then. An empty text
+ * means no hours. */
+const char *spans_read(const char *text, enum lang lang, struct opening_day *out);
+/* Returns a text that spans_read reads as the same day. `dash` is "-" or "–". */
+const char *spans_write(struct arena *arena, const struct opening_day *day, const char *dash);
+
+#endif

@@ -1,0 +1,189 @@
+#include "hub/web/hours/page.h"
+
+#include <inttypes.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/catalogue/week_json.h"
+#include "core/content/diff/copy.h"
+#include "core/content/load/check.h"
+#include "core/i18n/opening_words.h"
+#include "features/studio/object_batch.h"
+#include "hub/form/form.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+
+#define SEEN "f.seen" /* a hash of the hours that the station had when the form was opened */
+
+enum { FORBIDDEN = 403 };
+
+struct visit {
+    struct editor_place place;
+    struct web_draft draft;
+    const json_t *station; /* with the member's unpublished changes */
+    struct opening_week week;
+    bool has_week;
+    const char *stamp;
+};
+
+/* Without a week, the desk is staffed on working days. Only a text says when the door is open. */
+static struct opening_week read_desk(const json_t *station)
+{
+    const json_t *desk = json_object_get(station, "desk");
+    struct opening_week week = {.has_shifted_as_monday = true};
+    struct opening_day day = {0};
+    day.n = clock_parse(json_word(desk, "opens"), &day.spans[0].from_s) &&
+            clock_parse(json_word(desk, "closes"), &day.spans[0].until_s);
+    for (int row = MONDAY; row <= FRIDAY; row++) {
+        week.days[row][OPENING_STAFFED] = day;
+    }
+    return week;
+}
+
+/* Returns false if it has made a refusal the answer. */
+static bool enter(struct turn *turn, struct visit *visit)
+{
+    turn->job->uses_kept = false;
+    if (!place_enter(turn, &visit->place)) {
+        return false;
+    }
+    const struct sitting *sitting = visit->place.sitting;
+    if (!objects_may_edit_key(sitting->studio, CONTENT_STATION, "week")) {
+        counter_refuse(turn, FORBIDDEN, MSG_EDITOR_NOT_YOURS);
+        return false;
+    }
+    const char *link = arena_printf(turn->arena, HOURS_PAGE "?station=%s", sitting->station);
+    visit->draft = draft_for_page(&turn->author, link + 1, link, draft_title_of(MSG_HOURS_TITLE));
+    visit->station = copy_object(objects_content(sitting->studio), "station", sitting->station);
+    visit->has_week = week_read_json(json_object_get(visit->station, "week"), &visit->week);
+    if (!visit->has_week) {
+        visit->week = read_desk(visit->station);
+    }
+    uint64_t hash = hash_text(HASH_BEGIN, opening_say_week(turn->arena, LANG_ZH, &visit->week));
+    visit->stamp = arena_printf(turn->arena, "%016" PRIx64 "%d",
+                                hash_text(hash, json_word(visit->station, "night_phone")),
+                                visit->week.has_shifted_as_monday);
+    return true;
+}
+
+/* A night phone that the station has already may stay, even if it is only an extension. */
+static bool read_form(const struct visit *visit, const char *fields, struct hours_form *form)
+{
+    const struct turn *turn = visit->place.turn;
+    const char *known = json_word(visit->station, "night_phone");
+    (void)hours_form_read(form, fields, turn->lang, turn->arena);
+    if (form->has_night_phone && known[0] != '\0' && str_equal(form->phone.typed, known)) {
+        form->night_phone = form->phone.typed;
+        form->phone.problem = NULL;
+    }
+    return form->is_week_read && form->phone.problem == NULL;
+}
+
+static bool is_outdated(const struct visit *visit, const char *fields)
+{
+    return !str_equal(form_take_pasted(fields, SEEN, false, visit->place.turn->arena),
+                      visit->stamp);
+}
+
+/* The caller owns the result. */
+static json_t *make_content(const struct visit *visit, const struct hours_form *form)
+{
+    const struct sitting *sitting = visit->place.sitting;
+    json_t *content = json_copy((json_t *)objects_content(sitting->studio));
+    json_t *week = week_make_json(&form->week);
+    json_t *phone = form->has_night_phone ? json_string(form->night_phone) : NULL;
+    (void)copy_set(content, &(struct thing){"station", sitting->station, "", "week"}, week);
+    (void)copy_set(content, &(struct thing){"station", sitting->station, "", "night_phone"}, phone);
+    json_decref(phone);
+    json_decref(week);
+    return content;
+}
+
+static void put_obstacles(struct html *html, const struct visit *visit,
+                          const struct hours_form *form)
+{
+    json_t *content = make_content(visit, form);
+    struct object_sentences obstacles =
+        objects_try_batch(visit->place.sitting->studio, content, html->lang, html->arena);
+    for (size_t i = 0; i < obstacles.n; i++) {
+        html_outcome(html, "bad", obstacles.all[i]);
+    }
+    json_decref(content);
+}
+
+enum counter_next hours_show(struct turn *turn)
+{
+    struct visit visit;
+    struct hours_form form;
+    struct html html;
+    if (!enter(turn, &visit)) {
+        return COUNTER_ANSWERS;
+    }
+    const char *title = text_get(turn->lang, MSG_HOURS_TITLE), *fields = visit.draft.fields;
+    turn->query = strchr(visit.draft.link, '?');
+    frame_begin(turn, &html, title, "editing");
+    place_begin_head(&visit.place, &html, NULL, NULL, title);
+    html_button(&html, (struct web_button){html_say(&html, MSG_EDITOR_PUBLISH), "send", "primary",
+                                           .more = ATTRIBUTES(" form=\"hours\"")});
+    html_write(&html, "</div>");
+    draft_put_notice(&html, &visit.draft);
+    if (fields[0] == '\0') {
+        hours_form_fill(&form, &visit.week, json_word(visit.station, "night_phone"), turn->arena);
+        form.is_week_read = visit.has_week;
+    } else if (read_form(&visit, fields, &form)) {
+        put_obstacles(&html, &visit, &form);
+    }
+    const char *current = visit.has_week
+                              ? opening_say_week(turn->arena, turn->lang, &visit.week)
+                              : json_text(json_object_get(visit.station, "hours"), turn->lang);
+    if (fields[0] != '\0' && is_outdated(&visit, fields)) {
+        html_outcome(&html, "warn", html_say(&html, MSG_HOURS_MEANWHILE, current));
+    } else if (!visit.has_week) {
+        html_notice(&html, "", html_say(&html, MSG_HOURS_SO_FAR, current));
+    }
+    html_write(&html, "<form method=\"post\" id=\"hours\" action=\"" COUNTER_ROOT HOURS_PAGE "\">");
+    html_hidden(&html, "token", html.token);
+    html_hidden(&html, "station", visit.place.sitting->station);
+    html_hidden(&html, SEEN, visit.stamp);
+    visit.draft.fields = ""; /* The page has every value, so drafts.js need not restore any. */
+    draft_put_permit(&html, &visit.draft);
+    hours_form_put(
+        &html, &form,
+        markup_button(&html, (struct web_button){.label = html_say(&html, MSG_EDITOR_PUBLISH)}));
+    html_write(&html, "</form>");
+    return frame_end(turn, &html);
+}
+
+enum counter_next hours_take(struct turn *turn)
+{
+    struct visit visit;
+    struct hours_form form;
+    if (!enter(turn, &visit)) {
+        return COUNTER_ANSWERS;
+    }
+    if (!read_form(&visit, turn->request->form, &form)) {
+        return turn_go(turn, visit.draft.link);
+    }
+    struct studio *studio = visit.place.sitting->studio;
+    json_t *content = make_content(&visit, &form);
+    bool is_saved = json_equal(content, objects_content(studio)) ||
+                    (!is_outdated(&visit, turn->request->form) &&
+                     objects_put_batch(studio, content, turn->lang, turn->arena));
+    json_decref(content);
+    if (!is_saved) {
+        return turn_go(turn, visit.draft.link);
+    }
+    counter_discard_draft(turn, visit.draft.key);
+    return place_go_on(&visit.place, true);
+}
+
+enum counter_next hours_follow(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct html html = {turn->arena, turn->store, turn->lang, .now = env->wall(env->ctx)};
+    struct hours_form form;
+    (void)hours_form_read(&form, turn->request->form, turn->lang, turn->arena);
+    hours_form_put(&html, &form, MARKUP(""));
+    counter_answer_page(turn->answer, 200, html_end(&html));
+    return COUNTER_ANSWERS;
+}

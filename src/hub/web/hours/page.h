@@ -1,0 +1,14 @@
+/* The page on which a running station changes its hours. */
+#ifndef HUB_WEB_HOURS_PAGE_H
+#define HUB_WEB_HOURS_PAGE_H
+
+#include "hub/web/counter_private.h"
+#include "hub/web/editing.h"
+#include "hub/web/hours/form.h"
+
+enum counter_next hours_show(struct turn *turn);
+enum counter_next hours_take(struct turn *turn);
+/* Draws the form that was sent, and stores nothing. */
+enum counter_next hours_follow(struct turn *turn);
+
+#endif

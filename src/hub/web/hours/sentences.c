@@ -1,0 +1,88 @@
+#include "hub/web/hours/sentences.h"
+
+#include "core/content/catalogue/staffing.h"
+#include "core/i18n/opening_words.h"
+
+enum { WEEK_S = 7 * DAY_S, STEP_S = 30 * MINUTE_S, FIRST_S = 11 * HOUR_S };
+
+/* A week without holidays and without a rota. */
+struct example {
+    struct catalogue catalogue;
+    struct station station;
+    instant start;
+};
+
+/* Returns the first time at which a visitor finds the station so, or 0 if there is none. */
+static instant find_visit(const struct example *example, bool is_staffed)
+{
+    for (instant at = example->start; at < example->start + WEEK_S; at += STEP_S) {
+        if (staffing_is_open(&example->catalogue, &example->station, at) &&
+            staffing_is_there_between(&example->catalogue, &example->station, at, at + 1) ==
+                is_staffed) {
+            return at;
+        }
+    }
+    return 0;
+}
+
+static const char *say_time(const struct html *html, instant at)
+{
+    return arena_printf(html->arena, "%s %s", text_weekday(html->lang, at),
+                        text_clock(html->arena, at));
+}
+
+static const char *say_later(const struct html *html, instant at, instant now)
+{
+    return day_of_instant(at) - day_of_instant(now) > SUNDAY
+               ? html_say(html, MSG_HOURS_NEXT_WEEK, say_time(html, at))
+               : say_time(html, at);
+}
+
+static void put_quote(struct html *html, const char *when, const char *title, const char *line)
+{
+    html_write(html, "<div><small>%s</small><p class=\"kiosk-says\"><b>%s</b>%s</p></div>\n", when,
+               title, line);
+}
+
+void hours_put_sentences(struct html *html, const struct opening_week *week,
+                         const char *night_phone)
+{
+    const struct term one_day = {.unit = TERM_WORKING_DAYS, .n = 1};
+    day_number today = day_of_instant(html->now);
+    const struct example example = {
+        .station = {.id = "", .week = week},
+        .start = instant_of_day(today - (day_number)weekday_of_day(today), FIRST_S)};
+    instant staffed = find_visit(&example, true), empty = find_visit(&example, false);
+    put_quote(html, html_say(html, MSG_HOURS_OPENING),
+              opening_say_fully(html->arena, html->lang, week, OPENING_OPEN),
+              opening_say_fully(html->arena, html->lang, week, OPENING_STAFFED));
+    if (staffed != 0) {
+        put_quote(html,
+                  html_say(html, MSG_HOURS_ON_PRESS, say_time(html, staffed),
+                           html_say(html, MSG_NAV_CALL)),
+                  html_say(html, MSG_CALL_STAFFED), NULL);
+    }
+    if (empty != 0) {
+        instant back = staffing_find(&example.catalogue, &example.station, empty).changes_at;
+        put_quote(
+            html,
+            html_say(html, MSG_HOURS_ON_PRESS, say_time(html, empty), html_say(html, MSG_NAV_CALL)),
+            html_say(html, MSG_CALL_EMPTY),
+            back != 0 ? html_say(html, MSG_CALL_EMPTY_UNTIL, say_later(html, back, empty)) : NULL);
+    }
+    instant left = empty != 0 ? empty : example.start;
+    instant due_at = opening_due(week, &example.catalogue.calendar, &one_day, left);
+    put_quote(html, html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left)),
+              html_say(html, MSG_HOURS_REPLY_BY, say_later(html, due_at, left)),
+              opening_has_any(week, OPENING_STAFFED) ? NULL
+                                                     : html_say(html, MSG_HOURS_NEEDS_CHANNEL));
+    if (empty != 0) {
+        bool has_phone = night_phone[0] != '\0';
+        put_quote(html,
+                  html_say(html, MSG_HOURS_ON_PRESS, say_time(html, empty),
+                           html_say(html, MSG_SOS_TITLE)),
+                  html_say(html, has_phone ? MSG_SOS_FIRST : MSG_HOURS_SOS_NOBODY),
+                  has_phone ? html_say(html, MSG_SOS_BAR, night_phone)
+                            : html_say(html, MSG_HOURS_SOS_NUMBERS));
+    }
+}

@@ -1,0 +1,11 @@
+/* Examples of what a kiosk says with a week, worked out by the kiosk's own rules. */
+#ifndef HUB_WEB_HOURS_SENTENCES_H
+#define HUB_WEB_HOURS_SENTENCES_H
+
+#include "core/domain/opening.h"
+#include "hub/html/markup.h"
+
+void hours_put_sentences(struct html *html, const struct opening_week *week,
+                         const char *night_phone);
+
+#endif
