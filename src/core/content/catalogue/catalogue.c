@@ -73,7 +73,7 @@ bool request_is_offered(const struct request_kind *kind, const char *station)
             return false;
         }
     }
-    return request_is_offered(kind, station);
+    return catalogue_is_for(kind->station, station);
 }
 
 const struct request_kind *catalogue_find_offered(const struct catalogue *catalogue, const char *id,
