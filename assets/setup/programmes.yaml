@@ -361,6 +361,7 @@ content:
     - {id: nursing-home, like: home-service, name: {zh: 约上门护理, en: Ask for nursing at home}, line: {zh: 第一次上门先看看情况, en: "The first visit is to see what is needed"}, subjects: [nursing-care], found_by: "", who: {zh: 养老服务机构的护理员, en: A carer from a care provider}, cost: {zh: 先说好价钱再做，到驿站交, en: "Agreed beforehand, paid at the station"}}
     - {id: bath-home, like: nursing-home, name: {zh: 约上门洗澡, en: Ask for help with bathing}, subjects: [bathing]}
     - {id: child-mind, line: {zh: 临时有事，帮您看一会儿, en: "For when something comes up"}, where: {zh: 驿站, en: "At the station"}, who: {zh: 值班员, en: "Staff on duty"}, fields.minded.hint: {zh: 几点到几点，联系时再商量, en: "We agree the hours when we get in touch"}}
+    - {id: child-mind, fields.age.options.small.name: {zh: 还没上小学, en: Not yet at school}, fields.age.options.school.name: {zh: 上小学了, en: At primary school}}
     - {id: look-after, whom: {zh: 一个人住的老人, en: "Older people who live alone"}, found_by: {zh: 探访 探望 结对 报平安, en: "visits"}}
     - {id: curtain-watch, like: look-after, name: {zh: 请每天看看窗帘, en: Ask for a curtain check}, line: {zh: 两天没拉开，我们来敲门, en: We knock if it stays shut for two days}, subjects: "", found_by: "", fields.how: ""}
     - {id: look-after, line: {zh: 每周上门、平安电话, en: Weekly visits and daily calls}, fields.how.options.curtain: ""}
@@ -391,6 +392,7 @@ content:
     # These show the days, hours and place of their event or form.
     - {id: [errand-shop, errand-paper, lend-a-hand, mediation, haircut-home, nail-care, companion, home-repair, bath-home, nursing-home, doctor-home, escort, elder-fit], when: ""}
     - {id: [child-mind, law-advice, heart-station, fair-25, elder-univ-7, half-past-four, live-room], when: ""}
+    - {id: jobs-board, when: {zh: 随时, en: Any time}}
     - {id: care-bed, when: {zh: 服务台开着的时候, en: "When the desk is open"}}
     - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay as on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
     - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}}

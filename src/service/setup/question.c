@@ -154,7 +154,9 @@ static struct recurrence find_days(struct slot slot)
 static const char *read_rhythm(struct slot slot)
 {
     const struct recurrence days = find_days(slot);
-    return rhythm_encode(&days, slot.arena);
+    bool has_days = slot.question->type == QUESTION_RHYTHM ||
+                    key_list_has("date halfdays", json_word(slot.holder, "kind"));
+    return has_days ? rhythm_encode(&days, slot.arena) : NULL;
 }
 
 static const char *write_rhythm(struct slot slot, const char *typed)

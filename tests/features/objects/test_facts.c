@@ -1,6 +1,7 @@
 /* A fact that the editor changes follows everywhere, or the review quotes the sentence that has it.
  */
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/text.h"
 #include "features/objects/office.h"
 #include "support/check.h"
 
@@ -50,7 +51,9 @@ static void test_an_event_and_its_service(struct office *office)
     CHECK_STR(facts.when.zh, "每周三 9:00–10:00");
     CHECK_STR(facts.cost.zh, "免费");
 
-    office_change(office, head, CONTENT_SERVICE, service, "'cost':'8 元'");
+    office_change(office, head, CONTENT_SERVICE, service, "'cost':'8 元','when':'周五上午'");
+    CHECK(
+        review_says(head, text_fmt(&office->arena, LANG_ZH, MSG_ON_SCREEN_OTHER_DAYS, "周五上午")));
     (void)office_publish(office, head);
     CHECK_STR(catalogue_find_series(read_kiosk(office), event)->facts.cost.zh, "8 元");
 }

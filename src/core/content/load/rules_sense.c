@@ -288,6 +288,26 @@ static void check_form(struct checker *checker, const struct node *request)
     }
 }
 
+/* Staff who retype a service's days have not moved its event or changed its form. */
+static void check_target(struct checker *checker, const struct node *service)
+{
+    const char *word = node_word(service, "target"), *id = node_word(service, "ref");
+    for (const struct object *other = checker->objects; other != NULL; other = other->next) {
+        if (!str_equal(other->id, id)) {
+            continue;
+        }
+        if (other->kind == CONTENT_SERIES && str_equal(word, "series")) {
+            const struct node *event = object_node(other);
+            compare(checker, service, "when", repeats_otherwise, yaml_get(event, "repeat"),
+                    MSG_FILE_OTHER_DAYS);
+            compare(checker, service, "when", names_other_hours, event, MSG_FILE_OTHER_HOURS);
+        } else if (other->kind == CONTENT_REQUEST && str_equal(word, "request")) {
+            compare(checker, service, "when", offers_otherwise, object_node(other),
+                    MSG_FILE_OTHER_DAYS);
+        }
+    }
+}
+
 static void check_item(struct checker *checker, const struct object *object)
 {
     const struct node *item = object->node;
@@ -300,6 +320,8 @@ static void check_item(struct checker *checker, const struct object *object)
         compare(checker, item, "when", repeats_otherwise, yaml_get(item, "repeat"),
                 MSG_FILE_OTHER_DAYS);
         compare(checker, item, "when", names_other_hours, item, MSG_FILE_OTHER_HOURS);
+    } else if (yaml_get(item, "ways") == NULL) {
+        check_target(checker, item);
     }
     if (object->kind != CONTENT_SERIES) {
         check_namesakes(checker, object);
