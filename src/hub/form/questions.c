@@ -1,6 +1,7 @@
 /* The questions of a kind of request, as the content has them. */
 #include "base/str.h"
 #include "hub/form/fields.h"
+#include "service/intent/draft.h"
 #include "service/intent/field_limits.h"
 
 #define DIGITS ATTRIBUTES(" inputmode=\"numeric\" maxlength=\"9\"")
@@ -213,6 +214,12 @@ static void put_place(struct intake *intake, const struct field *field, struct i
     const struct phone_in *call = &intake->call;
     const char *at = phone_in_name(call, field, "at");
     bool is_spot = field->place == PLACE_SPOT;
+    if (!place_has_lists(intake->catalogue, call->station, field->place)) {
+        as.name = phone_in_name(call, field, "words");
+        as.more = html_attributes(&intake->html, " maxlength=\"%d\"", PHONE_IN_PLACE_MOST);
+        intake_put_input(intake, as);
+        return;
+    }
     as.classes = "place";
     intake_begin_group(intake, as);
     put_place_list(intake, field, at);

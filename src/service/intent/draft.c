@@ -146,6 +146,18 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
     }
 }
 
+bool place_has_lists(const struct catalogue *catalogue, const char *station, enum place_scope scope)
+{
+    bool has = false;
+    for (size_t i = 0; i < catalogue->estates_len; i++) {
+        has = has || catalogue_is_for(catalogue->estates[i].station, station);
+    }
+    for (size_t i = 0; scope == PLACE_SPOT && i < catalogue->roads_len; i++) {
+        has = has || catalogue_is_for(catalogue->roads[i].station, station);
+    }
+    return has;
+}
+
 bool draft_has_begun(const struct draft_answer *answer)
 {
     return answer->chosen != 0 || answer->has_number || answer->day != 0 ||

@@ -53,6 +53,9 @@ struct draft_place {
 
 /* Whether it says as much as the scope asks for; a spoken note aside. */
 bool place_is_complete(const struct draft_place *place, enum place_scope scope);
+/* Whether the station has estates or roads to choose from. Otherwise a place is given in words. */
+bool place_has_lists(const struct catalogue *catalogue, const char *station,
+                     enum place_scope scope);
 
 /* Of the plan; NULL: the place is on none. */
 const struct plan_point *place_point(const struct draft_place *place,

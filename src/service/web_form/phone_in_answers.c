@@ -153,7 +153,9 @@ static void read_place(struct phone_in *call, const struct field *field, struct 
     } else if (is_given(call, phone_in_name(call, field, "building")) ||
                is_given(call, phone_in_name(call, field, "room")) ||
                (field->is_required && !place->is_in_words)) {
-        complain(call, name, MSG_FORM_REQUIRED_PLACE);
+        bool has_lists = place_has_lists(store_catalogue(call->store), call->station, field->place);
+        complain(call, has_lists ? name : words,
+                 has_lists ? MSG_FORM_REQUIRED_PLACE : MSG_FORM_REQUIRED_TEXT);
     }
 }
 

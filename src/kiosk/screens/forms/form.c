@@ -59,6 +59,13 @@ static void load(struct app *app)
     if (kind->is_joinable) {
         sighting_load(app);
     }
+    struct form_page page = form_page_shown(app, kind);
+    if (page.kind == PAGE_QUESTION && place_needs_words(app, &kind->fields[page.field]) &&
+        !draft_has_begun(&draft->answers[page.field])) {
+        draft->answers[page.field].place = (struct draft_place){
+            .way = kind->fields[page.field].place == PLACE_SPOT ? PLACE_WAY_NONE : PLACE_WAY_HOME,
+            .is_in_words = true};
+    }
     if (types(app)) {
         str_copy(app->visit.focus, sizeof app->visit.focus,
                  kind->fields[form_page_shown(app, kind).field].id);

@@ -59,6 +59,8 @@ int32_t form_number_now(const struct field *field, const struct draft_answer *an
  * its words, which get their keys by place_key. */
 void place_put(const struct canvas *canvas, struct column *column, const struct field *field,
                const struct draft_place *place);
+/* Whether there is nothing to tap, so that the question begins with the keyboard. */
+bool place_needs_words(const struct app *app, const struct field *field);
 void place_key(struct draft_place *place, uint32_t code);
 /* false: not an action of a place. */
 bool place_act(struct app *app, const struct field *field, struct draft_place *place,

@@ -202,15 +202,11 @@ static bool has_roads(const struct app *app)
     return i < catalogue->roads_len;
 }
 
-static bool has_estates(const struct app *app)
+bool place_needs_words(const struct app *app, const struct field *field)
 {
-    const struct catalogue *catalogue = app->setup.catalogue;
-    size_t i = 0;
-    while (i < catalogue->estates_len &&
-           !catalogue_is_for(catalogue->estates[i].station, app->setup.station)) {
-        i++;
-    }
-    return i < catalogue->estates_len;
+    return field->kind == FIELD_PLACE && field->is_required &&
+           memo_door(&app->visit.memo, field) == NULL &&
+           !place_has_lists(app->setup.catalogue, app->setup.station, field->place);
 }
 
 static void put_ways(const struct canvas *canvas, struct column *column)
@@ -227,7 +223,7 @@ static void put_ways(const struct canvas *canvas, struct column *column)
         add_key(canvas, made, part_action(PART_CROSSINGS, 0, NULL), "crossing",
                 T(canvas, MSG_PLACE_CROSSING));
     }
-    if (has_estates(canvas->app)) {
+    if (place_has_lists(canvas->app->setup.catalogue, canvas->app->setup.station, PLACE_DOOR)) {
         add_key(canvas, made, part_action(PART_WAY, PLACE_WAY_HOME, NULL), "home",
                 T(canvas, MSG_PLACE_HOME));
     }
@@ -254,6 +250,10 @@ static void put_words(const struct canvas *canvas, struct column *column, const 
                          .label = T(canvas, MSG_PLACE_LISTS),
                          .icon = "undo"};
     column_content(column);
+    if (place_needs_words(canvas->app, field)) {
+        column_textbox(column, textbox, 0);
+        return;
+    }
     column_textbox(column, textbox, column_chips_above_keys_px(column, &again, 1));
     column_chips(column, &again, 1);
 }
