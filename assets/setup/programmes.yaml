@@ -18,28 +18,11 @@ defaults:
 # These words are replaced in every text of a programme.
 reword: {一楼服务台: 服务台, ground-floor desk: desk, 志愿银发管家: 助老志愿者, 银发管家: 网格员}
 
-# The head's answers are added to these.
-grid:
-  portrait: {zh: 社区的一个网格，有事都可以找网格员。, en: One part of our community. Its community worker is here to help.}
-  plan: {zh: 听您说，帮您办；办不了的，替您找人。, en: "We listen and help, or find someone who can."}
-  steward: {zh: 网格员, en: Community worker}
-  steward_hours: {zh: 服务台开着的时候可找, en: When the desk is open}
-
 # A station is checked before it gets its programmes, and the check wants a menu.
 first_menu: {id: first, audience: resident, items: [{id: tickets, size: bar, icon: ticket, name: 查进度, target: tickets}]}
 
-# Every new station gets these.
-always:
-  - menus/demo-resident
-  - pages/grids
-  - requests/steward-call
-  - emergency
-  - escalation
-  - hardships
-  - overviews/portrait
-  - overviews/nine-tables
-  - overviews/contest
-  - reports
+# Every new station gets these. Its home screen depends on its kind (kinds.yaml).
+always: [emergency, escalation, hardships, reports/street-monthly]
 
 # A programme may ask for values that no example can supply. The answer goes into the programme's
 # first object of that section. The wizard does not offer such a programme.
@@ -194,7 +177,7 @@ groups:
       - {takes: [pages/shelters, pages/together]}
       - {takes: [roster/demo-roster, requests/post-offer], name: {zh: 网格队伍和六个一, en: The grid team}, line: {zh: 岗位、培训和例行工作, en: "Posts, training and routines"}}
       - {each: {sensors: [smoke-detector, sos-button, door-sensor]}, line: {zh: 设备要另外买，再登记, en: The devices are bought and registered separately}}
-      - each: {overviews: [portrait, nine-tables, contest, four-lists, year]}
+      - each: {overviews: [portrait, nine-tables, contest, four-lists, year], reports: [by-grid]}
 
 # An entry here changes the examples with its ids, and any other id is a new object, which may be `like`
 # another. A key may be a path, whose steps are keys, ids of entries, places from 0, or + for a new
@@ -203,8 +186,8 @@ content:
   menus:
     - id: demo-resident
       items:
-        - {id: book, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
-        - {id: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
+        - {id: book, with: series, size: large, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
+        - {id: services, with: services, size: large, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
         - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
         - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests}
         - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
@@ -219,11 +202,16 @@ content:
     - id: demo-rider
       items:
         - {id: report, size: large, icon: trouble, name: {zh: 随手报, en: Report}, line: {zh: 路坏、消防、垃圾, en: "Roads, hazards, litter"}, target: requests, ref: report, quick: true}
-        - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Speak up}, line: {zh: 12 小时内回话, en: Reply in 12 hours}, target: request, ref: rider-voice, quick: true}
+        - {id: voice, size: large, icon: megaphone, name: {zh: 有话要说, en: Speak up}, line: {zh: 难处、建议都能说, en: Troubles and ideas}, target: request, ref: rider-voice, quick: true}
         - {id: lend, with: lendables, icon: umbrella, name: {zh: 借东西, en: Borrow}, line: {zh: 免费，不用押金, en: No deposit}, target: lend}
         - {id: supplies, with: supplies, icon: gift, name: {zh: 领东西, en: Supplies}, line: {zh: 按季节，免费, en: "Free, seasonal"}, target: supplies}
         - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 谁来都能用, en: For everyone}, target: page, ref: facilities}
-        - {id: book, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
+        - {id: book, with: series, icon: calendar, name: {zh: 预约活动, en: Events}, line: {zh: 看看最近有什么, en: See what is on}, target: activities}
+        - {id: services, with: services, icon: list, name: {zh: 找服务, en: Services}, line: {zh: 看看驿站有什么, en: See what we offer}, target: services}
+        - {id: request, icon: doc, name: {zh: 留言、办事, en: Requests}, line: {zh: 有事跟我们说, en: Ask us for help}, target: requests}
+        - {id: rooms, with: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 按小时预约, en: By the hour}, target: rooms}
+        - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 大家的事, en: With neighbours}, target: page, ref: together}
+        - {id: policy, icon: book, name: {zh: 看政策, en: Benefits}, line: {zh: 社保、医保、养老, en: What you can claim}, target: page, ref: policies}
         - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}
     - id: demo-elder
       items.services.line: ""
@@ -513,6 +501,7 @@ content:
   figures:
     - {id: [wishes, wishes-met], with: walls/wish-wall}
     - {id: works-done, with: walls/works-wall}
+  escalation: {id: demo-escalation, open: ""}
   emergency:
     id: demo-emergency
     neighbours: ""

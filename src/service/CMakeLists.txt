@@ -11,7 +11,8 @@ yizhan_library(service SOURCES ${crisis_table} LINKS features tones ${STEMMER_LI
 
 # A new station is made from these examples, which the programs look for beside themselves.
 set(examples ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/examples)
-set(programmes ${PROJECT_SOURCE_DIR}/assets/setup/programmes.yaml)
+set(programmes ${PROJECT_SOURCE_DIR}/assets/setup/programmes.yaml
+  ${PROJECT_SOURCE_DIR}/assets/setup/kinds.yaml)
 file(GLOB_RECURSE content CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/kiosk-config/*.yaml)
 add_custom_command(OUTPUT ${examples}/programmes.yaml
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${examples}
@@ -22,5 +23,5 @@ add_custom_command(OUTPUT ${examples}/programmes.yaml
   VERBATIM)
 add_custom_target(setup_examples DEPENDS ${examples}/programmes.yaml)
 add_dependencies(service setup_examples)
-set_source_files_properties(setup/examples.c PROPERTIES
+set_source_files_properties(setup/examples.c setup/kinds.c PROPERTIES
   COMPILE_DEFINITIONS YIZHAN_BUILT_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

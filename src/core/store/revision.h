@@ -72,6 +72,9 @@ struct revision_load {
 bool revision_read_load(struct store *store, size_t age, struct arena *arena,
                         struct revision_load *out);
 
+/* When the latest load was made, if it was the wizard's. Otherwise 0. */
+instant revision_find_setup(struct store *store);
+
 /* What is in force, in no order, in the arena; none where nothing was published. Pictures are rows
  * as content_read gives them, and some may be among them that no plan names any more. Fails as the
  * store does. */

@@ -301,7 +301,7 @@ static void put_warden_head(struct html *html)
                html->lang == LANG_ZH ? "zh-CN" : "en", html_say(html, MSG_WARDEN_HOME));
 }
 
-void counter_begin_page(const struct turn *turn, struct html *html)
+static void init_page(const struct turn *turn, struct html *html)
 {
     *html = (struct html){.arena = turn->arena,
                           .store = turn->store,
@@ -310,17 +310,58 @@ void counter_begin_page(const struct turn *turn, struct html *html)
                           .query = turn->query,
                           .now = turn->counter->env->wall(turn->counter->env->ctx)};
     counter_make_token(turn, html->token);
-    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
-        put_warden_head(html);
-        return;
-    }
-    (turn->found == SESSION_IN ? put_inside : put_outside)(turn, html);
+}
+
+static void put_warnings(const struct turn *turn, struct html *html)
+{
     put_fault(html);
     alerts_put_silence(html);
     if (turn->found == SESSION_IN && turn->session->is_unsent && !turn->request->is_by_itself) {
         html_outcome(html, "bad unsent", html_say(html, MSG_COUNTER_DRAFT_UNSENT));
         turn->session->is_unsent = false;
     }
+}
+
+void counter_begin_page(const struct turn *turn, struct html *html)
+{
+    init_page(turn, html);
+    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
+        put_warden_head(html);
+        return;
+    }
+    (turn->found == SESSION_IN ? put_inside : put_outside)(turn, html);
+    put_warnings(turn, html);
+}
+
+void frame_begin_side(struct turn *turn, struct html *html, const char *title)
+{
+    init_page(turn, html);
+    put_head(turn, html, title);
+    html_write(html,
+               "<a class=\"skip\" href=\"#main\">%s</a>"
+               "<nav class=\"side wizard-side\" aria-label=\"%s\">",
+               html_say(html, MSG_WEB_SKIP), html_say(html, MSG_SETUP_STEPS));
+}
+
+void frame_end_side(const struct turn *turn, struct html *html, const char *classes)
+{
+    struct web_button language = switch_language(html, NULL);
+    html_write(html,
+               "<ul><li><a href=\"%s\">%s%s</a></li>"
+               "<li><a class=\"language\" href=\"%s\"%a>%s%s</a></li><li>",
+               guide_link(turn, NAV_NONE), markup_icon(html, "book"),
+               html_say(html, MSG_WEB_GUIDE_SHORT), language.href, language.more,
+               markup_icon(html, "globe"), language.label);
+    html_form(html, "/out", "out");
+    html_write(html,
+               "<button class=\"\">%s%s</button></form></li></ul></nav><header class=\"pinned\">",
+               markup_icon(html, "exit"), html_say(html, MSG_COUNTER_SIGN_OUT));
+    counter_put_alerts(turn, html);
+    put_stale(html);
+    outbox_put_box(html);
+    html_write(html, "</header>\n");
+    put_warnings(turn, html);
+    html_write(html, "<main id=\"main\" class=\"%s\">\n", classes);
 }
 
 void frame_begin(struct turn *turn, struct html *html, const char *title, const char *classes)

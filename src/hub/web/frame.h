@@ -9,6 +9,10 @@
 /* Writes the frame and opens <main> with these classes. The title is for the browser's tab, and
  * must hold nothing personal; NULL: the name of the navigation's entry. */
 void frame_begin(struct turn *turn, struct html *html, const char *title, const char *classes);
+/* The same for a wizard, which writes its own side bar in place of the navigation and the top bar.
+ * frame_end_side adds the guide, the language and signing out to that bar. Alerts still show. */
+void frame_begin_side(struct turn *turn, struct html *html, const char *title);
+void frame_end_side(const struct turn *turn, struct html *html, const char *classes);
 /* Closes <main>, and makes the page the answer. */
 enum counter_next frame_end(struct turn *turn, struct html *html);
 

@@ -4,9 +4,12 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/edit.h"
+#include "core/content/diff/shared.h"
 #include "core/content/load/trees.h"
+#include "core/content/load/week.h"
 #include "core/staff/administration.h"
 #include "core/store/revision.h"
+#include "service/setup/questions.h"
 #include "service/setup/tree.h"
 
 #define LOG_MODULE "setup"
@@ -75,17 +78,16 @@ static void add_trees(const struct examples *examples, const struct setup_order 
                       const char *station, struct buf *trees)
 {
     struct arena *arena = examples->arena;
-    struct node *model = tree_make(arena, NODE_MAP);
+    struct node *keys = setup_make_keys(&order->answers, arena);
+    (void)tree_set(arena, keys, "id", tree_text(arena, station));
+    (void)tree_set(arena, keys, "week", week_make_node(&order->week, arena));
+    if (order->night_phone[0] != '\0') {
+        (void)tree_set(arena, keys, "night_phone", tree_text(arena, order->night_phone));
+    }
     if (order->needs_counter_page) {
-        tree_set(arena, model, "counter_page", tree_text(arena, "true"))->is_quoted = false;
+        tree_set(arena, keys, "counter_page", tree_text(arena, "true"))->is_quoted = false;
     }
-    const struct node *models[SETUP_TABLES] = {model, yaml_get(examples->plan, "grid"), NULL};
-    for (int table = 0; table < SETUP_TABLES; table++) {
-        const struct node *list = setup_make_objects(order->answers, (enum setup_table)table,
-                                                     station, models[table], arena);
-        add_tree(arena, trees, station, setup_layouts[table].word,
-                 table == SETUP_STATION ? list->first : list);
-    }
+    add_tree(arena, trees, station, "station", keys);
     add_tree(arena, trees, station, "menus", yaml_get(examples->plan, "first_menu"));
     for (const struct example *one = examples->all; one != NULL; one = one->next) {
         if (one->is_shared && examples->in_force_len == 0) {
@@ -94,7 +96,7 @@ static void add_trees(const struct examples *examples, const struct setup_order 
     }
 }
 
-/* Returns the shared content with the station, its grids and its estates, or NULL. */
+/* Returns the shared content with the station, or NULL. */
 static json_t *make_bare(const struct examples *examples, const struct setup_order *order,
                          const char *station)
 {
@@ -138,32 +140,142 @@ static bool is_sound(const struct examples *examples, const json_t *bare, const 
     return problems.errors == 0;
 }
 
-enum status setup_make_station(struct store *store, const struct setup_order *order,
-                               struct arena *arena, const char **station, struct addition *out)
-{
-    struct examples examples;
+/* ---- programmes ---- */
+
+struct builder {
+    const struct setup_order *order;
+    struct station_kinds kinds;
+    const struct station_kind *kind;
     struct adoption adoption;
+    struct node *taken;          /* the names of all that the programmes take */
+    struct questions *questions; /* of the order's programmes that were taken */
+    size_t questions_len;
+};
+
+static void take(struct builder *builder, const struct programme *programme)
+{
+    adoption_take(&builder->adoption, programme);
+    for (const struct node *name = programme->takes->first; name != NULL; name = name->next) {
+        (void)tree_append(builder->adoption.examples->arena, builder->taken, NULL, name);
+    }
+}
+
+static bool take_kind(struct builder *builder)
+{
+    struct examples *examples = builder->adoption.examples;
+    const struct node *home = yaml_first(builder->kind->entry, "always");
+    take(builder, &(struct programme){.takes = yaml_get(examples->plan, "always")});
+    for (const struct node *key = home; key != NULL; key = key->next) {
+        const struct programme *one = examples_find_programme(examples, key->text);
+        if (one == NULL) {
+            LOG_WARN("kinds.yaml:%d: there is no programme %s", key->at.line, key->text);
+            return false;
+        }
+        if (key == home) {
+            struct example *menu = examples_find(examples, one->takes->first->text, NULL);
+            tree_merge(examples->arena, menu->node, yaml_get(builder->kind->entry, "home"));
+            menu->has_references = false;
+        }
+        take(builder, one);
+    }
+    return true;
+}
+
+static void take_chosen(struct builder *builder)
+{
+    const struct setup_order *order = builder->order;
+    struct examples *examples = builder->adoption.examples;
+    builder->questions =
+        arena_array(examples->arena, order->programmes_len, sizeof *builder->questions);
+    for (size_t i = 0; i < order->programmes_len; i++) {
+        const struct programme *one = examples_find_programme(examples, order->programmes[i]);
+        if (one == NULL) {
+            continue;
+        }
+        struct questions *questions = &builder->questions[builder->questions_len];
+        *questions = questions_list(examples, one, LANG_EN);
+        questions_load(questions, order->facts);
+        bool is_answered = questions_check(questions);
+        if (is_answered || order->is_sample) {
+            take(builder, one);
+        }
+        builder->questions_len += is_answered;
+    }
+}
+
+/* The station declines each shared form that no programme takes, so nothing links to it. */
+static void decline_other_forms(const struct builder *builder, json_t *content)
+{
+    const struct examples *examples = builder->adoption.examples;
+    struct example *form = NULL;
+    while ((form = examples_find(examples, "requests", form)) != NULL) {
+        const char *name = arena_printf(examples->arena, "requests/%s", form->id);
+        if (form->is_shared && form->own != NULL && !form->is_new &&
+            !node_flag(form->node, "for_staff") && !node_flag(form->node, "for_messages") &&
+            !kinds_list_has(builder->taken, name)) {
+            shared_set_declined(content, builder->adoption.station, form->own, true);
+            form->own = NULL;
+        }
+    }
+}
+
+static enum handling choose_handling(const struct builder *builder, const struct example *form)
+{
+    const struct setup_order *order = builder->order;
+    const char *key = arena_printf(builder->adoption.examples->arena, "requests.%s", form->id);
+    for (const struct node *one = yaml_first(builder->kinds.root, "bundles"); one != NULL;
+         one = one->next) {
+        if (node_flag(one, "asks_handling") && kinds_list_has(yaml_get(one, "of"), key) &&
+            order->handling != HANDLING_ANY_HOUR) {
+            return order->handling;
+        }
+    }
+    return handling_is_reachable(&order->week, order->night_phone) ? HANDLING_ANY_HOUR
+                                                                   : HANDLING_BY_DAY;
+}
+
+static bool add_programmes(struct builder *builder, json_t *bare, struct addition *out)
+{
+    const struct example *form = NULL;
+    if (!take_kind(builder)) {
+        return false;
+    }
+    take_chosen(builder);
+    decline_other_forms(builder, bare);
+    *out = adoption_finish(&builder->adoption);
+    for (size_t i = 0; i < builder->questions_len; i++) {
+        if (!questions_fill(&builder->questions[i], out->content)) {
+            LOG_WARN("a new station is refused: the answers do not fit a programme");
+            return false;
+        }
+    }
+    while ((form = examples_find(builder->adoption.examples, "requests", form)) != NULL) {
+        if (form->own != NULL) {
+            handling_apply(&builder->adoption, &builder->kinds, form,
+                           choose_handling(builder, form), out->content);
+        }
+    }
+    return true;
+}
+
+enum status setup_make_station(struct examples *examples, const struct setup_order *order,
+                               const char **station, struct addition *out)
+{
+    struct builder builder = {.order = order, .taken = tree_make(examples->arena, NODE_LIST)};
     *out = (struct addition){0};
-    enum status status = examples_read(store, order->today, LANG_EN, arena, &examples);
+    enum status status = kinds_read(examples->arena, &builder.kinds);
     if (status != OK) {
         return status;
     }
-    *station =
-        make_station_id(store, &examples, setup_text(order->answers, SETUP_STATION, 0, SETUP_NAME));
-    json_t *bare = make_bare(&examples, order, *station);
+    builder.kind = kinds_find(&builder.kinds, order->kind);
+    *station = make_station_id(examples->store, examples, order->answers.texts[SETUP_NAME]);
+    json_t *bare = builder.kind != NULL ? make_bare(examples, order, *station) : NULL;
     if (bare == NULL) {
         return ERR_PARSE;
     }
-    adoption_begin(&adoption, &examples, *station, bare);
-    adoption_take(&adoption, &(struct programme){.takes = yaml_get(examples.plan, "always")});
-    for (size_t i = 0; i < order->programmes_len; i++) {
-        const struct programme *one = examples_find_programme(&examples, order->programmes[i]);
-        if (one != NULL && one->asks == NULL) {
-            adoption_take(&adoption, one);
-        }
-    }
-    *out = adoption_finish(&adoption);
-    if (!is_sound(&examples, bare, out->content)) {
+    adoption_begin(&builder.adoption, examples, *station, bare);
+    if (!add_programmes(&builder, bare, out) ||
+        (!order->is_sample && !is_sound(examples, bare, out->content))) {
         addition_fini(out);
         status = ERR_PARSE;
     }
@@ -174,10 +286,11 @@ enum status setup_make_station(struct store *store, const struct setup_order *or
 enum status setup_start_station(struct store *store, const struct setup_order *order,
                                 struct arena *arena, const char **station)
 {
+    struct examples examples;
     struct addition made;
     size_t n = 0;
     int64_t revision = 0;
-    const char *name = setup_text(order->answers, SETUP_STATION, 0, SETUP_NAME);
+    const char *name = order->answers.texts[SETUP_NAME];
     if (!admin_may_now(store, order->by, "")) {
         return ERR_AUTH;
     }
@@ -185,7 +298,10 @@ enum status setup_start_station(struct store *store, const struct setup_order *o
     if (*station != NULL) {
         return OK;
     }
-    enum status status = setup_make_station(store, order, arena, station, &made);
+    enum status status = examples_read(store, order->today, LANG_EN, arena, &examples);
+    if (status == OK) {
+        status = setup_make_station(&examples, order, station, &made);
+    }
     if (status != OK) {
         return status;
     }

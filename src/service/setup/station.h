@@ -8,13 +8,21 @@
 #include "core/domain/member.h"
 #include "service/setup/adoption.h"
 #include "service/setup/answers.h"
+#include "service/setup/handling.h"
 
 struct setup_order {
     const struct member *by;
-    const struct setup_answers *answers; /* which setup_check has accepted */
-    const char *const *programmes;       /* their keys; an unknown one is passed over */
+    const char *kind;
+    struct setup_answers answers; /* which setup_check has accepted */
+    struct opening_week week;
+    const char *night_phone; /* "" if there is none */
+    enum handling handling;  /* of the reports */
+    /* Their keys. A programme stays off if it is unknown, or if `facts` lacks an answer. */
+    const char *const *programmes;
     size_t programmes_len;
-    bool is_first; /* The head began on a hub without a station. */
+    json_t *facts;  /* the answers to their questions (service/setup/questions.h) */
+    bool is_sample; /* The station is only for a picture, so no question needs an answer. */
+    bool is_first;  /* The head began on a hub without a station. */
     /* The hub runs without --counter, so only the station's content can keep the staff web page on.
      */
     bool needs_counter_page;
@@ -29,11 +37,11 @@ bool setup_may(const struct member *member);
  * tab, or NULL. */
 const char *setup_find_started(struct store *store, const char *name, bool is_first);
 
-/* Makes the content that the order leads to, and stores nothing. After OK the caller ends *out with
- * addition_fini. ERR_PARSE: the result is not valid content, and the log says why. */
-enum status setup_make_station(struct store *store, const struct setup_order *order,
-                               struct arena *arena, const char **station,
-                               struct addition *out) MUST_CHECK;
+/* Makes the content that the order leads to, and stores nothing. The examples serve only this one
+ * order. After OK the caller ends *out with addition_fini. ERR_PARSE: the result is not valid
+ * content, and the log says why. */
+enum status setup_make_station(struct examples *examples, const struct setup_order *order,
+                               const char **station, struct addition *out) MUST_CHECK;
 /* Call it inside a batch. *station is the new station's id, or that of setup_find_started.
  * ERR_AUTH: the member may not. */
 enum status setup_start_station(struct store *store, const struct setup_order *order,

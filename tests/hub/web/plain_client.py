@@ -43,6 +43,7 @@ class Form:
     method: str
     has_file: bool
     fields: dict = dataclasses.field(default_factory=dict)  # name: the values that the page offers
+    shown: dict = dataclasses.field(default_factory=dict)  # what it sends if nobody changes it
     typed: set = dataclasses.field(default_factory=set)
     buttons: list = dataclasses.field(default_factory=list)  # (name, value)
 
@@ -69,10 +70,14 @@ class Page(html.parser.HTMLParser):
             self._select = name
         elif form and tag == "option" and self._select:
             form.fields.setdefault(self._select, []).append(said.get("value", ""))
+            if "selected" in said or self._select not in form.shown:
+                form.shown[self._select] = said.get("value", "")
         elif form and tag == "button" and name:
             form.buttons.append((name, said.get("value", "")))
         elif form and tag in ("input", "textarea") and name:
             form.fields.setdefault(name, []).append(said.get("value", ""))
+            if "checked" in said or said.get("type") not in ("radio", "checkbox"):
+                form.shown[name] = said.get("value", "")
             if said.get("type") not in ("hidden", "radio", "checkbox"):
                 form.typed.add(name)
 

@@ -1,5 +1,5 @@
 /* Ready-made programmes, added through the web pages to a hub that began without content.
- * The editor is slow, so it adds the first of each section and those that the wizard lacks, and the
+ * The editor is slow, so it adds the first of each section, and the
  * wizard adds the rest. With the argument `all`, the editor adds and publishes each by itself. */
 #include <stdlib.h>
 
@@ -10,6 +10,7 @@
 #include "core/content/load/key_forms.h"
 #include "core/store/revision.h"
 #include "hub/web/browser.h"
+#include "hub/web/wizard.h"
 #include "service/setup/adoption.h"
 #include "support/check.h"
 
@@ -18,7 +19,6 @@ enum { BATCH = 20 };
 #define LINK "href=\"/counter/programmes/"
 #define ANSWERS                                                                                    \
     "&dates=3月1日、3月8日&from=1月18日&until=2027-01-29&served=3月31日&live=https://live.test"
-#define TICK "name=\"f.take."
 #define ADD "class=\"adopt\""
 
 static struct counter_world home = {.world.clock = {.wall = TEST_NOW, .random = 7}};
@@ -51,27 +51,20 @@ static void enter(struct browser *browser, const char *at, const char *id, enum 
     settle(browser);
 }
 
-static void fill_tables(const char *name)
-{
-    const char *steps[] = {FORMAT("f.name=%s&f.area=East&f.address=1+Main+Road&f.hours=Daily&"
-                                  "f.phone=010-61234567&f.opens=8:30&f.closes=17:30&"
-                                  "f.night_phone=13912345678",
-                                  name),
-                           "f.name.0=North", "f.name.0=Sunny&f.grid.0=0&f.first.0=1"};
-    look(&head, "/setup/station");
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        press(&head, "/counter/setup/", steps[i]);
-    }
-}
+#define USUAL                                                                                      \
+    "f.take.reports=1&f.take.requests.road=1&f.take.requests.rider-voice=1&f.take.requests.steward-call=1&f.handling=any_hour"
 
 /* Returns the page of promises. */
 static const char *start_station(const char *name, const char *ticks)
 {
-    fill_tables(name);
-    press(&head, "/counter/setup/", ticks);
+    look(&head, "/setup/station");
+    press(&head, WIZARD_FORM, FORMAT("f.name=%s&" WIZARD_STATION, name));
+    press(&head, WIZARD_FORM, WIZARD_HOURS);
+    press(&head, WIZARD_FORM, FORMAT("move=promises&" USUAL "&%s", ticks));
     const char *promises = arena_strdup(&arena, head.html);
-    press(&head, "/counter/setup/", "");
-    CHECK(says(&head, "href=\"/counter/programmes?station="));
+    look(&head, "/setup/programmes");
+    press(&head, WIZARD_FORM, FORMAT("move=next&" USUAL "&%s", ticks));
+    CHECK(str_starts(head.address, "/setup/done?station="));
     const char *id = strchr(head.address, '=') + 1;
     station = arena_strndup(&arena, id, strcspn(id, "&"));
     return promises;
@@ -288,15 +281,9 @@ static void publish_batch(struct batch *batch, const json_t *bare)
     take_back();
 }
 
-static const char *read_wizard_list(void)
-{
-    fill_tables("Another");
-    return arena_strdup(&arena, head.html);
-}
-
 static void test_the_editor(bool is_all)
 {
-    const char *in_wizard = read_wizard_list(), *sections = "";
+    const char *sections = "";
     json_t *bare = read_content();
     struct batch batch = {0};
     size_t n = 0;
@@ -309,8 +296,7 @@ static void test_the_editor(bool is_all)
         if (str_starts(strstr(at, "</a>"), "</a> <span")) {
             continue; /* Every station has it. */
         }
-        if (!is_all && key_list_has(sections, section) &&
-            strstr(in_wizard, FORMAT(TICK "%s\"", key)) != NULL) {
+        if (!is_all && key_list_has(sections, section)) {
             continue;
         }
         sections = FORMAT("%s %s", sections, section);
@@ -337,13 +323,14 @@ static void test_the_editor(bool is_all)
 /* One home screen has no room for all of them. */
 static void test_the_wizard(void)
 {
-    const char *list = read_wizard_list(), *ticks[2] = {"", ""};
-    size_t n = 0;
-    for (const char *at = strstr(list, TICK); at != NULL; at = strstr(at, TICK), n++) {
-        at += strlen(TICK);
-        ticks[n >= 60] = FORMAT("%s&f.take.%.*s=1", ticks[n >= 60], (int)strcspn(at, "\""), at);
+    const char *ticks[2] = {"", ""};
+    struct examples examples;
+    CHECK_INT(
+        examples_read(home.world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &arena, &examples),
+        OK);
+    for (size_t i = 0; i < examples.programmes_len; i++) {
+        ticks[i >= 60] = FORMAT("%s&f.take.%s=1", ticks[i >= 60], examples.programmes[i].key);
     }
-    CHECK(n > 120);
     json_t *bare = read_content();
     const char *first = station;
     for (size_t half = 0; half < 2; half++) {
@@ -356,7 +343,7 @@ static void test_the_wizard(void)
                                           : FORMAT("%.*s%s%s", (int)(id - name), name, first,
                                                    id + strlen(station));
             json_object_set(usual, name, json_object_get(bare, twin));
-            if (is_public(usual, name, "") || copy_is_of_kind(name, "request")) {
+            if (is_public(usual, name, "") || (id != NULL && copy_is_of_kind(name, "request"))) {
                 check_shown(name, page, object);
             }
         }

@@ -5,13 +5,14 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/revision.h"
 #include "hub/web/browser.h"
+#include "hub/web/wizard.h"
 #include "support/check.h"
 
-#define FORM "/counter/setup/"
-#define STATION_BUT_NAME                                                                           \
-    "f.area=East&f.address=1+Main+Road&f.phone=010-61234567&f.hours=Daily&f.opens=8:30&"           \
-    "f.closes=17:30&f.night_phone=13912345678"
-#define ESTATE "f.name.0=Sunny&f.grid.0=0&f.first.0=1&f.last.0=4"
+#define DONE "/setup/done?station="
+#define CLASS(hours)                                                                               \
+    "f.take.series.micro-class=1&f.series.micro-class.days=tue&f.series.micro-class.where=Loft&"   \
+    "f.series.micro-class.hours=" hours
+#define FLOODS "f.take.reports=1&f.take.requests.flood=1&f.handling=any_hour"
 
 struct bench {
     struct counter_world home;
@@ -55,7 +56,7 @@ static void end(struct bench *bench)
 
 static void answer(struct browser *browser, const char *fields, const char *next_page)
 {
-    submit(browser, FORM, fields);
+    submit(browser, WIZARD_FORM, fields);
     settle(browser);
     CHECK_STR(str_starts(browser->address, next_page) ? next_page : browser->address, next_page);
 }
@@ -63,12 +64,10 @@ static void answer(struct browser *browser, const char *fields, const char *next
 static void fill_tables(struct browser *browser, const char *name)
 {
     char fields[256];
-    snprintf(fields, sizeof fields, "f.name=%s&" STATION_BUT_NAME, name);
+    snprintf(fields, sizeof fields, "f.name=%s&" WIZARD_STATION, name);
     look(browser, "/setup/station");
-    answer(browser, fields, "/setup/grids");
-    answer(browser, "f.name.0=North", "/setup/estates");
-    answer(browser, ESTATE, "/setup/programmes");
-    answer(browser, "", "/setup/promises");
+    answer(browser, fields, "/setup/hours");
+    answer(browser, WIZARD_HOURS, "/setup/programmes");
 }
 
 /* Another tab of the same browser, which shows the same page. */
@@ -100,62 +99,69 @@ static void test_bad_input_loses_nothing(struct bench *bench)
 {
     struct browser *head = &bench->head;
     begin(bench);
-    refuse(head, "f.name=&" STATION_BUT_NAME, "f.name");
+    refuse(head, "f.name=&" WIZARD_STATION, "f.name");
     CHECK(says(head, "value=\"1 Main Road\""));
-    refuse(head, "f.name=A&f.phone=ask+us&" STATION_BUT_NAME, "f.phone");
-    refuse(head, "f.name=A&f.night_phone=1391234567&" STATION_BUT_NAME, "f.night_phone");
-    refuse(head, "f.name=A&f.night_phone=+&" STATION_BUT_NAME, "f.night_phone");
-    refuse(head, "f.name=A&f.phone=61234567&" STATION_BUT_NAME, "f.phone");
-    refuse(head, "f.name=A&f.phone=000-0101&" STATION_BUT_NAME, "f.phone");
-    refuse(head, "f.name=A&f.text_phone=010-61234567&" STATION_BUT_NAME, "f.text_phone");
-    refuse(head, "f.name=A&f.opens=25:00&" STATION_BUT_NAME, "f.opens");
-    refuse(head, "f.name=A&f.closes=7:00&" STATION_BUT_NAME, "f.closes");
+    refuse(head, "f.name=A&f.phone=ask+us&" WIZARD_STATION, "f.phone");
+    refuse(head, "f.name=A&f.phone=61234567&" WIZARD_STATION, "f.phone");
+    refuse(head, "f.name=A&f.phone=000-0101&" WIZARD_STATION, "f.phone");
+    refuse(head, "f.name=A&f.text_phone=010-61234567&" WIZARD_STATION, "f.text_phone");
+    answer(head, "f.name=A&f.kind=castle&" WIZARD_STATION, "/setup/station");
+    CHECK(says(head, "Choose a kind of station"));
     look(head, "/setup/programmes");
     settle(head);
     CHECK_STR(head->address, "/setup/station?check=1");
-    answer(head, "f.name=%3Cb%3E%22&" STATION_BUT_NAME, "/setup/grids");
-    refuse(head, "f.name.0=", "f.name.0");
-    refuse(head, "f.name.0=North&f.name.2=North", "f.name.2");
-    refuse(head, "f.name.0=North&f.steward.1=Ms+He", "f.name.1");
-    answer(head, "f.name.0=North&f.name.2=South&move=more", "/setup/grids");
-    CHECK(says(head, "name=\"f.name.7\"") && says(head, "value=\"South\""));
-    answer(head, "f.name.0=North&f.name.2=South", "/setup/estates");
-    refuse(head, "f.grid.0=1&" ESTATE, "f.grid.0");
-    refuse(head, "f.first.0=one&" ESTATE, "f.first.0");
-    refuse(head, "f.first.0=9&" ESTATE, "f.last.0");
-    refuse(head, "f.floors.0=99999999999999999999&" ESTATE, "f.floors.0");
-    refuse(head, ESTATE "&f.name.1=Sunny&f.grid.1=0&f.first.1=3", "f.first.1");
-    answer(head, "f.grid.0=2&" ESTATE "&move=back", "/setup/grids");
-    /* The estate's grid is removed. */
-    answer(head, "f.name.0=North", "/setup/estates");
-    CHECK(says(head, "<option value=\"\">") && says(head, "value=\"Sunny\""));
-    answer(head, ESTATE, "/setup/programmes");
+    answer(head, "f.name=%3Cb%3E%22&" WIZARD_STATION, "/setup/hours");
+    look(head, "/setup/programmes");
+    CHECK_STR(head->location, "/counter/setup/hours");
+    settle(head);
+    refuse(head, "f.night_phone=1391234567&" WIZARD_HOURS, "f.night_phone");
+    answer(head, WIZARD_HOURS, "/setup/programmes");
+    refuse(head, "move=next&" CLASS("soon"), "f.series.micro-class.hours");
 
-    answer(head, "f.take.series.choir=1", "/setup/promises");
     head->is_writer_busy = true;
-    submit(head, FORM, "");
+    submit(head, WIZARD_FORM, "move=next&" CLASS("9:00-10:00"));
     head->is_writer_busy = false;
     CHECK_INT(count_stations(bench), 0);
     close_browser(head);
     enter(bench, head, bench->home.badge);
     look(head, "/setup/programmes");
-    CHECK(says(head, "name=\"f.take.series.choir\" checked"));
-    answer(head, "f.take.series.choir=1&f.take.no.such=1", "/setup/promises");
-    CHECK(says(head, "Choir practice") && says(head, "within 30 minutes"));
-    /* The station is the one that was shown, whatever another tab has ticked since. */
-    struct browser tab = copy_tab(head);
-    look(&tab, "/setup/programmes");
-    answer(&tab, "f.take.series.choir=1&f.take.series.calligraphy=1", "/setup/promises");
-    close_browser(&tab);
-    CHECK_INT(count_stations(bench), 0);
-    answer(head, "", "/content?station=");
+    CHECK(says(head, "value=\"Loft\"") && says(head, "1 will start"));
+    /* The choir has no day and no place, so it stays off. */
+    answer(head, "move=next&f.take.no.such=1&f.take.series.choir=1&" CLASS("9:00-10:00"), DONE);
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
-    CHECK(says(head, "Enrol a kiosk") && says(head, "Have alarms sent to your phones"));
+    CHECK(says(head, "Enrol a kiosk") && says(head, "Connect your group chat"));
     struct arena arena = {0};
     struct revision_load load;
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
     arena_fini(&arena);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
+    end(bench);
+}
+
+static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
+{
+    struct browser *head = &bench->head;
+    begin(bench);
+    fill_tables(head, "First");
+    CHECK(says(head, "value=\"any_hour\""));
+    answer(head, "move=find&f.find=CHOIR+practice", "/setup/programmes");
+    CHECK(says(head, "name=\"f.take.series.choir\" checked"));
+    answer(head, "move=promises&" FLOODS, "/setup/promises");
+    CHECK(says(head, "within 30 minutes") && strstr(head->html, "Damaged road") == NULL);
+
+    look(head, "/setup/hours");
+    submit(head, WIZARD_FORM, WIZARD_WEEK "f.night=no");
+    look(head, "/setup/promises");
+    CHECK(says(head, "within 1 staffed hour") && strstr(head->html, "within 30 minutes") == NULL);
+
+    /* The addresses of the former steps lead to the first one. */
+    look(head, "/setup/grids");
+    settle(head);
+    answer(head, "f.name=First&f.kind=rest-stop&" WIZARD_STATION, "/setup/hours");
+    look(head, "/setup/programmes");
+    CHECK(says(head, "name=\"f.take.lendables.raincoats\" checked"));
+    CHECK(strstr(head->html, "value=\"any_hour\"") == NULL);
+    CHECK_INT(count_stations(bench), 0);
     end(bench);
 }
 
@@ -170,21 +176,21 @@ static void test_repeats_make_one_station(struct bench *bench)
     for (size_t stations = 1; stations <= 2; stations++) {
         fill_tables(head, stations == 1 ? "First" : "Second");
         struct browser tab = copy_tab(head);
-        answer(head, "", "/content?station=");
+        answer(head, "move=next", DONE);
         int64_t revision = revision_in_force(bench->store);
-        answer(&tab, "f.take.series.choir=1", head->address);
+        answer(&tab, "move=next&f.take.series.choir=1", head->address);
         close_browser(&tab);
         if (stations == 1) {
             /* Only the drafts of the manager who finished are gone. */
             CHECK_INT(world_int(bench->store, "SELECT count(DISTINCT member) FROM form_draft"), 1);
-            answer(&other, "", head->address);
+            answer(&other, "move=next", head->address);
         }
         CHECK_INT(revision_in_force(bench->store), revision);
         CHECK_INT(count_stations(bench), stations);
         look(head, "/setup/station");
         CHECK(strstr(head->html, "1 Main Road") == NULL);
     }
-    refuse(head, "f.name=First&" STATION_BUT_NAME, "f.name");
+    refuse(head, "f.name=First&" WIZARD_STATION, "f.name");
     close_browser(&other);
     end(bench);
 }
@@ -211,7 +217,7 @@ static void test_only_a_head_of_all_stations_starts_one(struct bench *bench)
     begin(bench);
     check_turned_away(bench, "", "officer", MEMBER_OFFICER, "There is no station yet. A manager");
     fill_tables(head, "First");
-    answer(head, "", "/content?station=");
+    answer(head, "move=next", DONE);
     str_copy(station, sizeof station, store_catalogue(bench->store)->stations[0].id);
     check_turned_away(bench, station, "local", MEMBER_HEAD, "Only a manager of all stations");
     look(head, "/admin");
@@ -224,6 +230,7 @@ int main(void)
 {
     static struct bench bench;
     test_bad_input_loses_nothing(&bench);
+    test_the_last_step_follows_the_earlier_ones(&bench);
     test_repeats_make_one_station(&bench);
     test_only_a_head_of_all_stations_starts_one(&bench);
     return check_done();

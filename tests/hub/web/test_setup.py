@@ -1,83 +1,91 @@
-"""A new hub in a real browser: the first manager starts a station, and a real kiosk serves it."""
+"""A new hub in a real browser: the first manager starts a station of each kind, and its own kiosk
+prints a slip."""
 
+import json
 import os
-import re
+import sys
 import types
 import unittest
 
-from pages import PageTest
+from pages import TESTS, PageTest
 
 import stage  # pages has put its folder on the path
 from escpos import read_codes
 
-PC, NARROW = (1366, 900), (320, 1100)
-MARKUP = "<s>\"&'"
-STATION = {"name": "幸福社区驿站", "area": "东城街道幸福社区", "address": "幸福路 1 号", "phone": "问前台",
-           "hours": "周一至周六 8:30–18:00", "opens": "8：30", "closes": "17:30",
-           "night_phone": "139 0000 1111"}
+sys.path.append(str(TESTS / "system/stations"))
+
+import stations  # noqa: E402
+
+PC, NARROW = (1366, 768), (320, 1100)
+CLICKS_MAX, TYPED_MAX = 25, 15
+PICTURES_SHOWN = "[...document.images].every(one => !one.checkVisibility() || one.naturalWidth)"
 
 
-class Setup(PageTest):
+class WizardTest(PageTest):
     def resize(self, size):
         self.browser.ask("Emulation.setDeviceMetricsOverride", width=size[0], height=size[1],
                          deviceScaleFactor=1, mobile=False)
 
+    def keep_picture(self, source, name):
+        if os.environ.get("YIZHAN_SHOTS"):
+            source.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"],
+                                           "setup-%s-%s.png" % (self.answers.kind, name)))
+
     def check(self, name):
-        """Checks the page with axe-core, and its width at 320 px."""
+        """Checks the page's pictures, its width at 320 px, and what axe-core finds."""
+        self.browser.wait(PICTURES_SHOWN)
         for size in (NARROW, PC):
             self.resize(size)
+            self.browser.run("scrollTo(0, 0)")
+            self.keep_picture(self.browser, "%s-%d" % (name, size[0]))
             self.assertLessEqual(self.browser.value("document.documentElement.scrollWidth"),
                                  size[0], name)
-            if os.environ.get("YIZHAN_SHOTS"):
-                self.browser.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"],
-                                                     "setup-%s-%d.png" % (name, size[0])))
-        self.assertFalse(self.browser.value("!!document.querySelector('main s')"), name)
         self.check_with_axe(self.browser, name)
 
-    def fill(self, fields, row=""):
-        for key, text in fields.items():
-            self.browser.click("[name='f.%s%s']" % (key, row))
-            self.browser.run("document.activeElement.select()")
-            self.browser.type(text)
+    def answer(self, name, value):
+        """A field takes a click before it is typed into, and a list takes two."""
+        browser, selector = self.browser, "[name='f.%s']" % name
+        field = "document.querySelector(%s)" % json.dumps(selector)
+        if browser.value("!!%s.closest('details:not([open])')" % field):
+            browser.click("details:has(%s) summary" % selector)
+        kind = browser.value(field + ".type")
+        if kind == "select-one":  # A headless browser cannot show the open list.
+            browser.clicks += 2
+            browser.run("%s.value = '%s'; %s.dispatchEvent(new Event('input', {bubbles: true}))"
+                        % (field, value, field))
+            return
+        browser.click(selector + ("[value='%s']" % value if kind == "radio" else ""))
+        if kind not in ("radio", "checkbox"):
+            self.typed += 1
+            browser.run("document.activeElement.select()")
+            browser.press("Backspace", 8)
+            browser.type(value)
 
-    def finish_step(self, name):
-        """Checks the step in both languages, which must keep what was typed, and goes on."""
-        self.browser.follow("[value=next]")
-        self.assertNotIn("/" + name, self.browser.value("location.pathname"), self.browser.text())
-        self.browser.follow("[value=back]")
-        self.check("zh-" + name)
-        self.browser.switch_language()
-        self.check("en-" + name)
-        self.browser.switch_language()
-        self.browser.follow("[value=next]")
-
-    def start_station(self):
-        browser = self.browser
-        self.fill(STATION)
-        browser.follow("[value=next]")
-        browser.wait("document.activeElement.matches('[name=\"f.phone\"][aria-invalid]')")
-        self.check("zh-problem")
-        self.fill({"phone": "010-61234567"})
-        self.finish_step("station")
-        self.fill({"name": "东片", "steward": "小何", "steward_phone": "139 1234 5678"}, ".0")
-        self.fill({"name": MARKUP}, ".1")
-        self.finish_step("grids")
-        self.fill({"name": "阳光苑", "first": "9", "last": "4", "floors": "6", "rooms": "2"}, ".0")
-        browser.follow("[value=next]")
-        self.check("zh-estate-problem")
-        self.fill({"first": "1"}, ".0")
-        self.finish_step("estates")
-        for key in ("series.choir", "rooms.meeting", "menus.demo-rider"):
-            browser.click("[name='f.take.%s']" % key)
-        self.check("zh-programmes")
-        browser.follow("[value=next]")
-        self.assertIn("30 分钟内有人来", browser.text())
-        self.check("zh-promises")
-        browser.follow("[value=next]")
-        self.assertIn("“幸福社区驿站”开通了", browser.text())
-        self.check("zh-done")
-        browser.switch_language()
-        self.check("en-done")
+    def start_station(self, answers, promise, is_english=False):
+        """The last step must come to show the promise without being sent."""
+        self.answers, own = answers, stations.start_empty_hub(self.stage)
+        self.hub = own.hub
+        browser = self.browser = self.open_browser()
+        self.resize(PC)
+        self.sign_in(browser, own)
+        if is_english:
+            browser.follow(".language")
+        browser.clicks = self.typed = 0
+        for step, fields in (("station", {"kind": answers.kind, **answers.station}),
+                             ("hours", answers.hours), ("programmes", answers.programmes)):
+            self.assertEqual(browser.value("location.pathname"), "/counter/setup/" + step)
+            for name, value in fields.items():
+                self.answer(name, value)
+            if step == "programmes":
+                browser.wait("document.body.innerText.includes(%s)" % json.dumps(promise))
+            self.check(step)
+            browser.follow("[value=next]")
+        self.assertEqual(browser.value("location.pathname"), "/counter/setup/done", browser.text())
+        print("%s: %d clicks, %d typed fields" % (answers.kind, browser.clicks, self.typed))
+        self.assertLessEqual(browser.clicks, CLICKS_MAX)
+        self.assertLessEqual(self.typed, TYPED_MAX)
+        self.check("done")
+        return self.enrol_kiosk()
 
     def enrol_kiosk(self):
         self.browser.follow("main [href*='/admin/enrol']")
@@ -92,59 +100,62 @@ class Setup(PageTest):
         kiosk.start().scan_until(code, lambda tree: "还没有登记码" not in tree.text())
         kiosk.wait_online()
         kiosk.wait(lambda tree: tree.has("menu.report"), "the home screen")
+        self.assertIn(self.answers.station["name"], kiosk.settled().text())
+        self.keep_picture(kiosk, "home")
         return kiosk
 
-    def add_wish_wall(self):
-        self.browser.follow("main [href*='/programmes']")
-        self.check("en-offers")
-        self.browser.switch_language()
-        self.check("zh-offers")
-        self.browser.follow("main [href*='/pages.wishes']")
-        self.assertIn("3 个工作日内联系您核实", self.browser.text())
-        self.check("zh-offer")
-        self.browser.switch_language()
-        self.check("en-offer")
-        self.browser.follow(".adopt button")
-        self.browser.follow("[data-part=publish]")
-        self.browser.go("/content")
-
-    def test_a_manager_starts_the_first_station(self):
-        empty = os.path.join(self.stage.folder, "empty")
-        os.mkdir(empty)
-        self.hub = stage.Hub(self.stage, content=empty, counter=True)
-        self.stage.hubs.append(self.hub)
-        said = self.hub.ctl("setup", "--name", "周站长", "--address", self.hub.url)
-        self.hub.start()
-        self.browser = self.open_browser()
-        self.resize(PC)
-        self.sign_in(self.browser, types.SimpleNamespace(
-            badge=re.search(r"YZB-\S+", said)[0], pin=re.search(r"^ +(\d{6})$", said, re.M)[1]))
-        self.start_station()
-        self.add_wish_wall()
-
-        kiosk = self.enrol_kiosk()
-        self.assertIn(STATION["name"], kiosk.settled().text())
-        if os.environ.get("YIZHAN_SHOTS"):
-            kiosk.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"], "setup-kiosk.png"))
-        self.assertIn("心愿墙", kiosk.tap("menu.together").text())
-        kiosk.tap("nav.home")
-        self.assertIn("小何", kiosk.tap("menu.community").text())
-        kiosk.tap("nav.home")
-        for what in ("menu.report", "路灯坏了", "item.go", "place.home", "阳光苑", "place.1",
-                     "field.what.out", "contact.none", "submit"):
+    def get_slip(self, kiosk, report, *taps):
+        """Returns the last screen, once the printed slip has the ticket that the hub has stored."""
+        for what in taps:
             kiosk.tap(what)
-        self.assertEqual(len(self.hub.wait_report("request")), 1)
-        self.browser.go("/content")
-        self.assertNotIn("Enrol a kiosk", self.browser.text())
-        self.assertIn("Add colleagues", self.browser.text())
-        self.browser.go("/requests")
-        self.assertIn("阳光苑", self.browser.text())
+        row, = self.hub.wait_report(report)
+        kiosk.wait(lambda tree: any(slip.is_cut for slip in kiosk.slips()), "the slip")
+        self.assertIn(row["ticket"], read_codes(kiosk.slips()[0].pbm(margin_dots=24)))
+        self.keep_picture(kiosk, "result")
+        return kiosk.settled().text()
 
-        self.assertEqual(self.hub.stop(), 0)
-        self.hub.start()
+
+class RestStop(WizardTest):
+    def test_it_opens_on_the_riders_screen(self):
+        kiosk = self.start_station(stations.REST_STOP, "1 个工作日内转告")
+        self.assertIn("签到", kiosk.tree().text())
+        self.assertFalse(kiosk.tree().has("menu.book"))
+        self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())
+        for what in ("路灯坏了", "item.go"):
+            kiosk.tap(what)
+        kiosk.type("K12")
+        result = self.get_slip(kiosk, "request", "form.next", "field.what.out", "contact.none",
+                               "submit")
+        self.assertIn("14:00", result)
+
+        self.browser.go("")
+        self.check("today")
+        self.assertNotIn("登记驿站机", self.browser.text())
+        self.assertIn("添加同事", self.browser.text())
+        self.browser.follow(".next-steps [href*='/add/wecom']")
+        self.browser.wait_for("[name$=url]")
         self.assertIn("Station started with the wizard", self.hub.ctl("revisions"))
         self.hub.ctl("export", "exported")
         self.assertIn(" 0 errors", self.stage.ctl("check", "exported"))
+
+
+class Centre(WizardTest):
+    def test_a_resident_books_the_managers_own_day_and_place(self):
+        kiosk = self.start_station(stations.CENTRE, "每周五 15:00–16:00，榕树厅")
+        kiosk.tap("menu.book")
+        session, = kiosk.tap("day.3").ids("session.")
+        self.assertIn("榕树厅", kiosk.tap(session).text())
+        result = self.get_slip(kiosk, "booking", "session.book", "contact.none", "submit")
+        self.assertIn("周五 15:00", result)
+
+
+class Point(WizardTest):
+    def test_a_message_is_due_when_somebody_is_there(self):
+        kiosk = self.start_station(stations.POINT, "4 will start", is_english=True)
+        self.assertFalse(kiosk.tree().has("menu.lend"))
+        result = self.get_slip(kiosk, "request", "menu.message", "item.go", "想问小票上的事",
+                               "form.next", "contact.none", "submit")
+        self.assertIn("12:00", result)
 
 
 if __name__ == "__main__":

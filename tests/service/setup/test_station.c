@@ -6,7 +6,7 @@
 #include "features/emergency/content.h"
 #include "features/escalation/on_duty.h"
 #include "service/registry/features.h"
-#include "service/setup/examples.h"
+#include "service/setup/questions.h"
 #include "service/setup/station.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -18,22 +18,12 @@ struct bench {
     struct arena arena;
     struct arena scratch; /* holds what belongs to one station, and is emptied for the next */
     struct clerk head;
-    struct setup_answers answers;
+    struct setup_order order;
     const struct content_row *demo; /* all of kiosk-config */
     size_t demo_len;
     const char *demo_words[DEMO_WORDS_MAX];
     size_t demo_words_len;
 };
-
-static void fill_row(struct bench *bench, enum setup_table table, size_t row,
-                     const char *const *texts)
-{
-    for (size_t i = 0; texts[i] != NULL; i++) {
-        bench->answers.cells[table][row][i].text = texts[i];
-    }
-}
-#define FILL(bench, table, row, ...)                                                               \
-    fill_row(bench, table, row, (const char *[]){__VA_ARGS__, NULL})
 
 static void add_demo_word(struct bench *bench, const json_t *value)
 {
@@ -75,17 +65,21 @@ static void begin(struct bench *bench)
                            &report, &bench->demo, &bench->demo_len),
               OK);
     gather_demo_words(bench);
-    FILL(bench, SETUP_STATION, 0, "幸福驿站", "东城街道幸福社区", "幸福路 1 号", "010-61234567",
-         "13900001111", "", "周一至周六", "8:30", "17:30");
-    FILL(bench, SETUP_GRIDS, 0, "东片", "小何", "13912345678");
-    FILL(bench, SETUP_GRIDS, 2, "西片");
-    FILL(bench, SETUP_ESTATES, 0, "阳光苑", "0", "1", "4", "2", "6", "2");
-    FILL(bench, SETUP_ESTATES, 1, "柳树胡同", "2", "1", "30");
-    FILL(bench, SETUP_ESTATES, 3, "阳光苑", "0", "5", "", "1", "18", "4");
+    struct station_kinds kinds;
+    CHECK_INT(kinds_read(&bench->arena, &kinds), OK);
+    bench->order = (struct setup_order){
+        .by = &bench->head.member,
+        .kind = "centre",
+        .answers.texts = {"幸福驿站", "东城街道幸福社区", "幸福路 1 号", "010-61234567", ""},
+        .week = kinds_find(&kinds, "centre")->week,
+        .night_phone = "13900001111",
+        .facts = json_object(),
+        .today = day_of_instant(TEST_NOW)};
 }
 
 static void end(struct bench *bench)
 {
+    json_decref(bench->order.facts);
     link_hub_stop(&bench->world.hub);
     fixture_remove(bench->world.folder);
     arena_fini(&bench->arena);
@@ -96,16 +90,12 @@ static void end(struct bench *bench)
 static const char *start_station(struct bench *bench, const char *const *programmes, size_t n)
 {
     struct store *store = bench->world.hub.store;
-    const struct setup_order order = {.by = &bench->head.member,
-                                      .answers = &bench->answers,
-                                      .programmes = programmes,
-                                      .programmes_len = n,
-                                      .today = day_of_instant(TEST_NOW)};
+    struct setup_order order = bench->order;
+    order.programmes = programmes;
+    order.programmes_len = n;
     const char *station = "";
     arena_fini(&bench->scratch);
-    for (int table = 0; table < SETUP_TABLES; table++) {
-        CHECK(setup_check(store, &bench->answers, (enum setup_table)table, LANG_EN, &bench->arena));
-    }
+    CHECK(setup_check(store, &order.answers, LANG_EN, &bench->arena));
     CHECK_INT(store_begin(store), OK);
     CHECK_INT(setup_start_station(store, &order, &bench->scratch, &station), OK);
     return station;
@@ -164,6 +154,20 @@ static void check_export(struct bench *bench)
     CHECK_INT(revision_compare(bench->world.hub.store, rows, n, &revision), REVISION_SAME);
 }
 
+/* Gives days, hours and places. A programme that needs more stays off. */
+static void answer(struct bench *bench, struct questions questions)
+{
+    static const char *const answers[QUESTION_TYPES] = {[QUESTION_TEXT] = "榕树厅",
+                                                        [QUESTION_RHYTHM] = "tue",
+                                                        [QUESTION_HOURS] = "9:00-17:00",
+                                                        [QUESTION_WEEKDAYS] = "mon,thu"};
+    for (const struct question *one = questions.all; one < questions.all + questions.n; one++) {
+        if (one->is_required && answers[one->type] != NULL) {
+            json_object_set_new(bench->order.facts, one->name, json_string(answers[one->type]));
+        }
+    }
+}
+
 static size_t list_programmes(struct bench *bench, const char **keys)
 {
     struct examples examples;
@@ -173,6 +177,7 @@ static size_t list_programmes(struct bench *bench, const char **keys)
     CHECK(examples.programmes_len > 130 && examples.programmes_len <= PROGRAMMES_MAX);
     for (size_t i = 0; i < examples.programmes_len && i < PROGRAMMES_MAX; i++) {
         keys[i] = examples.programmes[i].key;
+        answer(bench, questions_list(&examples, &examples.programmes[i], LANG_ZH));
     }
     return examples.programmes_len;
 }
@@ -210,8 +215,52 @@ static void test_no_programme_and_all(struct bench *bench)
     CHECK_STR(catalogue->stations[0].phone, "010-61234567");
     CHECK(!catalogue->stations[0].has_counter_page);
     check_somebody_is_called(catalogue, id);
-    CHECK_INT(catalogue->grids_len, 2);
-    CHECK_INT(catalogue->estates_len, 2);
+    CHECK_INT(catalogue->grids_len, 0);
+    CHECK_INT(catalogue->estates_len, 0);
+    end(bench);
+}
+
+/* Returns how many of the station's promises run through the night, and counts its alarms apart. */
+static size_t count_night_promises(struct store *store, const char *station, size_t *alarms)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    size_t n = *alarms = 0;
+    for (size_t i = 0; i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        bool is_for_visitors = kind->visitors != 0 && request_is_offered(kind, station);
+        for (size_t u = 0; is_for_visitors && u < kind->urgencies_len; u++) {
+            const struct urgency *one = &kind->urgencies[u];
+            bool is_plain = one->term.unit == TERM_MINUTES || kind->answer_hours > 0 ||
+                            (one->term.unit == TERM_HOURS && one->term.n < 7 * 24);
+            *alarms += one->is_danger;
+            n += is_plain && (!one->is_danger || one->is_arrival);
+        }
+    }
+    return n;
+}
+
+static void test_promises_fit_the_hours(struct bench *bench)
+{
+    static const struct {
+        const char *kind, *night_phone;
+        enum handling handling;
+    } cases[] = {{"centre", "13900001111", HANDLING_ANY_HOUR},
+                 {"rest-stop", "", HANDLING_ANY_HOUR},
+                 {"point", "", HANDLING_RELAY}};
+    const char *keys[PROGRAMMES_MAX];
+    begin(bench);
+    struct store *store = bench->world.hub.store;
+    size_t n = list_programmes(bench, keys), alarms = 0;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        bench->order.kind = bench->order.answers.texts[SETUP_NAME] = cases[i].kind;
+        bench->order.night_phone = cases[i].night_phone;
+        bench->order.handling = cases[i].handling;
+        const char *id = start_station(bench, keys, n);
+        CHECK_INT(store_commit(store), OK);
+        CHECK_INT(count_night_promises(store, id, &alarms) > 0, i == 0);
+        CHECK_INT(alarms, 1);
+    }
+    check_export(bench);
     end(bench);
 }
 
@@ -251,7 +300,7 @@ static void test_further_stations_change_nothing_else(struct bench *bench)
     for (size_t i = 0; i < 2; i++) {
         const struct content_row *before = NULL;
         size_t before_len = read_rows(bench, &before);
-        FILL(bench, SETUP_STATION, 0, names[i]);
+        bench->order.answers.texts[SETUP_NAME] = names[i];
         const char *id = start_station(bench, keys, n);
         CHECK_INT(store_commit(store), OK);
         check_rows_stay(bench, before, before_len);
@@ -265,6 +314,7 @@ int main(void)
 {
     static struct bench bench;
     test_no_programme_and_all(&bench);
+    test_promises_fit_the_hours(&bench);
     test_further_stations_change_nothing_else(&bench);
     return check_done();
 }

@@ -12,12 +12,12 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
 from plain_client import PATIENCE_S, Client, Page  # noqa: E402
 
 WIZARD = (
-    {"name": "幸福社区驿站", "area": "幸福社区", "address": "幸福路 1 号", "phone": "010-61234567",
-     "hours": "每天 8:30–18:00", "opens": "8:30", "closes": "17:30", "night_phone": "13900001111"},
-    {"name.0": "东片"},
-    {"name.0": "阳光苑", "first.0": "1", "last.0": "4", "floors.0": "6", "rooms.0": "2"},
-    {"take.rooms.meeting": "1"},
-    {},  # The manager reads what the programme promises.
+    {"kind": "point", "name": "幸福社区驿站", "area": "幸福社区", "address": "幸福路 1 号",
+     "phone": "010-61234567"},
+    {"night": "yes", "night_phone": "13900001111",
+     **{day + ".open": "0:00-24:00" for day in "mon tue wed thu fri sat sun holidays".split()}},
+    {"take.rooms.meeting": "1", "rooms.meeting.days": "mon,tue,wed,thu,fri,sat,sun",
+     "rooms.meeting.hours": "9:00-21:00", "rooms.meeting.where": "里屋"},
 )
 
 
@@ -41,10 +41,8 @@ class StaffPC(Client):
         page = self.get("/counter")
         for answers in WIZARD:
             typed = {"f." + key: text for key, text in answers.items()}
-            form, = (form for form in page.forms
-                     if ("move", "next") in form.buttons and typed.keys() <= form.fields.keys())
-            offered = {name: values[0] for name, values in form.fields.items()
-                       if ".take." not in name or not answers}
+            form, = (form for form in page.forms if ("move", "next") in form.buttons)
+            offered = {name: value for name, value in form.shown.items() if ".take." not in name}
             page = self.submit(form, {**offered, **typed, "move": "next"})
         assert "开通了" in page.body.decode(), page.body.decode()
 

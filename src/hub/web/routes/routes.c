@@ -133,7 +133,7 @@ static const struct route {
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
 
     /* The pictures of the preview card */
-    {PREVIEW_PICTURES "*", preview_show_picture, NULL, NAV_CONTENT, 0},
+    {PREVIEW_PICTURES "*", preview_show_picture, NULL, NAV_CONTENT, ROUTE_SETUP},
 
     /* Pictures of information pages. dispatch takes the forms at PICTURES_UPLOAD. */
     {PICTURES_UPLOAD "/*", pictures_show, NULL, NAV_CONTENT, 0},
@@ -180,6 +180,9 @@ static const struct route {
 
     /* Starting a station */
     {SETUP_ROOT, setup_show_start, NULL, NAV_ADMIN, ROUTE_SETUP},
+    {SETUP_PICTURES "*", setup_show_picture, NULL, NAV_ADMIN, ROUTE_SETUP},
+    {SETUP_FOLLOW, NULL, setup_take_typing, NAV_ADMIN, ROUTE_SETUP | ROUTE_NO_DRAFT},
+    {SETUP_DONE, setup_show_done, NULL, NAV_NONE, 0},
     {SETUP_ROOT "/*", setup_show_step, setup_take_step, NAV_ADMIN, ROUTE_SETUP},
 
     /* Pages that are data. navigation.c knows the entry of each ledger. */

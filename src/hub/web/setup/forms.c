@@ -3,20 +3,20 @@
 
 #include "base/str.h"
 #include "hub/form/form.h"
-#include "hub/web/setup/steps.h"
+#include "hub/web/setup/rows.h"
 #include "service/setup/station.h"
 
 /* The order on its way to the writer. */
 struct order_job {
     struct job_addition addition; /* first, so that one leads to the other */
     struct arena arena;
-    struct setup_answers answers;
     struct setup_order order;
 };
 
 static void destroy_order(struct job_addition *addition)
 {
     struct order_job *order_job = (struct order_job *)addition;
+    json_decref(order_job->order.facts);
     arena_fini(&order_job->arena);
     free(order_job);
 }
@@ -33,7 +33,7 @@ static void erase_drafts(struct counter_job *job, struct store *store)
 
 static const char *link_done(struct arena *arena, const char *station)
 {
-    return arena_printf(arena, COUNTER_CONTENT "?station=%s&" SETUP_STARTED "=1", station);
+    return arena_printf(arena, SETUP_DONE "?station=%s", station);
 }
 
 static void store_station(struct counter_job *job, struct store *store)
@@ -52,38 +52,57 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 {
     const char *link = is_stored && job->status == OK
                            ? job->onward
-                           : counter_add_query(arena, step_link(arena, STEP_PROMISES),
+                           : counter_add_query(arena, step_link(arena, STEP_PROGRAMMES),
                                                job->status == ERR_PARSE ? "why=unfit" : "why=busy");
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
 }
 
-static enum counter_next start_job(struct turn *turn, bool is_first)
+/* The order outlasts the turn, so it gets its own copy of each text. */
+static void keep_texts(struct setup_order *order, struct arena *arena)
+{
+    const char **keys = arena_array(arena, order->programmes_len, sizeof *keys);
+    for (size_t i = 0; i < order->programmes_len; i++) {
+        keys[i] = arena_strdup(arena, order->programmes[i]);
+    }
+    for (int i = 0; i < SETUP_FIELDS; i++) {
+        order->answers.texts[i] = arena_strdup(arena, order->answers.texts[i]);
+    }
+    order->programmes = keys;
+    order->kind = arena_strdup(arena, order->kind);
+    order->night_phone = arena_strdup(arena, order->night_phone);
+}
+
+/* It reads the form and not the draft, so it starts what was shown, whatever another tab ticks. */
+static enum counter_next start_job(struct wizard *wizard, bool is_first)
 {
     static const struct job_steps steps = {NULL, store_station, finish};
-    const struct env *env = turn->counter->env;
+    struct turn *turn = wizard->turn;
+    if (!wizard_read_examples(wizard)) {
+        return COUNTER_ANSWERS;
+    }
+    wizard->fields = turn->request->form;
+    struct setup_rows rows = setup_rows_read(wizard);
+    if (rows.is_suggestion || rows.has_mistake) {
+        return step_go_to_problems(turn, STEP_PROGRAMMES);
+    }
     struct order_job *order_job = xalloc(sizeof *order_job);
     order_job->addition = (struct job_addition){erase_drafts, destroy_order};
-    for (int table = 0; table < SETUP_TABLES; table++) {
-        step_read_table(step_draft(turn, table).fields, (enum setup_table)table, &order_job->arena,
-                        &order_job->answers);
-    }
-    turn->job->admin.by = turn->member;
-    order_job->order = (struct setup_order){.by = &turn->job->admin.by,
-                                            .answers = &order_job->answers,
-                                            .is_first = is_first,
-                                            .needs_counter_page = !turn->request->is_for_all,
-                                            .today = day_of_instant(env->wall(env->ctx))};
-    step_read_programmes(turn->request->form, &order_job->arena, &order_job->order);
     turn->job->addition = &order_job->addition;
+    turn->job->admin.by = turn->member;
+    order_job->order = setup_rows_make_order(wizard, &rows);
+    order_job->order.by = &turn->job->admin.by;
+    order_job->order.is_first = is_first;
+    keep_texts(&order_job->order, &order_job->arena);
     turn->job->steps = &steps;
     return COUNTER_CHANGES;
 }
 
 enum counter_next setup_take_step(struct turn *turn)
 {
+    struct wizard wizard;
     const char *form = turn->request->form;
-    int step = step_require(turn);
-    if (step < 0) {
+    int step = step_find(turn->rest);
+    if (!wizard_enter(turn, step < SETUP_STEPS ? step : -1, &wizard)) {
         return COUNTER_ANSWERS;
     }
     const char *move = form_take_pasted(form, "move", false, turn->arena);
@@ -95,16 +114,14 @@ enum counter_next setup_take_step(struct turn *turn)
         counter_discard_draft(turn, link);
         return turn_go(turn, link_done(turn->arena, started));
     }
-    if (str_equal(move, "more")) {
-        return turn_go(turn, counter_add_query(turn->arena, link, "more=1"));
-    }
     if (str_equal(move, "back") && step > 0) {
         return turn_go(turn, step_link(turn->arena, step - 1));
     }
-    int unfinished = step_find_unfinished(turn, step_read_answers(turn), step + 1);
-    if (unfinished >= 0) {
-        return step_go_to_problems(turn, unfinished);
+    if (wizard.unfinished <= step && wizard.unfinished < STEP_PROGRAMMES) {
+        return step_go_to_problems(turn, wizard.unfinished);
     }
-    return step == STEP_PROMISES ? start_job(turn, is_first)
-                                 : turn_go(turn, step_link(turn->arena, step + 1));
+    if (step < STEP_PROGRAMMES || str_equal(move, "promises")) {
+        return turn_go(turn, step_link(turn->arena, step + 1));
+    }
+    return str_equal(move, "next") ? start_job(&wizard, is_first) : turn_go(turn, link);
 }

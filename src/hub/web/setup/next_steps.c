@@ -1,12 +1,15 @@
-/* The card with which the wizard ends. It stays on the editor's start page until all is done. */
+/* The list with which the wizard ends. For a while, the start page shows what is left of it. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/manage.h"
 #include "core/staff/member.h"
+#include "core/store/revision.h"
 #include "features/escalation/reach.h"
 #include "features/notifications/pages.h"
 #include "hub/web/frame.h"
 #include "hub/web/setup/setup.h"
+
+enum { REMINDER_DAYS = 14 };
 
 static bool has_kiosk(const struct html *html, const char *station)
 {
@@ -35,52 +38,94 @@ static const struct step {
      MSG_SETUP_THEN_ALARMS_LINE},
 };
 
+enum { STEPS = sizeof steps / sizeof steps[0] };
+
+static void put_robots(struct html *html, const char *station)
+{
+    html_write(html, "<div class=\"line\">");
+    for (enum messaging_kind kind = 0; kind < MESSAGING_KIND_COUNT; kind++) {
+        const char *name = messaging_kind_name(kind);
+        if (messaging_kind_is_robot(kind)) {
+            const char *link =
+                html_address(html->arena, COUNTER_ROOT COUNTER_LEDGER "/messages/add/%s?station=%s",
+                             name, station);
+            html_button(html, (struct web_button){html_say_word(html, "channel_kind", name),
+                                                  .classes = "little", .href = link});
+        }
+    }
+    html_write(html, "</div>");
+}
+
 static void put_step(struct html *html, const struct step *step, const char *station)
 {
     html_write(html,
-               "<li>%s<div class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT
-               "%s?station=%s\">%s</a>"
-               "<small>%s</small></div></li>\n",
+               "<li>%s<div class=\"grow text\"><a class=\"open\" href=\"" COUNTER_ROOT
+               "%s?station=%s\">%s</a><small>%s</small></div>",
                markup_icon(html, step->icon), step->path, station, html_say(html, step->name),
                html_say(html, step->line));
+    if (step->is_done != NULL && step->is_done(html, station)) {
+        html_write(html, "<span class=\"tag green\">%s</span>",
+                   html_say(html, MSG_SETUP_THEN_DONE));
+    } else if (step->is_done == has_channel) {
+        put_robots(html, station);
+    } else {
+        html_write(html, "%s", markup_icon_as(html, "next", "i caret pc-only"));
+    }
+    html_write(html, "</li>\n");
 }
 
-static void put_steps(const struct turn *turn, struct html *html, const char *station)
+static void put_card(struct html *html, enum msg title, const struct step *all, size_t n,
+                     const char *station)
 {
-    const struct station *found = catalogue_find_station(store_catalogue(html->store), station);
-    if (!admin_may(&turn->member, station)) {
-        return;
+    html_card_begin(html, (struct web_card){html_say(html, title), .classes = "next-steps"});
+    html_write(html, "<ul class=\"rows\">");
+    for (size_t i = 0; i < n; i++) {
+        put_step(html, &all[i], station);
     }
-    if (turn_query(turn, SETUP_STARTED) != NULL) {
-        (void)str_copy(turn->session->station, sizeof turn->session->station, station);
-        struct markup content = html_format(html, "<span><b>%s</b><br>%s</span>",
-                                            html_say(html, MSG_SETUP_DONE, found->name),
-                                            html_say(html, MSG_SETUP_THEN_CONTENT_LINE));
-        html_notice_box(html, (struct web_notice){"good setup-done", content, .is_outcome = true});
-    }
-    size_t mark = html_mark(html);
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        if (!steps[i].is_done(html, station)) {
-            put_step(html, &steps[i], station);
-        }
-    }
-    struct markup rows = html_cut(html, mark);
-    if (!markup_is_empty(rows)) {
-        html_card_begin(html,
-                        (struct web_card){html_say(html, MSG_SETUP_THEN), .classes = "next-steps"});
-        html_write(html, "<ul class=\"rows\">%s</ul>", rows);
-        html_card_end(html);
-    }
+    html_write(html, "</ul>");
+    html_card_end(html);
 }
 
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station)
 {
-    const struct web_button open = {
-        html_say(html, MSG_PROGRAMMES_OPEN), "plus", "little",
-        .href = arena_printf(html->arena, COUNTER_ROOT SETUP_PROGRAMMES "?station=%s", station)};
-    put_steps(turn, html, station);
-    struct markup content =
-        html_format(html, "<span class=\"grow text\">%s</span>%s",
-                    html_say(html, MSG_PROGRAMMES_INVITATION), markup_button(html, open));
-    html_notice_box(html, (struct web_notice){"to-programmes", .content = content});
+    struct step left[STEPS];
+    size_t n = 0;
+    if (!admin_may(&turn->member, station) ||
+        html->now > revision_find_setup(html->store) + (instant)REMINDER_DAYS * DAY_S) {
+        return;
+    }
+    station = station[0] != '\0' ? station : navigation_make(turn).station;
+    for (size_t i = 0; i < STEPS; i++) {
+        if (!steps[i].is_done(html, station)) {
+            left[n++] = steps[i];
+        }
+    }
+    if (n > 0) {
+        put_card(html, MSG_SETUP_THEN, left, n, station);
+    }
+}
+
+enum counter_next setup_show_done(struct turn *turn)
+{
+    static const struct step later[] = {
+        {NULL, COUNTER_CONTENT, "board", MSG_SETUP_THEN_PROGRAMMES, MSG_SETUP_THEN_PROGRAMMES_LINE},
+        {NULL, COUNTER_CONTENT "/grid", "map", MSG_SETUP_THEN_GRID, MSG_SETUP_THEN_GRID_LINE},
+        {NULL, COUNTER_CONTENT "/estate", "building", MSG_SETUP_THEN_ESTATE,
+         MSG_SETUP_THEN_ESTATE_LINE},
+    };
+    struct html html;
+    const struct station *station =
+        catalogue_find_station(store_catalogue(turn->store), turn->station);
+    if (station == NULL || !admin_may(&turn->member, station->id)) {
+        return turn_go(turn, "");
+    }
+    if (!turn->request->is_by_itself) {
+        (void)str_copy(turn->session->station, sizeof turn->session->station, station->id);
+    }
+    frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "column setup-done");
+    html_begin_head(&html, html_say(&html, MSG_SETUP_DONE, station->name));
+    html_write(&html, "<p class=\"muted\">%s</p></div>\n", html_say(&html, MSG_SETUP_DONE_LINE));
+    put_card(&html, MSG_SETUP_THEN, steps, STEPS, station->id);
+    put_card(&html, MSG_SETUP_LATER, later, sizeof later / sizeof later[0], station->id);
+    return frame_end(turn, &html);
 }

@@ -1,5 +1,5 @@
 /* The pages of the wizard. */
-#include "base/str.h"
+#include "core/i18n/opening_words.h"
 #include "hub/web/frame.h"
 #include "hub/web/health/findings.h"
 #include "hub/web/setup/steps.h"
@@ -31,100 +31,105 @@ enum counter_next setup_show_start(struct turn *turn)
 
 /* ---- steps ---- */
 
-static void put_head(const struct turn *turn, struct html *html, int step)
+static struct markup summarise_step(const struct wizard *wizard, struct html *html, int step)
 {
+    if (step == STEP_HOURS) {
+        return html_some(
+            html, "<small>%s</small>",
+            opening_say(html->arena, html->lang, &wizard->hours.week, OPENING_STAFFED));
+    }
+    return html_format(html, "<small>%s<br>%s</small>", wizard->answers.texts[SETUP_NAME],
+                       examples_text(yaml_get(wizard->kind->entry, "name"), html->lang));
+}
+
+static void put_side(const struct wizard *wizard, struct html *html, int current)
+{
+    html_write(
+        html,
+        "<p class=\"brand\">%s<span><b>%s</b><small>%s</small></span></p><ol class=\"stages\">",
+        markup_icon(html, "home"), html_say(html, MSG_SETUP_TITLE),
+        html_say(html, MSG_SETUP_SUBTITLE));
+    for (int step = 0; step < SETUP_STEPS; step++) {
+        html_write(html,
+                   "<li><a href=\"" COUNTER_ROOT "%s\"%a><b>%s</b><span>%s%s</span></a></li>\n",
+                   step_link(html->arena, step),
+                   html_attribute(html, "aria-current", step == current ? "step" : NULL),
+                   step < current ? markup_icon(html, "check") : html_format(html, "%d", step + 1),
+                   html_say_word(html, "setup_step", step_word(step)),
+                   step < current ? summarise_step(wizard, html, step) : MARKUP(""));
+    }
+    html_write(html, "</ol>");
+    if (!setup_is_needed(html->store)) {
+        html_write(html, "<a href=\"" COUNTER_ROOT "\">%s%s</a>", markup_icon(html, "back"),
+                   html_say(html, MSG_SETUP_LEAVE));
+    }
+}
+
+static void begin_form(const struct wizard *wizard, struct html *html, int step)
+{
+    struct web_draft draft = step_draft(wizard->turn, step);
+    html_form_with(html, draft.link, step == STEP_PROGRAMMES ? "split" : "stack",
+                   html_attributes(html, " id=\"setup-%s\"", step_word(step)));
+    draft_put_permit(html, &draft);
+    html_hidden(html, SETUP_SEEN, step > 0 ? wizard->kind->id : "1");
+    html_hidden(html, "first", setup_is_needed(html->store) ? "1" : "");
+    html_hidden(html, "started", step > 0 ? wizard->answers.texts[SETUP_NAME] : "");
+}
+
+static enum counter_next show_page(struct wizard *wizard, int page)
+{
+    struct html html;
+    struct turn *turn = wizard->turn;
     const char *why = turn_query(turn, "why");
-    const char *welcome = setup_is_needed(turn->store) ? html_say(html, MSG_SETUP_WELCOME) : NULL;
-    html_begin_head(html, text_get(html->lang, MSG_SETUP_TITLE));
-    html_write(html, "%s</div>\n<ol class=\"setup-steps\">",
-               html_some(html, "<p class=\"muted\">%s</p>", welcome));
-    for (int i = 0; i < SETUP_STEPS; i++) {
-        html_write(html, "<li%a><b>%d</b> %s</li>",
-                   html_attribute(html, "aria-current", i == step ? "step" : NULL), i + 1,
-                   html_say_word(html, "setup_step", step_word(i)));
+    frame_begin_side(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE));
+    put_side(wizard, &html, page == PAGE_PROMISES ? STEP_PROGRAMMES : page);
+    frame_end_side(turn, &html, page == PAGE_PROMISES ? "setup column" : "setup");
+    html_begin_head(&html, html_say_word(&html, "setup_ask", step_word(page)));
+    html_write(&html, "<p class=\"muted\">%s</p></div>\n",
+               html_say_word(&html, "setup_about", step_word(page)));
+    html_outcome(&html, "bad", why != NULL ? text_word(html.lang, "setup_failure", why) : NULL);
+    if (page == PAGE_PROMISES) {
+        step_put_promises(wizard, &html);
+        return frame_end(turn, &html);
     }
-    html_write(html, "</ol>\n");
-    html_outcome(html, "bad", why != NULL ? text_word(html->lang, "setup_failure", why) : NULL);
+    begin_form(wizard, &html, page);
+    if (page == STEP_STATION) {
+        step_put_station(wizard, &html);
+    } else if (page == STEP_HOURS) {
+        hours_form_put(&html, &wizard->hours, step_make_buttons(&html, page));
+    } else {
+        step_put_programmes(wizard, &html);
+    }
+    html_write(&html, "</form>\n");
+    if (page == STEP_STATION) {
+        put_health(turn, &html);
+    }
+    return frame_end(turn, &html);
 }
 
-/* The rows that are filled in, and some empty ones. */
-static size_t count_rows(const struct turn *turn, const struct setup_answers *answers,
-                         enum setup_table table)
+/* `fields` are those of the last step, or NULL for its draft. */
+static enum counter_next show_if_reached(struct turn *turn, int page, const char *fields)
 {
-    enum { ROWS_AT_FIRST = 3, ROWS_MORE = 5 };
-    size_t rows = setup_layouts[table].rows_max, most = rows;
-    while (rows > 0 && setup_row_is_empty(answers, table, rows - 1)) {
-        rows--;
+    struct wizard wizard;
+    if (!wizard_enter(turn, page, &wizard)) {
+        return COUNTER_ANSWERS;
     }
-    rows += turn_query(turn, "more") != NULL ? ROWS_MORE : rows == 0 ? ROWS_AT_FIRST : 1;
-    return rows < most ? rows : most;
-}
-
-/* The Enter key presses the first button. */
-static void put_buttons(struct html *html, int step, bool has_more)
-{
-    const char *next = html_say(html, step == STEP_PROMISES ? MSG_SETUP_FINISH : MSG_SETUP_NEXT);
-    html_write(html, "<footer>");
-    html_button(html,
-                (struct web_button){next, .classes = "primary", .name = "move", .value = "next"});
-    if (has_more) {
-        html_button(html, (struct web_button){html_say(html, MSG_SETUP_MORE), .name = "move",
-                                              .value = "more"});
+    if (wizard.unfinished < page && wizard.unfinished < STEP_PROGRAMMES) {
+        return step_go_to_problems(turn, wizard.unfinished);
     }
-    if (step > 0) {
-        html_button(html, (struct web_button){html_say(html, MSG_SETUP_BACK), .classes = "plain",
-                                              .name = "move", .value = "back"});
+    if (page != STEP_HOURS && !wizard_read_examples(&wizard)) {
+        return COUNTER_ANSWERS;
     }
-    html_write(html, "</footer></form>\n");
+    wizard.fields = fields != NULL ? fields : wizard.fields;
+    return show_page(&wizard, page);
 }
 
 enum counter_next setup_show_step(struct turn *turn)
 {
-    struct html html;
-    int step = step_require(turn);
-    if (step < 0) {
-        return COUNTER_ANSWERS;
-    }
-    struct setup_answers *answers = step_read_answers(turn);
-    struct web_draft draft = step_draft(turn, step);
-    if (step == STEP_PROMISES && step_draft(turn, STEP_PROGRAMMES).fields[0] == '\0') {
-        return turn_go(turn, step_link(turn->arena, STEP_PROGRAMMES));
-    }
-    bool checks = turn_query(turn, "check") != NULL, has_more = false;
-    int unfinished = step_find_unfinished(turn, answers, checks ? step + 1 : step);
-    if (unfinished >= 0 && unfinished < step) {
-        return step_draft(turn, unfinished).fields[0] != '\0'
-                   ? step_go_to_problems(turn, unfinished)
-                   : turn_go(turn, step_link(turn->arena, unfinished));
-    }
-    frame_begin(turn, &html, text_get(turn->lang, MSG_SETUP_TITLE), "setup");
-    put_head(turn, &html, step);
-    html_form(&html, draft.link, "card");
-    draft_put_permit(&html, &draft);
-    html_hidden(&html, SETUP_SEEN, "1");
-    html_hidden(&html, "first", setup_is_needed(turn->store) ? "1" : "");
-    html_hidden(&html, "started",
-                step > 0 ? setup_text(answers, SETUP_STATION, 0, SETUP_NAME) : "");
-    html_write(&html, "<div class=\"body muted\">%s</div>\n",
-               html_say_word(&html, "setup_about", step_word(step)));
-    if (step == STEP_PROMISES) {
-        enum status status = step_put_promises(turn, &html, answers);
-        html_write(&html, "%s",
-                   html_some(&html, "<div class=\"body error\">%s</div>",
-                             status == OK          ? NULL
-                             : status == ERR_PARSE ? html_say_word(&html, "setup_failure", "unfit")
-                                                   : html_say(&html, MSG_SETUP_NO_EXAMPLES)));
-    } else if (step != STEP_PROGRAMMES) {
-        size_t rows = count_rows(turn, answers, (enum setup_table)step);
-        step_put_table(&html, answers, (enum setup_table)step, rows);
-        has_more = rows < setup_layouts[step].rows_max;
-    } else if (!step_put_programmes(&html, draft.fields)) {
-        html_write(&html, "<div class=\"body error\">%s</div>",
-                   html_say(&html, MSG_SETUP_NO_EXAMPLES));
-    }
-    put_buttons(&html, step, has_more);
-    if (step == 0) {
-        put_health(turn, &html);
-    }
-    return frame_end(turn, &html);
+    return show_if_reached(turn, step_find(turn->rest), NULL);
+}
+
+enum counter_next setup_take_typing(struct turn *turn)
+{
+    return show_if_reached(turn, STEP_PROGRAMMES, turn->request->form);
 }

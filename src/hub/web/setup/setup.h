@@ -6,20 +6,28 @@
 #include "hub/web/counter_private.h"
 
 #define SETUP_ROOT "/setup"
+#define SETUP_PICTURES SETUP_ROOT "/picture/"
+#define SETUP_FOLLOW SETUP_ROOT "/follow"
+#define SETUP_DONE SETUP_ROOT "/done"
 
 /* Leads to the first step, or says who can start a station. */
 turn_handler setup_show_start;
 /* The step whose name is turn->rest. */
 turn_handler setup_show_step, setup_take_step;
+/* The home screen of the kind of station whose id is turn->rest. */
+turn_handler setup_show_picture;
+/* Answers the last step's form with that step, so that its promises and preview follow the typing.
+ */
+turn_handler setup_take_typing;
+/* The page on which the wizard ends. */
+turn_handler setup_show_done;
 
 /* The content editor's list of ready-made programmes (hub/web/programmes). */
 #define SETUP_PROGRAMMES "/programmes"
 
-/* In the query of the editor's start page: the wizard has just ended there. */
-#define SETUP_STARTED "started"
-/* Writes a card with what the station still lacks: a kiosk, colleagues, and a channel for alarms.
- * It leaves the card out if all of them exist, or if the member could not add them. The way to the
- * ready-made programmes follows. */
+/* Writes a card with what a new station still lacks: a kiosk, colleagues, and a channel for alarms.
+ * It writes nothing if all of them exist, or if the member could not add them. A station of "" is
+ * the one that the member has chosen. */
 void setup_put_next_steps(const struct turn *turn, struct html *html, const char *station);
 
 #endif

@@ -1,31 +1,28 @@
 #include "hub/web/setup/steps.h"
 
-#include <string.h>
-
 #include "base/str.h"
 #include "hub/form/form.h"
 
+enum { UNAVAILABLE = 503 };
+
 const char *step_word(int step)
 {
-    return step == STEP_PROMISES     ? "promises"
-           : step == STEP_PROGRAMMES ? "programmes"
-                                     : setup_layouts[step].word;
+    static const char *const words[] = {"station", "hours", "programmes", "promises"};
+    return words[step];
+}
+
+int step_find(const char *word)
+{
+    int step = PAGE_PROMISES;
+    while (step >= 0 && !str_equal(word, step_word(step))) {
+        step--;
+    }
+    return step;
 }
 
 const char *step_link(struct arena *arena, int step)
 {
     return arena_printf(arena, SETUP_ROOT "/%s", step_word(step));
-}
-
-int step_require(struct turn *turn)
-{
-    for (int step = 0; setup_may(&turn->member) && step < SETUP_STEPS; step++) {
-        if (str_equal(turn->rest, step_word(step))) {
-            return step;
-        }
-    }
-    (void)turn_go(turn, SETUP_ROOT);
-    return -1;
 }
 
 struct web_draft step_draft(const struct turn *turn, int step)
@@ -35,59 +32,73 @@ struct web_draft step_draft(const struct turn *turn, int step)
     return draft_for_page(&turn->author, link, link, title);
 }
 
-const char *step_field(struct arena *arena, enum setup_table table, size_t row, size_t column)
-{
-    const char *key = setup_layouts[table].columns[column].key;
-    return table == SETUP_STATION ? arena_printf(arena, "f.%s", key)
-                                  : arena_printf(arena, "f.%s.%zu", key, row);
-}
-
-void step_read_table(const char *fields, enum setup_table table, struct arena *arena,
-                     struct setup_answers *answers)
-{
-    const struct setup_layout *layout = &setup_layouts[table];
-    for (size_t row = 0; row < layout->rows_max; row++) {
-        for (size_t column = 0; layout->columns[column].key != NULL; column++) {
-            answers->cells[table][row][column].text =
-                form_take_pasted(fields, step_field(arena, table, row, column), false, arena);
-        }
-    }
-}
-
-struct setup_answers *step_read_answers(const struct turn *turn)
-{
-    struct setup_answers *answers = arena_alloc(turn->arena, sizeof *answers);
-    for (int table = 0; table < SETUP_TABLES; table++) {
-        step_read_table(step_draft(turn, table).fields, (enum setup_table)table, turn->arena,
-                        answers);
-    }
-    return answers;
-}
-
-int step_find_unfinished(const struct turn *turn, struct setup_answers *answers, int before)
-{
-    for (int table = 0; table < SETUP_TABLES && table < before; table++) {
-        if (!setup_check(turn->store, answers, (enum setup_table)table, turn->lang, turn->arena)) {
-            return table;
-        }
-    }
-    return -1;
-}
-
 enum counter_next step_go_to_problems(struct turn *turn, int step)
 {
-    return turn_go(turn, counter_add_query(turn->arena, step_link(turn->arena, step), "check=1"));
+    const char *link = step_link(turn->arena, step);
+    bool is_begun = step_draft(turn, step).fields[0] != '\0';
+    return turn_go(turn, is_begun ? counter_add_query(turn->arena, link, "check=1") : link);
 }
 
-void step_read_programmes(const char *form, struct arena *arena, struct setup_order *order)
+struct markup step_make_buttons(struct html *html, int step)
 {
-    const char **keys = arena_array(arena, strlen(form) / strlen(SETUP_TAKE) + 1, sizeof *keys);
-    for (const char *at = form; *at != '\0'; at += *at == '&') {
-        if (str_starts(at, SETUP_TAKE)) {
-            const char *key = at + strlen(SETUP_TAKE);
-            keys[order->programmes_len++] = arena_strndup(arena, key, strcspn(key, "=&"));
-        }
-        at += strcspn(at, "&");
+    const char *label = step == STEP_PROGRAMMES
+                            ? html_say(html, MSG_SETUP_FINISH)
+                            : html_say(html, MSG_SETUP_NEXT_STEP,
+                                       html_say_word(html, "setup_step", step_word(step + 1)));
+    const struct web_button next = {label, .classes = "primary", .name = "move", .value = "next"};
+    const struct web_button back = {html_say(html, MSG_SETUP_BACK), .name = "move",
+                                    .value = "back"};
+    return html_format(html, "%s%s", markup_button(html, next),
+                       step > 0 ? markup_button(html, back) : MARKUP(""));
+}
+
+static bool read_station(struct wizard *wizard)
+{
+    const struct turn *turn = wizard->turn;
+    struct web_draft draft = step_draft(turn, STEP_STATION);
+    wizard->kind = kinds_find(&wizard->kinds, draft_field(&draft, SETUP_KIND, turn->arena));
+    for (int i = 0; i < SETUP_FIELDS; i++) {
+        const char *name = arena_printf(turn->arena, "f.%s", setup_keys[i]);
+        wizard->answers.texts[i] = form_take_pasted(draft.fields, name, false, turn->arena);
     }
-    order->programmes = keys;
+    return setup_check(turn->store, &wizard->answers, turn->lang, turn->arena) &&
+           wizard->kind != NULL;
+}
+
+/* The kind's hours are only a suggestion, so the step is not done until its form has been sent. */
+static bool read_hours(struct wizard *wizard)
+{
+    const struct turn *turn = wizard->turn;
+    const char *fields = step_draft(turn, STEP_HOURS).fields;
+    hours_form_fill(&wizard->hours, &wizard->kind->week, "", turn->arena);
+    return fields[0] != '\0' && hours_form_read(&wizard->hours, fields, turn->lang, turn->arena);
+}
+
+bool wizard_enter(struct turn *turn, int page, struct wizard *out)
+{
+    if (page < 0 || !setup_may(&turn->member)) {
+        (void)turn_go(turn, SETUP_ROOT);
+        return false;
+    }
+    *out = (struct wizard){.turn = turn, .fields = step_draft(turn, STEP_PROGRAMMES).fields};
+    if (kinds_read(turn->arena, &out->kinds) != OK) {
+        counter_refuse(turn, UNAVAILABLE, MSG_SETUP_NO_EXAMPLES);
+        return false;
+    }
+    out->unfinished = !read_station(out) ? STEP_STATION
+                      : !read_hours(out) ? STEP_HOURS
+                                         : STEP_PROGRAMMES;
+    return true;
+}
+
+bool wizard_read_examples(struct wizard *wizard)
+{
+    struct turn *turn = wizard->turn;
+    const struct env *env = turn->counter->env;
+    if (examples_read(turn->store, day_of_instant(env->wall(env->ctx)), turn->lang, turn->arena,
+                      &wizard->examples) != OK) {
+        counter_refuse(turn, UNAVAILABLE, MSG_SETUP_NO_EXAMPLES);
+        return false;
+    }
+    return true;
 }

@@ -13,6 +13,7 @@
 #include "hub/web/page_studio.h"
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/requests.h"
+#include "hub/web/setup/setup.h"
 
 /* Only those who can set up a channel are warned. */
 static void put_unreachable(const struct turn *turn, struct html *html)
@@ -85,6 +86,7 @@ enum counter_next today_show(struct turn *turn)
         put_withheld(&html, MSG_WEB_PRESSING, "pressing");
         put_withheld(&html, MSG_WEB_REMINDERS, "reminders");
     }
+    setup_put_next_steps(turn, &html, turn->member.station);
     html_write(&html, "</div><div class=\"stack\">\n");
     page_queues(&html, turn->member.station, true);
     today_put_sessions(turn, &html);

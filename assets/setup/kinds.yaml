@@ -1,0 +1,89 @@
+# The kinds of station that the setup wizard offers. A kind only suggests hours, programmes and a home
+# screen, and the station does not remember it. Programmes are named by their keys in programmes.yaml.
+#
+#   week    the suggested hours, as in a station's `week`
+#   always  programmes that the kind gets without a row. The first is the home screen on which it opens
+#   rows    the ticked rows of the third step: programmes, or ids of `bundles`
+#   without members of those bundles that are not ticked
+#   relays  true suggests that reports are passed on, because the station has nobody to send out
+#   home    changes to its home screen, written as under `content` in programmes.yaml
+kinds:
+  - id: centre
+    name: {zh: 社区服务中心, en: Community centre}
+    line: {zh: 工作日都有人，给居民办事、办活动, en: "Staffed on working days, with services and events for residents"}
+    week:
+      mon: {open: "8:30-17:30", staffed: "8:30-17:30"}
+      tue: {open: "8:30-17:30", staffed: "8:30-17:30"}
+      wed: {open: "8:30-17:30", staffed: "8:30-17:30"}
+      thu: {open: "8:30-17:30", staffed: "8:30-17:30"}
+      fri: {open: "8:30-17:30", staffed: "8:30-17:30"}
+      shifted_as_monday: true
+    always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.by-grid]
+    rows: [services.law-advice, series.micro-class, reports, requests.steward-call, services.lend-a-hand,
+           services.mediation, services.policy-answer, requests.praise, lendables.umbrellas, facilities]
+    without: [amenities.phone-charge, amenities.microwave]
+
+  - id: rest-stop
+    name: {zh: 骑手歇脚点, en: "Riders' rest stop"}
+    line: {zh: 给骑手、快递和环卫师傅，可以没人守着, en: "Riders and street cleaners check in and rest, with or without staff"}
+    week:
+      mon: {open: "7:00-21:00", staffed: "10:00-14:00"}
+      tue: {open: "7:00-21:00", staffed: "10:00-14:00"}
+      wed: {open: "7:00-21:00", staffed: "10:00-14:00"}
+      thu: {open: "7:00-21:00", staffed: "10:00-14:00"}
+      fri: {open: "7:00-21:00", staffed: "10:00-14:00"}
+      sat: {open: "7:00-21:00"}
+      sun: {open: "7:00-21:00"}
+      holidays: {open: "7:00-21:00"}
+    always: [menus.demo-rider]
+    rows: [facilities, lendables.raincoats, lendables.power-banks, lendables.pumps, reports, requests.rider-voice]
+    without: [amenities.toilet, amenities.microwave]
+    relays: true
+
+  - id: point
+    name: {zh: 小服务点, en: Small service point}
+    line: {zh: 每周只有几天有人，平时居民留言, en: "Staffed on a few days a week; on the others, residents leave a message"}
+    week:
+      mon: {open: "8:00-18:00", staffed: "9:00-12:00"}
+      tue: {open: "8:00-18:00"}
+      wed: {open: "8:00-18:00", staffed: "9:00-12:00"}
+      thu: {open: "8:00-18:00"}
+      fri: {open: "8:00-18:00", staffed: "9:00-12:00"}
+    always: [menus.demo-resident]
+    rows: [requests.appointment, reports, pages.policies, lendables.umbrellas, requests.praise]
+    relays: true
+    home:
+      items.book.size: ""
+      items.services.size: ""
+      items.report.size: large
+      items.+: {id: message, size: large, icon: letter, name: {zh: 给我们留言, en: Message us}, line: {zh: 扫小票看回话, en: Scan for the reply}, target: request, ref: message}
+
+# A bundle shows several programmes as one row. The row with `asks_handling` asks who deals with them.
+bundles:
+  - id: reports
+    icon: trouble
+    name: {zh: 反映问题, en: Reporting problems}
+    asks_handling: true
+    of: [requests.fire-risk, requests.flood, requests.road, requests.street-light, requests.looks]
+  - id: facilities
+    icon: cup
+    name: {zh: 驿站设施, en: Facilities}
+    line: {zh: 不登记，不收钱，谁来都能用, en: "Free for everyone, without a name"}
+    of: [amenities.water, amenities.seats, amenities.toilet, amenities.phone-charge, amenities.microwave]
+
+# The rows have no headings, so these programmes need a verb.
+names:
+  lendables.umbrellas: {zh: 借雨伞, en: Lending umbrellas}
+  lendables.raincoats: {zh: 借雨衣, en: Lending raincoats}
+  lendables.power-banks: {zh: 借充电宝, en: Lending power banks}
+  lendables.pumps: {zh: 借打气筒, en: Lending pumps}
+
+# A form whose time limits are fitted to the station's hours gets a line that names none.
+lines:
+  fire-risk: {zh: 堵通道、拉线充电, en: "Blocked exits, unsafe charging"}
+  flood: {zh: 路上、院里积了水, en: Water in a road or yard}
+  road: {zh: 坑、井盖、水洼, en: "Potholes, manholes, puddles"}
+  street-light: {zh: 不亮、一直闪, en: Out or flickering}
+  looks: {zh: 垃圾、乱停、噪音, en: "Litter, parking, noise"}
+  rider-voice: {zh: 难处、建议都能说, en: Tell us your troubles and ideas}
+  home-repair: {zh: 水、电、家电的小毛病, en: "Taps, wiring and appliances"}

@@ -1,0 +1,213 @@
+#include "hub/web/setup/rows.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/str.h"
+#include "hub/form/form.h"
+#include "hub/web/setup/question_fields.h"
+
+const char *const setup_handling_words[HANDLINGS] = {"by_day", "relay", "any_hour"};
+
+static const char *read_field(const struct wizard *wizard, const char *name)
+{
+    return form_take_pasted(wizard->fields, name, false, wizard->turn->arena);
+}
+
+static bool is_ticked(const struct wizard *wizard, const struct setup_rows *rows, const char *key)
+{
+    return rows->is_suggestion
+               ? !kinds_list_has(yaml_get(wizard->kind->entry, "without"), key)
+               : read_field(wizard, arena_printf(wizard->turn->arena, SETUP_TAKE "%s", key))[0] !=
+                     '\0';
+}
+
+static struct setup_row *append_row(struct arena *arena, struct setup_row **list)
+{
+    while (*list != NULL) {
+        list = &(*list)->next;
+    }
+    *list = arena_alloc(arena, sizeof **list);
+    return *list;
+}
+
+static struct setup_row *find_row(struct setup_row *row, const char *key)
+{
+    for (; row != NULL; row = row->next) {
+        struct setup_row *found = str_equal(row->key, key) ? row : find_row(row->members, key);
+        if (found != NULL) {
+            return found;
+        }
+    }
+    return NULL;
+}
+
+static const struct example *find_example(const struct wizard *wizard, const struct programme *one)
+{
+    return examples_find(&wizard->examples, one->takes->first->text, NULL);
+}
+
+/* An empty answer is no mistake. It only leaves its programme off. */
+static void read_answers(const struct wizard *wizard, struct setup_rows *rows,
+                         struct setup_row *row)
+{
+    (void)question_fields_read(wizard->fields, &row->questions);
+    row->is_answered = questions_check(&row->questions);
+    for (size_t i = 0; i < row->questions.n; i++) {
+        struct question *question = &row->questions.all[i];
+        if (!row->is_ticked || question->typed == NULL || question->typed[0] == '\0') {
+            question->problem = NULL;
+        }
+        rows->has_mistake = rows->has_mistake || question->problem != NULL;
+    }
+}
+
+static struct setup_row *add_programme(struct wizard *wizard, struct setup_rows *rows,
+                                       const struct programme *one, struct setup_row **list)
+{
+    struct setup_row *row = append_row(wizard->turn->arena, list);
+    *row =
+        (struct setup_row){one->key,
+                           one->name,
+                           one->line,
+                           node_word(find_example(wizard, one)->node, "icon"),
+                           .is_ticked = is_ticked(wizard, rows, one->key),
+                           .questions = questions_list(&wizard->examples, one, wizard->turn->lang)};
+    const struct node *name = yaml_get(yaml_get(wizard->kinds.root, "names"), one->key);
+    row->name = name != NULL ? examples_text(name, wizard->turn->lang) : row->name;
+    read_answers(wizard, rows, row);
+    return row;
+}
+
+static void add_rows(struct wizard *wizard, struct setup_rows *rows, const struct node *key,
+                     struct setup_row **list)
+{
+    enum lang lang = wizard->turn->lang;
+    for (; key != NULL; key = key->next) {
+        const struct programme *one = examples_find_programme(&wizard->examples, key->text);
+        const struct node *bundle = kinds_find_bundle(&wizard->kinds, key->text);
+        if (one != NULL) {
+            (void)add_programme(wizard, rows, one, list);
+        } else if (bundle != NULL) {
+            struct setup_row *row = append_row(wizard->turn->arena, list);
+            *row = (struct setup_row){key->text,
+                                      examples_text(yaml_get(bundle, "name"), lang),
+                                      examples_text(yaml_get(bundle, "line"), lang),
+                                      node_word(bundle, "icon"),
+                                      .is_ticked = is_ticked(wizard, rows, key->text),
+                                      .asks_handling = node_flag(bundle, "asks_handling")};
+            add_rows(wizard, rows, yaml_first(bundle, "of"), &row->members);
+            for (const struct setup_row *member = row->members; member; member = member->next) {
+                row->is_answered = row->is_answered || member->is_ticked;
+            }
+        }
+    }
+}
+
+static enum handling read_handling(const struct wizard *wizard, const struct setup_rows *rows)
+{
+    const char *word = rows->is_suggestion ? "" : read_field(wizard, SETUP_HANDLING);
+    for (enum handling one = 0; one < HANDLINGS; one++) {
+        if (str_equal(word, setup_handling_words[one]) &&
+            (one != HANDLING_ANY_HOUR ||
+             handling_is_reachable(&wizard->hours.week, wizard->hours.night_phone))) {
+            return one;
+        }
+    }
+    return node_flag(wizard->kind->entry, "relays") ? HANDLING_RELAY : HANDLING_BY_DAY;
+}
+
+bool setup_rows_can_offer(const struct wizard *wizard, const struct programme *programme)
+{
+    return !programme->is_dropped &&
+           !kinds_list_has(yaml_get(wizard->kind->entry, "always"), programme->key);
+}
+
+struct setup_rows setup_rows_read(struct wizard *wizard)
+{
+    struct setup_rows rows = {.is_suggestion =
+                                  !str_equal(read_field(wizard, SETUP_SEEN), wizard->kind->id)};
+    rows.handling = read_handling(wizard, &rows);
+    add_rows(wizard, &rows, yaml_first(wizard->kind->entry, "rows"), &rows.first);
+    for (size_t i = 0; !rows.is_suggestion && i < wizard->examples.programmes_len; i++) {
+        const struct programme *one = &wizard->examples.programmes[i];
+        if (is_ticked(wizard, &rows, one->key) && setup_rows_can_offer(wizard, one) &&
+            find_row(rows.first, one->key) == NULL) {
+            (void)add_programme(wizard, &rows, one, &rows.first);
+        }
+    }
+    return rows;
+}
+
+/* ---- searching ---- */
+
+static bool contains(const char *text, const char *words)
+{
+    while (*text != '\0' && strncasecmp(text, words, strlen(words)) != 0) {
+        text++;
+    }
+    return *text != '\0';
+}
+
+static bool matches(const struct wizard *wizard, const struct programme *one, const char *words)
+{
+    const struct node *found_by = yaml_get(find_example(wizard, one)->node, "found_by");
+    return contains(one->name, words) || contains(one->line, words) ||
+           contains(one->group, words) ||
+           contains(examples_text(found_by, wizard->turn->lang), words);
+}
+
+size_t setup_rows_search(struct wizard *wizard, struct setup_rows *rows, const char *words)
+{
+    struct setup_row *row = NULL;
+    size_t n = 0;
+    for (size_t i = 0; i < wizard->examples.programmes_len; i++) {
+        const struct programme *one = &wizard->examples.programmes[i];
+        if (setup_rows_can_offer(wizard, one) && matches(wizard, one, words)) {
+            row = find_row(rows->first, one->key);
+            row = row != NULL ? row : add_programme(wizard, rows, one, &rows->first);
+            row->is_found = n++ == 0;
+        }
+    }
+    if (n == 1) {
+        row->is_ticked = true;
+    }
+    return n;
+}
+
+/* ---- the order ---- */
+
+static void add_ticked(const struct setup_row *row, const char **keys, struct setup_order *order)
+{
+    for (; row != NULL; row = row->next) {
+        if (row->is_ticked && row->members != NULL) {
+            add_ticked(row->members, keys, order);
+        } else if (row->is_ticked) {
+            keys[order->programmes_len++] = row->key;
+            json_object_update_new(order->facts, questions_save(&row->questions));
+        }
+    }
+}
+
+struct setup_order setup_rows_make_order(const struct wizard *wizard, const struct setup_rows *rows)
+{
+    const struct turn *turn = wizard->turn;
+    const char **keys = arena_array(turn->arena, wizard->examples.programmes_len, sizeof *keys);
+    struct setup_order order = {.kind = wizard->kind->id,
+                                .answers = wizard->answers,
+                                .week = wizard->hours.week,
+                                .night_phone = wizard->hours.night_phone,
+                                .handling = rows->handling,
+                                .programmes = keys,
+                                .facts = json_object(),
+                                .needs_counter_page = !turn->request->is_for_all,
+                                .today = wizard->examples.today};
+    add_ticked(rows->first, keys, &order);
+    return order;
+}
+
+const char *setup_rows_find_home(const struct wizard *wizard)
+{
+    const char *key = yaml_first(wizard->kind->entry, "always")->text;
+    return find_example(wizard, examples_find_programme(&wizard->examples, key))->own;
+}

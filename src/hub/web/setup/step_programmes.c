@@ -1,0 +1,220 @@
+/* The wizard's last step: the programmes with their promises, beside the home screen. */
+#include "core/content/diff/copy.h"
+#include "core/content/diff/shared.h"
+#include "hub/form/form.h"
+#include "hub/preview/card.h"
+#include "hub/web/setup/promises.h"
+#include "hub/web/setup/question_fields.h"
+#include "hub/web/setup/rows.h"
+
+/* The station as it would be started now. */
+struct trial {
+    struct wizard *wizard;
+    struct setup_rows rows;
+    const char *station;
+    struct addition made; /* It has no content if the rows do not fit. */
+};
+
+static void make_station(struct trial *trial)
+{
+    struct setup_order order = setup_rows_make_order(trial->wizard, &trial->rows);
+    if (setup_make_station(&trial->wizard->examples, &order, &trial->station, &trial->made) != OK) {
+        trial->station = NULL;
+    }
+    json_decref(order.facts);
+}
+
+static const char *name_tick(struct html *html, const struct setup_row *row)
+{
+    return arena_printf(html->arena, SETUP_TAKE "%s", row->key);
+}
+
+static void put_members(struct html *html, const struct setup_row *bundle)
+{
+    html_write(html, "<div class=\"choices\">");
+    for (const struct setup_row *row = bundle->members; row != NULL; row = row->next) {
+        html_choose(html, (struct web_choice){row->name, name_tick(html, row), "1", "little",
+                                              .is_tick = true, .is_chosen = row->is_ticked});
+    }
+    html_write(html, "</div>");
+}
+
+static void put_handling(const struct trial *trial, struct html *html, const struct setup_row *row)
+{
+    const struct hours_form *hours = &trial->wizard->hours;
+    html_write(html, "<select name=\"" SETUP_HANDLING "\" aria-label=\"%s\">",
+               html_say(html, MSG_SETUP_HANDLING));
+    for (enum handling one = 0; one < HANDLINGS; one++) {
+        const char *word = setup_handling_words[one];
+        if (one != HANDLING_ANY_HOUR || handling_is_reachable(&hours->week, hours->night_phone)) {
+            html_option(html, word, html_say_word(html, "setup_handling", word),
+                        one == trial->rows.handling);
+        }
+    }
+    html_write(html, "</select><details><summary>%s</summary>",
+               html_say(html, MSG_SETUP_WHICH_REPORTS));
+    put_members(html, row);
+    html_write(html, "</details>");
+}
+
+static const char *say_promise(const struct trial *trial, struct html *html,
+                               const struct setup_row *row)
+{
+    if (row->asks_handling) {
+        return html_say_word(html, "setup_handled", setup_handling_words[trial->rows.handling]);
+    }
+    if (!row->is_ticked || !row->is_answered || row->members != NULL || trial->station == NULL) {
+        return row->line;
+    }
+    const char *summary = questions_summarise(&row->questions, trial->made.content);
+    return summary[0] != '\0' ? summary : row->line;
+}
+
+static void put_row(const struct trial *trial, struct html *html, const struct setup_row *row)
+{
+    const char *waits =
+        row->is_ticked && !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED) : NULL;
+    html_write(html,
+               "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
+               "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
+               "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
+               name_tick(html, row), html_flag(row->is_ticked, "checked"),
+               html_flag(row->is_found, "autofocus"), row->key, row->name,
+               html_some(html, "<span class=\"tag yellow\">%s</span>", waits),
+               say_promise(trial, html, row), row->name);
+    if (row->asks_handling) {
+        put_handling(trial, html, row);
+    } else if (row->members != NULL) {
+        put_members(html, row);
+    } else if (row->questions.n > 0) {
+        question_fields_put(html, &row->questions);
+    }
+    html_write(html, "</div></li>\n");
+}
+
+/* Its button is the form's first, so the Enter key never starts the station. */
+static void put_search(const struct wizard *wizard, struct html *html, const char *unfound)
+{
+    const char *label = html_say(html, MSG_SETUP_FIND);
+    html_write(
+        html,
+        "<div class=\"filters\"><span class=\"search\">%s<input type=\"search\" name=\"" SETUP_FIND
+        "\" list=\"setup-offers\" maxlength=\"60\" aria-label=\"%s\" placeholder=\"%s\"%a>"
+        "</span><datalist id=\"setup-offers\">",
+        markup_icon(html, "search"), label, label, html_flag(unfound != NULL, "autofocus"));
+    for (size_t i = 0; i < wizard->examples.programmes_len; i++) {
+        const struct programme *one = &wizard->examples.programmes[i];
+        if (setup_rows_can_offer(wizard, one)) {
+            html_option(html, one->name, one->group, false);
+        }
+    }
+    const struct web_button find = {html_say(html, MSG_SETUP_FIND_GO), .classes = "little",
+                                    .name = "move", .value = "find"};
+    html_write(html, "</datalist>%s<small class=\"end\">%s</small>", markup_button(html, find),
+               html_say(html, MSG_SETUP_ALWAYS_THERE));
+    html_outcome(html, "warn",
+                 unfound != NULL ? html_say(html, MSG_SETUP_FOUND_NONE, unfound) : NULL);
+    html_write(html, "</div>\n");
+}
+
+static const char *say_count(const struct trial *trial, struct html *html)
+{
+    const char *waiting = NULL;
+    size_t n = 0;
+    for (const struct setup_row *row = trial->rows.first; row != NULL; row = row->next) {
+        n += row->is_ticked && row->is_answered;
+        if (row->is_ticked && !row->is_answered) {
+            waiting = waiting != NULL ? arena_printf(html->arena, "%s / %s", waiting, row->name)
+                                      : row->name;
+        }
+    }
+    return trial->station == NULL ? html_say(html, MSG_SETUP_FAILURE_UNFIT)
+           : waiting != NULL      ? html_say(html, MSG_SETUP_COUNT_WAITING, n, waiting)
+                                  : html_say(html, MSG_SETUP_COUNT, n);
+}
+
+static void put_footer(const struct trial *trial, struct html *html)
+{
+    const struct web_button promises = {html_say(html, MSG_SETUP_ASK_PROMISES),
+                                        .classes = "plain little", .name = "move",
+                                        .value = "promises"};
+    html_write(html, "<footer>%s<small class=\"grow text\" id=\"setup-count\" data-follows>%s",
+               step_make_buttons(html, STEP_PROGRAMMES), say_count(trial, html));
+    for (size_t i = 0; i < json_array_size(trial->made.left_out); i++) {
+        const json_t *name = json_object_get(json_array_get(trial->made.left_out, i), "name");
+        html_write(html, " %s",
+                   html_say(html, MSG_PROGRAMMES_NO_ROOM, json_text(name, html->lang)));
+    }
+    html_write(html, "</small>%s</footer>", markup_button(html, promises));
+}
+
+static void put_preview(const struct trial *trial, struct html *html)
+{
+    const struct turn *turn = trial->wizard->turn;
+    const struct preview_card card = {
+        .previews = turn->counter->previews,
+        .member = turn->member.id,
+        .request = {.station = trial->station,
+                    .copy = trial->made.content,
+                    .kind = CONTENT_MENU,
+                    .id = trial->station != NULL ? setup_rows_find_home(trial->wizard) : "",
+                    .at = html->now - html->now % MINUTE_S},
+        .is_incomplete = trial->station == NULL,
+        .form = "setup-programmes",
+        .follow = SETUP_FOLLOW};
+    preview_card_put(html, &card);
+}
+
+void step_put_programmes(struct wizard *wizard, struct html *html)
+{
+    struct trial trial = {.wizard = wizard, .rows = setup_rows_read(wizard)};
+    const char *words = form_take_pasted(wizard->fields, SETUP_FIND, false, html->arena);
+    bool searches =
+        words[0] != '\0' && wizard->turn->request->form == NULL && !trial.rows.is_suggestion;
+    bool is_unfound = searches && setup_rows_search(wizard, &trial.rows, words) == 0;
+    make_station(&trial);
+    html_card_begin(html, (struct web_card){0});
+    html_write(html,
+               "<ul class=\"rows setup-rows\"><li class=\"heads\"><span class=\"grow\">%s</span>"
+               "<span class=\"setup-facts\">%s</span></li>\n",
+               html_say(html, MSG_SETUP_COLUMN_PROMISE), html_say(html, MSG_SETUP_COLUMN_FACTS));
+    for (const struct setup_row *row = trial.rows.first; row != NULL; row = row->next) {
+        put_row(&trial, html, row);
+    }
+    html_write(html, "</ul>");
+    put_search(wizard, html, is_unfound ? words : NULL);
+    put_footer(&trial, html);
+    html_card_end(html);
+    put_preview(&trial, html);
+    addition_fini(&trial.made);
+}
+
+/* The shared forms that the station declines or has its own copy of promise nothing there. */
+static void remove_other_forms(const struct trial *trial)
+{
+    json_t *content = trial->made.content, *forms = copy_list(content, "request");
+    for (size_t i = 0; i < json_array_size(forms); i++) {
+        const char *id = json_word(json_array_get(forms, i), "id");
+        if (shared_is_declined(content, trial->station, id) ||
+            shared_find_own(content, trial->station, id) != NULL) {
+            (void)copy_set(content, &(struct thing){"request", id, "", ""}, NULL);
+        }
+    }
+    json_decref(forms);
+}
+
+void step_put_promises(struct wizard *wizard, struct html *html)
+{
+    struct trial trial = {.wizard = wizard, .rows = setup_rows_read(wizard)};
+    make_station(&trial);
+    if (trial.station != NULL) {
+        remove_other_forms(&trial);
+        json_array_clear(trial.made.reused);
+        promises_put(html, NULL, &trial.made);
+    } else {
+        html_notice(html, "bad", html_say(html, MSG_SETUP_FAILURE_UNFIT));
+    }
+    html_button(html, (struct web_button){html_say(html, MSG_SETUP_BACK), .classes = "primary",
+                                          .href = COUNTER_ROOT SETUP_ROOT "/programmes"});
+    addition_fini(&trial.made);
+}

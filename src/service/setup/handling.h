@@ -1,0 +1,23 @@
+/* Fits the time limits of the example forms to a station. The examples promise somebody within
+ * hours, by day and night, which only a station that can always be reached can keep. */
+#ifndef SERVICE_SETUP_HANDLING_H
+#define SERVICE_SETUP_HANDLING_H
+
+#include "service/setup/adoption.h"
+#include "service/setup/kinds.h"
+
+enum handling {
+    HANDLING_BY_DAY,   /* Staff go themselves, and time limits count only their hours. */
+    HANDLING_RELAY,    /* Staff pass the report on, and promise only a reply. */
+    HANDLING_ANY_HOUR, /* The example's promises stay. */
+    HANDLINGS
+};
+
+/* Whether the station has somebody at the desk or at a phone at every hour. */
+bool handling_is_reachable(const struct opening_week *week, const char *night_phone);
+/* Changes one example's form in `content`, if it has a promise in plain hours. The station gets its
+ * own copy of a shared form. An answer that raises an alarm still does so. */
+void handling_apply(const struct adoption *adoption, const struct station_kinds *kinds,
+                    const struct example *form, enum handling handling, json_t *content);
+
+#endif
