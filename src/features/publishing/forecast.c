@@ -4,16 +4,14 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/content/diff/edit_merge.h"
 #include "features/publishing/turn.h"
 
 bool forecast_is_concerned(const json_t *edits)
 {
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        enum content_kind kind = thing_kind(&edit.thing);
-        if (kind == CONTENT_SERIES || kind == CONTENT_ROOM
-                ? edit_is_whole(&edit) || timetable_is_key(edit.thing.key)
-                : edit_may_cancel(&edit) || str_equal(edit.thing.key, "sessions")) {
+        if (edit_is_of_timetable(&edit)) {
             return true;
         }
     }

@@ -93,6 +93,11 @@ bool edit_is_whole(const struct edit *edit)
     return is_whole(&edit->thing);
 }
 
+bool edit_is_order(const struct edit *edit)
+{
+    return is_order(&edit->thing);
+}
+
 /* Whether the object has what a row of its kind has besides the keys of its file. */
 static bool is_row(const struct mechanism *const *features, enum content_kind kind,
                    const json_t *object)

@@ -35,6 +35,8 @@ bool edit_is_of_studio(const struct mechanism *const *features, const struct edi
 bool edit_is_for_heads(const struct mechanism *const *features, const struct edit *edit);
 /* Whether it creates or removes an object. */
 bool edit_is_whole(const struct edit *edit);
+/* Whether it sets the order of a menu's tiles. */
+bool edit_is_order(const struct edit *edit);
 /* Returns the edits as an op carries them. If they are longer than EDITS_BYTES_MAX, long values of
  * `was` are replaced by their digests, which is enough to tell whether an edit still fits. */
 json_t *edits_shorten(const struct mechanism *const *features, const json_t *edits);
