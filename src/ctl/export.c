@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "core/content/diff/edit_merge.h"
 #include "ctl/publishing.h"
 #include "service/registry/features.h"
 
@@ -66,7 +67,7 @@ static void strike_edits(struct differences left, json_t *copy, const char *text
     for (size_t i = 0, n = edits_are_daily(mechanisms, edits) ? json_array_size(edits) : 0; i < n;
          i++) {
         struct edit edit = edit_at(edits, i);
-        (void)edit_apply(copy, &edit);
+        (void)edit_merge(&(struct merge){.rule = MERGE_PREVAIL}, copy, &edit);
     }
     strike(left, copy);
     json_decref(edits);

@@ -268,7 +268,8 @@
     X(CARE_MOVE_END, "care_move_end")                                                              \
     X(TIMELINES, "timelines")                                                                      \
     X(WARDEN_LINK, "warden_link")                                                                  \
-    X(WARDEN_PASS, "warden_pass")
+    X(WARDEN_PASS, "warden_pass")                                                                  \
+    X(EDIT_DISMISS, "edit_dismiss")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -589,6 +589,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_40_timelines},
     {format_41_posts},
     {format_42_visits},
+    {format_43_leftovers},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

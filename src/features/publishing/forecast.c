@@ -74,40 +74,17 @@ static void add_step(json_t *steps, instant at, json_t *copy)
         steps, json_pack("{s:I, s:o, s:o}", "at", (json_int_t)at, "copy", copy, "values", values));
 }
 
-static bool is_planned(const struct publication_row *row)
-{
-    return row->state == PUBLICATION_PLANNED || row->state == PUBLICATION_UNSENT;
-}
-
-static instant turns_at(const struct publication_row *row)
-{
-    return is_planned(row) ? row->starts_at : row->ends_at;
-}
-
-/* As at the hub, endings come first at each instant, and then the rows in their order. */
-static struct publication_row *find_next(struct publication_rows rows)
-{
-    struct publication_row *next = NULL;
-    for (size_t i = 0; i < rows.n; i++) {
-        struct publication_row *row = &rows.all[i];
-        bool turns = is_planned(row) || (row->state == PUBLICATION_IN_FORCE && row->ends_at != 0);
-        if (turns && (next == NULL || turns_at(row) < turns_at(next) ||
-                      (turns_at(row) == turns_at(next) && is_planned(next) && !is_planned(row)))) {
-            next = row;
-        }
-    }
-    return next;
-}
-
 static struct publication_rows copy_concerned(const struct forecast *forecast)
 {
     struct publication_rows rows = {xalloc((forecast->rows.n + 1) * sizeof *rows.all), 0};
     for (size_t i = 0; i < forecast->rows.n; i++) {
         struct publication_row row = forecast->rows.all[i];
-        bool is_missed = is_planned(&row) && row.ends_at != 0 && row.ends_at <= forecast->now;
+        bool is_missed =
+            row.state != PUBLICATION_IN_FORCE && row.ends_at != 0 && row.ends_at <= forecast->now;
         if (!is_missed && forecast_is_concerned(row.edits) &&
             edits_are_daily(forecast->features, row.edits)) {
             row.edits = json_deep_copy(row.edits);
+            row.leftovers = NULL;
             rows.all[rows.n++] = row;
         }
     }
@@ -118,15 +95,11 @@ static json_t *list_steps(const struct forecast *forecast)
 {
     struct publication_rows rows = copy_concerned(forecast);
     json_t *steps = json_array(), *copy = json_incref((json_t *)forecast->today);
-    int64_t revision = INT64_MAX / 2; /* above every real one */
     add_step(steps, forecast->now, copy);
-    for (struct publication_row *row = find_next(rows); row != NULL; row = find_next(rows)) {
-        instant at = turns_at(row) > forecast->now ? turns_at(row) : forecast->now;
-        struct turning turning = {forecast->features, NULL, day_of_instant(at), true};
-        bool begins = is_planned(row);
-        row->state = begins ? PUBLICATION_IN_FORCE : PUBLICATION_OVER;
-        copy = begins ? turn_begin(turning, row, rows, copy) : turn_end(turning, row, rows, copy);
-        row->revision = revision++;
+    for (struct publication_row *row = turn_find_next(rows); row != NULL;
+         row = turn_find_next(rows)) {
+        instant at = turn_find_time(row) > forecast->now ? turn_find_time(row) : forecast->now;
+        copy = turn_foresee(forecast->features, row, rows, copy, day_of_instant(at));
         add_step(steps, at, copy);
     }
     publication_rows_fini(&rows);

@@ -103,20 +103,23 @@ static bool shares_title(const json_t *copy, const json_t *form)
     return false;
 }
 
-enum { KEEPS_DATES = 2 };
-
 void guard_vet(struct application *a)
 {
     bool changes_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
                            a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
-    if (changes_content && is_hub(a->store)) {
-        a->verdict.limit = KEEPS_DATES;
+    if (changes_content && is_hub(a->store) && !guard_merges(a)) {
+        a->verdict.limit = GUARD_MERGES;
     }
 }
 
 bool guard_has_dates(const struct application *a)
 {
-    return a->verdict.limit >= KEEPS_DATES;
+    return a->verdict.limit >= GUARD_KEEPS_DATES;
+}
+
+bool guard_merges(const struct application *a)
+{
+    return a->verdict.limit >= GUARD_MERGES;
 }
 
 bool guard_keeps(const struct application *a, const char *kind_word)

@@ -22,8 +22,13 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
  * content, and only such an op keeps the further kinds. The body cannot say this, because an older
  * kiosk may have written it. */
 void guard_vet(struct application *a);
-/* Whether this op writes timelines (timeline.h). Its `limit` is then 2 instead of 1. */
+enum guard_mark {
+    GUARD_KEEPS_DATES = 2, /* The op also writes timelines (timeline.h). */
+    GUARD_MERGES,          /* It also merges its edits (outcome.h). */
+    GUARD_IN_PART,         /* The same, but the hub has accepted only some of its edits. */
+};
 bool guard_has_dates(const struct application *a);
+bool guard_merges(const struct application *a);
 /* Whether this op keeps a removed object of this kind (core/store/retired.h). */
 bool guard_keeps(const struct application *a, const char *kind_word);
 /* Hub: keeps the thing's object, which is being removed from this copy, if guard_keeps. */

@@ -2,6 +2,7 @@
 
 #include "core/content/diff/copy_catalogue.h"
 #include "core/store/internal.h"
+#include "features/publishing/outcome.h"
 #include "features/publishing/publication_row.h"
 
 /* Tiles and notices are published often, and no feature's records depend on them. */
@@ -17,7 +18,7 @@ static bool can_matter(const json_t *edits)
     return false;
 }
 
-static enum reason judge(struct store *store, const json_t *edits, enum edit_force force,
+static enum reason judge(struct store *store, const json_t *edits, enum merge_rule rule,
                          instant now)
 {
     if (!is_hub(store) || !can_matter(edits)) {
@@ -27,19 +28,20 @@ static enum reason judge(struct store *store, const json_t *edits, enum edit_for
     struct content_row *rows = NULL;
     struct catalogue next;
     struct application trial = {.store = store, .judged_at = now};
-    int left_out = 0;
     size_t n = store_content(store, "", &arena, &rows);
     json_t *before = copy_of_rows(rows, n);
-    json_t *after =
-        edits_apply_sound(store->mechanisms, before, edits, force, day_of_instant(now), &left_out);
-    bool loads = copy_load_catalogue(store->mechanisms, after, 0, &arena, &next) == OK;
+    struct edit_outcome outcome =
+        outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
+                                                rule != MERGE_UNDO},
+                         before, edits);
+    bool loads = copy_load_catalogue(store->mechanisms, outcome.copy, 0, &arena, &next) == OK;
     trial.verdict.reason = loads ? REASON_NONE : REASON_UNSOUND;
     for (size_t m = 0; trial.verdict.reason == REASON_NONE && store->mechanisms[m] != NULL; m++) {
         if (store->mechanisms[m]->judge_load != NULL) {
             store->mechanisms[m]->judge_load(&trial, &next);
         }
     }
-    json_decref(after);
+    outcome_fini(&outcome);
     json_decref(before);
     arena_fini(&arena);
     return trial.verdict.reason;
@@ -47,7 +49,7 @@ static enum reason judge(struct store *store, const json_t *edits, enum edit_for
 
 enum reason live_guard_judge(struct store *store, const json_t *edits, instant now)
 {
-    return judge(store, edits, EDITS_PREVAIL, now);
+    return judge(store, edits, MERGE_YIELD, now);
 }
 
 enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends, instant now)
@@ -57,7 +59,7 @@ enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends
     for (size_t i = 0; reason == REASON_NONE && i < rows.n; i++) {
         if (rows.all[i].state == (ends ? PUBLICATION_IN_FORCE : PUBLICATION_PLANNED)) {
             json_t *edits = ends ? edits_inverse(rows.all[i].edits) : json_copy(rows.all[i].edits);
-            reason = judge(store, edits, ends ? EDITS_YIELD : EDITS_PREVAIL, now);
+            reason = judge(store, edits, ends ? MERGE_UNDO : MERGE_YIELD, now);
             json_decref(edits);
         }
     }

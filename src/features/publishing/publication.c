@@ -1,4 +1,4 @@
-/* Publications: who may make them, and what they do at the hub. */
+/* Publications: what they do at the hub. */
 #include "features/publishing/publication.h"
 
 #include <stdio.h>
@@ -6,11 +6,10 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/diff/editable.h"
-#include "core/content/diff/release.h"
 #include "core/staff/member.h"
-#include "core/staff/right.h"
+#include "features/publishing/edit_op.h"
 #include "features/publishing/guard.h"
+#include "features/publishing/leftover.h"
 #include "features/publishing/live_guard.h"
 #include "features/publishing/publication_row.h"
 #include "features/publishing/publish.h"
@@ -19,176 +18,6 @@
 #include "features/publishing/unpublished.h"
 
 #define DUE_KIND "publication"
-
-bool publication_may(struct store *store, const struct member *member, const char *station)
-{
-    bool is_theirs =
-        member->station[0] == '\0' || str_equal(member->station, station) ||
-        (station[0] == '\0' &&
-         db_int(store->db, 0, "SELECT 1 FROM kiosk WHERE state = 'active' AND station <> ?1", "s",
-                member->station) == 0);
-    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = is_theirs});
-}
-
-static json_t *copy_of_station(struct store *store, const char *station)
-{
-    struct arena arena = {0};
-    struct content_row *rows = NULL;
-    size_t n = store_content(store, station, &arena, &rows);
-    json_t *copy = copy_of_rows(rows, n);
-    arena_fini(&arena);
-    return copy;
-}
-
-static bool is_shared_edit(const json_t *copy, const struct edit *edit)
-{
-    const char *whose = edit_station(copy, edit);
-    return whose != NULL && whose[0] == '\0';
-}
-
-static bool touches_all(const json_t *copy, const json_t *edits)
-{
-    bool does = false;
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        does = does || is_shared_edit(copy, &edit);
-    }
-    return does;
-}
-
-/* Other stations may refer to a shared object, so edits of one are checked against all content. */
-static json_t *copy_for_edits(struct store *store, const char *station, const json_t *edits)
-{
-    json_t *copy = copy_of_station(store, station);
-    if (touches_all(copy, edits)) {
-        json_decref(copy);
-        return copy_of_station(store, "");
-    }
-    return copy;
-}
-
-static bool has_rank(struct store *store, const struct member *member, const json_t *edits)
-{
-    bool has = true;
-    for (size_t i = 0; member->role != MEMBER_HEAD && i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        has = has && !edit_is_for_heads(store->mechanisms, &edit);
-    }
-    return has;
-}
-
-/* The hub's own clock: what is on its way for days is published when it comes. */
-static instant now_of(const struct application *a)
-{
-    return is_hub(a->store) ? a->context->arrived_at : a->judged_at;
-}
-
-static const json_t *member_of(const struct application *a, const char *name)
-{
-    return json_object_get(a->body.json, name);
-}
-
-/* The hub's operator signs nothing, and may do everything. */
-static bool find_editor(struct application *a, struct member *out)
-{
-    if (a->context->member == NULL && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
-        *out = (struct member){.role = MEMBER_HEAD};
-        return true;
-    }
-    return right_signer(a, out) && publication_may(a->store, out, a->body.station);
-}
-
-/* ---- judging ---- */
-
-static bool is_in_form(const struct application *a)
-{
-    const json_t *stations = member_of(a, "stations");
-    instant starts_at = row_int(a->body.json, "starts_at"),
-            ends_at = row_int(a->body.json, "ends_at");
-    bool is = stations == NULL || json_is_array(stations);
-    for (size_t i = 0; i < json_array_size(stations); i++) {
-        is = is && json_is_string(json_array_get(stations, i));
-    }
-    return is && edits_are_daily(a->store->mechanisms, member_of(a, "edits")) && starts_at >= 0 &&
-           (ends_at == 0 || ends_at > starts_at);
-}
-
-/* Ids are for all stations: what is new here must not take the place of another one's. */
-static bool may_edit(struct application *a, const struct member *member, const json_t *copy,
-                     const struct edit *edit)
-{
-    const struct thing *thing = &edit->thing;
-    const char *whose = edit_station(copy, edit), *rival = editable_rival(thing_kind(thing));
-    if (copy_object(copy, thing->kind, thing->id) == NULL &&
-        db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind IN(?1, ?3) AND id = ?2", "sss",
-               thing->kind, thing->id, rival) != 0) {
-        return false;
-    }
-    struct thing twin = {rival, thing->id, "", ""};
-    if (!str_equal(rival, thing->kind) && edit_is_whole(edit) &&
-        edits_find(member_of(a, "edits"), &twin) < json_array_size(member_of(a, "edits"))) {
-        return false;
-    }
-    if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != NULL &&
-        !str_equal(json_word(edit->now, "station"), whose)) {
-        return false;
-    }
-    return whose == NULL || str_equal(whose, a->body.station) ||
-           (whose[0] == '\0' && publication_may(a->store, member, ""));
-}
-
-static bool has_errors(struct application *a, const json_t *after, const json_t *edits,
-                       struct arena *arena)
-{
-    struct content_problems problems =
-        edits_check(a->store->mechanisms, after, edits, day_of_instant(now_of(a)), LANG_EN, arena);
-    return problems.errors > 0 &&
-           edits_excuse_planned(problems, after, store_catalogue_locked(a->store)).errors > 0;
-}
-
-static enum reason judge_edits(struct application *a, const struct member *member, json_t *copy)
-{
-    struct arena arena = {0};
-    for (size_t i = 0; i < json_array_size(member_of(a, "edits")); i++) {
-        struct edit edit = edit_at(member_of(a, "edits"), i);
-        if (!may_edit(a, member, copy, &edit)) {
-            return REASON_NO_RIGHT;
-        }
-    }
-    json_t *edits = json_copy((json_t *)member_of(a, "edits"));
-    release_extend(a->store->mechanisms, copy, edits, day_of_instant(now_of(a)));
-    json_t *after = json_copy(copy), *unfit = edits_apply(after, edits);
-    enum reason reason = json_array_size(unfit) > 0           ? REASON_EDITED_MEANWHILE
-                         : !has_rank(a->store, member, edits) ? REASON_NO_RIGHT
-                         : has_errors(a, after, edits, &arena)
-                             ? REASON_UNSOUND
-                             : guard_judge(a->store, edits, copy, after);
-    if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= now_of(a)) {
-        reason = live_guard_judge(a->store, edits, now_of(a));
-    }
-    json_decref(after);
-    json_decref(unfit);
-    json_decref(edits);
-    arena_fini(&arena);
-    return reason;
-}
-
-static void edit_judge(struct application *a)
-{
-    struct member member;
-    if (!is_in_form(a)) {
-        verdict_set_by_hub(a, REASON_BAD_BODY);
-    } else if (!find_editor(a, &member) || !has_rank(a->store, &member, member_of(a, "edits")) ||
-               (json_array_size(member_of(a, "stations")) > 0 && member.station[0] != '\0')) {
-        verdict_set_by_hub(a, REASON_NO_RIGHT);
-    } else {
-        json_t *copy = copy_for_edits(a->store, a->body.station, member_of(a, "edits"));
-        verdict_set_by_hub(a, copy_object(copy, "station", a->body.station) != NULL
-                                  ? judge_edits(a, &member, copy)
-                                  : REASON_UNSOUND);
-        json_decref(copy);
-    }
-}
 
 /* ---- the hub's content ---- */
 
@@ -210,6 +39,20 @@ static void write_copy(struct application *a, const json_t *before, const json_t
     json_decref(done);
 }
 
+/* A change may be the one that another publication has left undone. */
+static void close_leftovers(struct store *store, const struct publication_row *row,
+                            struct publication_rows others, const json_t *after)
+{
+    for (size_t i = 0; i < others.n; i++) {
+        struct publication_row *other = &others.all[i];
+        if (other->needs_attention && !str_equal(other->id, row->id) &&
+            leftovers_are_done(other->leftovers, after)) {
+            other->needs_attention = false;
+            publication_row_write(store, other);
+        }
+    }
+}
+
 /* One station's row goes into force or out of it. */
 static void turn_row(struct application *a, struct publication_row *row, enum publication_state to,
                      int64_t revision)
@@ -217,19 +60,24 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
     bool ends = row->state == PUBLICATION_IN_FORCE;
     row->state = to;
     if (ends || to == PUBLICATION_IN_FORCE) {
-        json_t *before = copy_for_edits(a->store, row->station, row->edits);
-        struct turning turning = {a->store->mechanisms, a->store, day_of_instant(now_of(a)),
-                                  guard_has_dates(a)};
-        struct publication_rows others = publication_rows_in_force(a->store, row->station);
+        json_t *before = edit_op_read_content(a->store, row->station, row->edits);
+        struct turning turning = {a->store->mechanisms, a->store, day_of_instant(edit_op_now(a)),
+                                  guard_has_dates(a), guard_merges(a)};
+        struct publication_rows others = publication_rows_current(a->store, row->station);
         json_t *after = ends ? turn_end(turning, row, others, before)
                              : turn_begin(turning, row, others, before);
         write_copy(a, before, after);
+        close_leftovers(a->store, row, others, after);
         row->revision = revision;
         publication_rows_fini(&others);
         json_decref(after);
         json_decref(before);
+    } else if (guard_merges(a)) { /* It never began, so nothing is left to do. */
+        json_array_clear(row->leftovers);
+        row->left_out = 0;
+        row->needs_attention = false;
     }
-    row->changed_at = now_of(a);
+    row->changed_at = edit_op_now(a);
     publication_row_write(a->store, row);
 }
 
@@ -258,7 +106,7 @@ static void turn(struct application *a, const char *id, const char *station,
 {
     struct publication_rows rows = publication_rows_of(a->store, id);
     int64_t last = revision_in_force(a->store);
-    int64_t revision = now_of(a) > last ? now_of(a) : last + 1;
+    int64_t revision = edit_op_now(a) > last ? edit_op_now(a) : last + 1;
     bool is_revised = false;
     json_t *before = timeline_begin(a);
     for (size_t i = 0; i < rows.n; i++) {
@@ -287,24 +135,37 @@ static bool has_row(struct store *store, const char *id, const char *station)
                   id, station) != 0;
 }
 
+static json_t *apply_elsewhere(struct application *a, const json_t *before, const json_t *edits,
+                               int *left_out)
+{
+    if (!guard_merges(a)) {
+        return (guard_has_dates(a) ? edits_apply_sound : edits_apply_undated)(
+            a->store->mechanisms, before, edits, EDITS_PREVAIL, day_of_instant(edit_op_now(a)),
+            left_out);
+    }
+    struct edit_outcome outcome = edit_op_work_out(a, before, edits, MERGE_PREVAIL);
+    json_t *after = json_incref(outcome.copy);
+    *left_out = leftovers_count(outcome.leftover);
+    outcome_fini(&outcome);
+    return after;
+}
+
 /* What it would change there today is what it is to change. */
 static void plan_other(struct application *a, struct publication_row row, const json_t *from,
                        bool is_named)
 {
-    json_t *before = copy_of_station(a->store, row.station);
+    json_t *before = publication_read_content(a->store, row.station);
     /* A tile there may lead to a shared object that the same publication creates. */
     for (size_t i = 0; i < json_array_size(row.edits); i++) {
         struct edit edit = edit_at(row.edits, i);
-        if (edit_is_whole(&edit) && edit.was == NULL && is_shared_edit(from, &edit)) {
+        if (edit_is_whole(&edit) && edit.was == NULL && edit_is_shared(from, &edit)) {
             (void)edit_apply(before, &edit);
         }
     }
     json_t *edits =
         is_named ? edits_for_station(row.edits, from, before, row.station) : json_array();
-    json_t *after = (guard_has_dates(a) ? edits_apply_sound : edits_apply_undated)(
-        a->store->mechanisms, before, edits, EDITS_PREVAIL, day_of_instant(now_of(a)),
-        &row.left_out);
-    bool is_shared = touches_all(from, row.edits);
+    json_t *after = apply_elsewhere(a, before, edits, &row.left_out);
+    bool is_shared = edits_touch_shared(from, row.edits);
     bool is_in_vain = row.left_out > 0 || json_array_size(edits) == 0;
     row.edits = edits_between(a->store->mechanisms, before, after);
     if (json_array_size(row.edits) == 0 && is_in_vain && !is_shared) {
@@ -319,9 +180,9 @@ static void plan_other(struct application *a, struct publication_row row, const 
 
 static void plan_others(struct application *a, struct publication_row row)
 {
-    json_t *from = copy_of_station(a->store, row.origin), *stations = json_array();
-    const json_t *named = member_of(a, "stations");
-    bool is_shared = touches_all(from, row.edits);
+    json_t *from = publication_read_content(a->store, row.origin), *stations = json_array();
+    const json_t *named = edit_op_member(a, "stations");
+    bool is_shared = edits_touch_shared(from, row.edits);
     struct query *query = db_query(
         a->store->db, "SELECT id FROM content WHERE kind = 'station' AND id <> ?1 ORDER BY id", "s",
         row.origin);
@@ -340,25 +201,40 @@ static void plan_others(struct application *a, struct publication_row row)
     json_decref(from);
 }
 
+static void add_unless_clashing(json_t *edits, const json_t *copy, const struct edit *edit)
+{
+    struct merge merge = {.rule = MERGE_YIELD};
+    json_t *current = copy_get(copy, &edit->thing),
+           *merged = edit_merge_value(&merge, edit, current);
+    if (!merge_is_same(current, merged)) {
+        edit_append(edits, merge.has_clash ? &(struct edit){edit->thing, current, merged} : edit);
+    }
+    json_decref(merged);
+    json_decref(current);
+}
+
 /* A restored hub hears again what was accepted, terminal by terminal and so in another order: what
  * a later one has set stays. The caller's. */
 static json_t *not_overtaken(struct application *a, const struct publication_row *row)
 {
-    json_t *copy = copy_of_station(a->store, row->station), *edits = json_array();
+    json_t *copy = publication_read_content(a->store, row->station), *edits = json_array();
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         struct publication_rows others = edit_fit(copy, &edit) == EDIT_CLASHES
-                                             ? publication_rows_in_force(a->store, row->station)
+                                             ? publication_rows_current(a->store, row->station)
                                              : (struct publication_rows){0};
         bool is_overtaken = false;
         for (size_t r = 0; r < others.n; r++) {
             const json_t *theirs = others.all[r].edits;
             is_overtaken =
-                is_overtaken || (others.all[r].at > row->at &&
-                                 edits_find(theirs, &edit.thing) < json_array_size(theirs));
+                is_overtaken ||
+                (others.all[r].at > row->at && others.all[r].state == PUBLICATION_IN_FORCE &&
+                 edits_find(theirs, &edit.thing) < json_array_size(theirs));
         }
         if (!is_overtaken) {
             edit_append(edits, &edit);
+        } else if (guard_merges(a)) {
+            add_unless_clashing(edits, copy, &edit);
         }
         publication_rows_fini(&others);
     }
@@ -366,14 +242,40 @@ static json_t *not_overtaken(struct application *a, const struct publication_row
     return edits;
 }
 
+/* Writes the row with the edits that the hub accepts, and returns them. The caller owns them. */
+static json_t *accept_edits(struct application *a, struct publication_row row)
+{
+    bool is_in_part = a->verdict.limit == GUARD_IN_PART;
+    struct edit_outcome outcome = {0};
+    row.edits = is_in_part ? json_incref(row.edits) : not_overtaken(a, &row);
+    if (guard_merges(a)) {
+        json_t *copy = edit_op_read_content(a->store, row.station, row.edits);
+        outcome = edit_op_work_out(a, copy, row.edits, is_in_part ? MERGE_YIELD : MERGE_PREVAIL);
+        json_decref(copy);
+        json_decref(row.edits);
+        row.edits = json_incref(outcome.accepted);
+        /* The start will find an English text to check. */
+        for (size_t i = json_array_size(outcome.leftover); i-- > 0;) {
+            if (leftover_read_reason(outcome.leftover, i) == LEFTOVER_ENGLISH) {
+                json_array_remove(outcome.leftover, i);
+            }
+        }
+        row.leftovers = outcome.leftover;
+        row.left_out = leftovers_count(row.leftovers);
+        row.needs_attention = row.left_out > 0;
+    }
+    publication_row_write(a->store, &row);
+    outcome_fini(&outcome);
+    return row.edits;
+}
+
 static void begin_at_hub(struct application *a, struct publication_row row)
 {
-    row.edits = not_overtaken(a, &row);
-    publication_row_write(a->store, &row);
+    row.edits = accept_edits(a, row);
     plan_others(a, row);
-    if (row.ends_at != 0 && row.ends_at <= now_of(a)) {
+    if (row.ends_at != 0 && row.ends_at <= edit_op_now(a)) {
         turn(a, row.id, "", PUBLICATION_OVER);
-    } else if (row.starts_at <= now_of(a)) {
+    } else if (row.starts_at <= edit_op_now(a)) {
         turn(a, row.id, "", PUBLICATION_IN_FORCE);
     } else {
         publish_plan(a, timeline_begin(a));
@@ -393,8 +295,8 @@ static void edit_effect(struct application *a)
                                   .state =
                                       is_hub(a->store) ? PUBLICATION_PLANNED : PUBLICATION_UNSENT,
                                   .own = is_hub(a->store) ? 0 : a->n,
-                                  .edits = (json_t *)member_of(a, "edits")};
-    if (!is_in_form(a)) {
+                                  .edits = (json_t *)edit_op_member(a, "edits")};
+    if (!edit_op_is_in_form(a)) {
         return; /* a verdict that came with it was not judged here */
     }
     hex_encode(a->op->id.bytes, OP_ID_SIZE, row.id);
@@ -402,6 +304,7 @@ static void edit_effect(struct application *a)
                    member_find(a->store, a->body.by, &member) ? member.name : a->body.by);
     (void)str_copy(row.origin, sizeof row.origin, a->body.station);
     (void)str_copy(row.station, sizeof row.station, a->body.station);
+    (void)str_copy(row.author, sizeof row.author, a->body.by);
     unpublished_end(a);
     if (!is_hub(a->store)) {
         publication_row_write(a->store, &row);
@@ -413,32 +316,6 @@ static void edit_effect(struct application *a)
 
 /* ---- back, and what time does ---- */
 
-static void back_judge(struct application *a)
-{
-    char id[PUBLICATION_ID_SIZE];
-    struct member member;
-    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
-    if (!find_editor(a, &member)) {
-        verdict_set_by_hub(a, REASON_NO_RIGHT);
-        return;
-    }
-    struct publication_rows rows = publication_rows_of(a->store, id);
-    enum reason reason = REASON_NOT_ALLOWED_NOW;
-    for (size_t i = 0; i < rows.n; i++) {
-        const struct publication_row *row = &rows.all[i];
-        if (str_equal(row->station, a->body.station) &&
-            (row->state == PUBLICATION_UNSENT || can_turn(row->state, PUBLICATION_BACK))) {
-            json_t *copy = copy_of_station(a->store, row->station);
-            bool may = has_rank(a->store, &member, row->edits) &&
-                       (!touches_all(copy, row->edits) || publication_may(a->store, &member, ""));
-            reason = may ? live_guard_judge_turn(a->store, id, true, now_of(a)) : REASON_NO_RIGHT;
-            json_decref(copy);
-        }
-    }
-    publication_rows_fini(&rows);
-    verdict_set_by_hub(a, reason);
-}
-
 /* Everywhere if it is said where it was made, by somebody who could have made it, or if the hub's
  * operator says so; else at that one station. */
 static void back_effect(struct application *a)
@@ -447,7 +324,8 @@ static void back_effect(struct application *a)
     struct member member = {0};
     hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
     if (!is_hub(a->store)) {
-        db_run(a->store->db, "UPDATE publication SET back = ?2 WHERE op = ?1", "si", id, a->n);
+        db_run(a->store->db, "UPDATE publication SET back = ?2, changed_at = ?3 WHERE op = ?1",
+               "sii", id, a->n, a->judged_at);
         publication_amended(a->store);
         return;
     }
@@ -459,11 +337,27 @@ static void back_effect(struct application *a)
         publication_row_write(a->store, &row);
     }
     bool is_everywhere =
-        (str_equal(a->op->kiosk, "hub") && json_is_true(member_of(a, "everywhere"))) ||
+        (str_equal(a->op->kiosk, "hub") && json_is_true(edit_op_member(a, "everywhere"))) ||
         (member_find(a->store, a->body.by, &member) && member.station[0] == '\0' &&
          db_int(a->store->db, 0, "SELECT 1 FROM publication WHERE op = ?1 AND origin = ?2", "ss",
                 id, a->body.station) != 0);
     turn(a, id, is_everywhere ? "" : a->body.station, PUBLICATION_BACK);
+}
+
+static void dismiss_effect(struct application *a)
+{
+    char id[PUBLICATION_ID_SIZE];
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    struct publication_rows rows = publication_rows_of(a->store, id);
+    for (size_t i = 0; i < rows.n; i++) {
+        struct publication_row *row = &rows.all[i];
+        if (str_equal(row->station, a->body.station)) {
+            /* An offline kiosk cannot dismiss the leftovers of a later end. */
+            row->needs_attention &= is_hub(a->store) && row->changed_at > a->judged_at + MINUTE_S;
+            publication_row_write(a->store, row);
+        }
+    }
+    publication_rows_fini(&rows);
 }
 
 static void time_judge(struct application *a)
@@ -514,8 +408,10 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
 }
 
 static const struct op_row ops[] = {
-    {OP_EDIT, BY_STAFF | RIGHT_ALWAYS, "station by edits", edit_judge, edit_effect},
-    {OP_EDIT_BACK, BY_STAFF | RIGHT_ALWAYS, "op station by", back_judge, back_effect},
+    {OP_EDIT, BY_STAFF | RIGHT_ALWAYS, "station by edits", edit_op_judge, edit_effect},
+    {OP_EDIT_BACK, BY_STAFF | RIGHT_ALWAYS, "op station by", edit_op_judge_back, back_effect},
+    {OP_EDIT_DISMISS, BY_STAFF | RIGHT_ALWAYS, "op station by", edit_op_judge_dismiss,
+     dismiss_effect},
     {OP_EDIT_BEGIN, BY_HUB, "op", time_judge, time_effect},
     {OP_EDIT_END, BY_HUB, "op", time_judge, time_effect},
     {0},

@@ -3,10 +3,10 @@
  * revision of it when it begins, ends, or is taken back, in one transaction with its op; it keeps
  * for each station what that really changed there, and so can undo just that.
  *
- * The hub refuses it whole where somebody else has changed one of its things meanwhile, or the
- * content would have an error; its edits are a draft again then
- * (features/publishing/unpublished.h). At other stations, and on a later day, nobody is there to
- * decide: what does not fit is left out, and counted.
+ * Its edits are merged with those of others. If some of them clash or would cause an error, it is
+ * refused where it is made, so that its author can decide. When it arrives from a kiosk, begins or
+ * ends, the hub applies the rest (outcome.h) and keeps the leftovers (leftover.h). If nothing of it
+ * can be accepted, it is a draft at its kiosk again (features/publishing/unpublished.h).
  *
  * A terminal does not wait for the hub with what no rule judges by (edit_is_face): it shows its own
  * publication at once, and begins and ends those that it has heard of by its own clock. */
@@ -55,7 +55,9 @@ struct publication {
     bool is_going_back; /* said at this terminal; the hub's row has not come */
     int64_t revision;   /* that its state came with, for terminals to answer; 0: none */
     int left_out;
-    const char *edits; /* JSON */
+    const char *edits, *leftovers; /* JSON */
+    const char *author;            /* a member's id, or "" if it is not known */
+    bool needs_attention;          /* Its leftovers are neither made nor dismissed. */
 };
 /* How many publications of the station there are to list. */
 int64_t publication_count(struct store *store, const char *station);
@@ -63,7 +65,10 @@ int64_t publication_count(struct store *store, const char *station);
  * newest first. */
 size_t publication_list(struct store *store, const char *station, int64_t latest,
                         struct arena *arena, const struct publication **out);
-/* Hub: the same of all stations, as far as they are still to begin or end or have changed since
+/* Returns those of the station that need attention, the newest first. */
+size_t publication_list_unfinished(struct store *store, const char *station, struct arena *arena,
+                                   const struct publication **out);
+/* Hub: those of all stations, as far as they are still to begin or end or have changed since
  * then; the rows of one publication follow each other, that of its origin first. */
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,
                               const struct publication **out);
@@ -72,6 +77,9 @@ int64_t publication_last_load(struct store *store);
 /* Known only where it was made. */
 size_t publication_terminals(struct store *store, const char *id, struct arena *arena,
                              const struct publication_terminal **out);
+
+/* Returns a copy of the station's content, or with "" of all content. The caller owns it. */
+struct json_t *publication_read_content(struct store *store, const char *station);
 
 /* Whether the member may edit that station's content; "": what counts for all, which is theirs who
  * work at all stations, and anybody's who may edit where no other station has a terminal. */

@@ -1,5 +1,4 @@
-/* Publications as rows: kept, told to terminals, and what they mean there before the hub has made a
- * revision of them. */
+/* Publications as rows: kept, and told to terminals. */
 #include "features/publishing/publication_row.h"
 
 #include <stdio.h>
@@ -11,9 +10,7 @@
 
 #define COLUMNS                                                                                    \
     "op, station, origin, name, at, starts_at, ends_at, changed_at, state, revision, own, back,"   \
-    " left_out, edits"
-/* It has yet to begin or to end. */
-#define IS_LIVE "(state IN('unsent','planned') OR (state = 'in_force' AND ends_at <> 0))"
+    " left_out, edits, author, leftovers, needs_attention"
 
 #define WORD(name, word) word,
 static const char *const state_words[] = {PUBLICATION_STATE_LIST(WORD)};
@@ -49,7 +46,10 @@ static struct publication_rows read_rows(struct query *query)
                                         .own = query_int(query, 10),
                                         .back = query_int(query, 11),
                                         .left_out = (int)query_int(query, 12),
-                                        .edits = json_loads(query_text(query, 13), 0, NULL)};
+                                        .edits = json_loads(query_text(query, 13), 0, NULL),
+                                        .leftovers = json_loads(query_text(query, 15), 0, NULL),
+                                        .needs_attention = query_int(query, 16) != 0};
+        (void)str_copy(row->author, sizeof row->author, query_text(query, 14));
         (void)str_copy(row->id, sizeof row->id, query_text(query, 0));
         (void)str_copy(row->station, sizeof row->station, query_text(query, 1));
         (void)str_copy(row->origin, sizeof row->origin, query_text(query, 2));
@@ -66,29 +66,42 @@ struct publication_rows publication_rows_of(struct store *store, const char *id)
                               "s", id));
 }
 
-struct publication_rows publication_rows_in_force(struct store *store, const char *station)
+struct publication_rows publication_rows_current(struct store *store, const char *station)
 {
-    return read_rows(
-        db_query(store->db,
-                 "SELECT " COLUMNS
-                 " FROM publication WHERE station = ?1 AND state = 'in_force' ORDER BY revision",
-                 "s", station));
+    return read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS " FROM publication WHERE station = ?1"
+        " AND (state IN('in_force', 'planned') OR needs_attention <> 0) ORDER BY revision, op",
+        "s", station));
 }
 
 struct publication_rows publication_rows_pending(struct store *store)
 {
     return read_rows(db_query(store->db,
-                              "SELECT " COLUMNS " FROM publication WHERE " IS_LIVE
+                              "SELECT " COLUMNS " FROM publication WHERE " PUBLICATION_IS_LIVE
                               " OR (state = 'in_force' AND EXISTS"
-                              "  (SELECT 1 FROM publication WHERE " IS_LIVE "))"
+                              "  (SELECT 1 FROM publication WHERE " PUBLICATION_IS_LIVE "))"
                               " ORDER BY at, op, station <> origin, station",
                               ""));
+}
+
+struct publication_rows publication_rows_ahead(struct store *store, instant now)
+{
+    return read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS " FROM publication WHERE state IN('unsent', 'planned', 'in_force')"
+        " AND EXISTS (SELECT 1 FROM publication"
+        "  WHERE (state IN('unsent', 'planned') AND starts_at <= ?1)"
+        "  OR (state = 'in_force' AND (back <> 0 OR (ends_at <> 0 AND ends_at <= ?1))))"
+        " ORDER BY own, at, op",
+        "i", now));
 }
 
 void publication_rows_fini(struct publication_rows *rows)
 {
     for (size_t i = 0; i < rows->n; i++) {
         json_decref(rows->all[i].edits);
+        json_decref(rows->all[i].leftovers);
     }
     free(rows->all);
     *rows = (struct publication_rows){0};
@@ -104,16 +117,20 @@ static void mark(struct store *store, const char *id, const char *station)
 void publication_row_write(struct store *store, const struct publication_row *row)
 {
     char *edits = json_dumps(row->edits, JSON_COMPACT | JSON_SORT_KEYS);
+    char *leftovers = json_dumps(row->leftovers, JSON_COMPACT | JSON_SORT_KEYS);
     db_run(
         store->db,
         "INSERT INTO publication(" COLUMNS ", others)"
-        " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, 0, ?12, ?13, '[]')"
+        " VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, 0, ?12, ?13, ?14, ?15, ?16, '[]')"
         " ON CONFLICT(op, station) DO UPDATE SET at = excluded.at, changed_at = excluded.changed_at,"
         " state = excluded.state, revision = excluded.revision, own = excluded.own,"
-        " left_out = excluded.left_out, edits = excluded.edits",
-        "ssssiiiisiiis", row->id, row->station, row->origin, row->name, row->at, row->starts_at,
+        " left_out = excluded.left_out, edits = excluded.edits, leftovers = excluded.leftovers,"
+        " needs_attention = excluded.needs_attention",
+        "ssssiiiisiiisssi", row->id, row->station, row->origin, row->name, row->at, row->starts_at,
         row->ends_at, row->changed_at, state_words[row->state], row->revision, row->own,
-        (int64_t)row->left_out, edits != NULL ? edits : "[]");
+        (int64_t)row->left_out, edits != NULL ? edits : "[]", row->author,
+        leftovers != NULL ? leftovers : "[]", (int64_t)row->needs_attention);
+    free(leftovers);
     free(edits);
     mark(store, row->id, row->station);
 }
@@ -153,19 +170,25 @@ static size_t list_rows(struct publication_rows rows, struct arena *arena,
     for (size_t i = 0; i < n; i++) {
         const struct publication_row *row = &rows.all[i];
         char *edits = json_dumps(row->edits, JSON_COMPACT);
-        list[i] = (struct publication){.id = arena_strdup(arena, row->id),
-                                       .station = arena_strdup(arena, row->station),
-                                       .origin = arena_strdup(arena, row->origin),
-                                       .name = arena_strdup(arena, row->name),
-                                       .at = row->at,
-                                       .starts_at = row->starts_at,
-                                       .ends_at = row->ends_at,
-                                       .changed_at = row->changed_at,
-                                       .state = row->state,
-                                       .is_going_back = row->back != 0,
-                                       .revision = row->revision,
-                                       .left_out = row->left_out,
-                                       .edits = arena_strdup(arena, edits != NULL ? edits : "[]")};
+        char *leftovers = json_dumps(row->leftovers, JSON_COMPACT);
+        list[i] = (struct publication){
+            .id = arena_strdup(arena, row->id),
+            .station = arena_strdup(arena, row->station),
+            .origin = arena_strdup(arena, row->origin),
+            .name = arena_strdup(arena, row->name),
+            .at = row->at,
+            .starts_at = row->starts_at,
+            .ends_at = row->ends_at,
+            .changed_at = row->changed_at,
+            .state = row->state,
+            .is_going_back = row->back != 0,
+            .revision = row->revision,
+            .left_out = row->left_out,
+            .author = arena_strdup(arena, row->author),
+            .needs_attention = row->needs_attention,
+            .leftovers = arena_strdup(arena, leftovers != NULL ? leftovers : "[]"),
+            .edits = arena_strdup(arena, edits != NULL ? edits : "[]")};
+        free(leftovers);
         free(edits);
     }
     publication_rows_fini(&rows);
@@ -186,7 +209,8 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
 {
     struct publication_rows rows = read_rows(db_query(
         store->db,
-        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" IS_LIVE " OR op IN"
+        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" PUBLICATION_IS_LIVE
+        " OR needs_attention <> 0 OR op IN"
         " (SELECT op FROM publication WHERE station = ?1"
         "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2))"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
@@ -197,72 +221,34 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,
                               const struct publication **out)
 {
-    struct publication_rows rows = read_rows(
-        db_query(store->db,
-                 "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " IS_LIVE ")"
-                 " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
-                 " op, station <> origin, station",
-                 "i", since));
+    struct publication_rows rows = read_rows(db_query(
+        store->db,
+        "SELECT " COLUMNS " FROM publication WHERE (changed_at >= ?1 OR " PUBLICATION_IS_LIVE ")"
+        " AND (station = origin OR edits <> '[]') ORDER BY at DESC,"
+        " op, station <> origin, station",
+        "i", since));
     return list_rows(rows, arena, out);
 }
 
-/* ---- at a terminal, before the hub has said so ---- */
-
-static instant hub_time(struct store *store)
+size_t publication_list_unfinished(struct store *store, const char *station, struct arena *arena,
+                                   const struct publication **out)
 {
-    return store->env->wall(store->env->ctx) + store_meta_int(store, "offset", 0);
+    struct publication_rows rows =
+        read_rows(db_query(store->db,
+                           "SELECT " COLUMNS " FROM publication WHERE station = ?1"
+                           " AND needs_attention <> 0 ORDER BY changed_at DESC, op",
+                           "s", station));
+    return list_rows(rows, arena, out);
 }
 
-static int64_t amendments(struct store *store)
+json_t *publication_read_content(struct store *store, const char *station)
 {
-    /* Each day that comes or goes adds one: those that are over weigh more than those in force. */
-    return db_int(store->db, 0,
-                  "SELECT coalesce(sum(CASE WHEN ends_at <> 0 AND ends_at <= ?1 THEN 2"
-                  " WHEN starts_at <= ?1 THEN 1 ELSE 0 END), 0) FROM publication WHERE " IS_LIVE,
-                  "i", hub_time(store));
-}
-
-static json_t *amend_by(const struct mechanism *const *features, json_t *copy,
-                        const struct publication_row *row, day_number today)
-{
-    bool is_behind = row->state == PUBLICATION_IN_FORCE;
-    int left_out = 0;
-    json_t *faces = json_array();
-    for (size_t i = 0; edits_are_daily(features, row->edits) && i < json_array_size(row->edits);
-         i++) {
-        struct edit edit = edit_at(row->edits, i);
-        if (edit_is_face(&edit)) {
-            edit_append(faces, is_behind ? &(struct edit){edit.thing, edit.now, edit.was} : &edit);
-        }
-    }
-    json_t *after = edits_apply_sound(features, copy, faces,
-                                      is_behind ? EDITS_YIELD : EDITS_PREVAIL, today, &left_out);
-    json_decref(faces);
-    json_decref(copy);
-    return after;
-}
-
-static void amend(struct store *store, struct arena *arena, struct content_row **content, size_t *n)
-{
-    instant now = hub_time(store);
-    /* What ends goes first, the newest first; then what begins, in the order it was made. */
-    struct publication_rows rows = read_rows(db_query(
-        store->db,
-        "SELECT " COLUMNS
-        " FROM publication WHERE (state IN('unsent','planned') AND back = 0 AND starts_at <= ?1"
-        "  AND (ends_at = 0 OR ends_at > ?1))"
-        " OR (state = 'in_force' AND (back <> 0 OR (ends_at <> 0 AND ends_at <= ?1)))"
-        " ORDER BY state <> 'in_force', revision DESC, own, starts_at, at, op",
-        "i", now));
-    if (rows.n > 0) {
-        json_t *copy = copy_of_rows(*content, *n);
-        for (size_t i = 0; i < rows.n; i++) {
-            copy = amend_by(store->mechanisms, copy, &rows.all[i], day_of_instant(now));
-        }
-        *content = copy_to_rows(copy, arena, n);
-        json_decref(copy);
-    }
-    publication_rows_fini(&rows);
+    struct arena arena = {0};
+    struct content_row *rows = NULL;
+    size_t n = store_content(store, station, &arena, &rows);
+    json_t *copy = copy_of_rows(rows, n);
+    arena_fini(&arena);
+    return copy;
 }
 
 /* ---- replication ---- */
@@ -279,7 +265,10 @@ static void put_row(struct store *store, const char *key)
     if (!query_next(query)) {
         return;
     }
-    buf_printf(&body, "{\"edits\":%s,\"others\":%s", query_text(query, 13), query_text(query, 14));
+    buf_printf(&body, "{\"edits\":%s,\"leftovers\":%s,\"others\":%s", query_text(query, 13),
+               query_text(query, 15), query_text(query, 17));
+    put_text(&body, "author", query_text(query, 14));
+    put_int(&body, "needs_attention", query_int(query, 16));
     put_text(&body, "origin", query_text(query, 2));
     put_text(&body, "name", query_text(query, 3));
     put_int(&body, "at", query_int(query, 4));
@@ -305,6 +294,8 @@ static void merge_row(struct store *store, const char *key, const char *text, co
                                   .state = state_of(row_text(body, "state")),
                                   .revision = row_int(body, "revision"),
                                   .left_out = (int)row_int(body, "left_out"),
+                                  .needs_attention = row_int(body, "needs_attention") != 0,
+                                  .leftovers = json_object_get(body, "leftovers"),
                                   .edits = json_object_get(body, "edits")};
     (void)text;
     if (body == NULL || strlen(key) <= PUBLICATION_ID_SIZE ||
@@ -314,6 +305,7 @@ static void merge_row(struct store *store, const char *key, const char *text, co
     memcpy(row.id, key, PUBLICATION_ID_SIZE - 1);
     (void)str_copy(row.origin, sizeof row.origin, row_text(body, "origin"));
     (void)str_copy(row.name, sizeof row.name, row_text(body, "name"));
+    (void)str_copy(row.author, sizeof row.author, row_text(body, "author"));
     publication_row_write(store, &row);
     char *others = json_dumps(json_object_get(body, "others"), JSON_COMPACT);
     db_run(store->db,
@@ -338,22 +330,23 @@ static void drop_rows(struct store *store, const char *own)
 
 static bool is_over(struct store *store, const char *key, instant before)
 {
-    return db_int(store->db, 0,
-                  "SELECT 1 FROM publication WHERE op = substr(?1, 1, 32) AND changed_at < ?2"
-                  " AND station = substr(?1, 34) AND NOT " IS_LIVE,
-                  "si", key, before) != 0;
+    return db_int(
+               store->db, 0,
+               "SELECT 1 FROM publication WHERE op = substr(?1, 1, 32) AND changed_at < ?2"
+               " AND station = substr(?1, 34) AND needs_attention = 0 AND NOT " PUBLICATION_IS_LIVE,
+               "si", key, before) != 0;
 }
 
 static void forget(struct store *store, instant before)
 {
-    db_run(store->db, "DELETE FROM publication WHERE changed_at < ?1 AND back = 0 AND NOT " IS_LIVE,
+    db_run(store->db,
+           "DELETE FROM publication WHERE changed_at < ?1 AND back = 0"
+           " AND needs_attention = 0 AND NOT " PUBLICATION_IS_LIVE,
            "i", before);
     db_run(store->db, "DELETE FROM shown WHERE op NOT IN (SELECT op FROM publication)", "");
 }
 
-static const struct replica_row rows[] = {
+const struct replica_row publication_replica_rows[] = {
     {"publication", PHASE_CONTENT, put_row, merge_row, drop_rows, is_over, forget},
     {0},
 };
-const struct mechanism mechanism_publication_replica = {
-    .rows = rows, .amend = amend, .amendments = amendments};

@@ -5,6 +5,10 @@
 #include "core/store/internal.h"
 #include "features/publishing/publication.h"
 
+/* It has yet to begin or to end. */
+#define PUBLICATION_IS_LIVE                                                                        \
+    "(state IN('unsent','planned') OR (state = 'in_force' AND ends_at <> 0))"
+
 struct publication_row {
     char id[PUBLICATION_ID_SIZE];
     char station[KIOSK_ID_SIZE], origin[KIOSK_ID_SIZE];
@@ -14,19 +18,27 @@ struct publication_row {
     int64_t revision, own, back;
     int left_out;
     struct json_t *edits;
+    struct json_t *leftovers; /* may be NULL */
+    char author[CONTENT_ID_SIZE];
+    bool needs_attention;
 };
 
-/* They own their edits; end with publication_rows_fini. */
+/* They own their JSON; end with publication_rows_fini. */
 struct publication_rows {
     struct publication_row *all;
     size_t n;
 };
 /* That of its origin first. */
 struct publication_rows publication_rows_of(struct store *store, const char *id);
-struct publication_rows publication_rows_in_force(struct store *store, const char *station);
+/* Returns those that are in force, are planned or need attention, in the order of their revisions.
+ */
+struct publication_rows publication_rows_current(struct store *store, const char *station);
 /* Returns the rows that have yet to begin or end, in the order in which they were made. If there
  * are any, the others in force are among them, because they may take over edits (turn.h). */
 struct publication_rows publication_rows_pending(struct store *store);
+/* Kiosk: returns no rows unless one should have begun or ended by now. Otherwise it returns all
+ * that have not ended, in the order in which they were made. */
+struct publication_rows publication_rows_ahead(struct store *store, instant now);
 void publication_rows_fini(struct publication_rows *rows);
 
 /* New or changed; a hub tells the terminals of its station. */
@@ -35,5 +47,7 @@ void publication_row_write(struct store *store, const struct publication_row *ro
 void publication_note_others(struct store *store, const char *id);
 /* Kiosk: other content counts here by them. */
 void publication_amended(struct store *store);
+
+extern const struct replica_row publication_replica_rows[];
 
 #endif

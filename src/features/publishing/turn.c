@@ -4,8 +4,11 @@
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
 #include "features/publishing/guard.h"
+#include "features/publishing/leftover.h"
+#include "features/publishing/outcome.h"
+#include "features/publishing/overlap.h"
 
-/* Adds the number of the edits that do not fit to *left_out. */
+/* Replaces whole values. Adds the number of the edits that do not fit to *left_out. */
 static json_t *apply(struct turning turning, const json_t *edits, const json_t *before,
                      enum edit_force force, int *left_out)
 {
@@ -135,6 +138,22 @@ static void forget_created(struct turning turning, const struct publication_row 
 
 /* ---- beginning and ending ---- */
 
+/* Adds to the row's leftovers, and to *left_out their number. */
+static json_t *merge_start(struct turning turning, struct publication_row *row,
+                           const json_t *before, int *left_out)
+{
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_YIELD, true},
+        before, row->edits);
+    json_t *after = json_incref(outcome.copy);
+    *left_out += leftovers_count(outcome.leftover);
+    row->needs_attention |= json_array_size(outcome.leftover) > 0;
+    row->leftovers = row->leftovers != NULL ? row->leftovers : json_array();
+    json_array_extend(row->leftovers, outcome.leftover);
+    outcome_fini(&outcome);
+    return after;
+}
+
 /* A key that was so already stays among the edits, because the publication that made it so may end
  * first. */
 json_t *turn_begin(struct turning turning, struct publication_row *row,
@@ -142,18 +161,29 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
 {
     int left_out = 0;
     json_t *before = add_retired(turning, row, others, in_force);
-    json_t *after = apply(turning, row->edits, before, EDITS_PREVAIL, &left_out);
+    json_t *after = turning.merges ? merge_start(turning, row, before, &left_out)
+                                   : apply(turning, row->edits, before, EDITS_PREVAIL, &left_out);
     json_t *done = edits_between(turning.features, before, after);
+    if (turning.merges) {
+        overlap_rebase_plans(turning.store, row, others, done);
+    }
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct content_key key;
         struct editable_key other;
         struct edit edit = edit_at(row->edits, i);
         if ((thing_find_key(turning.features, &edit.thing, &key) ||
              editable_find_key(turning.features, &edit.thing, &other)) &&
-            copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit)) {
+            copy_holder(before, &edit.thing) != NULL && edit_is_in(before, &edit) &&
+            (!turning.merges || edits_tell_of(row->edits, &edit))) {
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
+        } else if (turning.merges && left_out == 0 && edit_is_of_dates(&edit) &&
+                   edits_find(done, &edit.thing) == json_array_size(done)) {
+            json_t *dates = copy_get(after, &edit.thing);
+            edit_append(done, &(struct edit){edit.thing, dates, dates});
+            json_decref(dates);
         }
     }
+    overlap_remember_dates(done, turning.merges ? row->edits : NULL);
     row->left_out += left_out;
     if (json_array_size(done) == 0 && left_out > 0) {
         row->state = PUBLICATION_UNFIT; /* The edits stay, so that staff can edit them again. */
@@ -205,10 +235,47 @@ static json_t *hand_down(struct store *store, const struct publication_row *endi
     return own;
 }
 
+static json_t *merge_end(struct turning turning, struct publication_row *row,
+                         struct publication_rows others, const json_t *before)
+{
+    size_t n = json_array_size(row->edits);
+    struct arena arena = {0};
+    struct merge *merges = arena_array(&arena, n + 1, sizeof *merges);
+    json_t *undoing = overlap_unwind(turning.store, row, others, merges);
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_UNDO, false},
+        before, undoing);
+    json_t *after = json_incref(outcome.copy),
+           *done = edits_between(turning.features, before, after);
+    for (size_t i = 0; i < n; i++) {
+        struct edit edit = edit_at(row->edits, i);
+        if ((merges[i].has_clash || merges[i].has_stale_english) &&
+            edits_tell_of(row->edits, &edit) && copy_holder(after, &edit.thing) != NULL) {
+            leftover_add(outcome.leftover, after, &(struct edit){edit.thing, edit.now, edit.was},
+                         merges[i].has_clash ? LEFTOVER_CLASH : LEFTOVER_ENGLISH);
+        }
+    }
+    overlap_rebase_plans(turning.store, row, others, done);
+    json_decref(row->leftovers);
+    row->leftovers = json_incref(outcome.leftover);
+    row->left_out = leftovers_count(row->leftovers);
+    row->needs_attention = json_array_size(row->leftovers) > 0;
+    json_decref(done);
+    json_decref(undoing);
+    outcome_fini(&outcome);
+    arena_fini(&arena);
+    return after;
+}
+
 json_t *turn_end(struct turning turning, struct publication_row *row,
                  struct publication_rows others, const json_t *in_force)
 {
     json_t *before = add_retired(turning, row, others, in_force);
+    if (turning.merges) {
+        json_t *merged = merge_end(turning, row, others, before);
+        forget_created(turning, row, others);
+        return remove_retired(turning, row, others, in_force, before, merged);
+    }
     json_t *own = hand_down(turning.store, row, others), *inverse = edits_inverse(own);
     row->left_out = (int)(json_array_size(row->edits) - json_array_size(own));
     json_t *after = apply(turning, inverse, before, EDITS_YIELD, &row->left_out);
@@ -216,4 +283,45 @@ json_t *turn_end(struct turning turning, struct publication_row *row,
     json_decref(own);
     forget_created(turning, row, others);
     return remove_retired(turning, row, others, in_force, before, after);
+}
+
+/* ---- turns to come ---- */
+
+static bool is_planned(const struct publication_row *row)
+{
+    return row->state == PUBLICATION_PLANNED || row->state == PUBLICATION_UNSENT;
+}
+
+instant turn_find_time(const struct publication_row *row)
+{
+    return is_planned(row) ? row->starts_at : row->ends_at;
+}
+
+struct publication_row *turn_find_next(struct publication_rows rows)
+{
+    struct publication_row *next = NULL;
+    for (size_t i = 0; i < rows.n; i++) {
+        struct publication_row *row = &rows.all[i];
+        bool turns = is_planned(row) || (row->state == PUBLICATION_IN_FORCE && row->ends_at != 0);
+        if (turns && (next == NULL || turn_find_time(row) < turn_find_time(next) ||
+                      (turn_find_time(row) == turn_find_time(next) && is_planned(next) &&
+                       !is_planned(row)))) {
+            next = row;
+        }
+    }
+    return next;
+}
+
+json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
+                     struct publication_rows rows, const json_t *in_force, day_number today)
+{
+    struct turning turning = {features, NULL, today, true, true};
+    bool begins = is_planned(row);
+    row->state = begins ? PUBLICATION_IN_FORCE : PUBLICATION_OVER;
+    json_t *copy = (begins ? turn_begin : turn_end)(turning, row, rows, in_force);
+    for (size_t i = 0; i < rows.n; i++) {
+        row->revision =
+            rows.all[i].revision < row->revision ? row->revision : rows.all[i].revision + 1;
+    }
+    return copy;
 }

@@ -76,6 +76,15 @@ void timetable_put_question(struct maker *maker);
 bool timetable_ends_too_soon(const struct studio *studio, const json_t *object);
 /* Leads to the page that closes a room, if the station has one. */
 void timetable_put_close_link(struct maker *maker);
+/* Sends an op about the publication with this id. */
+void records_send(struct studio *studio, enum op_kind kind, const char *id);
+/* Lists the changes that the publication could not make, with the ways to deal with them. */
+void leftovers_put(struct maker *maker, const struct publication *publication);
+/* Leads to each publication whose leftovers wait for this member. */
+void leftovers_put_links(struct maker *maker);
+/* Returns a sentence about the newest of those, or NULL. */
+const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
+                             enum lang lang, struct arena *arena);
 /* Others' drafts. */
 void records_put_drafts(struct maker *maker);
 #endif

@@ -11,13 +11,17 @@ static bool can_go_back(const struct publication *publication)
     return !publication->is_going_back && publication->state <= PUBLICATION_IN_FORCE;
 }
 
+void records_send(struct studio *studio, enum op_kind kind, const char *id)
+{
+    studio->sending = kind;
+    (void)str_copy(studio->sent, sizeof studio->sent, id);
+    buf_printf(&studio->body, "{\"op\":\"%s\",\"station\":\"%s\",\"by\":\"%s\"}", id,
+               studio->station, studio->member.id);
+}
+
 static void take_back(struct doing *doing, const struct studio_deed *deed)
 {
-    struct studio *studio = doing->studio;
-    studio->sending = OP_EDIT_BACK;
-    (void)str_copy(studio->sent, sizeof studio->sent, deed->word);
-    buf_printf(&studio->body, "{\"op\":\"%s\",\"station\":\"%s\",\"by\":\"%s\"}", deed->word,
-               studio->station, studio->member.id);
+    records_send(doing->studio, OP_EDIT_BACK, deed->word);
 }
 
 /* word: edits; the thing's id: of the stored draft that they are, or "". */
@@ -97,6 +101,22 @@ static size_t count_silent(const struct record *record)
     return n;
 }
 
+static const char *say_state(struct maker *maker, const struct publication *publication)
+{
+    static const enum msg in_part[PUBLICATION_STATES] = {
+        [PUBLICATION_IN_FORCE] = MSG_LEFTOVER_STATE_IN_PART,
+        [PUBLICATION_OVER] = MSG_LEFTOVER_STATE_OVER,
+        [PUBLICATION_BACK] = MSG_LEFTOVER_STATE_BACK,
+        [PUBLICATION_UNFIT] = MSG_LEFTOVER_STATE_UNFIT};
+    enum publication_state state = publication->state;
+    return publication->is_going_back ? T(maker, MSG_STUDIO_GOING_BACK)
+           : state == PUBLICATION_OVER && publication->revision == 0
+               ? T(maker, MSG_LEFTOVER_STATE_MISSED)
+           : state >= PUBLICATION_IN_FORCE && publication->left_out > 0
+               ? T(maker, in_part[state])
+               : text_word(maker->lang, "studio_state", publication_state_word(state));
+}
+
 /* Good only once every terminal has said that it shows it. */
 static struct outline_part standing_of(struct maker *maker, const struct record *record)
 {
@@ -104,9 +124,7 @@ static struct outline_part standing_of(struct maker *maker, const struct record 
     struct outline_part note = {.kind = OUTLINE_NOTE, .tone = OUTLINE_CAUTION};
     const char *first = words_of_day(&maker->wording, day_of_instant(publication->starts_at));
     size_t silent = count_silent(record);
-    note.label = publication->is_going_back ? T(maker, MSG_STUDIO_GOING_BACK)
-                                            : text_word(maker->lang, "studio_state",
-                                                        publication_state_word(publication->state));
+    note.label = say_state(maker, publication);
     if (publication->is_going_back || publication->state == PUBLICATION_UNSENT) {
         json_t *edits = json_loads(publication->edits, 0, NULL);
         note.line = !publication->is_going_back && publication->starts_at > maker->studio->now
@@ -117,6 +135,8 @@ static struct outline_part standing_of(struct maker *maker, const struct record 
     } else if (publication->state == PUBLICATION_PLANNED) {
         note.tone = OUTLINE_INFO;
         note.line = TF(maker, MSG_STUDIO_BEGINS, first);
+    } else if (publication->left_out > 0 && !str_equal(publication->leftovers, "[]")) {
+        note.line = TF(maker, MSG_LEFTOVER_COUNT, TN(maker, publication->left_out));
     } else if (silent > 0) {
         note.line = TF(maker, MSG_STUDIO_SILENT, TN(maker, silent));
     } else if (publication->left_out > 0) {
@@ -230,7 +250,7 @@ static bool loses_later_edits(const struct studio *studio, const json_t *edits)
 static struct outline_part way_back(struct maker *maker, const struct publication *publication,
                                     const json_t *edits)
 {
-    if (publication->state == PUBLICATION_IN_FORCE &&
+    if ((publication->state == PUBLICATION_IN_FORCE || publication->state == PUBLICATION_PLANNED) &&
         (concerns_guests(edits, true) || loses_later_edits(maker->studio, edits)) &&
         !str_equal(maker->place.page, "back")) {
         return (struct outline_part){.icon = "undo",
@@ -278,7 +298,8 @@ static void put_record(struct maker *maker, const struct record *record, const j
                        NULL);
     }
     if (concerns_guests(edits, publication->state > PUBLICATION_IN_FORCE) &&
-        publication->revision != 0) {
+        (publication->revision != 0 || publication->state == PUBLICATION_PLANNED ||
+         publication->state == PUBLICATION_BACK)) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "tell",
                                                .icon = "phone",
@@ -287,6 +308,7 @@ static void put_record(struct maker *maker, const struct record *record, const j
                                                .go = STUDIO_TO_TELL});
     }
     put_terminals(maker, record);
+    leftovers_put(maker, publication);
     put_end(maker, publication, edits);
 }
 
@@ -366,10 +388,10 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     size_t n = edits_count(edits);
     const char *what =
         n > 0 ? words_of_edit(&maker->wording, &first).what : T(maker, MSG_STUDIO_NO_EDITS);
-    const char *state =
-        standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 && standing.line != NULL
-            ? standing.line
-            : standing.label;
+    const char *state = standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 &&
+                                standing.line != NULL && publication->left_out == 0
+                            ? standing.line
+                            : standing.label;
     maker_put(maker, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = FORMAT(maker, "record.%s", publication->id),

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/diff/edit_merge.h"
 #include "core/content/facts/stale.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
@@ -30,7 +31,7 @@ static void without(json_t *edits, const struct thing *thing)
 static void drop(struct doing *doing, const struct studio_deed *deed)
 {
     const json_t *edits = doing->studio->edits;
-    json_t *draft = studio_draft(doing->studio);
+    json_t *draft = json_copy((json_t *)edits);
     without(draft, &deed->thing);
     for (size_t i = 0; str_equal(deed->thing.key, KEY_ORDER) && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -38,7 +39,7 @@ static void drop(struct doing *doing, const struct studio_deed *deed)
             without(draft, &edit.thing);
         }
     }
-
+    json_array_extend(draft, doing->studio->clashes);
     studio_step_to(doing->studio, draft);
 }
 
@@ -51,12 +52,13 @@ static void drop_all(struct doing *doing, const struct studio_deed *deed)
 
 /* ---- two at once ---- */
 
-static void prevail(struct doing *doing, const struct studio_deed *deed)
+/* The deed's number is the rule. Either way, the parts of the edit that do not clash stay. */
+static void decide(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    struct edit edit = edit_at(studio->clashes, (size_t)deed->number);
+    struct edit edit = edit_at(studio->clashes, edits_find(studio->clashes, &deed->thing));
     json_t *after = json_copy(studio->copy), *others = json_copy(studio->clashes);
-    (void)edit_apply(after, &edit);
+    (void)edit_merge(&(struct merge){.rule = (enum merge_rule)deed->number}, after, &edit);
     without(others, &deed->thing);
     json_t *draft = edits_between(studio->features, studio->base, after);
     json_array_extend(draft, others);
@@ -89,7 +91,13 @@ static void put_clash(struct maker *maker, size_t i)
     bool is_gone = edit_fit(maker->studio->copy, &mine) == EDIT_IS_GONE;
     const char *who = who_changed(maker, &mine.thing);
     struct edit theirs = {mine.thing, mine.was, now};
-    struct edit_words words = words_of_edit(&maker->wording, &mine);
+    /* Of a list, only the entries that clash are named. */
+    json_t *lost = edit_merge_value(&(struct merge){.rule = MERGE_STRICT}, &mine, now);
+    json_t *won = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &mine, now);
+    bool is_list = json_is_array(now) && !edit_is_order(&mine) && !merge_is_same(lost, won);
+    struct edit_words words =
+        words_of_edit(&maker->wording, is_list ? &(struct edit){mine.thing, lost, won} : &mine);
+    theirs = is_list ? (struct edit){mine.thing, won, lost} : theirs;
     bool is_whole = mine.thing.key[0] == '\0' && now != NULL && mine.was != NULL;
     maker_put_heading(maker, TF(maker, is_gone ? MSG_STUDIO_CLASH_GONE : MSG_STUDIO_CLASH, who));
     maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
@@ -97,17 +105,20 @@ static void put_clash(struct maker *maker, size_t i)
                                            .id = id_of(maker, "mine", &mine.thing),
                                            .label = T(maker, MSG_STUDIO_MINE),
                                            .line = words.what,
-                                           .deed = DEED(maker, .run = prevail, .thing = mine.thing,
-                                                        .number = (int)i)});
-    maker_put(maker, (struct outline_part){
-                         .kind = OUTLINE_CHOICE,
-                         .id = id_of(maker, "theirs", &mine.thing),
-                         .label = is_gone ? T(maker, MSG_STUDIO_LET_GO)
-                                          : TF(maker, MSG_STUDIO_THEIRS, who),
-                         .line = is_gone    ? NULL
-                                 : is_whole ? T(maker, MSG_STUDIO_STAYS)
-                                            : words_of_edit(&maker->wording, &theirs).what,
-                         .deed = DEED(maker, .run = drop, .thing = mine.thing)});
+                                           .deed = DEED(maker, .run = decide, .thing = mine.thing,
+                                                        .number = MERGE_PREVAIL)});
+    maker_put(
+        maker,
+        (struct outline_part){
+            .kind = OUTLINE_CHOICE,
+            .id = id_of(maker, "theirs", &mine.thing),
+            .label = is_gone ? T(maker, MSG_STUDIO_LET_GO) : TF(maker, MSG_STUDIO_THEIRS, who),
+            .line = is_gone    ? NULL
+                    : is_whole ? T(maker, MSG_STUDIO_STAYS)
+                               : words_of_edit(&maker->wording, &theirs).what,
+            .deed = DEED(maker, .run = decide, .thing = mine.thing, .number = MERGE_STRICT)});
+    json_decref(lost);
+    json_decref(won);
     json_decref(now);
 }
 
@@ -480,6 +491,7 @@ bool studio_make_review(struct maker *maker)
     maker->page.title = T(maker, MSG_STUDIO_REVIEW);
     maker->page.line = T(maker, has_edits ? MSG_STUDIO_REVIEW_LINE : MSG_STUDIO_REVIEW_EMPTY);
     maker_put_news(maker);
+    leftovers_put_links(maker);
     maker_put_problems(maker, NULL);
     put_cautions(maker);
     timetable_put_question(maker);

@@ -10,6 +10,7 @@
 #include "core/store/internal.h"
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
+#include "features/publishing/outcome.h"
 
 enum { STEPS_MOST = 200 };
 
@@ -105,14 +106,15 @@ static void derive(struct studio *studio)
     json_decref(faces);
 }
 
-/* One for each thing, with what was wanted last; none for a thing that was edited anew. */
+/* One for each thing, with what was wanted last; none for a thing that was edited anew,
+ * unless it is a list, in which the new edit may concern another entry. */
 static json_t *open_clashes(const json_t *unfit, const json_t *edits)
 {
     json_t *clashes = json_array();
     for (size_t i = 0; i < json_array_size(unfit); i++) {
         struct edit edit = edit_at(unfit, i);
         json_array_remove(clashes, edits_find(clashes, &edit.thing));
-        if (edits_find(edits, &edit.thing) == json_array_size(edits)) {
+        if (json_is_array(edit.now) || edits_find(edits, &edit.thing) == json_array_size(edits)) {
             edit_append(clashes, &edit);
         }
     }
@@ -121,7 +123,7 @@ static json_t *open_clashes(const json_t *unfit, const json_t *edits)
 
 static void load(struct studio *studio, const json_t *draft)
 {
-    json_t *copy = json_copy(studio->base), *unfit = edits_apply(copy, draft);
+    json_t *copy = json_copy(studio->base), *unfit = edits_merge(copy, draft);
     json_t *edits = edits_between(studio->features, studio->base, copy);
     replace(&studio->clashes, open_clashes(unfit, edits));
     replace(&studio->edits, edits);
@@ -418,21 +420,17 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
 static void add_edits_at(const struct studio *studio, struct store *store, const char *station,
                          json_t *edits)
 {
-    struct arena arena = {0};
-    struct content_row *rows = NULL;
-    int left_out = 0;
-    size_t n = store_content(store, station, &arena, &rows);
-    json_t *before = copy_of_rows(rows, n);
+    json_t *before = publication_read_content(store, station);
     json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
-    json_t *after = edits_apply_sound(studio->features, before, theirs, EDITS_PREVAIL,
-                                      studio_today(studio), &left_out);
-    json_t *done = edits_between(studio->features, before, after);
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_PREVAIL, false},
+        before, theirs);
+    json_t *done = edits_between(studio->features, before, outcome.copy);
     json_array_extend(edits, done);
     json_decref(done);
-    json_decref(after);
+    outcome_fini(&outcome);
     json_decref(theirs);
     json_decref(before);
-    arena_fini(&arena);
 }
 
 /* Returns the draft's edits at every station to which it goes. The caller owns them. */

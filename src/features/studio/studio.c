@@ -305,7 +305,10 @@ const char *studio_reminder(struct store *store, const struct member *member, co
                             enum lang lang, struct arena *arena)
 {
     const struct unpublished *drafts = NULL;
-    const char *said = NULL;
+    const char *said = leftovers_remind(store, member, station, lang, arena);
+    if (said != NULL) {
+        return said;
+    }
     for (size_t i = unpublished_list(store, station, arena, &drafts); i-- > 0;) {
         const struct unpublished *draft = &drafts[i];
         bool is_here = draft->kiosk[0] == '\0';

@@ -387,7 +387,8 @@ bool staff_submitted(struct app *app, const struct event *event, struct effects 
     keys_wipe(&staff->move.signer, sizeof staff->move.signer);
     keys_wipe(&staff->move.receiver, sizeof staff->move.receiver);
     app_load(app);
-    bool is_edit = staff->move.kind == OP_EDIT || staff->move.kind == OP_EDIT_BACK;
+    bool is_edit = staff->move.kind == OP_EDIT || staff->move.kind == OP_EDIT_BACK ||
+                   staff->move.kind == OP_EDIT_DISMISS;
     if (is_edit && app_location(app)->screen != SCREEN_LEDGER) {
         staff->has_moved = false; /* the studio tells what became of it */
         return true;

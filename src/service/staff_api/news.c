@@ -43,6 +43,7 @@ static enum reach reach_of(struct store *store, const char *kind)
     case OP_MEMBER_END:
     case OP_EDIT:
     case OP_EDIT_BACK:
+    case OP_EDIT_DISMISS:
         return REACH_EVERYBODY;
     case OP_QUEUE:
     case OP_QUEUE_CALL:

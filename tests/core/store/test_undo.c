@@ -310,7 +310,7 @@ static const char undo_nothing[] =
     "job_photo job_look job_stop "
     "poster_add poster_revoke "
     "sensor_source sensor_revoke sensor_attach sensor_event "
-    "warden_assign warden_report warden_link warden_pass "
+    "warden_assign warden_report warden_link warden_pass edit_dismiss "
     "care_move care_move_end "
     "timelines "
     "import_end read reprint";

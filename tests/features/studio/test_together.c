@@ -74,7 +74,7 @@ static void test_changed_while_typing(void)
     end(&scene);
 }
 
-/* Neither knew of the other: the hub takes the first, and the second has a draft again. */
+/* Neither knew of the other: the hub takes the first, and of the second all but the clash. */
 static void test_both_without_network(void)
 {
     struct scene scene;
@@ -88,15 +88,15 @@ static void test_both_without_network(void)
     station_settle(world);
     CHECK(station_agrees(world));
     CHECK_STR(station_name(world, 1, "demo", "rooms"), "李");
+    CHECK_STR(station_name(world, 0, "demo", "about"), "也是王");
     for (int i = 0; i < 2; i++) {
-        CHECK(studio_reminder(world->kiosks[i].store, &scene.clerks[i].member, "demo", LANG_ZH,
+        CHECK(studio_reminder(world->kiosks[i].store, &scene.clerks[1].member, "demo", LANG_ZH,
                               &arena) != NULL);
     }
     editor_open(&scene.wang, world, &scene.clerks[1], 1);
-    CHECK(editor_reads(&scene.wang, "没有收下"));
-    editor_do(&scene.wang, "review theirs.* publish");
+    editor_do(&scene.wang, "@review leftover.* leftover-take publish");
     station_settle(world);
-    CHECK_STR(station_name(world, 0, "demo", "about"), "也是王");
+    CHECK_STR(station_name(world, 0, "demo", "rooms"), "王");
     for (int i = 0; i < 2; i++) {
         CHECK_STR(studio_reminder(world->kiosks[i].store, &scene.clerks[i].member, "demo", LANG_ZH,
                                   &arena),
@@ -112,11 +112,13 @@ static void test_two_refused(void)
     struct scene scene;
     struct world *world = &scene.world;
     begin(&scene, AT_HUB);
-    editor_do(&scene.wang, "greeting =王 review publish");
+    editor_do(&scene.wang, "greeting =王 tile.rooms rename =王 review publish");
     editor_do(&scene.li, "greeting =李 tile.rooms rename =一 review last day.2026-11-27 publish");
     editor_do(&scene.li, "@tiles/menu/resident/rooms rename =二 review publish");
     station_settle(world);
-    editor_do(&scene.li, "@review theirs.*");
+    editor_do(&scene.li, "@review");
+    CHECK(editor_reads(&scene.li, "没有收下"));
+    editor_do(&scene.li, "theirs.* mine.*");
     editor_close(&scene.li);
     editor_open(&scene.li, world, &scene.clerks[0], 0);
     editor_do(&scene.li, "review");
@@ -132,12 +134,12 @@ static void test_refused_at_once(void)
 {
     struct scene scene;
     begin(&scene, AT_HUB);
-    editor_do(&scene.wang, "greeting =王 review publish");
+    editor_do(&scene.wang, "greeting =王 tile.rooms rename =王 review publish");
     scene.li.is_line_fast = true;
     editor_do(&scene.li, "greeting =李 tile.rooms rename =一 review publish");
     editor_close(&scene.li);
     editor_open(&scene.li, &scene.world, &scene.clerks[0], 0);
-    editor_do(&scene.li, "review mine.* publish");
+    editor_do(&scene.li, "review mine.* mine.* publish");
     station_settle(&scene.world);
     CHECK_STR(station_name(&scene.world, 1, "demo", "rooms"), "一");
     end(&scene);

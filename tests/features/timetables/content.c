@@ -139,11 +139,11 @@ static json_t *make_list(enum form form, int mask)
     json_t *list = json_array();
     for (int i = 0; i < DAYS; i++) {
         if ((mask >> i & 1) != 0) {
-            json_array_append_new(list, form == WEEKDAYS ? json_string(weekdays[i % 7])
-                                        : form == DATES
-                                            ? content_day(i)
-                                            : json_pack("{ss so so}", "name", "节", "from",
-                                                        content_day(i), "until", content_day(i)));
+            json_array_append_new(
+                list, form == WEEKDAYS ? json_string(weekdays[i % 7])
+                      : form == DATES  ? content_day(i)
+                                       : json_pack("{so so so}", "name", json_sprintf("节%d", i),
+                                                   "from", content_day(i), "until", content_day(i)));
         }
     }
     return list;

@@ -2,6 +2,8 @@
 
 #include <stddef.h>
 
+enum { BITS = 24 };
+
 enum sort model_sort(int programme)
 {
     return (enum sort)(programme % SORTS);
@@ -15,16 +17,21 @@ const struct model_session *model_session(const struct model *model, struct date
 struct timetable model_timetable(const struct model *model, int programme, int day)
 {
     struct timetable timetable = model->first[programme];
-    int since[KEYS] = {0}, night = (day + 1) * DAY - 1;
+    int since[KEYS][BITS] = {{0}}, night = (day + 1) * DAY - 1;
     for (int i = 0; i < model->publications_len; i++) {
         const struct model_publication *one = &model->publications[i];
         if (one->about.programme != programme || night < one->from || night >= one->until) {
             continue;
         }
         for (int key = 0; key < KEYS; key++) {
-            if ((one->keys >> key & 1) != 0 && one->from >= since[key]) {
-                timetable.of[key] = one->values.of[key];
-                since[key] = one->from;
+            /* A publication decides only those single dates that it has added or removed. */
+            bool is_dates = key == KEY_EXCEPT || key == KEY_ALSO || key == KEY_HOLIDAYS;
+            int changed = is_dates ? one->values.of[key] ^ one->before.of[key] : ~0;
+            for (int bit = 0; (one->keys >> key & 1) != 0 && bit < BITS; bit++) {
+                if ((changed & 1 << bit) != 0 && one->from >= since[key][bit]) {
+                    timetable.of[key] ^= (timetable.of[key] ^ one->values.of[key]) & 1 << bit;
+                    since[key][bit] = one->from;
+                }
             }
         }
     }

@@ -60,7 +60,7 @@ struct model_publication {
     struct date_of about; /* SETS_KEYS has only the programme. */
     int from, until;
     unsigned keys; /* 1 << enum key */
-    struct timetable values;
+    struct timetable before, values;
     struct hours moved_to;
     int moved_where; /* 0: the usual place */
 };

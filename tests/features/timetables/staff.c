@@ -114,6 +114,7 @@ static void pick_values(struct history *h, struct model_publication *one)
 {
     int programme = one->about.programme, wanted = history_pick(h, 1, 3);
     struct timetable today = model_timetable(&h->model, programme, history_now(h) / DAY);
+    one->before = today;
     for (int tries = 0; tries < 40 && wanted > 0 && today.of[KEY_RETIRED] == 0; tries++) {
         enum key key = programme == CALENDAR ? KEY_HOLIDAYS : pick_key(h);
         int value = content_pick(h, programme, key);

@@ -152,6 +152,8 @@ class OperatingTest(StageTest):
              "ALTER TABLE ladder DROP COLUMN taken_at, DROP COLUMN step;"
              "ALTER TABLE care_entry DROP COLUMN back_on CASCADE;"
              "ALTER TABLE care_entry DROP COLUMN estate CASCADE, DROP COLUMN building CASCADE;"
+             "ALTER TABLE publication DROP COLUMN author, DROP COLUMN leftovers,"
+             " DROP COLUMN needs_attention;"
              "ALTER TABLE care_alert DROP COLUMN knocked_at;"
              "ALTER TABLE channel DROP COLUMN limits; ALTER TABLE channel DROP COLUMN party;"
              "ALTER TABLE channel_try DROP COLUMN service;"

@@ -21,7 +21,7 @@ target_link_libraries(sim_machine PRIVATE flags PUBLIC core)
 add_library(sim_world STATIC EXCLUDE_FROM_ALL
   checker_timetables.c parties.c scans.c second_thoughts.c timetables.c
   actors.c actors_community.c actors_staff.c actors_things.c actors_told.c calls.c checker.c
-  checker_agree.c checker_community.c checker_things.c departures.c editors.c history.c hub_node.c
+  checker_agree.c checker_community.c checker_things.c departures.c coeditors.c editors.c history.c hub_node.c
   kiosk_node.c messages.c model.c phones.c programme.c riders.c run.c sensors.c sightings.c
   duplicates.c namesakes.c relocations.c trace.c troubles.c)
 target_link_libraries(sim_world PRIVATE flags PUBLIC sim_machine sim_planted)

@@ -12,6 +12,7 @@
 #include "community.h"
 #include "departures.h"
 #include "duplicates.h"
+#include "editors.h"
 #include "messages.h"
 #include "namesakes.h"
 #include "parties.h"
@@ -546,6 +547,7 @@ void checker_conclude(struct world *world)
     namesakes_check(world);
     relocations_check(world);
     timetables_check(world);
+    editors_check(world);
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT n.ticket, n.op FROM request_note n JOIN request r ON r.ticket = n.ticket"
                    " JOIN envelope e ON e.op = n.op WHERE e.box IS NOT NULL"

@@ -142,6 +142,8 @@ void editors_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 41000000 + (uint64_t)world->now_ms);
     if (has_editors(world) && rng_chance(&rng, 120)) {
         (rng_chance(&rng, 800) ? publish : take_back)(world, &rng);
+    } else if (has_editors(world) && !world->is_calm && rng_chance(&rng, 600)) {
+        (rng_chance(&rng, 900) ? editors_work_together : take_back)(world, &rng);
     }
 }
 

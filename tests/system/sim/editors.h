@@ -10,6 +10,10 @@
 
 /* Now and then makes one publication or take-back at the hub, which must be up. */
 void editors_act(struct world *world);
+/* Changes paragraphs and tiles at the hub or at a kiosk, which may be cut off. */
+void editors_work_together(struct world *world, struct rng *rng);
+/* Checks that no such words outlast their publication without a report. */
+void editors_check(struct world *world);
 /* Publishes a new object, given as JSON, at the hub. */
 void editors_create(struct world *world, enum content_kind kind, const char *json);
 /* These sometimes replace a visitor's pick by something that staff made and this kiosk offers. */

@@ -56,6 +56,9 @@
       "kind = 'edit' AND code = 'accepted' AND body ->> 'starts_at' > 0")                          \
     X(DATES_PASSED, "dates of edits passed",                                                       \
       "kind IN('edit_begin', 'edit_end') AND code = 'accepted'")                                   \
+    X(PARAGRAPHS, "edits of paragraphs", EDIT_OF("sections"))                                      \
+    X(TILES_MOVED, "moves of tiles", EDIT_OF("items"))                                             \
+    X(IN_PART, "edits accepted in part", "kind = 'edit' AND data ->> 'limit' = 4")                 \
     X(TAKEN_BACK, "edits taken back", "kind = 'edit_back' AND code = 'accepted'")                  \
     X(SOLD_OUTDATED, "bookings sold offline by an old timetable",                                  \
       "kind = 'book' AND body ->> 'ends_at' > 0 AND body ->> 'pool' <> 'hub'"                      \

@@ -88,6 +88,7 @@ struct catalogue;
 struct content_problems edits_excuse_planned(struct content_problems problems, const json_t *copy,
                                              const struct catalogue *catalogue);
 
+/* Ops from before edits were merged (edit_merge.h) replay with these two functions. */
 /* For when nobody is there to decide: a copy with as many of them as leave it without an error.
  * *left: how many are not in it. */
 /* Where somebody else has changed the thing. What is to go goes either way: a typo that was mended

@@ -19,6 +19,12 @@ static bool is_rhythm(const struct edit *edit)
     return str_starts(edit->thing.key, "repeat.") && json_day(json_array_get(list, 0)) == 0;
 }
 
+bool edit_is_of_dates(const struct edit *edit)
+{
+    return (json_is_array(edit->was) || json_is_array(edit->now)) && !edit_is_shortened(edit) &&
+           edit_is_of_timetable(edit) && !is_rhythm(edit);
+}
+
 json_t *edit_merge_value(struct merge *merge, const struct edit *edit, const json_t *current)
 {
     struct merge_versions of = {edit->was, edit->now, current};
@@ -50,6 +56,17 @@ static bool has_size(const json_t *tile, const char *size)
     return str_equal(json_word(tile, "size"), size);
 }
 
+static bool are_large_first(const json_t *tiles)
+{
+    bool has_normal = false, are = true;
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        const json_t *tile = json_array_get(tiles, i);
+        are = are && !(has_normal && has_size(tile, "large"));
+        has_normal = has_normal || !(has_size(tile, "large") || has_size(tile, "bar"));
+    }
+    return are;
+}
+
 /* Keeps the number of large tiles, and gives that size to the first ones. */
 static void resize_tiles(json_t *copy, const struct thing *order)
 {
@@ -75,22 +92,36 @@ static void resize_tiles(json_t *copy, const struct thing *order)
 static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *edit)
 {
     json_t *ids = copy_get(copy, &edit->thing);
-    bool has_same_tiles = json_array_size(ids) == json_array_size(edit->now);
+    bool follows_places =
+        are_large_first(json_object_get(copy_holder(copy, &edit->thing), KEY_ORDER));
     for (size_t i = json_array_size(ids); i-- > 0;) {
         const char *id = json_string_value(json_array_get(ids, i));
-        has_same_tiles = has_same_tiles && json_place(edit->now, id) >= 0;
         if (json_place(edit->was, id) < 0 && json_place(edit->now, id) >= 0) {
             json_array_remove(ids, i);
         }
     }
-    bool is_untouched = has_same_tiles && ids_are_in_order(ids, edit->was);
+    /* A new tile may land among the large ones if a colleague has moved its neighbour. */
+    bool may_resize = !edit_is_silent(edit) || !ids_are_in_order(ids, edit->was);
     json_t *merged = edit_merge_value(merge, edit, ids);
     (void)copy_set(copy, &edit->thing, merged);
-    if (!is_untouched && !edit_is_silent(edit) && !ids_are_in_order(ids, merged)) {
+    if (follows_places && may_resize) {
         resize_tiles(copy, &edit->thing);
     }
     json_decref(merged);
     json_decref(ids);
+}
+
+/* A colleague who has moved other tiles has not changed the one that this edit removes. */
+static bool is_only_resized(const json_t *copy, const struct edit *removal)
+{
+    json_t *was = json_copy((json_t *)removal->was);
+    json_t *current = json_copy((json_t *)copy_holder(copy, &removal->thing));
+    json_object_del(was, "size");
+    json_object_del(current, "size");
+    bool is = removal->thing.item[0] != '\0' && json_equal(was, current);
+    json_decref(was);
+    json_decref(current);
+    return is;
 }
 
 /* ---- edits ---- */
@@ -104,7 +135,8 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
     }
     if (edit_is_order(edit)) {
         merge_tiles(merge, copy, edit);
-    } else if (fit == EDIT_FITS || (is_removal && merge->rule == MERGE_UNDO)) {
+    } else if (fit == EDIT_FITS ||
+               (is_removal && (merge->rule == MERGE_UNDO || is_only_resized(copy, edit)))) {
         (void)edit_apply(copy, edit);
     } else {
         json_t *current = copy_get(copy, &edit->thing);

@@ -21,5 +21,7 @@ json_t *edits_merge(json_t *copy, const json_t *edits);
 bool edit_is_stale_size(const json_t *before, const json_t *edits, const struct edit *edit);
 /* Whether the edit decides when or where sessions take place. */
 bool edit_is_of_timetable(const struct edit *edit);
+/* Whether it changes a list of single dates or holidays. */
+bool edit_is_of_dates(const struct edit *edit);
 
 #endif

@@ -81,11 +81,18 @@ static void match_by(const struct lists *lists, struct side *side, const char *k
     }
 }
 
+/* An entry with another id or another date is another entry, wherever it is. */
+static bool has_identity(const json_t *value)
+{
+    return has_id(value) || json_day(value) != 0 || json_day(json_object_get(value, "from")) != 0 ||
+           json_day(json_object_get(value, "date")) != 0;
+}
+
 static void match_by_place(struct lists *lists, struct side *side)
 {
     for (int place = 0, next = 0; place < side->len; place++) {
         if (side->entry[place] == NONE && next < lists->base_len && side->place[next] == NONE &&
-            !has_id(value_at(side, place)) && !has_id(lists->entries[next].of.base)) {
+            !has_identity(value_at(side, place)) && !has_identity(lists->entries[next].of.base)) {
             pair(side, place, next);
             lists->entries[next].is_guessed = true;
         }

@@ -116,3 +116,19 @@ struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
     json_decref(known);
     return loss;
 }
+
+json_t *privacy_keep_classes(const json_t *before, const json_t *after)
+{
+    json_t *fields = json_deep_copy(after);
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        json_t *field = json_array_get(fields, i);
+        for (size_t k = 0; k < json_array_size(before); k++) {
+            const json_t *earlier = json_array_get(before, k);
+            if (str_equal(json_word(earlier, "id"), json_word(field, "id")) &&
+                level_of(field) < level_of(earlier)) {
+                json_object_set_new(field, "class", json_string(privacy_class_of(earlier)));
+            }
+        }
+    }
+    return fields;
+}

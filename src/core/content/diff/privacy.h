@@ -20,6 +20,10 @@ struct privacy_loss {
 struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
                                       const json_t *after);
 
+/* Returns the questions in `after`, each at least as private as in `before`. The caller owns the
+ * result. */
+json_t *privacy_keep_classes(const json_t *before, const json_t *after);
+
 /* Returns the class of a question's answers, also where it has the default one. */
 const char *privacy_class_of(const json_t *field);
 /* Whether the question asks for free text or for somebody's door. */

@@ -130,3 +130,16 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
     }
     json_decref(bare);
 }
+
+json_t *release_complete(const struct mechanism *const *features, const json_t *before,
+                         json_t *after, day_number today)
+{
+    json_t *edits = edits_between(features, before, after);
+    size_t own = json_array_size(edits);
+    release_extend(features, before, edits, today);
+    for (size_t i = own; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        (void)edit_apply(after, &edit);
+    }
+    return edits;
+}

@@ -14,5 +14,8 @@ void release_references(const struct mechanism *const *features, const json_t *b
  * would have an error anyway. */
 void release_extend(const struct mechanism *const *features, const json_t *before, json_t *edits,
                     day_number today);
+/* Makes those further edits in `after`, and returns all the edits that lead to it. */
+json_t *release_complete(const struct mechanism *const *features, const json_t *before,
+                         json_t *after, day_number today);
 
 #endif

@@ -1,11 +1,7 @@
 /* Brings a form up to date when its object has changed since the form was opened. */
 #include "base/str.h"
+#include "core/content/diff/edit_merge.h"
 #include "hub/web/editor/sheet.h"
-
-static bool is_same(const json_t *a, const json_t *b)
-{
-    return a == b || json_equal(a, b);
-}
 
 static void refill(struct sheet *sheet, const char *path, const struct rule *rule,
                    const json_t *value)
@@ -32,6 +28,19 @@ static const char *say_conflict(const struct sheet *sheet, const struct rule *ru
                             : text_get(sheet->lang, MSG_EDITOR_CHANGED_MEANWHILE);
 }
 
+/* The form keeps what was typed, and gets the colleague's other changes. Returns false at a clash.
+ */
+static bool merge_key(struct sheet *sheet, const char *path, const struct rule *rule,
+                      struct merge_versions of)
+{
+    struct merge merge = {.rule = MERGE_PREVAIL};
+    json_t *merged =
+        edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
+    refill(sheet, path, rule, merged);
+    json_decref(merged);
+    return !merge.has_clash && !merge.has_stale_english;
+}
+
 struct versions {
     const json_t *mine, *theirs;
 };
@@ -46,18 +55,19 @@ static void merge_level(struct sheet *sheet, const struct sheet *unread, struct 
         const json_t *seen = json_object_get(level.seen, rule->key);
         struct versions key = {json_object_get(of.mine, rule->key),
                                json_object_get(of.theirs, rule->key)};
-        bool is_untouched = is_same(key.mine, seen);
+        bool is_read = true;
         for (size_t k = 0; k < unread->problems_len; k++) {
-            is_untouched = is_untouched && !values_is_within(unread->problems[k].path, path);
+            is_read = is_read && !values_is_within(unread->problems[k].path, path);
         }
-        if (is_same(key.theirs, seen) || is_same(key.theirs, key.mine)) {
+        if (merge_is_same(key.theirs, seen) || merge_is_same(key.theirs, key.mine)) {
             continue;
         }
-        if (is_untouched) {
+        if (is_read && merge_is_same(key.mine, seen)) {
             refill(sheet, path, rule, key.theirs);
         } else if (rule->type == VALUE_OBJECT) {
             merge_level(sheet, unread, sheet_inner(sheet, level, rule), key);
-        } else {
+        } else if (!is_read || !merge_key(sheet, path, rule,
+                                          (struct merge_versions){seen, key.mine, key.theirs})) {
             sheet_add_problem(sheet, path, say_conflict(sheet, rule, key.theirs));
         }
     }

@@ -1,0 +1,241 @@
+#include "features/publishing/edit_op.h"
+
+#include "base/str.h"
+#include "core/content/diff/editable.h"
+#include "core/content/diff/release.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "features/publishing/guard.h"
+#include "features/publishing/live_guard.h"
+#include "features/publishing/publication_row.h"
+
+bool publication_may(struct store *store, const struct member *member, const char *station)
+{
+    bool is_theirs =
+        member->station[0] == '\0' || str_equal(member->station, station) ||
+        (station[0] == '\0' &&
+         db_int(store->db, 0, "SELECT 1 FROM kiosk WHERE state = 'active' AND station <> ?1", "s",
+                member->station) == 0);
+    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = is_theirs});
+}
+
+bool edit_is_shared(const json_t *copy, const struct edit *edit)
+{
+    const char *whose = edit_station(copy, edit);
+    return whose != NULL && whose[0] == '\0';
+}
+
+bool edits_touch_shared(const json_t *copy, const json_t *edits)
+{
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        does = does || edit_is_shared(copy, &edit);
+    }
+    return does;
+}
+
+/* Other stations may refer to a shared object, so edits of one are checked against all content. */
+json_t *edit_op_read_content(struct store *store, const char *station, const json_t *edits)
+{
+    json_t *copy = publication_read_content(store, station);
+    if (edits_touch_shared(copy, edits)) {
+        json_decref(copy);
+        return publication_read_content(store, "");
+    }
+    return copy;
+}
+
+static bool has_rank(struct store *store, const struct member *member, const json_t *edits)
+{
+    bool has = true;
+    for (size_t i = 0; member->role != MEMBER_HEAD && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        has = has && !edit_is_for_heads(store->mechanisms, &edit);
+    }
+    return has;
+}
+
+/* The hub's own clock: what is on its way for days is published when it comes. */
+instant edit_op_now(const struct application *a)
+{
+    return is_hub(a->store) ? a->context->arrived_at : a->judged_at;
+}
+
+const json_t *edit_op_member(const struct application *a, const char *name)
+{
+    return json_object_get(a->body.json, name);
+}
+
+/* The hub's operator signs nothing, and may do everything. */
+static bool find_editor(struct application *a, struct member *out)
+{
+    if (a->context->member == NULL && a->context->by_staff && str_equal(a->op->kiosk, "hub")) {
+        *out = (struct member){.role = MEMBER_HEAD};
+        return true;
+    }
+    return right_signer(a, out) && publication_may(a->store, out, a->body.station);
+}
+
+/* ---- judging ---- */
+
+bool edit_op_is_in_form(const struct application *a)
+{
+    const json_t *stations = edit_op_member(a, "stations");
+    instant starts_at = row_int(a->body.json, "starts_at"),
+            ends_at = row_int(a->body.json, "ends_at");
+    bool is = stations == NULL || json_is_array(stations);
+    for (size_t i = 0; i < json_array_size(stations); i++) {
+        is = is && json_is_string(json_array_get(stations, i));
+    }
+    return is && edits_are_daily(a->store->mechanisms, edit_op_member(a, "edits")) &&
+           starts_at >= 0 && (ends_at == 0 || ends_at > starts_at);
+}
+
+/* Ids are for all stations: what is new here must not take the place of another one's. */
+static bool may_edit(struct application *a, const struct member *member, const json_t *copy,
+                     const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    const char *whose = edit_station(copy, edit), *rival = editable_rival(thing_kind(thing));
+    if (copy_object(copy, thing->kind, thing->id) == NULL &&
+        db_int(a->store->db, 0, "SELECT 1 FROM content WHERE kind IN(?1, ?3) AND id = ?2", "sss",
+               thing->kind, thing->id, rival) != 0) {
+        return false;
+    }
+    struct thing twin = {rival, thing->id, "", ""};
+    if (!str_equal(rival, thing->kind) && edit_is_whole(edit) &&
+        edits_find(edit_op_member(a, "edits"), &twin) <
+            json_array_size(edit_op_member(a, "edits"))) {
+        return false;
+    }
+    if (thing->item[0] == '\0' && thing->key[0] == '\0' && edit->now != NULL &&
+        !str_equal(json_word(edit->now, "station"), whose)) {
+        return false;
+    }
+    return whose == NULL || str_equal(whose, a->body.station) ||
+           (whose[0] == '\0' && publication_may(a->store, member, ""));
+}
+
+static bool has_errors(struct application *a, const json_t *after, const json_t *edits,
+                       struct arena *arena)
+{
+    struct content_problems problems = edits_check(a->store->mechanisms, after, edits,
+                                                   day_of_instant(edit_op_now(a)), LANG_EN, arena);
+    return problems.errors > 0 &&
+           edits_excuse_planned(problems, after, store_catalogue_locked(a->store)).errors > 0;
+}
+
+struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, const json_t *edits,
+                                     enum merge_rule rule)
+{
+    return outcome_work_out((struct outcome_rules){a->store->mechanisms, NULL,
+                                                   day_of_instant(edit_op_now(a)), rule, false},
+                            copy, edits);
+}
+
+static enum reason judge_whole(struct application *a, const struct member *member, json_t *copy,
+                               const json_t *wanted)
+{
+    struct arena arena = {0};
+    json_t *after = json_copy(copy);
+    bool fits = true;
+    for (size_t i = 0; i < json_array_size(wanted); i++) {
+        struct edit edit = edit_at(wanted, i);
+        fits =
+            fits && (edit_is_stale_size(copy, wanted, &edit) ||
+                     edit_merge(&(struct merge){.rule = MERGE_YIELD}, after, &edit) == EDIT_FITS);
+    }
+    json_t *edits =
+        release_complete(a->store->mechanisms, copy, after, day_of_instant(edit_op_now(a)));
+    enum reason reason = !fits                                ? REASON_EDITED_MEANWHILE
+                         : !has_rank(a->store, member, edits) ? REASON_NO_RIGHT
+                         : has_errors(a, after, edits, &arena)
+                             ? REASON_UNSOUND
+                             : guard_judge(a->store, edits, copy, after);
+    if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= edit_op_now(a)) {
+        reason = live_guard_judge(a->store, edits, edit_op_now(a));
+    }
+    json_decref(after);
+    json_decref(edits);
+    arena_fini(&arena);
+    return reason;
+}
+
+/* The author of a kiosk's op may have left long ago, so the hub accepts as much as it can. */
+static void judge_edits(struct application *a, const struct member *member, json_t *copy)
+{
+    const json_t *edits = edit_op_member(a, "edits");
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (!may_edit(a, member, copy, &edit)) {
+            verdict_set_by_hub(a, REASON_NO_RIGHT);
+            return;
+        }
+    }
+    enum reason reason = judge_whole(a, member, copy, edits);
+    verdict_set_by_hub(a, reason);
+    if ((reason == REASON_EDITED_MEANWHILE || reason == REASON_UNSOUND) && is_hub(a->store) &&
+        !str_equal(a->op->kiosk, "hub")) {
+        struct edit_outcome part = edit_op_work_out(a, copy, edits, MERGE_YIELD);
+        if (!json_equal(part.copy, copy) &&
+            judge_whole(a, member, copy, part.accepted) == REASON_NONE) {
+            verdict_set_by_hub(a, REASON_NONE);
+            a->verdict.limit = GUARD_IN_PART;
+        }
+        outcome_fini(&part);
+    }
+}
+
+void edit_op_judge(struct application *a)
+{
+    struct member member;
+    if (!edit_op_is_in_form(a)) {
+        verdict_set_by_hub(a, REASON_BAD_BODY);
+    } else if (!find_editor(a, &member) ||
+               !has_rank(a->store, &member, edit_op_member(a, "edits")) ||
+               (json_array_size(edit_op_member(a, "stations")) > 0 && member.station[0] != '\0')) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+    } else {
+        json_t *copy = edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
+        if (copy_object(copy, "station", a->body.station) != NULL) {
+            judge_edits(a, &member, copy);
+        } else {
+            verdict_set_by_hub(a, REASON_UNSOUND);
+        }
+        json_decref(copy);
+    }
+}
+
+void edit_op_judge_back(struct application *a)
+{
+    char id[PUBLICATION_ID_SIZE];
+    struct member member;
+    hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
+    if (!find_editor(a, &member)) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+        return;
+    }
+    struct publication_rows rows = publication_rows_of(a->store, id);
+    enum reason reason = REASON_NOT_ALLOWED_NOW;
+    for (size_t i = 0; i < rows.n; i++) {
+        const struct publication_row *row = &rows.all[i];
+        if (str_equal(row->station, a->body.station) && row->state <= PUBLICATION_IN_FORCE) {
+            json_t *copy = publication_read_content(a->store, row->station);
+            bool may =
+                has_rank(a->store, &member, row->edits) &&
+                (!edits_touch_shared(copy, row->edits) || publication_may(a->store, &member, ""));
+            reason =
+                may ? live_guard_judge_turn(a->store, id, true, edit_op_now(a)) : REASON_NO_RIGHT;
+            json_decref(copy);
+        }
+    }
+    publication_rows_fini(&rows);
+    verdict_set_by_hub(a, reason);
+}
+
+void edit_op_judge_dismiss(struct application *a)
+{
+    struct member member;
+    verdict_set_by_hub(a, find_editor(a, &member) ? REASON_NONE : REASON_NO_RIGHT);
+}

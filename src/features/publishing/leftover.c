@@ -1,0 +1,75 @@
+#include "features/publishing/leftover.h"
+
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
+
+#define WORD(name, word) word,
+static const char *const reason_words[] = {LEFTOVER_REASON_LIST(WORD)};
+#undef WORD
+
+void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit,
+                  enum leftover_reason reason)
+{
+    json_t *current = copy_get(copy, &edit->thing);
+    json_t *wanted = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, edit, current);
+    struct edit rest = reason == LEFTOVER_GONE || edit->thing.key[0] == '\0' ? *edit
+                       : reason == LEFTOVER_ENGLISH ? (struct edit){edit->thing, current, current}
+                                                    : (struct edit){edit->thing, current, wanted};
+    if (reason == LEFTOVER_ENGLISH || !merge_is_same(rest.was, rest.now)) {
+        json_array_remove(leftovers, edits_find(leftovers, &edit->thing));
+        edit_append(leftovers, &rest);
+        json_object_set_new(json_array_get(leftovers, json_array_size(leftovers) - 1), "why",
+                            json_string(reason_words[reason]));
+    }
+    json_decref(wanted);
+    json_decref(current);
+}
+
+enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i)
+{
+    for (size_t reason = 1; reason < sizeof reason_words / sizeof reason_words[0]; reason++) {
+        if (str_equal(reason_words[reason], json_word(json_array_get(leftovers, i), "why"))) {
+            return (enum leftover_reason)reason;
+        }
+    }
+    return LEFTOVER_CLASH;
+}
+
+bool leftover_can_be_drafted(enum leftover_reason reason)
+{
+    return reason == LEFTOVER_CLASH || reason == LEFTOVER_ERROR || reason == LEFTOVER_TOGETHER;
+}
+
+int leftovers_count(const json_t *leftovers)
+{
+    int n = 0;
+    for (size_t i = 0; i < json_array_size(leftovers); i++) {
+        n += leftover_read_reason(leftovers, i) != LEFTOVER_ENGLISH;
+    }
+    return n;
+}
+
+static bool is_done(const struct edit *edit, enum leftover_reason reason, const json_t *copy)
+{
+    struct merge merge = {.rule = MERGE_YIELD};
+    json_t *current = copy_get(copy, &edit->thing);
+    json_t *merged = edit_merge_value(&merge, edit, current);
+    /* A change to a list may concern another entry than the one with the old English. */
+    bool is = reason == LEFTOVER_ENGLISH
+                  ? !json_is_array(current) &&
+                        !str_equal(json_word(current, "en"), json_word(edit->now, "en"))
+                  : edit_is_in(copy, edit) || (!merge.has_clash && merge_is_same(merged, current));
+    json_decref(merged);
+    json_decref(current);
+    return is;
+}
+
+bool leftovers_are_done(const json_t *leftovers, const json_t *copy)
+{
+    bool are = true;
+    for (size_t i = 0; are && i < json_array_size(leftovers); i++) {
+        struct edit edit = edit_at(leftovers, i);
+        are = is_done(&edit, leftover_read_reason(leftovers, i), copy);
+    }
+    return are;
+}

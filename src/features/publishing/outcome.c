@@ -1,0 +1,208 @@
+#include "features/publishing/outcome.h"
+
+#include "base/str.h"
+#include "core/content/diff/edit_groups.h"
+#include "core/content/diff/privacy.h"
+#include "core/content/diff/release.h"
+#include "features/publishing/guard.h"
+#include "features/publishing/leftover.h"
+
+struct trial {
+    struct outcome_rules rules;
+    const json_t *before, *edits;
+    size_t n;
+    const size_t *groups;
+    enum leftover_reason *found; /* for each edit: why some of it did not apply at the last try */
+    enum leftover_reason *held;  /* for each edit: why it is not tried at all */
+    struct edit_outcome outcome;
+};
+
+void outcome_fini(struct edit_outcome *outcome)
+{
+    json_decref(outcome->copy);
+    json_decref(outcome->accepted);
+    json_decref(outcome->leftover);
+    *outcome = (struct edit_outcome){0};
+}
+
+static enum merge_rule choose_rule(struct outcome_rules rules, const struct edit *edit)
+{
+    bool is_removal = edit->thing.key[0] == '\0' && edit->now == NULL;
+    return rules.is_start && (is_removal || edit_is_of_timetable(edit)) ? MERGE_PREVAIL
+                                                                        : rules.rule;
+}
+
+/* Takes back whatever the step has made less private, and returns whether there was anything. */
+static bool keep_privacy(const struct trial *trial, const struct edit *step)
+{
+    json_t *copy = trial->outcome.copy, *edits = json_array();
+    json_t *safe = str_equal(step->thing.key, "fields") ? privacy_keep_classes(step->was, step->now)
+                                                        : json_incref((json_t *)step->now);
+    int refused = 0;
+    edit_append(edits, &(struct edit){step->thing, step->was, safe});
+    if (trial->rules.store != NULL) {
+        json_decref(guard_filter(trial->rules.store, edits, trial->before, &refused));
+    }
+    bool has_loss = refused > 0 || !merge_is_same(safe, step->now);
+    if (has_loss) {
+        (void)copy_set(copy, &step->thing, refused > 0 ? step->was : safe);
+    }
+    json_decref(safe);
+    json_decref(edits);
+    return has_loss;
+}
+
+static enum leftover_reason try_edit(struct trial *trial, const struct edit *edit)
+{
+    struct merge merge = {.rule = choose_rule(trial->rules, edit)};
+    json_t *copy = trial->outcome.copy, *was = copy_get(copy, &edit->thing);
+    if (edit_merge(&merge, copy, edit) == EDIT_IS_GONE) {
+        return merge.rule == MERGE_UNDO ? LEFTOVER_NONE : LEFTOVER_GONE;
+    }
+    json_t *now = copy_get(copy, &edit->thing);
+    struct edit step = {edit->thing, was, now};
+    bool is_private = keep_privacy(trial, &step), is_change = !merge_is_same(was, now);
+    if (is_change || !merge.has_clash) {
+        bool is_rewritten = merge.has_clash || (is_change && edit_is_shortened(edit));
+        edit_append(trial->outcome.accepted, is_rewritten ? &step : edit);
+    }
+    json_decref(was);
+    json_decref(now);
+    return is_private                                       ? LEFTOVER_PRIVATE
+           : merge.has_clash && merge.rule != MERGE_PREVAIL ? LEFTOVER_CLASH
+           : merge.has_stale_english                        ? LEFTOVER_ENGLISH
+                                                            : LEFTOVER_NONE;
+}
+
+static void try_edits(struct trial *trial)
+{
+    outcome_fini(&trial->outcome);
+    trial->outcome =
+        (struct edit_outcome){json_copy((json_t *)trial->before), json_array(), json_array()};
+    for (size_t i = 0; i < trial->n; i++) {
+        struct edit edit = edit_at(trial->edits, i);
+        trial->found[i] = trial->held[i];
+        if (trial->held[i] == LEFTOVER_NONE &&
+            !edit_is_stale_size(trial->before, trial->edits, &edit)) {
+            trial->found[i] = try_edit(trial, &edit);
+        }
+    }
+}
+
+static bool has_failed(enum leftover_reason reason)
+{
+    return reason != LEFTOVER_NONE && reason != LEFTOVER_ENGLISH;
+}
+
+/* An end removes all that it can, but a tile's name still stays with its target. */
+static bool hold_groups(struct trial *trial)
+{
+    bool has_held = false;
+    for (size_t i = 0; i < trial->n; i++) {
+        for (size_t k = 0; has_failed(trial->found[i]) && k < trial->n; k++) {
+            struct thing thing = edit_at(trial->edits, k).thing;
+            bool is_of_tile = thing.item[0] != '\0' && thing.key[0] != '\0';
+            if (k != i && trial->groups[k] == trial->groups[i] &&
+                (trial->rules.rule != MERGE_UNDO || is_of_tile)) {
+                trial->held[i] = trial->found[i];
+                trial->held[k] = has_failed(trial->found[k]) ? trial->found[k] : LEFTOVER_TOGETHER;
+                has_held = true;
+            }
+        }
+    }
+    return has_held;
+}
+
+/* Also removes whatever leads to a removed object. Returns whether the result has no error. */
+static bool complete(struct trial *trial)
+{
+    struct arena arena = {0};
+    struct outcome_rules rules = trial->rules;
+    json_t *done =
+        release_complete(rules.features, trial->before, trial->outcome.copy, rules.today);
+    struct content_problems problems =
+        edits_check(rules.features, trial->outcome.copy, done, rules.today, LANG_EN, &arena);
+    bool is_sound = true;
+    for (size_t i = 0; i < problems.errors; i++) {
+        is_sound = is_sound && problems.all[i].is_unheld; /* It may fit another date's timetable. */
+    }
+    json_decref(done);
+    arena_fini(&arena);
+    return is_sound;
+}
+
+/* Returns whether the group had an edit that was held for the first reason. */
+static bool change_hold(struct trial *trial, size_t group, enum leftover_reason from,
+                        enum leftover_reason to)
+{
+    bool has_changed = false;
+    for (size_t i = group; i < trial->n; i++) {
+        if (trial->groups[i] == group && trial->held[i] == from) {
+            trial->held[i] = to;
+            has_changed = true;
+        }
+    }
+    return has_changed;
+}
+
+static bool try_with_hold(struct trial *trial, size_t group, enum leftover_reason old,
+                          enum leftover_reason wanted)
+{
+    if (!change_hold(trial, group, old, wanted)) {
+        return false;
+    }
+    try_edits(trial);
+    bool is_sound = complete(trial);
+    if (!is_sound) {
+        (void)change_hold(trial, group, wanted, old);
+    }
+    return is_sound;
+}
+
+/* Usually one group causes the errors. Otherwise the groups are admitted one by one, and twice,
+ * because a later one may make room for an earlier one. */
+static void hold_unsound(struct trial *trial)
+{
+    for (size_t group = trial->n; group-- > 0;) {
+        if (try_with_hold(trial, group, LEFTOVER_NONE, LEFTOVER_ERROR)) {
+            return;
+        }
+    }
+    for (size_t group = 0; group < trial->n; group++) {
+        (void)change_hold(trial, group, LEFTOVER_NONE, LEFTOVER_ERROR);
+    }
+    for (size_t i = 0; i < 2 * trial->n; i++) {
+        (void)try_with_hold(trial, i % trial->n, LEFTOVER_ERROR, LEFTOVER_NONE);
+    }
+    try_edits(trial);
+    (void)complete(trial);
+}
+
+struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
+                                     const json_t *edits)
+{
+    struct arena arena = {0};
+    size_t n = json_array_size(edits);
+    struct trial trial = {.rules = rules,
+                          .before = before,
+                          .edits = edits,
+                          .n = n,
+                          .groups = edits_find_groups(edits, &arena),
+                          .found = arena_array(&arena, n + 1, sizeof *trial.found),
+                          .held = arena_array(&arena, n + 1, sizeof *trial.held)};
+    try_edits(&trial);
+    if (hold_groups(&trial)) {
+        try_edits(&trial);
+    }
+    if (!complete(&trial)) {
+        hold_unsound(&trial);
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct edit edit = edit_at(edits, i);
+        if (trial.found[i] != LEFTOVER_NONE && edits_tell_of(edits, &edit)) {
+            leftover_add(trial.outcome.leftover, trial.outcome.copy, &edit, trial.found[i]);
+        }
+    }
+    arena_fini(&arena);
+    return trial.outcome;
+}

@@ -1,0 +1,194 @@
+#include "features/publishing/overlap.h"
+
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
+
+static void replace_edit(json_t *edits, size_t at, const struct edit *edit)
+{
+    json_t *one = json_array();
+    edit_append(one, edit);
+    json_object_set(json_array_get(one, 0), "asked",
+                    json_object_get(json_array_get(edits, at), "asked"));
+    json_array_set(edits, at, json_array_get(one, 0));
+    json_decref(one);
+}
+
+void overlap_remember_dates(json_t *done, const json_t *asked)
+{
+    for (size_t i = 0; i < json_array_size(asked); i++) {
+        struct edit edit = edit_at(asked, i);
+        if (edit_is_of_dates(&edit)) {
+            json_object_set_new(json_array_get(done, edits_find(done, &edit.thing)), "asked",
+                                json_pack("[O]", json_array_get(asked, i)));
+        }
+    }
+}
+
+static bool is_other(const struct publication_row *row, const struct publication_row *other,
+                     enum publication_state state)
+{
+    return other->state == state && !str_equal(other->id, row->id) &&
+           str_equal(other->station, row->station);
+}
+
+/* Undoes the edit in a tile or object that `theirs` removes, and which may therefore return. */
+static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char *item)
+{
+    struct thing holder = {undo->thing.kind, undo->thing.id, item, ""};
+    size_t at = edits_find(theirs, &holder);
+    struct edit removal = edit_at(theirs, at);
+    if (removal.was == NULL || removal.now != NULL) {
+        return false;
+    }
+    if (thing_equal(&holder, &undo->thing)) {
+        return undo->now == NULL && json_array_remove(theirs, at) == 0;
+    }
+    char name[THING_NAME_SIZE];
+    thing_name(&holder, name);
+    json_t *copy = item[0] != '\0' ? json_pack("{s:{s:[O]}}", name, KEY_ORDER, removal.was)
+                                   : json_pack("{s:O}", name, removal.was);
+    (void)edit_merge(&(struct merge){.rule = MERGE_UNDO}, copy, undo);
+    replace_edit(theirs, at, &(struct edit){holder, copy_holder(copy, &holder), NULL});
+    json_decref(copy);
+    return true;
+}
+
+/* The sizes that came with a move no longer fit a rewritten order. Merging the order works them out
+ * again, so these edits become empty ones, or are removed. */
+static void forget_sizes(json_t *edits, const char *menu, bool keeps_places)
+{
+    json_t *all = json_copy(edits);
+    for (size_t i = json_array_size(all); i-- > 0;) {
+        struct edit edit = edit_at(all, i);
+        if (!str_equal(edit.thing.id, menu) || !str_equal(edit.thing.key, "size") ||
+            edits_tell_of(all, &edit)) {
+            continue;
+        }
+        if (keeps_places) {
+            replace_edit(edits, i, &(struct edit){.thing = edit.thing});
+        } else {
+            json_array_remove(edits, i);
+        }
+    }
+    json_decref(all);
+}
+
+/* Moves the i-th undoing edit past a later row's edit of the same value. Returns whether the later
+ * row has changed. */
+static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing, size_t i,
+                          struct merge *merge)
+{
+    struct edit undo = edit_at(undoing, i);
+    size_t at = edits_find(theirs, &undo.thing);
+    struct edit later = edit_at(theirs, at);
+    /* An order needs no such care unless both have moved tiles: it cannot bring a tile back. */
+    if (undo.thing.key[0] == '\0' || at == json_array_size(theirs) || edit_is_silent(&undo) ||
+        edit_is_silent(&later) ||
+        (str_equal(undo.thing.key, "size") &&
+         (undo.was == undo.now || !edits_tell_of(undoing, &undo)))) {
+        return false;
+    }
+    if (edit_is_order(&undo)) {
+        forget_sizes(undoing, undo.thing.id, true);
+        forget_sizes(theirs, undo.thing.id, false);
+        at = edits_find(theirs, &undo.thing);
+    }
+    json_t *was = edit_merge_value(merge, &undo, later.was);
+    /* The later row may have asked for the very value that the ending one had set. */
+    bool is_same = merge_is_same(later.was, later.now) &&
+                   (!json_is_array(later.now) || merge_is_same(later.now, edit_at(ending, i).now));
+    struct edit asked = edit_at(json_object_get(json_array_get(theirs, at), "asked"), 0);
+    bool has_dates = asked.thing.key[0] != '\0';
+    json_t *now =
+        has_dates ? edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &asked, was)
+        : is_same ? json_incref((json_t *)later.now)
+                  : edit_merge_value(merge, &(struct edit){undo.thing, later.was, was}, later.now);
+    merge->has_clash |= is_same && !has_dates;
+    replace_edit(undoing, i, &(struct edit){later.thing, later.now, now});
+    if (!has_dates && merge_is_same(was, now) && !merge_is_same(now, later.now)) {
+        json_array_remove(theirs, at); /* It had only translated or corrected the ending words. */
+    } else {
+        replace_edit(theirs, at, &(struct edit){later.thing, was, now});
+    }
+    json_decref(was);
+    json_decref(now);
+    return true;
+}
+
+/* Returns the row in force that began first after that revision, or NULL. */
+static const struct publication_row *find_next(const struct publication_row *row,
+                                               struct publication_rows others, int64_t revision)
+{
+    const struct publication_row *next = NULL;
+    for (size_t r = 0; r < others.n; r++) {
+        const struct publication_row *other = &others.all[r];
+        if (other->revision > revision && (next == NULL || other->revision < next->revision) &&
+            is_other(row, other, PUBLICATION_IN_FORCE)) {
+            next = other;
+        }
+    }
+    return next;
+}
+
+json_t *overlap_unwind(struct store *store, const struct publication_row *ending,
+                       struct publication_rows others, struct merge *merges)
+{
+    json_t *undoing = edits_inverse(ending->edits);
+    for (const struct publication_row *later = find_next(ending, others, ending->revision);
+         later != NULL; later = find_next(ending, others, later->revision)) {
+        bool has_changed = false;
+        for (size_t i = 0; i < json_array_size(undoing); i++) {
+            struct edit undo = edit_at(undoing, i);
+            merges[i].rule = MERGE_UNDO;
+            has_changed |= undo_in_removed(later->edits, &undo, undo.thing.item) ||
+                           undo_in_removed(later->edits, &undo, "") ||
+                           undo_in_later(later->edits, ending->edits, undoing, i, &merges[i]);
+        }
+        if (has_changed && store != NULL) {
+            publication_row_write(store, later);
+        }
+    }
+    return undoing;
+}
+
+static bool rebase_plan(json_t *planned, const struct edit *done)
+{
+    size_t at = edits_find(planned, &done->thing);
+    struct edit plan = edit_at(planned, at);
+    if (done->thing.key[0] == '\0' || at == json_array_size(planned) || edit_is_shortened(&plan)) {
+        return false;
+    }
+    struct merge merge = {.rule = MERGE_PREVAIL};
+    json_t *was = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, done, plan.was);
+    json_t *now = edit_merge_value(&merge, &plan, was);
+    /* A new translation must not bring back the words that it translates. */
+    bool is_rebased = merge.has_clash && !merge.has_lost_entry && !merge.has_stale_english;
+    if (is_rebased) {
+        replace_edit(planned, at, &(struct edit){plan.thing, was, now});
+    }
+    json_decref(was);
+    json_decref(now);
+    return is_rebased;
+}
+
+void overlap_rebase_plans(struct store *store, const struct publication_row *turned,
+                          struct publication_rows others, const json_t *done)
+{
+    /* Only a scheduled start or end was known to those who planned. */
+    bool is_scheduled = turned->state == PUBLICATION_OVER ||
+                        (turned->state == PUBLICATION_IN_FORCE && turned->starts_at > turned->at);
+    for (size_t r = 0; r < others.n; r++) {
+        const struct publication_row *plan = &others.all[r];
+        bool has_changed = false;
+        bool is_later = plan->at >= turned->at && is_scheduled &&
+                        (is_other(turned, plan, PUBLICATION_PLANNED) ||
+                         is_other(turned, plan, PUBLICATION_UNSENT));
+        for (size_t i = 0; is_later && i < json_array_size(done); i++) {
+            struct edit edit = edit_at(done, i);
+            has_changed |= rebase_plan(plan->edits, &edit);
+        }
+        if (has_changed && store != NULL) {
+            publication_row_write(store, plan);
+        }
+    }
+}

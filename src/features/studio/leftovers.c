@@ -1,0 +1,153 @@
+/* Shows the changes that a publication could not make, and lets staff make or dismiss them. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "features/publishing/leftover.h"
+#include "features/studio/pages.h"
+
+/* The caller owns the result, which is NULL if this release cannot read them. */
+static json_t *read_leftovers(const struct mechanism *const *features,
+                              const struct publication *publication)
+{
+    json_t *leftovers = json_loads(publication->leftovers, 0, NULL);
+    if (!edits_are_daily(features, leftovers)) {
+        json_decref(leftovers);
+        return NULL;
+    }
+    return leftovers;
+}
+
+static bool has_ended(const struct publication *publication)
+{
+    return publication->state == PUBLICATION_OVER || publication->state == PUBLICATION_BACK;
+}
+
+static const char *say_leftover(const struct wording *wording, const json_t *leftovers, size_t i)
+{
+    struct edit edit = edit_at(leftovers, i);
+    if (leftover_read_reason(leftovers, i) == LEFTOVER_ENGLISH) {
+        return text_fmt(wording->arena, wording->lang, MSG_LEFTOVER_CHECK_ENGLISH,
+                        words_of_holder(wording, &edit.thing));
+    }
+    return words_of_edit(wording, &edit).what;
+}
+
+static const char *summarise(const struct wording *wording, const struct publication *publication)
+{
+    enum { QUOTED = 60 };
+    json_t *leftovers = read_leftovers(wording->features, publication);
+    size_t n = json_array_size(leftovers);
+    const char *what = n > 0 ? words_brief(wording, say_leftover(wording, leftovers, 0), QUOTED)
+                             : text_get(wording->lang, MSG_STUDIO_RECORD);
+    json_decref(leftovers);
+    if (n > 1) {
+        what = text_fmt(wording->arena, wording->lang, MSG_STUDIO_AND_MORE, what,
+                        text_number(wording->arena, (int64_t)n));
+    }
+    return text_fmt(wording->arena, wording->lang,
+                    publication->left_out == 0 ? MSG_LEFTOVER_TO_CHECK
+                    : has_ended(publication)   ? MSG_LEFTOVER_NOT_UNDONE
+                                               : MSG_LEFTOVER_NOT_DONE,
+                    publication->name, what);
+}
+
+static bool is_concerned(const struct member *member, const struct publication *publication)
+{
+    return member->role == MEMBER_HEAD ||
+           (publication->author[0] != '\0' ? str_equal(publication->author, member->id)
+                                           : str_equal(publication->name, member->name));
+}
+
+const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
+                             enum lang lang, struct arena *arena)
+{
+    const struct publication *list = NULL;
+    for (size_t i = 0, n = publication_list_unfinished(store, station, arena, &list); i < n; i++) {
+        if (is_concerned(member, &list[i])) {
+            json_t *copy = publication_read_content(store, station);
+            struct wording wording = {store_mechanisms(store), copy, lang,
+                                      day_of_instant(list[i].changed_at), arena};
+            const char *said = summarise(&wording, &list[i]);
+            json_decref(copy);
+            return said;
+        }
+    }
+    return NULL;
+}
+
+void leftovers_put_links(struct maker *maker)
+{
+    for (size_t i = 0; i < maker->studio->records_n; i++) {
+        const struct publication *publication = &maker->studio->records[i].publication;
+        if (publication->needs_attention && is_concerned(&maker->studio->member, publication)) {
+            maker_put(maker,
+                      (struct outline_part){.kind = OUTLINE_ROW,
+                                            .id = FORMAT(maker, "leftover.%s", publication->id),
+                                            .icon = "alert",
+                                            .label = summarise(&maker->wording, publication),
+                                            .go = FORMAT(maker, "record/_/%s", publication->id)});
+        }
+    }
+}
+
+static void take(struct doing *doing, const struct studio_deed *deed)
+{
+    studio_take(doing->studio, deed->word, NULL);
+    doing->next = STUDIO_REVIEW;
+}
+
+static void dismiss(struct doing *doing, const struct studio_deed *deed)
+{
+    records_send(doing->studio, OP_EDIT_DISMISS, deed->word);
+}
+
+static void put_choices(struct maker *maker, const struct publication *publication,
+                        const json_t *possible)
+{
+    char *text = json_dumps(possible, JSON_COMPACT);
+    if (json_array_size(possible) > 0) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                               .id = "leftover-take",
+                                               .label = T(maker, MSG_LEFTOVER_TAKE),
+                                               .line = T(maker, MSG_LEFTOVER_TAKE_LINE),
+                                               .deed = DEED(maker, .run = take, .word = text)});
+    }
+    maker_put(maker,
+              (struct outline_part){.kind = OUTLINE_CHOICE,
+                                    .id = "leftover-dismiss",
+                                    .label = T(maker, MSG_LEFTOVER_DISMISS),
+                                    .line = T(maker, MSG_LEFTOVER_DISMISS_LINE),
+                                    .is_final = true,
+                                    .deed = DEED(maker, .run = dismiss, .word = publication->id)});
+    free(text);
+}
+
+void leftovers_put(struct maker *maker, const struct publication *publication)
+{
+    json_t *leftovers = read_leftovers(maker->studio->features, publication);
+    json_t *possible = json_array();
+    if (json_array_size(leftovers) > 0) {
+        maker_put_heading(maker, T(maker, publication->left_out == 0 ? MSG_LEFTOVER_HEAD_CHECK
+                                          : has_ended(publication)   ? MSG_LEFTOVER_HEAD_END
+                                                                     : MSG_LEFTOVER_HEAD_START));
+    }
+    for (size_t i = 0; i < json_array_size(leftovers); i++) {
+        struct edit edit = edit_at(leftovers, i);
+        enum leftover_reason reason = leftover_read_reason(leftovers, i);
+        const char *where = words_of_edit(&maker->wording, &edit).where;
+        const char *why = T(maker, (enum msg)(MSG_LEFTOVER_WHY_CLASH + (reason - LEFTOVER_CLASH)));
+        bool has_place = where != NULL && where[0] != '\0';
+        maker_put(maker, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .label = say_leftover(&maker->wording, leftovers, i),
+                             .line = has_place ? FORMAT(maker, "%s · %s", where, why) : why});
+        if (leftover_can_be_drafted(reason)) {
+            edit_append(possible, &edit);
+        }
+    }
+    if (publication->needs_attention) {
+        put_choices(maker, publication, possible);
+    }
+    json_decref(possible);
+    json_decref(leftovers);
+}

@@ -1,0 +1,152 @@
+/* What two editors read and get when their edits meet. */
+#include "base/str.h"
+#include "features/objects/office.h"
+#include "support/check.h"
+
+static void reword(struct office *office, struct editor *editor, const char *page, size_t at,
+                   const char *words)
+{
+    json_t *object = office_get(office, editor, CONTENT_PAGE, page);
+    json_object_set_new(json_array_get(json_object_get(object, "sections"), at), "body",
+                        json_string(words));
+    struct object_change change = {.kind = CONTENT_PAGE, .id = page, .object = object};
+    CHECK_INT(office_put(office, editor, change).errors, 0);
+}
+
+static const char *read_page(struct office *office, const char *page)
+{
+    const json_t *sections = json_object_get(office_find(office, "page", page), "sections");
+    return arena_printf(&office->arena, "%s|%s", json_word(json_array_get(sections, 0), "body"),
+                        json_word(json_array_get(sections, 1), "body"));
+}
+
+static const char *remind(struct office *office, const struct editor *editor)
+{
+    const char *said = studio_reminder(office->world.hub.store, &editor->clerk->member, "demo",
+                                       LANG_ZH, &office->arena);
+    return said != NULL ? said : "";
+}
+
+static void pass_days(struct office *office, int days)
+{
+    station_wait(&office->world, days);
+    station_settle(&office->world);
+}
+
+static void test_paragraphs(struct office *office)
+{
+    struct editor *li = &office->officer, *wang = &office->head;
+    const char *page = office_create(
+        office, wang, CONTENT_PAGE,
+        "{'icon':'doc','name':'院子','line':'院子','sections':["
+        "{'heading':'凉亭','body':'一直开着'},{'heading':'书屋','body':'每天开放'}]}");
+    reword(office, li, page, 1, "本周装修");
+    editor_do(li, "@review first tomorrow last week publish");
+    pass_days(office, 0);
+    reword(office, wang, page, 0, "已经拆了");
+    const char *correction = office_publish(office, wang);
+    pass_days(office, 1);
+    CHECK_STR(read_page(office, page), "已经拆了|本周装修");
+    CHECK_INT(office_take_back(office, wang, correction), REASON_NONE);
+    CHECK_STR(read_page(office, page), "一直开着|本周装修");
+    pass_days(office, 7);
+    CHECK_STR(read_page(office, page), "一直开着|每天开放");
+    CHECK(editor_reads(li, "已到期，改回去了"));
+    CHECK_STR(remind(office, li), "");
+
+    /* In a draft, a clash asks about its own paragraph only. */
+    reword(office, li, page, 0, "李的凉亭");
+    reword(office, li, page, 1, "暂停开方");
+    reword(office, wang, page, 0, "王的凉亭");
+    (void)office_publish(office, wang);
+    editor_do(li, "@review");
+    CHECK(editor_reads(li, "王的凉亭") && !editor_reads(li, "暂停开方"));
+    editor_do(li, "theirs.* last week publish");
+    CHECK_STR(read_page(office, page), "王的凉亭|暂停开方");
+
+    /* An end cannot know whether a reworded sentence is still its own, and says so. */
+    reword(office, wang, page, 1, "暂停开放");
+    (void)office_publish(office, wang);
+    pass_days(office, 7);
+    CHECK(editor_reads(li, "已到期，但没有全部改回去"));
+    CHECK(strstr(remind(office, li), "暂停开放") != NULL);
+    editor_do(li, "@review leftover.* leftover-take publish");
+    CHECK_STR(read_page(office, page), "王的凉亭|每天开放");
+    CHECK_STR(remind(office, li), "");
+}
+
+static void test_offline_moves(struct office *office, struct editor *li)
+{
+    pass_days(office, 0);
+    editor_do(li, "@tiles/menu/resident tile.about>tile.book review last week publish");
+    editor_do(&office->head, "@tiles/menu/resident tile.rooms>tile.services");
+    const char *theirs = office_publish(office, &office->head);
+    CHECK_STR(station_tiles(&office->world, 1, "demo"),
+              "about book rooms services report request policy community tickets");
+    CHECK_INT(office_take_back(office, &office->head, theirs), REASON_NONE);
+    CHECK_STR(station_tiles(&office->world, 1, "demo"),
+              "about book services report request rooms policy community tickets");
+    pass_days(office, 7);
+    const json_t *tiles = json_object_get(office_find(office, "menu", "resident"), "items");
+    CHECK_STR(json_word(json_array_get(tiles, 1), "id"), "services");
+    for (size_t i = 0; i < 8; i++) {
+        CHECK_STR(json_word(json_array_get(tiles, i), "size"), i < 2 ? "large" : "");
+    }
+    CHECK_STR(remind(office, li), "");
+}
+
+static void test_return_of_a_tile(struct office *office)
+{
+    editor_do(&office->officer, "@tiles/menu/resident/rooms rename =装修中");
+    const char *renamed = office_publish(office, &office->officer);
+    editor_do(&office->head, "@tiles/menu/resident/rooms more delete review last week publish");
+    CHECK_INT(office_take_back(office, &office->officer, renamed), REASON_NONE);
+    pass_days(office, 7);
+    CHECK_STR(station_name(&office->world, 1, "demo", "rooms"), "共享空间");
+}
+
+#define NEW_TILE(id, target)                                                                       \
+    "{'kind':'menu','id':'resident','item':'" id "','now':{'id':'" id                              \
+    "','icon':'doc','name':'新" id "'," target "}}"
+
+static void test_page_stays_with_its_tile(struct office *office, struct editor *li)
+{
+    for (int i = 0; i < 3; i++) {
+        const char *members = arena_printf(
+            &office->arena,
+            "\"station\":\"demo\",\"edits\":[{\"kind\":\"menu\",\"id\":\"resident\",\"item\":\"t%d\","
+            "\"now\":{\"id\":\"t%d\",\"icon\":\"doc\",\"name\":\"满\",\"target\":\"rooms\"}}]",
+            i, i);
+        CHECK_INT(editor_send(&office->head, OP_EDIT, members).reason, REASON_NONE);
+    }
+    static const char edits[] = NEW_TILE(
+        "shed",
+        "'target':'page','ref':'shed'") ",{'kind':'page','id':'shed','now':{'id':'shed','station':'demo','icon':'doc',"
+                                        "'name':'车棚','line':'车棚','sections':[{'heading':'位置','body':'东门'}]}},"
+                                        "{'kind':'menu','id':'resident','key':'greeting','now':'明天停水'}";
+    CHECK_INT(office_send(office, li, edits), REASON_NONE);
+    CHECK_STR(json_word(office_find(office, "menu", "resident"), "greeting"), "明天停水");
+    CHECK(office_find(office, "page", "shed") == NULL);
+    CHECK(strstr(remind(office, li), "新shed") != NULL);
+    CHECK(strstr(remind(office, &office->head), "新shed") != NULL);
+    editor_do(li, "@review leftover.*");
+    CHECK(editor_reads(li, "只发布了一部分") && editor_reads(li, "车棚"));
+    editor_do(li, "leftover-dismiss");
+    pass_days(office, 0);
+    CHECK_STR(remind(office, li), "");
+}
+
+int main(void)
+{
+    struct office office;
+    struct editor at_kiosk;
+    office_open(&office);
+    editor_open(&at_kiosk, &office.world, &office.clerks[0], 0);
+    test_paragraphs(&office);
+    test_offline_moves(&office, &at_kiosk);
+    test_return_of_a_tile(&office);
+    test_page_stays_with_its_tile(&office, &at_kiosk);
+    editor_close(&at_kiosk);
+    office_close(&office);
+    return check_done();
+}

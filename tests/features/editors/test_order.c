@@ -1,0 +1,133 @@
+/* Two editors change different tiles, paragraphs or questions of one version. Either order gives
+ * the same content, and undoing one leaves the other. test_editors_order [SEED [COUNT]] */
+#include <inttypes.h>
+
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
+#include "features/studio/pages.h"
+#include "service/registry/features.h"
+#include "support/check.h"
+#include "system/sim/rng.h"
+
+enum { ENTRIES = 8 };
+enum action { REWORD, ADD, REMOVE, MOVE };
+
+struct list {
+    const char *kind, *name, *key, *id_key, *text_key;
+};
+static const struct list lists[] = {{"menu", "menu/x", "items", "id", "name"},
+                                    {"season", "season/x", "items", "id", "name"},
+                                    {"page", "page/x", "sections", "heading", "body"},
+                                    {"request", "request/x", "fields", "id", "label"}};
+
+static json_t *make_entry(const struct list *list, size_t i)
+{
+    bool is_large = str_equal(list->key, "items") && i < 2;
+    return json_pack("{s:o, s:o, s:s*}", list->id_key, json_sprintf("e%zu", i), list->text_key,
+                     json_sprintf("words %zu", i), "size", is_large ? "large" : NULL);
+}
+
+static json_t *entries_of(const struct list *list, const json_t *copy)
+{
+    return json_object_get(json_object_get(copy, list->name), list->key);
+}
+
+static json_t *change(const struct list *list, const json_t *base, enum action action, size_t at,
+                      size_t to)
+{
+    json_t *copy = json_deep_copy(base), *entries = entries_of(list, copy);
+    json_t *entry = json_array_get(entries_of(list, base), at);
+    if (action == REWORD) {
+        json_object_set_new(json_array_get(entries, at), list->text_key,
+                            json_sprintf("new %zu", at));
+    } else if (action == ADD) {
+        json_array_insert_new(entries, to < 2 ? ENTRIES : to, make_entry(list, ENTRIES + at));
+    } else if (action == MOVE && str_equal(list->key, "items")) {
+        CHECK(tiles_place(copy, &(struct thing){list->kind, "x", json_word(entry, "id"), ""},
+                          json_word(json_array_get(entries_of(list, base), to), "id")));
+    } else {
+        json_array_remove(entries, at);
+        json_array_insert(entries, to, action == MOVE ? entry : NULL);
+    }
+    return copy;
+}
+
+static bool apply(json_t *copy, const json_t *edits)
+{
+    json_t *clashes = edits_merge(copy, edits);
+    bool fits = json_array_size(clashes) == 0;
+    json_decref(clashes);
+    return fits;
+}
+
+static void check_sizes(const struct list *list, const json_t *copy)
+{
+    const json_t *tiles = entries_of(list, copy);
+    for (size_t i = 0; str_equal(list->key, "items") && i < json_array_size(tiles); i++) {
+        CHECK_STR(json_word(json_array_get(tiles, i), "size"), i < 2 ? "large" : "");
+    }
+}
+
+/* Returns whether the two edits were independent. */
+static bool try_pair(struct rng *rng)
+{
+    const struct list *list = &lists[rng_range(rng, 0, 3)];
+    json_t *base = json_pack("{s:{s:s, s:[]}}", list->name, "id", "x", list->key);
+    json_t *alone[2], *edits[2], *both[2];
+    enum action actions[2];
+    size_t at[2] = {(size_t)rng_range(rng, 0, ENTRIES - 1)};
+    bool fits = true, may_clash = false;
+    at[1] = (at[0] + (size_t)rng_range(rng, 1, ENTRIES - 1)) % ENTRIES;
+    for (size_t i = 0; i < ENTRIES; i++) {
+        json_array_append_new(entries_of(list, base), make_entry(list, i));
+    }
+    for (int i = 0; i < 2; i++) {
+        size_t to = (size_t)rng_range(rng, 0, ENTRIES - 1);
+        actions[i] = (enum action)rng_range(rng, REWORD, MOVE);
+        alone[i] = change(list, base, actions[i], at[i], to);
+        edits[i] = edits_between(mechanisms, base, alone[i]);
+        /* A swap with the neighbour moves that entry too. */
+        may_clash |= actions[i] == MOVE && to == at[1 - i] && (to + 1 == at[i] || at[i] + 1 == to);
+    }
+    for (int i = 0; i < 2; i++) {
+        both[i] = json_copy(base);
+        CHECK(apply(both[i], edits[i]) && json_equal(both[i], alone[i]));
+        fits = apply(both[i], edits[1 - i]) && fits;
+    }
+    CHECK(fits || (may_clash && actions[0] == actions[1]));
+    /* The editor that removes a large tile leaves one fewer. */
+    bool is_resized = str_equal(list->key, "items") && actions[0] + actions[1] == MOVE + REMOVE;
+    for (size_t i = 0; fits && i < json_array_size(entries_of(list, both[0])); i++) {
+        CHECK_STR(json_word(json_array_get(entries_of(list, both[0]), i), list->text_key),
+                  json_word(json_array_get(entries_of(list, both[1]), i), list->text_key));
+    }
+    CHECK(!fits || is_resized || json_equal(both[0], both[1]));
+    if (actions[0] != REMOVE && actions[1] != REMOVE) {
+        check_sizes(list, both[0]);
+    }
+    json_t *inverse = edits_inverse(edits[0]);
+    if (actions[0] == REWORD || actions[1] == REWORD) {
+        CHECK(apply(both[0], inverse) && json_equal(both[0], alone[1]));
+    }
+    if (check_failures > 0) {
+        check_fail("%s: actions %d and %d at %zu and %zu", list->kind, actions[0], actions[1],
+                   at[0], at[1]);
+    }
+    json_decref(json_pack("[oooooooo]", base, inverse, alone[0], alone[1], edits[0], edits[1],
+                          both[0], both[1]));
+    return fits;
+}
+
+int main(int argc, char **argv)
+{
+    int64_t seed = 1, count = 1000, independent = 0;
+    struct rng rng;
+    CHECK(argc < 2 || str_to_int(argv[1], 0, INT32_MAX, &seed));
+    CHECK(argc < 3 || str_to_int(argv[2], 1, INT32_MAX, &count));
+    rng_init(&rng, (uint64_t)seed);
+    for (int64_t i = 0; i < count && check_failures == 0; i++) {
+        independent += try_pair(&rng);
+    }
+    printf("%" PRId64 " pairs, %" PRId64 " independent\n", count, independent);
+    return check_done();
+}
