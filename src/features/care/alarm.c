@@ -21,6 +21,11 @@ static const char *find_open(struct ledger_call *call, const char *person)
     return id;
 }
 
+bool care_alarm_is_open(struct ledger_call *call, const struct care_case *one)
+{
+    return find_open(call, one->file.person.id) != NULL;
+}
+
 struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one)
 {
     const struct person *person = &one->file.person;

@@ -34,7 +34,9 @@ unsigned care_find_concerns(const struct care_file *file, const struct care_stan
     if (day_of_instant(now) <= standing->failed_on + 1) {
         concerns &= ~(unsigned)CARE_CONCERN_FAILED;
     }
-    if (now < find_question(&standing->stay) + ANSWER_WITHIN_S) {
+    /* Nobody was asked before the file was opened here, however long the stay had lasted. */
+    bool is_new = now >= file->opened_at && now < file->opened_at + ANSWER_WITHIN_S;
+    if (is_new || now < find_question(&standing->stay) + ANSWER_WITHIN_S) {
         concerns &= ~(unsigned)CARE_CONCERN_HOSPITAL;
     }
     return concerns | (standing->alert != CARE_CALM ? CARE_CONCERN_ALERT : 0U) |

@@ -71,6 +71,8 @@ static enum person_state state_of_result(int result)
                                    : PERSON_HERE;
 }
 
+static void restore_register(struct application *a, const struct person *person);
+
 /* The register says what the last entry does that knows where they are. */
 static void tell_register(struct application *a, const struct person *person)
 {
@@ -86,7 +88,13 @@ static void tell_register(struct application *a, const struct person *person)
         query_end(query);
     }
     enum person_state state = state_of_result(result);
-    if (is_hub(a->store) && state != person->state && person->state != PERSON_DIED) {
+    if (!is_hub(a->store) || state == person->state || person->state == PERSON_DIED) {
+        return;
+    }
+    if (row_int(a->body.json, "late") == 1 &&
+        row_int(a->body.json, "day") < day_of_instant(person->state_at)) {
+        restore_register(a, person); /* Staff may have told it something newer. */
+    } else {
         people_set_state(a, person->id, state);
     }
 }
@@ -153,27 +161,29 @@ static void restore_register(struct application *a, const struct person *person)
 {
     enum person_state state = PERSON_HERE, by_entries = PERSON_HERE;
     instant since = 0, entry_at = 0;
-    int64_t entry_day = 0;
+    int64_t entry_day = 0, said_day = 0;
     struct op_id first = {0};
     (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
-    struct query *query = db_query(
-        a->store->db,
-        /* A transfer may have brought her while she was in hospital. */
-        "SELECT o.turn, coalesce(CAST(e.ref AS INTEGER), o.judged_at), 0,"
-        " CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END FROM op o"
-        " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
-        " AND e.kind = 'resident_state' WHERE o.id = ?2"
-        " UNION ALL SELECT turn, judged_at, 0, body ->> 'state' FROM op"
-        "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
-        "  AND kind IN('resident_state', 'resident')"
-        "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
-        /* It named a duplicate, and came after the merge (merged_redirect). */
-        "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
-        "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
-        "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
-        " UNION ALL SELECT turn, at, day, result FROM care_entry WHERE person = ?1 AND undone = ''"
-        "  AND result IN" CARE_REGISTER_RESULTS " ORDER BY 1",
-        "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
+    struct query *query =
+        db_query(a->store->db,
+                 /* A transfer may have brought her while she was in hospital. */
+                 "SELECT o.turn, coalesce(CAST(e.ref AS INTEGER), o.judged_at), 0,"
+                 " CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END, 0 FROM op o"
+                 " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
+                 " AND e.kind = 'resident_state' WHERE o.id = ?2"
+                 " UNION ALL SELECT turn, judged_at, 0, body ->> 'state', 0 FROM op"
+                 "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
+                 "  AND kind IN('resident_state', 'resident')"
+                 "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
+                 /* It named a duplicate, and came after the merge (merged_redirect). */
+                 "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
+                 "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
+                 "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
+                 " UNION ALL SELECT turn, at, day, result, (SELECT count(*) FROM op"
+                 "  WHERE n = care_entry.op AND CAST(body ->> 'late' AS TEXT) = '1')"
+                 "  FROM care_entry WHERE person = ?1 AND undone = ''"
+                 "  AND result IN" CARE_REGISTER_RESULTS " ORDER BY 1",
+                 "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
     while (query_next(query)) {
         instant at = query_int(query, 1);
         int64_t day = query_int(query, 2);
@@ -183,10 +193,12 @@ static void restore_register(struct application *a, const struct person *person)
             entry_day = day;
             entry_at = at;
         }
-        if (day != 0 && state != PERSON_DIED) {
+        bool is_outdated = query_int(query, 4) != 0 && day < said_day;
+        if (day != 0 && state != PERSON_DIED && !is_outdated) {
             told = (int)by_entries;
         }
         if (told >= 0 && (since == 0 || (told != (int)state && at >= since))) {
+            said_day = day == 0 && since != 0 ? day_of_instant(at) : said_day;
             state = (enum person_state)told;
             since = at;
         }

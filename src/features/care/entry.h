@@ -4,6 +4,7 @@
  *   care_enter  way result day   words of CARE_WAY_LIST and CARE_RESULT_LIST; the day that it tells
  *               of, at most CARE_LATE_DAYS ago. Envelope, if any: {notes: {zh, en}, words}
  *               With the result `away`, `back` may give the day of the return.
+ *               With `late`: 1, it does not overrule what staff told the register on a later day.
  *   care_undo   op [restores] [keeps]   of the entry. With `restores`, the register's state and its
  *               time become what they would be without the entry. With `keeps`, the file's history
  *               records it, and the notes stay for CARE_UNDONE_DAYS. Early releases send neither.

@@ -213,6 +213,24 @@ static void take_rhythms(struct application *a, const char *from, const char *to
     }
 }
 
+/* A failed visit or an absence goes on as an entry of the new file, without an author or notes.
+ * A file that is already open takes no absence, because that could end one of its alerts. */
+static void take_unsettled(struct application *a, const struct care_file *old,
+                           const struct care_file *own, const char *id)
+{
+    struct care_unsettled open = care_find_unsettled(a->store, old, a->judged_at);
+    if (open.day == 0 || (open.result == CARE_AWAY && !own->is_over)) {
+        return;
+    }
+    db_run(
+        a->store->db,
+        "INSERT INTO care_entry(id, op, person, day, at, turn, way, result, member, grid,"
+        " back_on) VALUES(?1, 0, ?2, ?3, ?4, ?5, 'visit', ?6, '', '', ?7) ON CONFLICT DO NOTHING",
+        "ssiiisi", id, own->person.id, (int64_t)open.day, a->judged_at, a->turn,
+        care_result_word(open.result), (int64_t)open.back_on);
+    feed_mark(a->store, "care_entry", id);
+}
+
 static void open_file(struct application *a, const struct care_file *own)
 {
     const char *person = own->person.id, *steward = row_text(a->body.json, "steward");
@@ -247,6 +265,7 @@ static void apply_arrival(struct application *a, const char *from)
     open_file(a, &own);
     take_assessment(a, &old, &own);
     take_rhythms(a, from, own.person.id);
+    take_unsettled(a, &old, &own, id);
     if (known[0] == '\0' && old.person.state == PERSON_IN_HOSPITAL) {
         people_restore_state(a, &own.person, PERSON_IN_HOSPITAL, old.person.state_at);
         /* Taking back a later entry returns to this stay, of which the op says nothing. */

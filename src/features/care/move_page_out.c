@@ -180,6 +180,7 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
     if (one->standing.alert != CARE_CALM) {
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_MOVE_ENDS_ALERT), NULL);
     }
+    (void)care_note_follow_up(call, one);
     ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MOVE_ENDS), LT(call, MSG_MOVE_ENDS_LINE));
     if (one->file.is_carried) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MOVE_ENDS_CARRIED), NULL);

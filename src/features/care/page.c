@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/care/alarm.h"
 
 enum { LOOK_LASTS_S = 30 * MINUTE_S };
 
@@ -91,12 +92,19 @@ struct ledger_deed *care_entry_deed_until(struct ledger_call *call, const struct
     if (back_on != 0) {
         json_object_set_new(body, "back", json_integer(back_on));
     }
+    if (days_ago > 0 && result != CARE_MOVED) {
+        json_object_set_new(body, "late", json_integer(1));
+    }
     const char *said = LF(call, MSG_CARE_ENTERED, care_day_words(call, day),
                           care_result_words_with(call, way, result, back_on));
     const struct care_standing *standing = &one->standing;
     if (result == CARE_NO_ANSWER && standing->alert == CARE_CALM && standing->stay.since == 0 &&
         standing->away_on == 0) {
         said = LF(call, MSG_CARE_RING_NEXT, said);
+    } else if ((result == CARE_PHONED || result == CARE_AWAY ||
+                care_result_tells_register((int)result)) &&
+               care_alarm_is_open(call, one)) {
+        said = LF(call, MSG_CARE_ALARM_STILL_OPEN, said);
     }
     struct ledger_deed *deed = ledger_deed(call, OP_CARE_ENTER, body, sealed, then, said);
     deed->erase_days = one->plan->erase_days;

@@ -316,6 +316,16 @@ static void put_alert(struct ledger_call *call, const struct care_case *one)
 
 static void put_situation(struct ledger_call *call, const struct care_case *one, enum care_way way)
 {
+    const char *absence = one->may ? care_say_absence(call, &one->standing) : "";
+    if (absence[0] != '\0' && care_find_follow_ups(&one->standing, call->now) == 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_NOTE,
+                                               .tone = OUTLINE_INFO,
+                                               .label = absence,
+                                               .line = one->standing.stay.since == 0
+                                                           ? LT(call, MSG_CARE_AWAY_ENDS)
+                                                           : NULL,
+                                               .is_personal = true});
+    }
     if (one->standing.alert != CARE_CALM) {
         put_alert(call, one);
     } else if (way != CARE_BY_CURTAIN && care_note_follow_up(call, one)) {

@@ -110,6 +110,9 @@ bool care_page_file(struct ledger_call *call, const struct care_case *one)
                     care_join(call, LF(call, MSG_CARE_NEXT, care_day_words(call, due->day)),
                               consent_words(call, due->consent)));
     }
+    if (!file->is_over && one->standing.dues_len == 0) {
+        ledger_fact(call, LT(call, MSG_CARE_KINDS), LT(call, MSG_CARE_NOTHING_AGREED));
+    }
     put_tools(call, one);
     care_put_entries(call, one, ENTRIES_SHOWN, true);
     if (!file->is_over) {

@@ -289,13 +289,19 @@ static void count_register(struct store *store, struct tally *tally, const struc
 {
     day_number day = day_of_instant(person->state_at);
     bool is_resting = day < tally->rests_until;
-    bool is_news = (tally->failed_on != 0 || is_resting) &&
-                   person->state_at > tally->file->opened_at && !is_as_entered(store, person);
+    bool is_news = person->state_at > tally->file->opened_at && !is_as_entered(store, person);
     if (is_news) {
         tally->failed_on = 0;
     }
     tally->stay = person->state == PERSON_IN_HOSPITAL ? begin_stay(day, person->state_at)
                                                       : (struct care_stay){.since = 0};
+    /* As after the entry "home", the calls and looks that fell into the stay were not missed. */
+    for (size_t i = 0; is_news && person->state == PERSON_HERE && i < tally->out->dues_len; i++) {
+        struct care_due *due = &tally->out->dues[i];
+        if (due->kind->way == CARE_BY_CALL || due->kind->way == CARE_BY_CURTAIN) {
+            due->day = later_of(due->day, day + 1);
+        }
+    }
     bool is_back = is_news && is_resting && person->state == PERSON_HERE;
     if (person->state == by_entries && !is_back) {
         return;
@@ -339,11 +345,10 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
 }
 
 static void read_entries(struct store *store, const struct person *person, instant now,
-                         struct tally *tally)
+                         day_number last, struct tally *tally)
 {
     enum person_state by_entries = PERSON_HERE;
     bool is_register_due = true; /* its word is not counted yet, and came of no entry */
-    day_number last = find_last_day(store, now);
     int64_t first = find_first_day(store, person, day_of_instant(now), last);
     struct query *query = db_query(store->db,
                                    "SELECT day, way, result, at, back_on, op FROM care_entry"
@@ -354,10 +359,11 @@ static void read_entries(struct store *store, const struct person *person, insta
         day_number day = (day_number)query_int(query, 0);
         int way = care_way_parse(query_text(query, 1));
         int result = care_result_parse(query_text(query, 2));
-        bool is_later = query_int(query, 3) >= person->state_at;
+        bool is_later =
+            query_int(query, 3) >= person->state_at && day >= day_of_instant(person->state_at);
         /* The register has heard of this stay, and says that it is over. A merge can lose its end.
          */
-        if (result == CARE_HOSPITAL && person->state == PERSON_HERE &&
+        if (result == CARE_HOSPITAL && person->state == PERSON_HERE && is_later &&
             query_int(query, 3) > person->state_at && (is_hub(store) || query_int(query, 5) == 0)) {
             result = CARE_HOME;
         }
@@ -365,7 +371,7 @@ static void read_entries(struct store *store, const struct person *person, insta
             is_register_due = is_register_due && query_int(query, 3) != person->state_at &&
                               !(is_later && by_entries == person->state);
         }
-        if (is_register_due && is_later && day >= day_of_instant(person->state_at)) {
+        if (is_register_due && is_later) {
             count_register(store, tally, person, by_entries);
             is_register_due = false;
         }
@@ -395,7 +401,8 @@ static bool is_missed(const struct care_due *due, instant now)
     return due != NULL && now >= missed_at(due);
 }
 
-/* When the hub found a sign of life overdue, if nobody has learnt since then how they are; or 0. */
+/* When the hub found a sign of life overdue, if nobody has learnt since then how they are; or 0.
+ * A contact on an earlier day is no such news, even if it was noted later. */
 static instant find_silence(struct store *store, const struct care_file *file)
 {
     if (file->person.state != PERSON_HERE) {
@@ -404,7 +411,7 @@ static instant find_silence(struct store *store, const struct care_file *file)
     return db_int(store->db, 0,
                   "SELECT s.at FROM care_silence s WHERE s.person = ?1 AND s.at >= ?2"
                   " AND NOT EXISTS (SELECT 1 FROM care_entry e WHERE e.person = ?1"
-                  " AND e.at >= s.at AND e.undone = ''"
+                  " AND " CARE_NEWS_AT " >= s.at AND e.undone = ''"
                   " AND e.result IN('seen', 'phoned', 'away', 'hospital'))",
                   "si", file->person.id, file->person.state_at);
 }
@@ -492,22 +499,25 @@ static void stand_under(struct store *store, const struct care_file *stored,
         out->stay = find_stay(store, &tally);
         return;
     }
-    read_entries(store, &file->person, now, &tally);
+    read_entries(store, &file->person, now, find_last_day(store, now), &tally);
     for (size_t i = 0; i < out->dues_len; i++) {
         out->dues[i].day = later_of(out->dues[i].day, out->dues[i].since);
     }
-    const struct care_due *curtain = care_due_by(out, CARE_BY_CURTAIN);
+    /* During a stay in hospital nothing is missed. The steward is asked about it instead. */
+    out->stay = find_stay(store, &tally);
+    bool is_home = out->stay.since == 0;
+    const struct care_due *curtain = is_home ? care_due_by(out, CARE_BY_CURTAIN) : NULL;
+    const struct care_due *call = is_home ? care_due_by(out, CARE_BY_CALL) : NULL;
     out->alert = tally.shut >= SHUT_LOOKS                                 ? CARE_STILL_SHUT
                  : tally.has_no_reply                                     ? CARE_NO_REPLY
-                 : is_missed(care_due_by(out, CARE_BY_CALL), now)         ? CARE_NOT_CALLED
+                 : is_missed(call, now)                                   ? CARE_NOT_CALLED
                  : lacks_sign && day_of_instant(now) >= tally.rests_until ? CARE_NO_SIGN
                                                                           : CARE_CALM;
     out->knocked_at = find_knock(&tally, silent_at);
     out->is_unseen =
         out->alert == CARE_CALM &&
         (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
-    out->stay = find_stay(store, &tally);
-    out->failed_on = out->stay.since == 0 ? tally.failed_on : 0;
+    out->failed_on = is_home ? tally.failed_on : 0;
     out->unkept_on = find_unkept(&tally, day_of_instant(now));
     if (day_of_instant(now) < tally.rests_until) {
         out->away_on = tally.away_on;
@@ -520,6 +530,20 @@ void care_stand(struct store *store, const struct care_file *file, instant now,
 {
     stand_under(store, file,
                 catalogue_find_care(store_catalogue_locked(store), file->person.station), now, out);
+}
+
+struct care_unsettled care_find_unsettled(struct store *store, const struct care_file *file,
+                                          instant at)
+{
+    struct care_standing standing = {.alert = CARE_CALM};
+    struct tally tally = {.out = &standing, .file = file};
+    day_number day = day_of_instant(at);
+    if (file->person.state == PERSON_HERE) {
+        read_entries(store, &file->person, at, day, &tally);
+    }
+    return day < tally.rests_until
+               ? (struct care_unsettled){CARE_AWAY, tally.away_on, tally.rests_until - 1}
+               : (struct care_unsettled){CARE_NO_ANSWER, tally.failed_on, 0};
 }
 
 static bool would_lose(struct store *store, const struct care_file *file,

@@ -31,6 +31,11 @@ bool care_result_fits(enum care_result result, enum care_way way);
 /* Whether it sets the resident's state in the register; and the same results as a list in SQL. */
 bool care_result_tells_register(int result);
 #define CARE_REGISTER_RESULTS "('seen', 'home', 'hospital', 'moved')"
+/* SQL: the latest time of which the care_entry e tells. A contact that is noted late was over when
+ * its day ended in Beijing, but an absence still holds when it is noted. */
+#define CARE_NEWS_AT                                                                               \
+    "(CASE WHEN e.result = 'away' OR e.at < e.day * 86400 + 57600 THEN e.at"                       \
+    " ELSE e.day * 86400 + 57599 END)"
 
 /* A kiosk forgets older entries. The hub reads them only if nothing has been learnt since. */
 enum { CARE_REACH_DAYS = CARE_EVERY_DAYS_MAX + 8 };
@@ -82,6 +87,14 @@ struct care_standing {
 
 void care_stand(struct store *store, const struct care_file *file, instant now,
                 struct care_standing *out);
+/* The failed visit or the absence that is open at that time, as one entry. It depends on neither
+ * the content nor the clock, so an op's effect may use it. */
+struct care_unsettled {
+    enum care_result result;
+    day_number day, back_on; /* A `day` of 0 means that nothing is open. */
+};
+struct care_unsettled care_find_unsettled(struct store *store, const struct care_file *file,
+                                          instant at);
 /* The last day on which somebody saw or heard the resident; 0: never. */
 day_number care_find_last_contact(struct store *store, const char *person);
 /* Whether putting this content in force would end an open alert, forget its unanswered door, or

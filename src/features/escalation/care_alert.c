@@ -6,8 +6,6 @@
 #include "core/store/internal.h"
 #include "features/care/standing.h"
 
-enum { STEWARDS_MAX = 8 };
-
 enum care_alert_change care_alert_check(struct store *store, const char *person, instant now,
                                         char station[KIOSK_ID_SIZE])
 {
@@ -91,14 +89,16 @@ void care_alert_verify(struct store *store, const char *station, instant now)
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
                                 const char ***out)
 {
-    size_t n = 0;
+    size_t n = 0,
+           most = (size_t)db_int(store->db, 0, "SELECT count(*) FROM care_alert WHERE station = ?1",
+                                 "s", station);
     struct query *query = db_query(
         store->db,
         "SELECT DISTINCT f.steward FROM care_alert a JOIN care_file f ON f.person = a.person"
         " WHERE a.station = ?1 AND f.steward <> '' ORDER BY f.steward",
         "s", station);
-    *out = arena_array(arena, STEWARDS_MAX, sizeof **out);
-    while (n < STEWARDS_MAX && query_next(query)) {
+    *out = arena_array(arena, most + 1, sizeof **out);
+    while (n < most && query_next(query)) {
         (*out)[n++] = arena_strdup(arena, query_text(query, 0));
     }
     query_end(query);

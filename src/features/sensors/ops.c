@@ -15,7 +15,7 @@
 #include "core/store/internal.h"
 #include "core/store/reference.h"
 #include "core/store/vault.h"
-#include "features/care/file.h"
+#include "features/care/standing.h"
 #include "features/emergency/alarm.h"
 #include "features/residents/merged.h"
 #include "features/sensors/danger.h"
@@ -193,11 +193,13 @@ static void notice_late_sign(struct application *a)
     const char *person = row_text(a->body.json, "person");
     hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
     instant made_at = a->kind == OP_CARE_RESTORE ? 0 : a->judged_at;
-    if (made_at < find_silence(a->store, person) &&
-        (a->kind != OP_CARE_ENTER ||
-         db_int(a->store->db, 0,
-                "SELECT 1 FROM care_entry WHERE id = ?1 AND result IN" SENSOR_SIGN_RESULTS, "s",
-                id) != 0)) {
+    if (a->kind == OP_CARE_ENTER) {
+        made_at = db_int(a->store->db, INT64_MAX,
+                         "SELECT " CARE_NEWS_AT " FROM care_entry e"
+                         " WHERE id = ?1 AND result IN" SENSOR_SIGN_RESULTS,
+                         "s", id);
+    }
+    if (made_at < find_silence(a->store, person)) {
         due_set(a->store, SENSOR_LATE_SIGN_DUE, person, a->context->arrived_at);
     }
 }

@@ -5,8 +5,8 @@
 
 #include "base/str.h"
 #include "features/care/care.h"
+#include "features/care/concern.h"
 #include "features/care/move.h"
-#include "features/care/standing.h"
 #include "features/residents/enter.h"
 #include "lib/db/db.h"
 #include "support/check.h"
@@ -212,6 +212,26 @@ static void test_care_goes_on(void)
     stop(&s);
 }
 
+static void test_what_is_open_goes_along(const char *result, int days, unsigned concerns)
+{
+    static struct stage s;
+    struct care_file file;
+    struct care_standing standing;
+    start(&s);
+    day_number day = day_of_instant(s.world.clock.wall);
+    MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", result));
+    MUST(&s, "head", OP_CARE_MOVE, ASK);
+    pass_days(&s, days);
+    MUST(&s, "other", OP_RESIDENT, ACCEPT);
+    CHECK(care_file_find(s.hub, s.last, &file));
+    care_stand(s.hub, &file, s.world.clock.wall, &standing);
+    CHECK_INT(standing.failed_on, str_equal(result, "no_answer") ? day : 0);
+    CHECK_INT(standing.away_on, str_equal(result, "away") ? day : 0);
+    CHECK_INT(standing.stay.since, str_equal(result, "hospital") ? day : 0);
+    CHECK_INT(care_find_concerns(&file, &standing, s.world.clock.wall), concerns);
+    stop(&s);
+}
+
 static void test_refusals(void)
 {
     static struct stage s;
@@ -323,6 +343,9 @@ static void test_merged_while_in_hospital(void)
 int main(void)
 {
     test_care_goes_on();
+    test_what_is_open_goes_along("no_answer", 2, CARE_CONCERN_FAILED);
+    test_what_is_open_goes_along("away", 1, 0);
+    test_what_is_open_goes_along("hospital", 10, 0);
     test_refusals();
     test_at_kiosk();
     test_transfer_ends_with_file();

@@ -17,4 +17,5 @@ yizhan_test(test_care_follow SOURCES test_care_follow.c stage.c LINKS store_fixt
 add_test(NAME care_ordinary_month COMMAND test_care_follow --month
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 yizhan_long_tests(care_ordinary_month)
-yizhan_long_tests(test_care_follow)
+yizhan_test(test_care_absence SOURCES test_care_absence.c stage.c LINKS store_fixture)
+yizhan_long_tests(test_care_follow test_care_absence)

@@ -421,6 +421,30 @@ static void test_a_late_visit(void)
     stop(&stage);
 }
 
+static void note_visit(struct stage *stage, int days_ago)
+{
+    CHECK_INT(act(stage, &stage->manager, OP_CARE_ENTER,
+                  arena_printf(&stage->arena, ",\"way\":\"visit\",\"result\":\"seen\",\"day\":%d",
+                               day_of_instant(stage->world.clock.wall) - days_ago)),
+              REASON_NONE);
+    pass(stage, HOUR);
+}
+
+static void test_a_visit_counts_for_its_own_day(void)
+{
+    struct stage stage;
+    start(&stage);
+    pass(&stage, 20 * (instant)HOUR);
+    note_visit(&stage, 3);
+    pass(&stage, 4 * (instant)HOUR);
+    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+    note_visit(&stage, 2);
+    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+    note_visit(&stage, 1);
+    CHECK_INT(find_alert(&stage), CARE_CALM);
+    stop(&stage);
+}
+
 static void test_a_late_report(void)
 {
     struct stage stage;
@@ -556,6 +580,7 @@ int main(void)
     test_a_hub_that_was_off();
     test_a_restored_hub();
     test_a_late_visit();
+    test_a_visit_counts_for_its_own_day();
     test_a_late_report();
     test_a_clock_that_was_ahead();
     test_a_removed_type_dangles();

@@ -55,6 +55,7 @@ static struct elder *adopt(struct run *run, int grid, int building, int steward)
     elder->building = building;
     elder->steward = steward;
     elder->stands_in_for = NOBODY;
+    elder->opened_at = now_of(run);
     elder->since = day_of_instant(now_of(run));
     CHECK(str_copy(elder->id, sizeof elder->id, run->op));
     return elder;
@@ -234,7 +235,7 @@ void elders_visit_offline(struct run *run)
 
 /* ---- moves and merges ---- */
 
-/* The new entry begins with her stay in hospital, as the old station's register had it. */
+/* The new entry begins with her stay in hospital, her failed visit or her absence. */
 static void accept_transfer(struct run *run, struct elder *old, int grid)
 {
     struct person before;
@@ -247,12 +248,18 @@ static void accept_transfer(struct run *run, struct elder *old, int grid)
         return;
     }
     struct elder *elder = adopt(run, grid, 1, steward);
-    if (model_expect(old, now_of(run)).is_in_hospital) {
+    struct expectation open = model_expect(old, now_of(run));
+    if (open.is_in_hospital) {
         model_add_fact(elder, (struct fact){.kind = SAID_HOSPITAL,
                                             .day = day_of_instant(before.state_at),
                                             .at = before.state_at});
         /* An entry about the day before her arrival would belong to the old station. */
         note(run, elder, (struct fact){.kind = SAID_HOSPITAL, .is_undone = true});
+    } else if (open.has_failed) {
+        note(run, elder, (struct fact){.kind = NO_ANSWER, .day = open.failed_on});
+    } else if (open.absent_until > elder->since) {
+        note(run, elder,
+             (struct fact){.kind = AWAY, .day = open.away_on, .back_on = open.absent_until - 1});
     }
     old->is_gone = true;
     run->met[MET_ACCEPT]++;
@@ -323,6 +330,7 @@ static void merge(struct run *run, struct elder *kept)
     }
     kept->steward = kept->steward != NOBODY ? kept->steward : other->steward;
     kept->since = other->since < kept->since ? other->since : kept->since;
+    kept->opened_at = other->opened_at < kept->opened_at ? other->opened_at : kept->opened_at;
     kept->merged_at = now_of(run);
     other->n = 0;
     other->is_gone = true;

@@ -5,7 +5,7 @@
 enum { WEEK = 7, ABSENCE_DAYS = 3, ANSWER_DAYS = 2 };
 
 struct story {
-    day_number failed_on, absent_until, told_on, looked_on, visited_on;
+    day_number failed_on, away_on, absent_until, told_on, looked_on, visited_on;
     instant told_at, sign_at, news_at;
     bool is_in_hospital, has_knocked;
     int shut;
@@ -40,6 +40,7 @@ bool model_covers(struct post post, int grid)
 /* A contact ends a failed visit, and so does knowing where the elder is. */
 static void hear_news(struct story *story, const struct fact *fact)
 {
+    story->away_on = fact->day < story->absent_until ? story->away_on : fact->day;
     story->failed_on = story->absent_until = 0;
     story->has_knocked = false;
     story->news_at = fact->at;
@@ -107,7 +108,11 @@ struct expectation model_expect(const struct elder *elder, instant now)
     }
     instant asked_at = instant_of_day(story.told_on + WEEK, 0);
     asked_at = story.sign_at != 0 && story.sign_at < asked_at ? story.sign_at : asked_at;
+    instant waits_from = asked_at > elder->opened_at ? asked_at : elder->opened_at;
     return (struct expectation){
+        .failed_on = story.failed_on,
+        .away_on = story.away_on,
+        .absent_until = story.absent_until,
         .has_failed = story.failed_on != 0,
         .is_failure_late = story.failed_on != 0 && today > story.failed_on + 1,
         .is_failure_open = story.news_at < elder->merged_at,
@@ -115,7 +120,7 @@ struct expectation model_expect(const struct elder *elder, instant now)
         .is_in_hospital = story.is_in_hospital,
         .has_sign = story.is_in_hospital && story.sign_at != 0,
         .is_asked = story.is_in_hospital && now >= asked_at,
-        .is_answer_late = story.is_in_hospital && now >= asked_at + ANSWER_DAYS * (instant)DAY_S,
+        .is_answer_late = story.is_in_hospital && now >= waits_from + ANSWER_DAYS * (instant)DAY_S,
         .is_curtain_unkept =
             elder->watch == CURTAIN && !story.is_in_hospital && today > story.looked_on + 1,
         .may_be_unkept =

@@ -55,7 +55,7 @@ struct elder {
     enum watch watch;
     bool is_gone, has_sensor;
     day_number since;
-    instant merged_at;
+    instant opened_at, merged_at;
     enum transfer transfer;
     instant asked_at;
     struct fact facts[FACTS_MAX]; /* by their day, and within it as they were noted */
@@ -68,6 +68,7 @@ struct expectation {
     bool is_visit_due;                /* A knock that reached nobody leaves it so. */
     bool is_in_hospital, has_sign, is_asked, is_answer_late;
     bool is_curtain_unkept, may_be_unkept, may_have_alert;
+    day_number failed_on, away_on, absent_until; /* These go on after a transfer. */
 };
 
 static inline int station_of_grid(int grid)

@@ -1,0 +1,187 @@
+/* A station with channels, a manager and an officer, for the tests of care. */
+#ifndef FEATURES_ESCALATION_CARE_SCENE_H
+#define FEATURES_ESCALATION_CARE_SCENE_H
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "features/care/concern.h"
+#include "features/escalation/stage.h"
+#include "features/residents/enter.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+#define TOLD "hook care.overdue, robot bundle, text " HEAD_MOBILE
+
+struct scene {
+    struct stage stage;
+    struct store *hub;
+    struct arena arena;
+    const char *person;
+};
+
+static inline void start(struct scene *scene)
+{
+    *scene = (struct scene){.hub = NULL};
+    stage_start_with(&scene->stage, ",'mute':['kiosk']",
+                     ",['care','n',{'id':'n','station':'next','erase_days':10,'kinds':[]}],"
+                     "['estate','far',{'id':'far','station':'next','grid':'g2','name':'Far',"
+                     "'buildings':[{'first':1,'last':1}]}]");
+    scene->hub = scene->stage.world.hub.store;
+    stage_add_channel(&scene->stage, "robot", MESSAGING_WECOM, "demo");
+    stage_add_channel(&scene->stage, "hook", MESSAGING_WEBHOOK, "demo");
+    stage_add_channel(&scene->stage, "sms", MESSAGING_ALIYUN, "demo");
+    stage_set_phone(&scene->stage, "head", HEAD_MOBILE);
+    stage_set_phone(&scene->stage, "liu", LIU_MOBILE);
+}
+
+static inline void stop(struct scene *scene)
+{
+    stage_stop(&scene->stage);
+    arena_fini(&scene->arena);
+}
+
+static inline instant now(const struct scene *scene)
+{
+    return scene->stage.world.clock.wall;
+}
+
+static inline void submit(struct scene *scene, enum op_kind kind, json_t *body, json_t *personal)
+{
+    struct verdict verdict;
+    CHECK_INT(people_enter(scene->hub, "liu", kind, body, personal, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+}
+
+/* Liu is her steward. */
+static inline const char *add_elder(struct scene *scene, const char *care)
+{
+    submit(scene, OP_RESIDENT,
+           json_pack("{ss ss si}", "station", "demo", "estate", "e", "building", 77),
+           json_pack("{ss ss ss}", "name", MARKER, "phone", "13900005678", "contact_phone",
+                     "13900004321"));
+    struct query *query =
+        db_query(store_db(scene->hub), "SELECT id FROM resident ORDER BY number DESC LIMIT 1", "");
+    while (query_next(query)) {
+        scene->person = arena_strdup(&scene->arena, query_text(query, 0));
+    }
+    submit(scene, OP_CARE_OPEN, json_pack("{ss}", "person", scene->person), NULL);
+    submit(scene, OP_CARE_BEGIN,
+           json_pack("{ss ss ss}", "person", scene->person, "care", care, "consent", "self"), NULL);
+    return scene->person;
+}
+
+static inline void enter(struct scene *scene, const char *way, const char *result)
+{
+    submit(scene, OP_CARE_ENTER,
+           json_pack("{ss ss ss si}", "person", scene->person, "way", way, "result", result, "day",
+                     (int)day_of_instant(now(scene))),
+           json_pack("{ss}", "words", MARKER " words"));
+}
+
+static inline struct care_standing stand(struct scene *scene)
+{
+    struct care_file file;
+    struct care_standing standing;
+    CHECK(care_file_find(scene->hub, scene->person, &file));
+    care_stand(scene->hub, &file, now(scene), &standing);
+    return standing;
+}
+
+/* Of all files together. */
+static inline unsigned list_concerns(struct scene *scene)
+{
+    struct care_concerns list = care_list_concerns(scene->hub, "demo", now(scene), &scene->arena);
+    unsigned all = 0;
+    for (size_t i = 0; i < list.n; i++) {
+        all |= list.all[i].concerns;
+    }
+    return all;
+}
+
+static inline const char *leap(struct scene *scene, int day, int hour)
+{
+    stage_leap(&scene->stage, day, hour);
+    return stage_take_routes(&scene->stage);
+}
+
+static inline struct ledger_asker ask_as(struct scene *scene, const struct member *member)
+{
+    return (struct ledger_asker){scene->hub, &scene->stage.world.hub.keys, member, now(scene),
+                                 LANG_EN};
+}
+
+/* The member has last chosen the other station, if she has a choice. */
+static inline struct ledger_page open_path(struct scene *scene, const struct member *member,
+                                           const char *path)
+{
+    struct ledger_asker asker = ask_as(scene, member);
+    struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
+    CHECK(str_copy(place->station, sizeof place->station, "next") &&
+          str_copy(place->path, sizeof place->path, path));
+    return ledger_make(&asker, place, &scene->arena);
+}
+
+static inline struct ledger_page open_page(struct scene *scene, const struct clerk *by,
+                                           const char *word)
+{
+    return open_path(scene, &by->member,
+                     arena_printf(&scene->arena, "care/%s/%s", word, scene->person));
+}
+
+static inline struct ledger_page read_reminders(struct scene *scene, const struct member *member)
+{
+    struct ledger_asker asker = ask_as(scene, member);
+    struct buf out = {0};
+    buf_puts(&out, "{\"matters\":null");
+    ledger_put_reminders(&asker, "next", &out);
+    buf_putc(&out, '}');
+    json_t *answer = json_loads(out.data, 0, NULL);
+    struct ledger_page page = ledger_page_take(json_object_get(answer, "reminders"), &scene->arena);
+    json_decref(answer);
+    buf_fini(&out);
+    return page;
+}
+
+static inline bool is_reminded(struct scene *scene, const struct clerk *clerk, const char *id)
+{
+    struct ledger_page page = read_reminders(scene, &clerk->member);
+    return ledger_page_part(&page, id) != NULL;
+}
+
+static inline bool says(struct ledger_page page, const char *text)
+{
+    struct buf out = {0};
+    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
+    buf_fini(&out);
+    return has;
+}
+
+/* The kiosk signs and sends what the hub's page offers. */
+static inline void press(struct scene *scene, const struct clerk *by, struct ledger_page page,
+                         const char *id)
+{
+    char op[ALARM_ID_SIZE];
+    const struct outline_part *part = ledger_page_part(&page, id);
+    if (part == NULL || part->deed == NULL) {
+        check_fail("%s has no button %s that does something", page.path, id);
+        return;
+    }
+    const struct ledger_deed *deed = part->deed;
+    stage_sync(&scene->stage);
+    stage_make(&scene->stage, by, deed->kind, deed->body, op);
+    stage_sync(&scene->stage);
+}
+
+static inline struct ledger_page follow(struct scene *scene, const struct member *member,
+                                        struct ledger_page page, const char *id)
+{
+    const struct outline_part *part = ledger_page_part(&page, id);
+    CHECK(part != NULL && part->go != NULL && part->deed == NULL);
+    return open_path(scene, member, part != NULL && part->go != NULL ? part->go : "");
+}
+
+#endif
