@@ -210,9 +210,9 @@ static void change_effect(struct application *a)
 
 /* The booking begins with the length that the visitor read. It then follows the content by an op of
  * its own, which gives the ticket a second event. */
-static void keep_length_as_read(struct application *a, const struct booking_row *row)
+static void keep_length_as_read(struct application *a, const struct booking_row *row,
+                                instant length_s)
 {
-    instant length_s = row_int(a->body.json, "ends_at") - row_int(a->body.json, "starts_at");
     instant ends_at = row->facts.starts_at + length_s;
     if (ends_at != row->facts.ends_at && ends_at > a->context->arrived_at) {
         db_run(a->store->db, "UPDATE booking SET ends_at = ?2 WHERE ticket = ?1", "si",
@@ -260,7 +260,7 @@ void change_late_booking(struct application *a, const struct session_plan *plan)
         change_tell_place(a, a->body.ticket, row.facts.starts_at, read);
     }
     if (said_end != 0) {
-        keep_length_as_read(a, &row);
+        keep_length_as_read(a, &row, said_end - said_at);
     }
 }
 

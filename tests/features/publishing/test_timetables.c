@@ -8,8 +8,10 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
 #include "core/content/export/export.h"
+#include "core/domain/number.h"
 #include "core/store/internal.h"
 #include "core/store/revision.h"
+#include "features/booking/guest.h"
 #include "features/booking/session_off.h"
 #include "features/studio/editor.h"
 #include "features/studio/objects.h"
@@ -511,6 +513,32 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     end(&scene);
 }
 
+static void test_an_older_kiosk_has_shown_another_end(void)
+{
+    struct scene scene;
+    char ticket[TICKET_SIZE];
+    struct concerned_row rows[2] = {0};
+    begin(&scene);
+    go_to(&scene, "2026-11-24 16:00");
+    (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-11-25", NULL);
+    struct test_kiosk *kiosk = &scene.world.kiosks[0];
+    /* Release 110ee341 names only the start, and has shown today's 15:00 as the end. */
+    char body[200];
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = scene.world.clock.wall};
+    number_make(1, 74, ticket);
+    snprintf(body, sizeof body,
+             "{\"ticket\":\"%s\",\"session\":\"rider-tea.2026-11-25\",\"seats\":1,"
+             "\"pool\":\"hub\",\"starts_at\":%lld}",
+             ticket, (long long)moment("2026-11-25 14:30"));
+    CHECK_INT(store_submit(kiosk->store, OP_BOOK, body, NULL, &context, NULL, &verdict), OK);
+    station_settle(&scene.world);
+    CHECK_INT(guest_concerned(scene.hub, "demo", scene.world.clock.wall, rows, 2), 1);
+    CHECK(rows[0].lacks_end);
+    CHECK_INT(rows[0].ends_at, moment("2026-11-25 14:45"));
+    end(&scene);
+}
+
 static void test_an_edit_by_a_clock_that_was_ahead(void)
 {
     struct scene scene;
@@ -578,6 +606,7 @@ int main(void)
     test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();
     test_an_older_kiosk_books_across_a_dated_change();
+    test_an_older_kiosk_has_shown_another_end();
     test_an_edit_by_a_clock_that_was_ahead();
     test_the_studio_closes_a_room_and_asks_for_a_date();
     return check_done();
