@@ -110,7 +110,8 @@ static struct holder *pick_holder(struct history *h)
     return NULL;
 }
 
-/* A visitor who has come knows the start and the place, and expects the old length or end. */
+/* A visitor who has come knows the start and the place, and expects the old length or the old
+ * time of day for the end. */
 void visitors_check_in(struct history *h)
 {
     int now = history_now(h);
@@ -125,7 +126,8 @@ void visitors_check_in(struct history *h)
         history_note(h, "%s checks in", holder->ticket);
         history_count(h, SEEN_CHECK_IN, true);
         CHECK(!is.is_off);
-        if (told->hours.end - told->hours.start != is.hours.end - is.hours.start) {
+        if (told->hours.end - told->hours.start != is.hours.end - is.hours.start &&
+            (told->hours.end - is.hours.end) % DAY != 0) {
             is.hours.end = told->hours.end;
         }
         *told = is;
