@@ -12,6 +12,7 @@
 #include "core/store/revision.h"
 #include "ctl/ctl.h"
 #include "features/booking/change.h"
+#include "features/booking/promise.h"
 #include "features/publishing/publication.h"
 
 struct publishing {
@@ -89,6 +90,7 @@ const char *telling_publication(struct publishing *publishing, const json_t *cop
 struct parties {
     struct change_row *all;
     size_t n;
+    struct promises booked; /* also those who have no news */
 };
 struct parties telling_read_parties(struct publishing *publishing);
 /* Those who have news by a change, counted for each session. */

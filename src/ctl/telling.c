@@ -159,7 +159,9 @@ struct parties telling_read_parties(struct publishing *publishing)
 {
     struct change_row *rows = NULL;
     size_t n = change_list_all(publishing->ctl.store, publishing->now, &rows);
-    struct parties parties = {arena_array(&publishing->arena, n + 1, sizeof *rows), n};
+    struct parties parties = {
+        arena_array(&publishing->arena, n + 1, sizeof *rows), n,
+        promise_read(publishing->ctl.store, publishing->now, &publishing->arena)};
     memcpy(parties.all, rows, n * sizeof *rows);
     free(rows);
     return parties;
@@ -183,6 +185,18 @@ static const char *words_of_moment(struct publishing *publishing, instant at)
                         text_clock(&publishing->arena, at));
 }
 
+static const char *name_session(struct publishing *publishing, const json_t *copy,
+                                const char *programme, instant at)
+{
+    struct wording wording = telling_wording(publishing, copy);
+    const json_t *series = copy_object(copy, "series", programme);
+    series = series != NULL ? series : copy_object(copy, "room", programme);
+    return arena_printf(&publishing->arena, "[%s] %s %s",
+                        telling_station(publishing, copy, json_word(series, "station")),
+                        words_of_moment(publishing, at),
+                        series != NULL ? words_of_object(&wording, "series", series) : programme);
+}
+
 /* Which session, and what becomes of it, a line between them; NULL: nothing new. `old` is what they
  * had to be told before, or NULL. */
 static const char *words_of_news(struct publishing *publishing, const json_t *copy,
@@ -192,9 +206,6 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
         old->is_called_off == row->is_called_off && old->is_relocated == row->is_relocated) {
         return NULL;
     }
-    struct wording wording = telling_wording(publishing, copy);
-    const json_t *series = copy_object(copy, "series", row->programme);
-    series = series != NULL ? series : copy_object(copy, "room", row->programme);
     instant at = row->was_at == 0 || row->is_called_off ? row->starts_at
                  : old != NULL                          ? old->starts_at
                                                         : row->was_at;
@@ -208,11 +219,47 @@ static const char *words_of_news(struct publishing *publishing, const json_t *co
         : at == row->starts_at
             ? SAY_PLAIN(publishing, MSG_LOAD_HELD)
             : SAY(publishing, MSG_LOAD_MOVED, words_of_moment(publishing, row->starts_at));
-    return arena_printf(
-        &publishing->arena, "[%s] %s %s\n%s",
-        telling_station(publishing, copy, json_word(series, "station")),
-        words_of_moment(publishing, at),
-        series != NULL ? words_of_object(&wording, "series", series) : row->programme, what);
+    return arena_printf(&publishing->arena, "%s\n%s",
+                        name_session(publishing, copy, row->programme, at), what);
+}
+
+static const struct promise *find_booking_of(struct promises booked, const char *session)
+{
+    for (size_t i = 0; i < booked.n; i++) {
+        if (!booked.all[i].is_off && str_equal(booked.all[i].session, session)) {
+            return &booked.all[i];
+        }
+    }
+    return NULL;
+}
+
+/* Another cost or a smaller capacity changes no ticket, so the holders are on no list. */
+static void put_changed_terms(struct publishing *publishing, const json_t *copy,
+                              struct promises before, struct promises after, struct buf *lines)
+{
+    for (size_t i = 0; i < after.n;) {
+        const struct promise *first = &after.all[i], *old = find_booking_of(before, first->session);
+        int64_t bookings = 0, seats = 0;
+        for (; i < after.n && str_equal(after.all[i].session, first->session); i++) {
+            const struct promise *one = &after.all[i];
+            bookings += !one->is_off;
+            seats += one->is_off || one->state == BOOKING_WAITING ? 0 : one->seats;
+        }
+        if (old == NULL || bookings == 0) {
+            continue;
+        }
+        const char *name = name_session(publishing, copy, first->programme, first->starts_at);
+        if (!str_equal(old->cost, first->cost)) {
+            buf_printf(
+                lines, "  %s\n",
+                SAY(publishing, MSG_TIMETABLE_REPRICED, name, SAY_NUMBER(publishing, bookings)));
+        }
+        if (first->capacity < old->capacity && seats > first->capacity) {
+            buf_printf(lines, "  %s\n",
+                       SAY(publishing, MSG_TIMETABLE_OVERFULL, name, SAY_NUMBER(publishing, seats),
+                           SAY_NUMBER(publishing, first->capacity)));
+        }
+    }
 }
 
 const char *telling_parties(struct publishing *publishing, const json_t *copy,
@@ -237,5 +284,6 @@ const char *telling_parties(struct publishing *publishing, const json_t *copy,
                        SAY_NUMBER(publishing, json_integer_value(count)), news + len + 1));
     }
     json_decref(counts);
+    put_changed_terms(publishing, copy, before.booked, after.booked, &lines);
     return keep(publishing, &lines);
 }

@@ -25,6 +25,21 @@ static struct promise read_promise(struct query *query, struct arena *arena)
     return promise;
 }
 
+static void read_costs(struct store *store, struct promise *all, size_t n, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    for (size_t i = 0; i < n; i++) {
+        if (i > 0 && str_equal(all[i].session, all[i - 1].session)) {
+            all[i].cost = all[i - 1].cost;
+            continue;
+        }
+        const struct series *series =
+            catalogue != NULL ? timetable_series_of(catalogue, NULL, all[i].session) : NULL;
+        all[i].cost =
+            series != NULL ? arena_strdup(arena, text_in(series->facts.cost, LANG_ZH)) : "";
+    }
+}
+
 static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
@@ -66,6 +81,7 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
         all[promises.n++] = read_promise(query, arena);
     }
     query_end(query);
+    read_costs(store, all, promises.n, arena);
     read_offs(store, &promises, arena);
     return promises;
 }
@@ -118,6 +134,8 @@ static struct promise_fate decide_one(const struct promise *promise,
             .slots = 1,
             .capacity = plan->series->bookable.capacity,
             .loses_turn = promise->turn_s >= plan->ends_at - plan->starts_at,
+            .is_repriced = !promise->is_off &&
+                           !str_equal(promise->cost, text_in(plan->series->facts.cost, LANG_ZH)),
             .is_relocated = is_relocated(promise, plan)};
         if (plan->series->is_room) {
             fit_into_room(promise, catalogue, now, &fate);

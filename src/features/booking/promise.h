@@ -8,7 +8,7 @@
 
 struct promise {
     const char *ticket, *programme, *session;
-    const char *place; /* in Chinese */
+    const char *place, *cost; /* in Chinese */
     instant starts_at, ends_at;
     enum booking_state state; /* of a cancelled booking, the state to which it would return */
     int32_t seats, turn_s;
@@ -35,6 +35,7 @@ struct promise_fate {
     int32_t capacity;
     bool loses_turn;
     bool is_relocated;
+    bool is_repriced;
     bool is_promoted; /* The party waits, and there is now room for it. */
 };
 /* Returns one result for each promise, in the arena. */

@@ -14,19 +14,16 @@ struct tally {
     int64_t seats;       /* of the session that is being counted */
 };
 
-static void count_promise(const struct studio *studio, const struct promise *promise,
-                          const struct promise_fate *fate, struct tally *tally)
+static void count_promise(const struct promise *promise, const struct promise_fate *fate,
+                          struct tally *tally)
 {
     enum promise_news news = promise_find_news(promise, fate);
     bool is_waiting = promise->state == BOOKING_WAITING;
     (*(news == PROMISE_CALLED_OFF && is_waiting ? &tally->waiting : &tally->news[news]))++;
-    const struct series *after = catalogue_find_bookable(&studio->catalogue, promise->programme);
     if (fate->is_off) {
         return;
     }
-    tally->misinformed += after != NULL && promise->ends_at > instant_of_day(studio->first, 0) &&
-                          !str_equal(text_in(tally->series->facts.cost, LANG_ZH),
-                                     text_in(after->facts.cost, LANG_ZH));
+    tally->misinformed += fate->is_repriced;
     bool had_room = tally->seats <= fate->capacity;
     tally->seats += is_waiting ? 0 : promise->seats;
     tally->overfull +=
@@ -86,7 +83,7 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
         } else if (!str_equal(promise->session, promises->all[i - 1].session)) {
             tally.seats = 0;
         }
-        count_promise(studio, promise, &fates[i], &tally);
+        count_promise(promise, &fates[i], &tally);
     }
     n += describe_tally(&tally, lang, arena, all + n);
     return (struct object_sentences){all, n};

@@ -52,11 +52,12 @@ void intake_put_readers(struct intake *intake);
 /* ---- sessions.c ---- */
 
 bool intake_is_full(const struct session_offer *one);
-const char *intake_say_places(const struct html *html, const struct series *series,
-                              const struct session_offer *one);
+const char *intake_say_places(const struct html *html, const struct session_offer *one);
 const char *intake_say_time(const struct html *html, instant from, instant until);
-void intake_put_sessions(struct intake *intake);
-/* Asks how many come, for how long and why. */
+/* Asks for the session and the party, and offers all that the timetable of any open date allows. A
+ * session names its place and cost if they differ from those of `usual`. */
+void intake_put_sessions(struct intake *intake, const struct series *usual);
+/* Asks how many come, for how long and why, if the session is known already. */
 void intake_put_party(struct intake *intake);
 
 /* ---- questions.c ---- */

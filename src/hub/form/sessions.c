@@ -11,15 +11,15 @@ bool intake_is_full(const struct session_offer *one)
     return one->offer.verdict.code == VERDICT_REFUSED;
 }
 
-const char *intake_say_places(const struct html *html, const struct series *series,
-                              const struct session_offer *one)
+const char *intake_say_places(const struct html *html, const struct session_offer *one)
 {
     if (one->offer.verdict.code != VERDICT_ACCEPTED) {
         return text_get(html->lang, intake_is_full(one) ? MSG_SESSION_FULL : MSG_SESSION_FULL_WAIT);
     }
-    return series->bookable.capacity == 1 ? text_get(html->lang, MSG_ROOMS_SLOT_FREE)
-                                          : text_fmt(html->arena, html->lang, MSG_SESSION_LEFT,
-                                                     text_number(html->arena, one->offer.left));
+    return one->series->bookable.capacity == 1
+               ? text_get(html->lang, MSG_ROOMS_SLOT_FREE)
+               : text_fmt(html->arena, html->lang, MSG_SESSION_LEFT,
+                          text_number(html->arena, one->offer.left));
 }
 
 const char *intake_say_time(const struct html *html, instant from, instant until)
@@ -29,12 +29,19 @@ const char *intake_say_time(const struct html *html, instant from, instant until
                         text_span(html->arena, from, until));
 }
 
-void intake_put_sessions(struct intake *intake)
+static const char *add_difference(const struct html *html, const char *line, struct text own,
+                                  struct text usual)
+{
+    const char *words = text_in(own, html->lang);
+    return words[0] == '\0' || str_equal(words, text_in(usual, html->lang))
+               ? line
+               : arena_printf(html->arena, "%s · %s", line, words);
+}
+
+static void put_offers(struct intake *intake, const struct facts *usual,
+                       const struct session_offer *all, size_t n)
 {
     struct html *html = &intake->html;
-    const struct series *series = intake->call.series;
-    struct session_offer *all = NULL;
-    size_t n = session_offers_list(html->store, series, html->now, html->arena, &all);
     struct intake_field field = {.name = PHONE_IN_SESSION,
                                  .label = text_get(html->lang, MSG_INTAKE_WHICH_SESSION)};
     (n > BUTTONS_MAX ? intake_begin_select : intake_begin_group)(intake, field);
@@ -43,7 +50,9 @@ void intake_put_sessions(struct intake *intake)
     }
     for (const struct session_offer *one = all; one < all + n; one++) {
         const char *time = intake_say_time(html, one->starts_at, one->ends_at);
-        const char *places = intake_say_places(html, series, one);
+        const char *places = intake_say_places(html, one);
+        places = add_difference(html, places, one->where, usual->where);
+        places = add_difference(html, places, one->series->facts.cost, usual->cost);
         const char *both = arena_printf(html->arena, "%s · %s", time, places);
         if (intake_is_full(one) && n > BUTTONS_MAX) {
             html_write(html, "<option disabled>%s</option>", both);
@@ -59,22 +68,59 @@ void intake_put_sessions(struct intake *intake)
     (n > BUTTONS_MAX ? intake_end_select : intake_end_group)(intake, field.name);
 }
 
+/* What the timetable of at least one of the offered sessions allows. */
+struct choices {
+    int32_t party_max;
+    bool asks_length;
+    bool has_minutes[DAY_S / MINUTE_S + 1];
+};
+
+static void add_choices(struct choices *choices, const struct series *series)
+{
+    const struct bookable *rules = &series->bookable;
+    choices->party_max =
+        rules->party_max > choices->party_max ? rules->party_max : choices->party_max;
+    for (int32_t n = 1; series->is_room && n <= rules->slots_max && n * rules->slot_s <= DAY_S;
+         n++) {
+        choices->has_minutes[n * rules->slot_s / MINUTE_S] = true;
+        choices->asks_length = choices->asks_length || n > 1;
+    }
+}
+
+/* The form sends minutes, because a slot can have another length on another date. */
+static void put_lengths(struct intake *intake, const struct choices *choices)
+{
+    struct html *html = &intake->html;
+    int64_t chosen = 0, slots = 0;
+    if (!str_to_int(intake_value(intake, PHONE_IN_MINUTES), 1, DAY_S, &chosen)) {
+        bool has_slots = str_to_int(intake_value(intake, PHONE_IN_SLOTS), 1, DAY_S, &slots);
+        chosen = (has_slots ? slots : 1) * intake->call.series->bookable.slot_s / MINUTE_S;
+    }
+    intake_begin_select(intake,
+                        (struct intake_field){.name = PHONE_IN_MINUTES,
+                                              .label = text_get(html->lang, MSG_INTAKE_HOW_LONG)});
+    for (int32_t minutes = 1; minutes <= DAY_S / MINUTE_S; minutes++) {
+        bool is_hours = minutes % 60 == 0;
+        if (choices->has_minutes[minutes]) {
+            html_option(html, text_number(html->arena, minutes),
+                        text_fmt(html->arena, html->lang,
+                                 is_hours ? MSG_HOURS_LONG : MSG_HOURS_MINUTES,
+                                 text_number(html->arena, is_hours ? minutes / 60 : minutes)),
+                        minutes == chosen);
+        }
+    }
+    intake_end_select(intake, PHONE_IN_MINUTES);
+}
+
 static void put_amount(struct intake *intake, const char *name, enum msg label, int32_t most)
 {
     struct html *html = &intake->html;
-    bool is_time = str_equal(name, PHONE_IN_SLOTS);
     intake_begin_select(intake,
                         (struct intake_field){.name = name, .label = text_get(html->lang, label)});
     for (int32_t n = 1; n <= most; n++) {
-        int32_t seconds = n * intake->call.series->bookable.slot_s;
-        bool is_hours = seconds % HOUR_S == 0;
-        enum msg unit = !is_time   ? MSG_SESSION_PARTY_COUNT
-                        : is_hours ? MSG_HOURS_LONG
-                                   : MSG_HOURS_MINUTES;
-        int32_t amount = is_time ? seconds / (is_hours ? HOUR_S : MINUTE_S) : n;
-        intake_put_option(
-            intake, name, text_number(html->arena, n),
-            text_fmt(html->arena, html->lang, unit, text_number(html->arena, amount)));
+        const char *number = text_number(html->arena, n);
+        intake_put_option(intake, name, number,
+                          text_fmt(html->arena, html->lang, MSG_SESSION_PARTY_COUNT, number));
     }
     intake_end_select(intake, name);
 }
@@ -100,24 +146,25 @@ static void put_children(struct intake *intake, int32_t most)
     }
 }
 
-void intake_put_party(struct intake *intake)
+/* A question that a new timetable has made needless stays while its answer has an error. */
+static void put_party(struct intake *intake, const struct choices *choices)
 {
     struct html *html = &intake->html;
     const struct series *series = intake->call.series;
     html_write(html, "<div class=\"caller\">");
-    if (series->is_room && series->bookable.slots_max > 1) {
-        put_amount(intake, PHONE_IN_SLOTS, MSG_INTAKE_HOW_LONG, series->bookable.slots_max);
+    if (choices->asks_length || phone_in_find_error(&intake->call, PHONE_IN_MINUTES) != NULL) {
+        put_lengths(intake, choices);
     }
-    if (series->bookable.party_max > 1) {
+    if (choices->party_max > 1 || phone_in_find_error(&intake->call, PHONE_IN_SEATS) != NULL) {
         put_amount(intake, PHONE_IN_SEATS,
                    series->is_collected ? MSG_COURSE_CHILDREN : MSG_SESSION_PARTY,
-                   series->bookable.party_max);
+                   choices->party_max);
     }
     if (series->guests_max > 0) {
         put_amount(intake, PHONE_IN_GUESTS, MSG_SESSION_PARTY_SHORT, series->guests_max);
     }
     if (series->is_collected) {
-        put_children(intake, series->bookable.party_max);
+        put_children(intake, choices->party_max);
     }
     html_write(html, "</div>");
     if (series->purposes_len > 0) {
@@ -130,4 +177,25 @@ void intake_put_party(struct intake *intake)
         }
         intake_end_group(intake, PHONE_IN_PURPOSE);
     }
+}
+
+void intake_put_party(struct intake *intake)
+{
+    struct choices choices = {0};
+    add_choices(&choices, intake->call.series);
+    put_party(intake, &choices);
+}
+
+void intake_put_sessions(struct intake *intake, const struct series *usual)
+{
+    struct html *html = &intake->html;
+    struct session_offer *all = NULL;
+    struct choices choices = {0};
+    size_t n = session_offers_list(html->store, usual, html->now, html->arena, &all);
+    add_choices(&choices, n > 0 ? all[0].series : usual);
+    for (size_t i = 1; i < n; i++) {
+        add_choices(&choices, all[i].series);
+    }
+    put_offers(intake, &usual->facts, all, n);
+    put_party(intake, &choices);
 }

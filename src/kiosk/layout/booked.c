@@ -102,19 +102,20 @@ const struct date_answer *booked_find_first(const struct date_answer *dates, siz
     return dates;
 }
 
-struct text booked_find_place(const struct canvas *canvas, const struct series *series,
-                              const struct date_answer *date)
+struct facts booked_find_facts(const struct canvas *canvas, const struct series *series,
+                               const struct date_answer *date)
 {
     day_number day = day_of_instant(date->starts_at);
-    struct text where = series->facts.where;
+    struct facts facts = series->facts;
     for (struct session_walk walk = timetable_walk(canvas->app->setup.catalogue, series, day, day);
          timetable_next(&walk);) {
-        where = walk.plan.where;
+        facts = walk.plan.series->facts;
+        facts.where = walk.plan.where;
         if (walk.plan.starts_at == date->starts_at) {
             break;
         }
     }
-    return where;
+    return facts;
 }
 
 /* Says the words of each date for which they differ from the first date's. Dates with the same
@@ -141,25 +142,30 @@ static const char *list_others(const struct canvas *canvas, const struct date_an
     return lines;
 }
 
-/* `series` is NULL for another station's activity. */
-static size_t put_others(const struct canvas *canvas, const struct series *series,
-                         const struct date_answer *dates, size_t n, struct fact out[2])
+size_t booked_list_differences(const struct canvas *canvas, const struct series *series,
+                               const struct date_answer *dates, size_t n, struct fact out[3])
 {
-    const char *hours[BOOKING_DATES_MAX], *places[BOOKING_DATES_MAX];
+    const char *hours[BOOKING_DATES_MAX], *places[BOOKING_DATES_MAX], *costs[BOOKING_DATES_MAX];
     for (size_t i = 0; i < n; i++) {
         hours[i] = text_span(canvas->arena, dates[i].starts_at, dates[i].ends_at);
-        places[i] = series != NULL && !series->is_confidential
-                        ? canvas_text(canvas, booked_find_place(canvas, series, &dates[i]))
-                        : "";
+        places[i] = costs[i] = "";
+        if (series != NULL && !series->is_confidential) {
+            struct facts own = booked_find_facts(canvas, series, &dates[i]);
+            places[i] = canvas_text(canvas, own.where);
+            costs[i] = canvas_text(canvas, own.cost);
+        }
     }
     const struct fact facts[] = {{.icon = "clock",
                                   .label = T(canvas, MSG_STUDIO_MOVE_WHY),
                                   .value = list_others(canvas, dates, n, hours)},
                                  {.icon = "pin",
                                   .label = T(canvas, MSG_SESSIONS_WHY_PLACE),
-                                  .value = list_others(canvas, dates, n, places)}};
+                                  .value = list_others(canvas, dates, n, places)},
+                                 {.icon = "info",
+                                  .label = T(canvas, MSG_TIMETABLE_OTHER_COST),
+                                  .value = list_others(canvas, dates, n, costs)}};
     size_t lines = 0;
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < sizeof facts / sizeof facts[0]; i++) {
         if (facts[i].value != NULL) {
             out[lines++] = facts[i];
         }
@@ -198,9 +204,9 @@ static size_t put_dates(const struct canvas *canvas, const char *session,
                               .value = list_days(canvas, days, found)};
         }
     }
-    return lines + put_others(canvas,
-                              catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable),
-                              dates, n, out + lines);
+    return lines + booked_list_differences(
+                       canvas, catalogue_find_bookable(canvas->app->setup.catalogue, ref.bookable),
+                       dates, n, out + lines);
 }
 
 size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX])

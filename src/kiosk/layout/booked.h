@@ -10,16 +10,19 @@ void booked_load(struct app *app);
 /* That what the visitor saw is gone, in whole or in part; false: it is not. */
 bool booked_loss(const struct canvas *canvas, struct banner *out);
 
-/* Dates by what becomes of them: “有位子”, “12月30日、1月6日”. Two more lines have the dates whose
- * hours or place differ from those of the first. Returns how many lines. */
-enum { BOOKED_LINES_MAX = VERDICT_PARKED + 2 };
+/* Dates by what becomes of them: “有位子”, “12月30日、1月6日”. Three more lines have the dates
+ * whose hours, place or cost differ from those of the first. Returns how many lines. */
+enum { BOOKED_LINES_MAX = VERDICT_PARKED + 3 };
 size_t booked_draft_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX]);
 size_t booked_answer_dates(const struct canvas *canvas, struct fact out[BOOKED_LINES_MAX]);
+/* Only those three lines, for n > 0 dates. `series` is NULL for another station's activity. */
+size_t booked_list_differences(const struct canvas *canvas, const struct series *series,
+                               const struct date_answer *dates, size_t n, struct fact out[3]);
 /* Returns the first of n > 0 dates that is not refused, or else the first. */
 const struct date_answer *booked_find_first(const struct date_answer *dates, size_t n);
-/* Returns the place of the activity's session on that date. */
-struct text booked_find_place(const struct canvas *canvas, const struct series *series,
-                              const struct date_answer *date);
+/* Returns the activity's facts, with the place and the cost of that date. */
+struct facts booked_find_facts(const struct canvas *canvas, const struct series *series,
+                               const struct date_answer *date);
 /* “8 位，过生日”; NULL: neither was asked. */
 const char *booked_use(const struct canvas *canvas, const struct series *room, int32_t guests,
                        const char *purpose);

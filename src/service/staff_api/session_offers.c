@@ -10,7 +10,10 @@ static void add_offer(struct store *store, const struct session_ref *ref, struct
                       instant now, struct buf *offers)
 {
     const struct series *series = plan.series;
-    struct session_offer one = {.starts_at = plan.starts_at, .ends_at = plan.ends_at};
+    struct session_offer one = {.series = series,
+                                .starts_at = plan.starts_at,
+                                .ends_at = plan.ends_at,
+                                .where = plan.where};
     session_id_make(series->id, ref->day, ref->start_s, one.id);
     struct session_counts counts = query_session_counts(store, one.id, series->bookable.capacity);
     struct booking_facts facts = {.has_clock = true,
@@ -43,7 +46,9 @@ size_t session_offers_list(struct store *store, const struct series *series, ins
                                               today + series->bookable.opens_days);
     struct buf offers = {0};
     while (timetable_next(&walk)) {
-        add_offer(store, &walk.ref, walk.plan, now, &offers);
+        if (walk.plan.series->bookable.capacity > 0) {
+            add_offer(store, &walk.ref, walk.plan, now, &offers);
+        }
     }
     size_t n = offers.len / sizeof **out;
     *out = arena_array(arena, n + 1, sizeof **out);

@@ -8,7 +8,9 @@
 
 struct session_offer {
     char id[CONTENT_ID_SIZE];
+    const struct series *series; /* as on that date */
     instant starts_at, ends_at;
+    struct text where;
     struct booking_offer offer; /* If it is a refusal, the session is full. */
 };
 

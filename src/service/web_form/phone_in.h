@@ -17,7 +17,8 @@
 #define PHONE_IN_URGENCY "f.urgency"
 #define PHONE_IN_SESSION "f.session"
 #define PHONE_IN_SEATS "f.seats"
-#define PHONE_IN_SLOTS "f.slots"
+#define PHONE_IN_MINUTES "f.minutes"
+#define PHONE_IN_SLOTS "f.slots" /* Forms of releases up to 110ee341 send this instead. */
 #define PHONE_IN_GUESTS "f.guests"
 #define PHONE_IN_PURPOSE "f.purpose"
 #define PHONE_IN_CHILDREN "f.children" /* the first child; see phone_in_name_child */
@@ -56,8 +57,7 @@ struct phone_in {
 
 bool phone_in_may_file(const struct member *member, const char *station,
                        const struct request_kind *kind);
-bool phone_in_may_book(const struct member *member, const char *station,
-                       const struct series *series);
+bool phone_in_may_book(const struct phone_in *call, const struct series *series);
 
 /* The name of an answer if `part` is "", and else of one of its parts:
  *   o.OPTION       an option of several

@@ -293,13 +293,65 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
 
 /* ---- bookings ---- */
 
+static void read_seats(struct phone_in *call, int32_t *seats)
+{
+    int32_t most = call->series->bookable.party_max;
+    int64_t wanted = 0;
+    if (str_to_int(get_tidy(call, PHONE_IN_SEATS), most + 1, INT32_MAX, &wanted)) {
+        phone_in_complain(call, PHONE_IN_SEATS,
+                          text_fmt(call->arena, call->lang, MSG_TIMETABLE_PARTY_MOST,
+                                   text_number(call->arena, most)));
+    } else if (most > 1) {
+        (void)read_number(call, PHONE_IN_SEATS, 1, most, seats);
+    }
+}
+
+/* Returns 0 if the room cannot be booked for that length. */
+static int32_t count_slots(const struct phone_in *call, const struct bookable *room)
+{
+    int64_t number = 0, slot_minutes = room->slot_s / MINUTE_S;
+    if (is_given(call, PHONE_IN_MINUTES)) {
+        bool fits = str_to_int(get_tidy(call, PHONE_IN_MINUTES), 1, room->slots_max * slot_minutes,
+                               &number) &&
+                    number % slot_minutes == 0;
+        return fits ? (int32_t)(number / slot_minutes) : 0;
+    }
+    if (room->slots_max <= 1) {
+        return 1;
+    }
+    return str_to_int(get_tidy(call, PHONE_IN_SLOTS), 1, room->slots_max, &number) ? (int32_t)number
+                                                                                   : 0;
+}
+
+static void read_length(struct phone_in *call, const struct session_plan *first, int32_t *slots)
+{
+    const struct bookable *room = &first->series->bookable;
+    int64_t slot_minutes = room->slot_s / MINUTE_S;
+    *slots = count_slots(call, room);
+    if (*slots == 0) {
+        phone_in_complain(call, PHONE_IN_MINUTES,
+                          text_fmt(call->arena, call->lang, MSG_TIMETABLE_LENGTHS,
+                                   text_number(call->arena, slot_minutes),
+                                   text_number(call->arena, room->slots_max * slot_minutes)));
+    }
+    for (int32_t i = 1; i < *slots && !first->is_withdrawn; i++) {
+        instant at = first->starts_at + (instant)i * room->slot_s;
+        struct session_ref ref = {.day = day_of_instant(at), .start_s = second_of_instant(at)};
+        struct session_plan next;
+        (void)str_copy(ref.bookable, sizeof ref.bookable, room->id);
+        if (!catalogue_plan_session(store_catalogue(call->store), first->series, &ref, &next) ||
+            next.is_withdrawn) {
+            phone_in_complain(call, PHONE_IN_MINUTES,
+                              text_fmt(call->arena, call->lang, MSG_TIMETABLE_OPEN_UNTIL,
+                                       text_clock(call->arena, at)));
+        }
+    }
+}
+
 static void read_room(struct phone_in *call, struct booking_extras *extras)
 {
     const struct series *room = call->series;
     const char *purpose = call->get(call, PHONE_IN_PURPOSE);
-    if (room->is_room && room->bookable.slots_max > 1) {
-        (void)read_number(call, PHONE_IN_SLOTS, 1, room->bookable.slots_max, &extras->slots);
-    }
     if (room->guests_max > 0) {
         (void)read_number(call, PHONE_IN_GUESTS, 1, room->guests_max, &extras->guests);
     }
@@ -334,8 +386,9 @@ void phone_in_read_booking(struct phone_in *call, struct draft *draft)
     if (!is_known) {
         complain(call, PHONE_IN_SESSION, session[0] != '\0' ? MSG_INTAKE_GONE : MSG_FORM_REQUIRED);
     }
-    if (series->bookable.party_max > 1) {
-        (void)read_number(call, PHONE_IN_SEATS, 1, series->bookable.party_max, &draft->seats);
+    read_seats(call, &draft->seats);
+    if (is_known && series->is_room) {
+        read_length(call, &plan, &draft->extras.slots);
     }
     read_room(call, &draft->extras);
     draft->extras.is_sharer = is_given(call, PHONE_IN_SHARER) && is_given(call, PHONE_IN_PHONE);

@@ -1,6 +1,7 @@
 /* What a telephone form offers, what its values are called, and its errors. */
 #include "base/str.h"
 #include "service/intent/draft.h"
+#include "service/staff_api/session_offers.h"
 #include "service/web_form/phone_in.h"
 
 static bool may(const struct member *member, const char *station, bool is_confidential)
@@ -16,11 +17,14 @@ bool phone_in_may_file(const struct member *member, const char *station,
     return request_is_offered(kind, station) && may(member, station, kind->is_confidential);
 }
 
-bool phone_in_may_book(const struct member *member, const char *station,
-                       const struct series *series)
+/* An event that needs no booking today may need one under a planned timetable. */
+bool phone_in_may_book(const struct phone_in *call, const struct series *series)
 {
-    return series->bookable.capacity > 0 && catalogue_is_for(series->station, station) &&
-           may(member, station, series->is_confidential);
+    struct session_offer *offers = NULL;
+    return catalogue_is_for(series->station, call->station) &&
+           may(call->member, call->station, series->is_confidential) &&
+           (series->bookable.capacity > 0 ||
+            session_offers_list(call->store, series, call->now, call->arena, &offers) > 0);
 }
 
 /* The line of the staff's own note is "what", as in the forms and drafts of older releases. */

@@ -11,7 +11,7 @@
 #include "core/domain/number.h"
 #include "core/store/internal.h"
 #include "core/store/revision.h"
-#include "features/booking/guest.h"
+#include "features/booking/heard.h"
 #include "features/booking/session_off.h"
 #include "features/studio/editor.h"
 #include "features/studio/objects.h"
@@ -496,7 +496,8 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     begin(&scene);
     go_to(&scene, "2026-11-24 16:00"); /* The kiosks have been lent their places. */
     (void)publish(&scene, EARLY_CLOSING, "2026-11-26", "2026-11-27");
-    (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-11-25", NULL);
+    (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-11-25", "2026-11-25");
+    (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-12-01", NULL);
     struct test_kiosk *kiosk = &scene.world.kiosks[0];
     db_run(kiosk->store->db, "DELETE FROM timeline", "");
     catalogue_forget(kiosk->store);
@@ -510,32 +511,17 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     CHECK_STR(world_state(kiosk->store, open), "booked");
     CHECK_STR(world_state(kiosk->store, moved), "booked");
     CHECK_INT(world_staff(&scene.world, "changed", moved), 1);
-    end(&scene);
-}
-
-static void test_an_older_kiosk_has_shown_another_end(void)
-{
-    struct scene scene;
-    char ticket[TICKET_SIZE];
-    struct concerned_row rows[2] = {0};
-    begin(&scene);
-    go_to(&scene, "2026-11-24 16:00");
-    (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-11-25", NULL);
-    struct test_kiosk *kiosk = &scene.world.kiosks[0];
-    /* Release 110ee341 names only the start, and has shown today's 15:00 as the end. */
+    /* Its op names only the start, 14:30. It has shown today's end, 15:00. */
     char body[200];
     struct verdict verdict;
     struct apply_context context = {.arrived_at = scene.world.clock.wall};
-    number_make(1, 74, ticket);
+    number_make(1, 74, moved);
     snprintf(body, sizeof body,
-             "{\"ticket\":\"%s\",\"session\":\"rider-tea.2026-11-25\",\"seats\":1,"
-             "\"pool\":\"hub\",\"starts_at\":%lld}",
-             ticket, (long long)moment("2026-11-25 14:30"));
+             "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":1,\"pool\":\"hub\",\"starts_at\":%d}",
+             moved, "rider-tea.2026-12-02", (int)moment("2026-12-02 14:30"));
     CHECK_INT(store_submit(kiosk->store, OP_BOOK, body, NULL, &context, NULL, &verdict), OK);
     station_settle(&scene.world);
-    CHECK_INT(guest_concerned(scene.hub, "demo", scene.world.clock.wall, rows, 2), 1);
-    CHECK(rows[0].lacks_end);
-    CHECK_INT(rows[0].ends_at, moment("2026-11-25 14:45"));
+    CHECK(heard_read(scene.hub, moved).lacks_end);
     end(&scene);
 }
 
@@ -606,7 +592,6 @@ int main(void)
     test_a_session_stays_called_off();
     test_an_offline_kiosk_knows_the_plan();
     test_an_older_kiosk_books_across_a_dated_change();
-    test_an_older_kiosk_has_shown_another_end();
     test_an_edit_by_a_clock_that_was_ahead();
     test_the_studio_closes_a_room_and_asks_for_a_date();
     return check_done();

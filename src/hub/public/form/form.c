@@ -204,10 +204,9 @@ void phone_form_put_questions(struct phone_form *form)
     struct intake *intake = borrow_page(form);
     if (form->kind != NULL) {
         put_request(form);
+    } else if (form->session == NULL) {
+        intake_put_sessions(intake, form->series);
     } else {
-        if (form->session == NULL) {
-            intake_put_sessions(intake);
-        }
         intake_put_party(intake);
     }
     return_page(form);

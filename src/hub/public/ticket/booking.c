@@ -63,7 +63,7 @@ void ticket_put_booking(struct ticket_work *work)
                                                              html_say(html, MSG_PHONES_BOOKING))});
     html_write(html, "<div class=\"body stack close\"><dl class=\"facts\">");
     put_times(html, view);
-    if (series != NULL && !series->is_confidential) {
+    if (series != NULL && !series->is_confidential && !str_equal(view->state, "called_off")) {
         html_fact(
             html, html_say(html, MSG_PHONES_WHERE),
             text_in(catalogue_session_where(store_catalogue(html->store), series, view->session),

@@ -1,5 +1,8 @@
 /* Spells out the next dates of the rhythm that is being typed. */
+#include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/timetable.h"
+#include "core/content/diff/copy.h"
 #include "hub/web/editor/sheet.h"
 
 enum { DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200 };
@@ -67,6 +70,24 @@ static void put_days(const struct sheet *sheet, struct html *html, struct recurr
     }
 }
 
+/* The form has today's timetable, which a dated publication may replace. */
+static void put_planned(const struct sheet *sheet, struct html *html)
+{
+    const struct catalogue *catalogue = store_catalogue(sheet->store);
+    if (sheet->is_new || (sheet->kind != CONTENT_SERIES && sheet->kind != CONTENT_ROOM)) {
+        return;
+    }
+    for (size_t i = 0; i < catalogue->periods_len; i++) {
+        const struct timetable_period *period = &catalogue->periods[i];
+        if (period->from > html->now && str_equal(period->subject, json_word(sheet->seen, "id"))) {
+            day_number day = day_of_instant(period->from);
+            html_write(html, "<br><b>%s</b>",
+                       html_say(html, MSG_TIMETABLE_PLANNED, say_days(sheet, &day, 1)));
+            return;
+        }
+    }
+}
+
 void sheet_put_dates(const struct sheet *sheet, struct html *html)
 {
     struct recurrence rhythm;
@@ -76,5 +97,6 @@ void sheet_put_dates(const struct sheet *sheet, struct html *html)
     } else {
         html_write(html, "%s", html_say(html, MSG_EDITOR_DATES_TO_COME));
     }
+    put_planned(sheet, html);
     html_write(html, "</p>");
 }

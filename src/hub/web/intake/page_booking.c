@@ -1,5 +1,6 @@
 /* The pages on which staff book a session for a caller. */
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
@@ -25,7 +26,7 @@ static const char *describe(struct intake *intake, const struct series *series)
     return n == 0 ? text_get(html->lang, MSG_INTAKE_NO_SESSION)
                   : arena_printf(html->arena, "%s · %s",
                                  text_moment(html->arena, html->lang, all[i].starts_at, html->now),
-                                 intake_say_places(html, series, &all[i]));
+                                 intake_say_places(html, &all[i]));
 }
 
 /* Returns how many it has listed. */
@@ -35,7 +36,7 @@ static size_t put_bookables(struct intake *intake, enum msg title, const struct 
     struct html *html = &intake->html;
     size_t listed = 0;
     for (const struct series *one = all; n > 0 && one < all + n; one++) {
-        if (phone_in_may_book(intake->call.member, intake->call.station, one)) {
+        if (phone_in_may_book(&intake->call, one)) {
             if (listed++ == 0) {
                 html_card_begin(html, (struct web_card){.title = html_say(html, title)});
                 html_write(html, "<ul class=\"rows kinds wide\">\n");
@@ -78,7 +79,7 @@ enum counter_next intake_answer_booking(struct turn *turn)
     }
     const char *path = arena_printf(turn->arena, "/new/book/%s", turn->rest);
     const struct series *series = catalogue_find_bookable(intake.catalogue, turn->rest);
-    if (series == NULL || !phone_in_may_book(&turn->member, intake.call.station, series)) {
+    if (series == NULL || !phone_in_may_book(&intake.call, series)) {
         return intake_answer_withdrawn(&intake, path);
     }
     intake.call.series = series;
@@ -89,8 +90,7 @@ enum counter_next intake_answer_booking(struct turn *turn)
     intake_begin_page(&intake, true);
     html_write(&intake.html, "<div class=\"split wide\">");
     intake_begin_form(&intake, series->name, series->line);
-    intake_put_sessions(&intake);
-    intake_put_party(&intake);
+    intake_put_sessions(&intake, series);
     intake_end_form(&intake, &series->contact, text_get(turn->lang, MSG_INTAKE_BOOK));
     intake_put_facts(&intake, &series->facts);
     html_write(&intake.html, "</div>");
@@ -147,6 +147,9 @@ enum counter_next intake_show_booked(struct turn *turn)
         html_fact(
             html, html_say(html, MSG_INTAKE_WHERE),
             text_in(catalogue_session_where(intake.catalogue, series, view.session), turn->lang));
+        html_fact(html, html_say(html, MSG_INTAKE_COST),
+                  text_in(timetable_series_of(intake.catalogue, series, view.session)->facts.cost,
+                          turn->lang));
         html_fact(html, html_say(html, MSG_INTAKE_BRING), text_in(series->facts.bring, turn->lang));
     }
     html_fact(html, html_say(html, MSG_INTAKE_NUMBER), number);

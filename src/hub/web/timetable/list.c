@@ -192,6 +192,21 @@ static struct session_list list_untold(const struct timetable *page, const struc
     return list;
 }
 
+/* A session that a new timetable has removed has no row, but its people still have to be told. */
+static size_t count_untold_without_session(const struct timetable *page)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < page->changed_n; i++) {
+        const struct concerned_row *row = &page->changed[i];
+        const struct series *series = timetable_find_programme(page->catalogue, row->programme);
+        struct session_plan plan;
+        n += !row->is_told && series != NULL &&
+             participants_may_read(&page->turn->member, series) &&
+             !catalogue_find_session(page->catalogue, row->session, &plan);
+    }
+    return n;
+}
+
 struct view {
     instant from;
     const struct series *of; /* or NULL */
@@ -274,7 +289,8 @@ static void put_bar(struct timetable *page, const struct view *view, size_t unto
     html_write(html, "</div>\n");
 }
 
-static void put_table(struct timetable *page, const struct session_list *list, enum msg none)
+static void put_table(struct timetable *page, const struct session_list *list, enum msg none,
+                      size_t unlisted)
 {
     static const enum msg columns[] = {MSG_SESSIONS_DAY,      MSG_SESSIONS_TIME,
                                        MSG_SESSIONS_ACTIVITY, MSG_SESSIONS_WHERE,
@@ -282,8 +298,18 @@ static void put_table(struct timetable *page, const struct session_list *list, e
     struct html *html = &page->html;
     /* A refresh would replace what somebody is filling in. */
     html_write(html, "<div id=\"rows\"%a>", html_flag(page->opened[0] == '\0', "data-live"));
+    if (unlisted > 0) {
+        struct markup content = html_format(
+            html, "<span>%s <a href=\"" COUNTER_ROOT "/tell\">%s</a></span>",
+            html_say(html, MSG_TIMETABLE_UNTOLD_GONE, unlisted), html_say(html, MSG_STAFF_TELL));
+        html_write(html, "<div class=\"body\">");
+        html_notice_box(html, (struct web_notice){.classes = "warn", .content = content});
+        html_write(html, "</div>");
+    }
     if (list->n == 0) {
-        html_write(html, "<p class=\"empty\">%s</p></div>", html_say(html, none));
+        html_write(html, "%s</div>",
+                   html_some(html, "<p class=\"empty\">%s</p>",
+                             unlisted == 0 ? html_say(html, none) : NULL));
         return;
     }
     struct markup actions =
@@ -326,8 +352,9 @@ static void put_list(struct timetable *page, const struct desk *desk)
         page_outcome(html, page->turn->session, NULL);
     }
     html_card_begin(html, (struct web_card){.classes = "sessions"});
-    put_bar(page, &view, untold.n);
-    put_table(page, &list, view.is_untold ? MSG_STAFF_ALL_TOLD : MSG_SESSIONS_NONE);
+    size_t unlisted = count_untold_without_session(page);
+    put_bar(page, &view, untold.n + unlisted);
+    put_table(page, &list, view.is_untold ? MSG_STAFF_ALL_TOLD : MSG_SESSIONS_NONE, unlisted);
     if (!view.is_untold) {
         put_later(page, &view, list.next);
     }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "kiosk/layout/booked.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/flow.h"
 
@@ -176,12 +177,11 @@ static int32_t seats_so_far(const struct app *app, const struct series *series)
 }
 
 static void put_parties(const struct canvas *canvas, struct column *column,
-                        const struct series *series)
+                        const struct series *series, int32_t most)
 {
-    struct word_key *keys =
-        arena_array(canvas->arena, (size_t)series->bookable.party_max + 1, sizeof *keys);
+    struct word_key *keys = arena_array(canvas->arena, (size_t)most + 1, sizeof *keys);
     size_t n = 0;
-    for (int32_t seats = 1; seats <= series->bookable.party_max; seats++) {
+    for (int32_t seats = 1; seats <= most; seats++) {
         keys[n++] = (struct word_key){
             .tap = {.id = arena_printf(canvas->arena, "party.%d", (int)seats),
                     .action = {ACT_NEXT, seats, NULL},
@@ -194,11 +194,27 @@ static void put_parties(const struct canvas *canvas, struct column *column,
                        keys, n, n > 4 ? 3 : (int)n);
 }
 
-static size_t count_chosen(const struct app *app, const struct session_info *const *dates, size_t n)
+/* The page has the facts of the first chosen date, and says how the others differ. */
+struct chosen_dates {
+    const struct session_info *first;
+    struct date_answer all[BOOKING_DATES_MAX];
+    size_t n;
+    int32_t party_max;
+};
+
+static struct chosen_dates list_chosen(const struct app *app,
+                                       const struct session_info *const *dates, size_t n)
 {
-    size_t chosen = 0;
+    struct chosen_dates chosen = {.first = dates[0]};
     for (size_t i = 0; i < n; i++) {
-        chosen += is_chosen(app, dates[i]);
+        if (is_chosen(app, dates[i])) {
+            int32_t most = dates[i]->series->bookable.party_max;
+            chosen.first = chosen.n == 0 ? dates[i] : chosen.first;
+            chosen.party_max = most > chosen.party_max ? most : chosen.party_max;
+            chosen.all[chosen.n++] = (struct date_answer){.starts_at = dates[i]->starts_at,
+                                                          .ends_at = dates[i]->ends_at,
+                                                          .code = VERDICT_ACCEPTED};
+        }
     }
     return chosen;
 }
@@ -207,11 +223,11 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct session_info *dates[BOOKING_DATES_MAX];
     size_t n = dates_of(canvas->app, first_of(canvas->app), dates);
-    const struct series *series = dates[0]->series;
-    size_t chosen = count_chosen(canvas->app, dates, n);
+    struct chosen_dates chosen = list_chosen(canvas->app, dates, n);
+    const struct series *series = chosen.first->series;
     const char *parts[] = {every_words(canvas, first_of(canvas->app)),
-                           text_span(canvas->arena, dates[0]->starts_at, dates[0]->ends_at),
-                           TF(canvas, MSG_DATES_COUNT, TN(canvas, (int64_t)chosen))};
+                           text_span(canvas->arena, chosen.first->starts_at, chosen.first->ends_at),
+                           TF(canvas, MSG_DATES_COUNT, TN(canvas, (int64_t)chosen.n))};
     column_title(
         column, canvas_text(canvas, series->shown),
         series_small_words(canvas, series, text_join(canvas->arena, canvas->lang, parts, 3)));
@@ -220,11 +236,18 @@ static void body(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_SESSION_NOTED), NULL});
     }
     put_dates(canvas, column, dates, n);
-    if (chosen > 0 && series->bookable.party_max > 1) {
-        put_parties(canvas, column, series);
+    struct fact others[BOOKED_LINES_MAX];
+    size_t others_n =
+        chosen.n > 0 ? booked_list_differences(canvas, series, chosen.all, chosen.n, others) : 0;
+    if (chosen.party_max > 1) {
+        put_parties(canvas, column, series, chosen.party_max);
+    }
+    if (others_n > 0) {
+        column_facts(column, FACTS_BESIDE, others, others_n);
     }
     struct fact facts[FACTS_MAX];
     struct facts known = series->facts;
+    known.where = chosen.first->where;
     known.when = (struct text){"", ""};
     column_facts_if_room(column, FACTS_BESIDE, facts, facts_of(canvas, &known, facts));
 }
@@ -244,7 +267,7 @@ static void view(const struct app *app, struct canvas *canvas)
                           .line = T(canvas, MSG_SESSION_LATER),
                           .icon = "check",
                           .kind = BUTTON_FILLED};
-    chrome_bottom(canvas, &rest, &book, count_chosen(app, dates, n) > 0 ? 1 : 0);
+    chrome_bottom(canvas, &rest, &book, list_chosen(app, dates, n).n > 0 ? 1 : 0);
     chrome_column(canvas, rest, "list.course", canvas_text(canvas, dates[0]->series->shown), body);
 }
 
@@ -284,7 +307,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     (void)effects;
     if (action->kind == ACT_DAY) {
         app->visit.left_out[action->arg / WORD_BITS] ^= UINT64_C(1) << action->arg % WORD_BITS;
-    } else if (action->kind == ACT_NEXT && n > 0 && count_chosen(app, dates, n) > 0) {
+    } else if (action->kind == ACT_NEXT && n > 0 && list_chosen(app, dates, n).n > 0) {
         fill_draft(app, dates, n, (int32_t)action->arg);
         flow_next(app, FLOW_FORM);
     }

@@ -143,13 +143,24 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     }
 }
 
+/* The other dates are described by how they differ from this one. */
+static const struct session_info *find_first_date(const struct app *app)
+{
+    for (size_t i = 0; i < app->model.agenda.n; i++) {
+        if (session_is_bookable(&app->model.agenda.items[i])) {
+            return &app->model.agenda.items[i];
+        }
+    }
+    return &app->model.session;
+}
+
 static void add_booking(const struct canvas *canvas, struct lines *lines)
 {
     const struct app *app = canvas->app;
-    const struct session_info *info = &app->model.session;
     if (!app->model.has_session) {
         return;
     }
+    const struct session_info *info = find_first_date(app);
     const struct booking_extras *extras = &app->visit.draft.extras;
     const char *span = text_span(canvas->arena, info->starts_at, info->ends_at);
     const char *day = text_day(canvas->arena, canvas->lang, info->starts_at);
@@ -405,7 +416,11 @@ static const char *submit_label(const struct canvas *canvas)
         return T(canvas, mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE : MSG_SESSION_BOOK);
     }
     if (app->visit.draft.extras.dates_n > 0 && mark_of(app) == SESSION_OPEN) {
-        return TF(canvas, MSG_COURSE_SUBMIT, TN(canvas, app->visit.draft.extras.dates_n + 1));
+        int64_t dates = 0;
+        for (size_t i = 0; i < app->model.agenda.n; i++) {
+            dates += session_is_bookable(&app->model.agenda.items[i]);
+        }
+        return TF(canvas, MSG_COURSE_SUBMIT, TN(canvas, dates));
     }
     return TF(canvas,
               mark_of(app) == SESSION_NOTED ? MSG_SESSION_NOTE_SEATS : MSG_REVIEW_SUBMIT_BOOK,

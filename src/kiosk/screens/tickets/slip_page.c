@@ -86,16 +86,18 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     if (series->is_confidential) {
         return;
     }
-    const struct facts *facts = &series->facts;
+    struct facts facts = series->facts;
     enum lang lang = canvas->lang;
-    struct text where =
-        submission->answer.dates_n > 0
-            ? booked_find_place(canvas, series, first_date(&submission->answer))
-            : catalogue_session_where(canvas->app->setup.catalogue, series, intent->book.session);
+    if (submission->answer.dates_n > 0) {
+        facts = booked_find_facts(canvas, series, first_date(&submission->answer));
+    } else {
+        facts.where =
+            catalogue_session_where(canvas->app->setup.catalogue, series, intent->book.session);
+    }
     out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
-                                     slip_place_words(canvas->arena, lang, where)};
-    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts->bring)};
-    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts->cost)};
+                                     slip_place_words(canvas->arena, lang, facts.where)};
+    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts.bring)};
+    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts.cost)};
 }
 
 /* What was ordered, as the visitor read it, as far as everybody may read it. */

@@ -21,3 +21,9 @@ add_test(NAME counter_timetable
 set_tests_properties(counter_timetable PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_timetable)
+
+add_test(NAME counter_planned_timetable
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_planned_timetable.py)
+set_tests_properties(counter_planned_timetable PROPERTIES
+  ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(counter_planned_timetable)

@@ -26,6 +26,7 @@ class TimetableTest(Station):
         self.browser = self.open_browser()
         self.sign_in(self.browser, self.head)
         self.it_moves_to_sundays_in_february()
+        self.a_cost_concerns_only_its_dates()
         self.last_saturday_is_as_it_happened()
         self.open("/content/series/retire/calligraphy")
         self.browser.follow(".retire button")
@@ -74,6 +75,20 @@ class TimetableTest(Station):
         self.publish()
         self.assertEqual(self.list_sessions("calligraphy")[:3],
                          ["2027-01-16", "2027-01-23", "2027-01-31"])
+
+    def a_cost_concerns_only_its_dates(self):
+        browser = self.browser
+        self.open("/content/series/edit/calligraphy")
+        browser.click("[name='f.cost']")
+        browser.type("，纸墨 5 元")
+        browser.follow(".head [value=publish]")
+        browser.follow(".head [value=publish]")  # It has warned that the English is unchanged.
+        self.assertIn("1个预约是按原来的约的", browser.text())
+        self.touch("last")
+        self.touch("day.2027-01-22")
+        self.assertIn("1月22日", browser.text())
+        self.assertNotIn("按原来的约的", browser.text())
+        self.publish()
 
     def last_saturday_is_as_it_happened(self):
         browser = self.browser
