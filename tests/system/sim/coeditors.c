@@ -1,4 +1,4 @@
-/* Editors at the hub and at kiosks change paragraphs and tiles of the same page and season. Each
+/* Editors at the hub and at kiosks change paragraphs and tiles of the same page and menu. Each
  * publication writes a word of its own, by which the checker finds it in the content. */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,7 +18,7 @@
 
 enum { ENTRIES = 4 };
 
-static void create(json_t *copy, const char *id, day_number today, struct arena *arena)
+static void create(json_t *copy, const char *id, struct arena *arena)
 {
     json_t *sections = json_array(), *tiles = json_array();
     for (int i = 0; i < ENTRIES; i++) {
@@ -30,16 +30,15 @@ static void create(json_t *copy, const char *id, day_number today, struct arena 
     json_object_set_new(copy, arena_printf(arena, "page/%s", id),
                         json_pack("{ss ss ss ss ss so}", "id", id, "station", "demo", "icon", "doc",
                                   "name", "院子", "line", "院子", "sections", sections));
-    json_object_set_new(copy, arena_printf(arena, "season/%s", id),
-                        json_pack("{ss ss ss ss so so so}", "id", id, "station", "demo", "audience",
-                                  "resident", "name", "春节", "from", json_make_day(today), "until",
-                                  json_make_day(today + 9), "items", tiles));
+    json_object_set_new(copy, arena_printf(arena, "menu/%s", id),
+                        json_pack("{ss ss ss so}", "id", id, "station", "demo", "audience", "rider",
+                                  "items", tiles));
 }
 
-static void change(json_t *page, json_t *season, const char *word, struct rng *rng)
+static void change(json_t *page, json_t *menu, const char *word, struct rng *rng)
 {
     bool is_page = rng_chance(rng, 500);
-    json_t *list = json_object_get(is_page ? page : season, is_page ? "sections" : "items");
+    json_t *list = json_object_get(is_page ? page : menu, is_page ? "sections" : "items");
     size_t at = (size_t)rng_range(rng, 0, ENTRIES - 1);
     json_t *entry = json_incref(json_array_get(list, at));
     if (rng_chance(rng, 700)) {
@@ -52,22 +51,22 @@ static void change(json_t *page, json_t *season, const char *word, struct rng *r
 }
 
 /* Returns NULL if this editor has nothing to change. */
-static json_t *make_edits(struct world *world, struct store *store, const char *word, instant now,
+static json_t *make_edits(struct world *world, struct store *store, const char *word,
                           struct rng *rng)
 {
     struct arena arena = {0};
     json_t *before = publication_read_content(store, "demo"), *after = json_deep_copy(before);
-    json_t *pages = copy_list(after, "page"), *seasons = copy_list(after, "season");
+    json_t *pages = copy_list(after, "page"), *menus = copy_list(after, "menu");
     db_clear(store_db(store));
     if (json_array_size(pages) == 0 && store == world->hub.ctl) {
-        create(after, word, day_of_instant(now), &arena);
+        create(after, word, &arena);
     }
     for (int64_t n = rng_range(rng, 1, 3); n > 0; n--) {
-        change(json_array_get(pages, 0), json_array_get(seasons, 0), word, rng);
+        change(json_array_get(pages, 0), json_array_get(menus, 0), word, rng);
     }
     json_t *edits = edits_between(store_mechanisms(store), before, after);
     json_t *result = json_array_size(edits) > 0 ? json_incref(edits) : NULL;
-    json_decref(json_pack("[ooooo]", edits, pages, seasons, before, after));
+    json_decref(json_pack("[ooooo]", edits, pages, menus, before, after));
     arena_fini(&arena);
     return result;
 }
@@ -79,7 +78,7 @@ void editors_work_together(struct world *world, struct rng *rng)
     bool is_at_kiosk = kiosk->is_up && !kiosk->is_retired && rng_chance(rng, 700);
     instant now = world->hub.env.env.wall(world->hub.env.env.ctx);
     (void)snprintf(word, sizeof word, "w%" PRId64 "w", world->now_ms / 1000);
-    json_t *edits = make_edits(world, is_at_kiosk ? kiosk->app : world->hub.ctl, word, now, rng);
+    json_t *edits = make_edits(world, is_at_kiosk ? kiosk->app : world->hub.ctl, word, rng);
     if ((is_at_kiosk && !kiosk_stands(world, kiosk)) || !hub_stands(world) || edits == NULL) {
         json_decref(edits);
         return;
