@@ -144,8 +144,9 @@ static json_t *gather_misfits(const struct html *html, const struct drawn *drawn
             for (size_t i = 0; i < json_array_size(misfits); i++) {
                 const json_t *misfit = json_array_get(misfits, i);
                 const char *text = json_word(misfit, "text");
-                enum msg msg = str_equal(json_word(misfit, "problem"), "cut")
-                                   ? MSG_PREVIEW_CARD_CUT
+                enum msg msg = str_equal(json_word(misfit, "problem"), "cut") ? MSG_PREVIEW_CARD_CUT
+                               : str_equal(json_word(misfit, "problem"), "long_name")
+                                   ? MSG_PREVIEW_TILE_LONG_NAME
                                    : MSG_PREVIEW_CARD_OVERFLOW;
                 if (json_object_get(all, text) == NULL) {
                     json_object_set_new(all, text,

@@ -64,8 +64,11 @@ static int write_report(struct scene *scene, struct output *output)
         struct scene_look look = {.lang = i / 2 == 0 ? LANG_ZH : LANG_EN,
                                   .type_scale = i % 2 == 0 ? SCALE_NORMAL : SCALE_LARGE};
         output->low_tiles = json_object();
-        if (scene_is_menu(scene)) {
-            (void)scene_show(scene, (struct scene_look){look.lang, look.type_scale, true},
+        for (int round = 0; scene_is_menu(scene) && round < 2 &&
+                            (round == 0 || json_object_size(output->low_tiles) > 0);
+             round++) {
+            (void)scene_show(scene,
+                             (struct scene_look){look.lang, look.type_scale, true, round == 1},
                              note_low_tiles, output);
         }
         output->reports = json_array();
@@ -139,7 +142,7 @@ int main(int argc, char **argv)
     }
     output.look =
         (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
-                            values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL, false};
+                            values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL, false, false};
     json_error_t error;
     json_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
     if (input == NULL) {

@@ -71,7 +71,8 @@ void report_note_low_tiles(const struct draw_list *list, json_t *low_tiles)
 {
     for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
         if (lacks_line(list, cmd)) {
-            json_object_set_new(low_tiles, cmd->node.id, json_true());
+            json_object_set_new(low_tiles, cmd->node.id,
+                                json_boolean(json_object_get(low_tiles, cmd->node.id) != NULL));
         }
     }
 }
@@ -88,6 +89,9 @@ static void check_tiles(const struct draw_list *list, const struct text_measure 
         const struct draw_node *node = &cmd->node;
         if (node->trait == TRAIT_TILE && !trial_is_drawn_whole(list, cmd->box, node->name)) {
             add_misfit(misfits, "cut", node->name);
+        }
+        if (lacks_line(list, cmd) && json_is_false(json_object_get(low_tiles, node->id))) {
+            add_misfit(misfits, "long_name", node->name);
         }
         if (lacks_line(list, cmd) && json_object_get(low_tiles, node->id) == NULL) {
             int px = measure->width_px(measure->ctx, any_font, node->value, strlen(node->value));

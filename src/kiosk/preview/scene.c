@@ -357,19 +357,22 @@ static void show_object(struct scene *scene)
     }
 }
 
-static void show_home_with_short_lines(struct scene *scene)
+static void show_home_with_short_lines(struct scene *scene, bool has_short_names)
 {
     /* The catalogue is the scene's own. */
     struct menu_item *items = (struct menu_item *)scene->menu->items;
     size_t n = scene->menu->items_len;
-    struct text *lines = arena_array(&scene->arena, n, sizeof *lines);
+    struct menu_item *real = arena_array(&scene->arena, n, sizeof *real);
     for (size_t i = 0; i < n; i++) {
-        lines[i] = items[i].line;
+        real[i] = items[i];
         items[i].line = (struct text){"1", "1"};
+        items[i].name = has_short_names ? (struct text){text_get(LANG_ZH, MSG_PREVIEW_TILE_USUAL),
+                                                        text_get(LANG_EN, MSG_PREVIEW_TILE_USUAL)}
+                                        : items[i].name;
     }
     show_home(scene);
     for (size_t i = 0; i < n; i++) {
-        items[i].line = lines[i];
+        items[i] = real[i];
     }
 }
 
@@ -381,7 +384,7 @@ bool scene_show(struct scene *scene, struct scene_look look, scene_visitor *visi
     scene->is_done = scene->has_more = false;
     start_kiosk(scene, look);
     if (scene->menu != NULL && look.has_short_lines) {
-        show_home_with_short_lines(scene);
+        show_home_with_short_lines(scene, look.has_short_names);
     } else if (scene->menu != NULL) {
         show_home(scene);
     } else {

@@ -25,6 +25,7 @@ struct scene_look {
     enum lang lang;
     enum type_scale type_scale;
     bool has_short_lines; /* Each tile of the previewed menu gets a line of one character. */
+    bool has_short_names; /* It also gets a name of the usual length. */
 };
 
 bool scene_is_menu(const struct scene *scene);

@@ -316,14 +316,53 @@ static struct tile_plan plan_tiles(const struct ui *ui, const struct box *boxes,
     return plan;
 }
 
+/* Eight digits are a little wider than the usual four Chinese characters. */
+static bool has_long_title(const struct ui *ui, const struct tile *tile)
+{
+    struct text_block title = tile_form(ui, tile).texts.first, usual = title;
+    usual.utf8 = "00000000";
+    return widget_text_width(ui, &title) > widget_text_width(ui, &usual);
+}
+
+/* Returns the plan for the tiles with usual titles, or `all` if that shows as much. */
+static struct tile_plan plan_usual_tiles(const struct ui *ui, const struct box *boxes,
+                                         const struct tile *tiles, size_t n, struct tile_plan all)
+{
+    struct box *kept_boxes = arena_array(ui->arena, n, sizeof *kept_boxes);
+    struct tile *kept = arena_array(ui->arena, n, sizeof *kept);
+    size_t len = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (!has_long_title(ui, &tiles[i])) {
+            kept_boxes[len] = boxes[i];
+            kept[len++] = tiles[i];
+        }
+    }
+    struct tile_plan usual = len > 0 && len < n ? plan_tiles(ui, kept_boxes, kept, len) : all;
+    return usual.has_lines != all.has_lines ||
+                   (all.badge == BADGE_NONE && usual.badge != BADGE_NONE)
+               ? usual
+               : all;
+}
+
+/* A tile whose long title does not fit the others' plan gets a plan of its own. */
 void widget_tiles(const struct ui *ui, const struct box *boxes, const struct tile *tiles, size_t n)
 {
     if (n == 0) {
         return;
     }
-    struct tile_plan plan = plan_tiles(ui, boxes, tiles, n);
+    struct tile_plan all = plan_tiles(ui, boxes, tiles, n);
+    struct tile_plan usual =
+        all.has_lines && all.badge != BADGE_NONE ? all : plan_usual_tiles(ui, boxes, tiles, n, all);
+    bool is_shared = usual.has_lines == all.has_lines && usual.badge == all.badge;
     for (size_t i = 0; i < n; i++) {
         const struct tile *tile = &tiles[i];
+        struct tile_plan plan = usual, own = usual;
+        if (!is_shared && has_long_title(ui, tile)) {
+            bool fits = try_plan(ui, &boxes[i], tile, 1, &own);
+            plan = !fits ? plan_tiles(ui, &boxes[i], tile, 1)
+                   : own.texts_px > usual.texts_px || (usual.has_arrows && !own.has_arrows) ? own
+                                                                                            : usual;
+        }
         struct tile_form form = planned_form(ui, tile, &plan);
         part_surface(ui, boxes[i], ui->style->radius_card_px, &tile->tap, &form.look);
         if (plan.badge == BADGE_ABOVE) {

@@ -63,6 +63,14 @@ class ProgramTest(unittest.TestCase):
         self.assertEqual([gather(variant, "misfits") for variant in variants],
                          [[], [], [], [{"problem": "cut", "text": long}]])
 
+    def test_a_long_name_costs_only_its_own_line(self):
+        tiles = self.find("menu", "resident")["items"]
+        tiles += [{**copy.deepcopy(tiles[3]), "id": f"more-{n}"} for n in range(3)]
+        tiles[4]["name"]["zh"] = "社区共享活动室"
+        variants = self.report("menu", "resident", width=1920, height=1080)["variants"]
+        self.assertEqual(gather(variants[0], "misfits"),
+                         [{"problem": "long_name", "text": "社区共享活动室"}])
+
     def test_an_ellipsis_that_staff_wrote_is_no_misfit(self):
         self.find("menu", "resident")["items"][3]["line"]["zh"] = "代买…"
         self.assertEqual(gather(self.report("menu", "resident")["variants"][0], "misfits"), [])

@@ -58,8 +58,9 @@ bool trial_is_drawn_whole(const struct draw_list *list, struct box box, const ch
 /* The page's tile with the words that are being typed, on the real home in that size. */
 struct trial_tile {
     struct menu_item item;
-    struct box box; /* empty: it is not shown there at all */
-    bool is_whole;  /* every character of those words is */
+    struct box box;  /* empty: it is not shown there at all */
+    bool loses_line; /* Its small line would be shown if the typed text were shorter. */
+    bool is_whole;   /* every character of those words is */
 };
 struct trial_tile trial_of_tile(const struct canvas *canvas, const struct studio_page *page,
                                 enum type_scale type_scale);

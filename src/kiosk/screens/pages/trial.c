@@ -74,15 +74,14 @@ bool trial_is_drawn_whole(const struct draw_list *list, struct box box, const ch
     return is;
 }
 
-struct trial_tile trial_of_tile(const struct canvas *canvas, const struct studio_page *page,
-                                enum type_scale type_scale)
+static struct trial_tile try_text(const struct canvas *canvas, const struct studio_page *page,
+                                  enum type_scale type_scale, struct text typed)
 {
     const struct editing *editing = canvas->app->editing;
     struct arena arena = {0};
     struct menu menu = *page->menu;
     struct menu_item *items = arena_array(&arena, menu.items_len, sizeof *items);
     struct trial_tile trial = {.item = *page->input.tile, .is_whole = true};
-    struct text typed = {editing->text[LANG_ZH], editing->text[LANG_EN]};
     *(page->input.is_tile_line ? &trial.item.line : &trial.item.name) = typed;
     trial.item.is_hidden = false;
     trial.item.from = trial.item.until = trial.item.opens_s = trial.item.closes_s = 0;
@@ -103,10 +102,25 @@ struct trial_tile trial_of_tile(const struct canvas *canvas, const struct studio
         const struct draw_cmd *drawn = draw_find_id(&list, trial.item.id);
         if (drawn != NULL) {
             trial.box = drawn->box;
+            trial.loses_line = !trial_is_drawn_whole(&list, drawn->box, drawn->node.value);
             trial.is_whole =
                 trial_is_drawn_whole(&list, drawn->box, text_in(typed, editing->writes));
         }
     }
     arena_fini(&arena);
+    return trial;
+}
+
+struct trial_tile trial_of_tile(const struct canvas *canvas, const struct studio_page *page,
+                                enum type_scale type_scale)
+{
+    const struct editing *editing = canvas->app->editing;
+    struct trial_tile trial = try_text(
+        canvas, page, type_scale, (struct text){editing->text[LANG_ZH], editing->text[LANG_EN]});
+    trial.loses_line =
+        trial.loses_line && !try_text(canvas, page, type_scale,
+                                      (struct text){text_get(LANG_ZH, MSG_PREVIEW_TILE_USUAL),
+                                                    text_get(LANG_EN, MSG_PREVIEW_TILE_USUAL)})
+                                 .loses_line;
     return trial;
 }

@@ -82,6 +82,13 @@ static struct banner standing_of(const struct canvas *canvas, const struct studi
             T(canvas, trials[SCALE_NORMAL].is_whole ? MSG_STUDIO_CUT_LARGE : MSG_STUDIO_CUT_NORMAL),
             NULL};
     }
+    if (trials[SCALE_NORMAL].loses_line || trials[SCALE_LARGE].loses_line) {
+        return (struct banner){TONE_YELLOW, "alert",
+                               T(canvas, trials[SCALE_NORMAL].loses_line
+                                             ? MSG_PREVIEW_TILE_NO_LINE
+                                             : MSG_PREVIEW_TILE_NO_LINE_LARGE),
+                               NULL};
+    }
     if (news_of(page) != NULL && editing->is_untouched) {
         return part_banner_of(&page->parts[0]);
     }
