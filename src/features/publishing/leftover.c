@@ -25,6 +25,32 @@ void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit
     json_decref(current);
 }
 
+void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *undone,
+                         day_number today)
+{
+    json_t *seasons = copy_list(copy, "season");
+    for (size_t s = 0; s < json_array_size(seasons); s++) {
+        const json_t *season = json_array_get(seasons, s);
+        for (size_t i = 0; i < json_array_size(undone); i++) {
+            struct edit edit = edit_at(undone, i);
+            const json_t *menu = thing_kind(&edit.thing) == CONTENT_MENU
+                                     ? copy_object(copy, "menu", edit.thing.id)
+                                     : NULL;
+            bool is_copy = json_day(json_object_get(season, "until")) >= today &&
+                           str_equal(json_word(menu, "station"), json_word(season, "station")) &&
+                           str_equal(json_word(menu, "audience"), json_word(season, "audience")) &&
+                           edit.was != NULL && !edit_is_order(&edit) &&
+                           edits_tell_of(undone, &edit);
+            edit.thing.kind = "season";
+            edit.thing.id = json_word(season, "id");
+            if (is_copy && edit_is_in(copy, &(struct edit){edit.thing, NULL, edit.was})) {
+                leftover_add(leftovers, copy, &edit, LEFTOVER_COPIED);
+            }
+        }
+    }
+    json_decref(seasons);
+}
+
 enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i)
 {
     for (size_t reason = 1; reason < sizeof reason_words / sizeof reason_words[0]; reason++) {
@@ -37,7 +63,8 @@ enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i)
 
 bool leftover_can_be_drafted(enum leftover_reason reason)
 {
-    return reason == LEFTOVER_CLASH || reason == LEFTOVER_ERROR || reason == LEFTOVER_TOGETHER;
+    return reason == LEFTOVER_CLASH || reason == LEFTOVER_ERROR || reason == LEFTOVER_TOGETHER ||
+           reason == LEFTOVER_COPIED;
 }
 
 int leftovers_count(const json_t *leftovers)

@@ -15,7 +15,8 @@
     X(ERROR, "error")       /* The content would have an error, such as too many tiles. */         \
     X(PRIVATE, "private")   /* An answer would become less private. */                             \
     X(TOGETHER, "together") /* It belongs to another leftover. */                                  \
-    X(ENGLISH, "english")   /* It was made, but an English text was written for other words. */
+    X(ENGLISH, "english")   /* It was made, but an English text was written for other words. */    \
+    X(COPIED, "copied")     /* It was undone, but a season has a copy of it. */
 #define X(name, word) LEFTOVER_##name,
 enum leftover_reason { LEFTOVER_REASON_LIST(X) };
 #undef X
@@ -23,6 +24,9 @@ enum leftover_reason { LEFTOVER_REASON_LIST(X) };
 /* Adds the part of the edit that the copy lacks, in place of an earlier leftover of its thing. */
 void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit,
                   enum leftover_reason reason);
+/* Adds the edits of usual menus among `undone` that a season would need too, if it is not over. */
+void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *undone,
+                         day_number today);
 enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i);
 /* Whether staff can put such a leftover into a draft and publish it. */
 bool leftover_can_be_drafted(enum leftover_reason reason);

@@ -81,6 +81,11 @@ size_t publication_terminals(struct store *store, const char *id, struct arena *
 /* Returns a copy of the station's content, or with "" of all content. The caller owns it. */
 struct json_t *publication_read_content(struct store *store, const char *station);
 
+/* Returns {STATION: ORIGIN} for the other stations that have a published copy of something that
+ * these edits change. The caller owns it. */
+struct json_t *publication_find_copies(struct store *store, const char *station,
+                                       const struct json_t *edits);
+
 /* Whether the member may edit that station's content; "": what counts for all, which is theirs who
  * work at all stations, and anybody's who may edit where no other station has a terminal. */
 bool publication_may(struct store *store, const struct member *member, const char *station);

@@ -256,6 +256,7 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
         }
     }
     overlap_rebase_plans(turning.store, row, others, done);
+    leftover_add_copies(outcome.leftover, after, done, turning.today);
     json_decref(row->leftovers);
     row->leftovers = json_incref(outcome.leftover);
     row->left_out = leftovers_count(row->leftovers);

@@ -5,9 +5,10 @@
 #include <string.h>
 
 #include "base/str.h"
-#include "core/content/diff/copy.h"
+#include "core/content/diff/edit_merge.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "features/publishing/publication.h"
 #include "features/riders/board.h"
 
 enum { KEY_SIZE_MOST = 2 * KIOSK_ID_SIZE + CONTENT_ID_SIZE };
@@ -192,6 +193,43 @@ static bool was_draft(const json_t *body)
     return !json_is_true(json_object_get(body, "keeps_draft"));
 }
 
+static bool is_part_of(const json_t *draft, const json_t *published)
+{
+    bool is = true;
+    for (size_t i = 0; is && i < json_array_size(draft); i++) {
+        struct merge merge = {.rule = MERGE_YIELD};
+        struct edit edit = edit_at(draft, i);
+        size_t at = edits_find(published, &edit.thing);
+        json_t *merged = edit_merge_value(&merge, &edit, edit_at(published, at).now);
+        is = at < json_array_size(published) && !merge.has_clash &&
+             merge_is_same(merged, edit_at(published, at).now);
+        json_decref(merged);
+    }
+    return is;
+}
+
+/* A colleague's draft ends only when all of it is published, for the same days and stations. */
+static void end_published_drafts(struct application *a)
+{
+    json_t *ids = json_array();
+    char *plan = plan_of(a->body.json);
+    struct query *query =
+        db_query(a->store->db, "SELECT id, edits FROM draft WHERE station = ?1 AND plan = ?2", "ss",
+                 a->body.station, plan);
+    while (query_next(query)) {
+        json_t *draft = json_loads(query_text(query, 1), 0, NULL);
+        if (is_part_of(draft, json_object_get(a->body.json, "edits"))) {
+            json_array_append_new(ids, json_string(query_text(query, 0)));
+        }
+        json_decref(draft);
+    }
+    json_t *ending =
+        json_pack("{s:s, s:s, s:o}", "station", a->body.station, "member", a->body.by, "took", ids);
+    write_draft(a->store, ending);
+    json_decref(ending);
+    free(plan);
+}
+
 void unpublished_end(struct application *a)
 {
     /* What the hub's operator publishes in somebody's name is not their draft. */
@@ -199,9 +237,7 @@ void unpublished_end(struct application *a)
         !is_hub(a->store) || (str_equal(a->op->kiosk, "hub") && a->context->member != NULL);
     if (is_made_here && was_draft(a->body.json) && !a->store->is_rebuilding &&
         a->context->recorded == NULL) {
-        db_run(a->store->db, "DELETE FROM draft WHERE id = ?1 AND station = ?2", "ss", a->body.by,
-               a->body.station);
-        note_at_hub(a->store);
+        end_published_drafts(a);
     }
     if (is_hub(a->store) && !a->store->is_rebuilding) {
         board_put(a->store, &stations_board, a->body.station);
@@ -260,12 +296,27 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
     query_end(query);
     for (size_t i = 0; i < n; i++) {
         struct member member;
-        list[i].name = member_find(store, list[i].member, &member)
-                           ? arena_strdup(arena, member.name)
-                           : list[i].member;
+        bool is_known = member_find(store, list[i].member, &member);
+        list[i].is_orphan = !is_known || !publication_may(store, &member, station);
+        list[i].name = is_known ? arena_strdup(arena, member.name) : list[i].member;
     }
     *out = list;
     return n;
+}
+
+const char *unpublished_find_lost(struct store *store, const char *station, const char *member,
+                                  struct arena *arena)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT u.kiosk FROM unpublished u JOIN kiosk k ON k.id = u.kiosk WHERE k.state <> 'active'"
+        " AND u.station = ?1 AND u.member = ?2 AND u.at > ?3 AND NOT EXISTS (SELECT 1"
+        "  FROM publication p WHERE p.station = ?1 AND p.author = ?2 AND p.at > u.at)"
+        " ORDER BY u.kiosk LIMIT 1",
+        "ssi", station, member, store->env->wall(store->env->ctx) - (instant)30 * DAY_S);
+    const char *kiosk = query_next(query) ? arena_strdup(arena, query_text(query, 0)) : NULL;
+    query_end(query);
+    return kiosk;
 }
 
 /* ---- replication, under STATION/KIOSK/MEMBER ---- */

@@ -25,11 +25,17 @@ struct unpublished {
     const char *plan;  /* JSON: stations, starts_at and ends_at, as in the op that it is to be */
     char given_name[KIOSK_NAME_SIZE]; /* of the kiosk */
     bool was_refused;
+    bool is_orphan; /* Its member can no longer edit here. */
     instant at;
 };
 /* A station's, the oldest first, in the arena. */
 size_t unpublished_list(struct store *store, const char *station, struct arena *arena,
                         const struct unpublished **out);
+
+/* Returns a retired kiosk at which the member has begun a draft within the last month, unless the
+ * member has published since; else NULL. The id is in the arena. */
+const char *unpublished_find_lost(struct store *store, const char *station, const char *member,
+                                  struct arena *arena);
 
 /* Keeps a draft, as JSON: {"station", "member", "edits":[…], "took":[ids of drafts that have gone
  * into it]} and the members of its plan; without edits it is deleted. In a batch or outside.

@@ -85,6 +85,13 @@ void leftovers_put_links(struct maker *maker);
 /* Returns a sentence about the newest of those, or NULL. */
 const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
                              enum lang lang, struct arena *arena);
+/* Warns of each planned start or end that the draft would spoil, or that would spoil the draft. */
+void plans_put_conflicts(struct maker *maker);
+/* Returns the draft's content with the planned changes that last for all of these days. If `first`
+ * is 0, it has only the changes that have begun and never end. The caller owns it. */
+json_t *plans_foresee(const struct studio *studio, day_number first, day_number last);
+/* Offers the draft's edits for the seasons and stations that have a copy of the edited things. */
+void copies_put_offers(struct maker *maker);
 /* Others' drafts. */
 void records_put_drafts(struct maker *maker);
 #endif

@@ -24,11 +24,36 @@ static void take_back(struct doing *doing, const struct studio_deed *deed)
     records_send(doing->studio, OP_EDIT_BACK, deed->word);
 }
 
-/* word: edits; the thing's id: of the stored draft that they are, or "". */
+/* word: edits. */
 static void take(struct doing *doing, const struct studio_deed *deed)
 {
-    studio_take(doing->studio, deed->word, deed->thing.id[0] != '\0' ? deed->thing.id : NULL);
+    studio_take(doing->studio, deed->word, NULL);
     doing->next = STUDIO_REVIEW;
+}
+
+static void take_draft(struct doing *doing, const struct studio_deed *deed)
+{
+    const struct unpublished *draft = &doing->studio->drafts[deed->number];
+    studio_take(doing->studio, draft->edits, draft->id);
+    if (!draft->is_orphan) {
+        studio_say(doing->studio, OUTLINE_INFO,
+                   TF(doing, MSG_DRAFTS_OF_OTHERS_COPIED, draft->name));
+    }
+    doing->next = STUDIO_REVIEW;
+}
+
+static bool may_publish(const struct studio *studio, const struct unpublished *draft)
+{
+    json_t *edits = json_loads(draft->edits, 0, NULL);
+    bool may = edits_are_daily(studio->features, edits);
+    for (size_t i = 0; may && i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const char *whose = edit_station(studio->base, &edit);
+        may = (studio->member.role == MEMBER_HEAD || !edit_is_for_heads(studio->features, &edit)) &&
+              (whose == NULL || whose[0] != '\0' || studio->may_edit_shared);
+    }
+    json_decref(edits);
+    return may;
 }
 
 void records_put_drafts(struct maker *maker)
@@ -46,21 +71,23 @@ void records_put_drafts(struct maker *maker)
             maker_put_heading(maker, T(maker, MSG_STUDIO_DRAFTS));
         }
         has_heading = true;
-        maker_put(maker,
-                  (struct outline_part){
-                      .kind = OUTLINE_ROW,
-                      .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
-                                  is_here ? T(maker, MSG_STUDIO_HERE)
-                                          : kiosk_name_say(maker->arena, maker->lang, draft->kiosk,
-                                                           draft->given_name)),
-                      .line = text_moment(maker->arena, maker->lang, draft->at, studio->now)});
-        if (is_here) {
-            maker_put(maker, (struct outline_part){.kind = OUTLINE_BUTTON,
-                                                   .id = FORMAT(maker, "take.%.40s", draft->id),
-                                                   .label = T(maker, MSG_STUDIO_TAKE),
-                                                   .deed = DEED(maker, .run = take,
-                                                                .thing = {.id = draft->id},
-                                                                .word = draft->edits)});
+        bool may = may_publish(studio, draft);
+        const char *when = text_moment(maker->arena, maker->lang, draft->at, studio->now);
+        maker_put(maker, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
+                                         is_here ? T(maker, MSG_STUDIO_HERE)
+                                                 : kiosk_name_say(maker->arena, maker->lang,
+                                                                  draft->kiosk, draft->given_name)),
+                             .line = may ? when
+                                         : FORMAT(maker, "%s · %s", when,
+                                                  T(maker, MSG_DRAFTS_OF_OTHERS_NOT_YOURS))});
+        if (is_here && may) {
+            maker_put(maker, (struct outline_part){
+                                 .kind = OUTLINE_BUTTON,
+                                 .id = FORMAT(maker, "take.%.40s", draft->id),
+                                 .label = T(maker, MSG_STUDIO_TAKE),
+                                 .deed = DEED(maker, .run = take_draft, .number = (int)i)});
         }
     }
 }

@@ -494,6 +494,8 @@ bool studio_make_review(struct maker *maker)
     leftovers_put_links(maker);
     maker_put_problems(maker, NULL);
     put_cautions(maker);
+    plans_put_conflicts(maker);
+    copies_put_offers(maker);
     timetable_put_question(maker);
     put_dangling(maker);
     put_stale_sentences(maker);

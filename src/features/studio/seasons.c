@@ -56,7 +56,12 @@ void seasons_make(struct doing *doing, const json_t *name, const char *audience,
     char id[CONTENT_NAME_MAX + 1];
     const json_t *copy = doing->studio->copy;
     const json_t *former = find_named(copy, json_text(name, LANG_ZH), audience);
-    json_t *season = json_deep_copy(former != NULL ? former : copy_menu(copy, audience));
+    const json_t *source = former != NULL ? former : copy_menu(copy, audience);
+    json_t *future = plans_foresee(doing->studio, first, last);
+    const json_t *lasting =
+        copy_object(future, former != NULL ? "season" : "menu", json_word(source, "id"));
+    json_t *season = json_deep_copy(lasting != NULL ? lasting : source);
+    json_decref(future);
     struct thing thing = {"season", id, "", ""}, beside = thing_of_object(&doing->place.thing);
     const json_t *greeting = json_object_get(copy_holder(copy, &beside), "greeting"); /* a twin's */
     day_number former_first = json_day(json_object_get(former, "from"));

@@ -34,6 +34,19 @@ static void replace(json_t **place, json_t *value)
 
 /* ---- what follows from the draft ---- */
 
+struct publication_row studio_make_row(const struct studio *studio, json_t *edits)
+{
+    struct publication_row draft = {
+        .at = studio->now,
+        .starts_at =
+            studio->first > studio_today(studio) ? instant_of_day(studio->first, 0) : studio->now,
+        .ends_at = studio->last != 0 ? instant_of_day(studio->last + 1, 0) : 0,
+        .state = PUBLICATION_PLANNED,
+        .edits = edits};
+    (void)str_copy(draft.station, sizeof draft.station, studio->station);
+    return draft;
+}
+
 /* Returns the timelines as they will be if the draft is published on its days. */
 static json_t *forecast_draft(const struct studio *studio, json_t *edits, const json_t *base,
                               const json_t *before)
@@ -42,14 +55,7 @@ static json_t *forecast_draft(const struct studio *studio, json_t *edits, const 
     for (; rows.n < studio->pending.n; rows.n++) {
         rows.all[rows.n] = studio->pending.all[rows.n];
     }
-    struct publication_row *draft = &rows.all[rows.n++];
-    *draft = (struct publication_row){
-        .starts_at =
-            studio->first > studio_today(studio) ? instant_of_day(studio->first, 0) : studio->now,
-        .ends_at = studio->last != 0 ? instant_of_day(studio->last + 1, 0) : 0,
-        .state = PUBLICATION_PLANNED,
-        .edits = edits};
-    (void)str_copy(draft->station, sizeof draft->station, studio->station);
+    rows.all[rows.n++] = studio_make_row(studio, edits);
     json_t *timelines = forecast_timelines(
         &(struct forecast){studio->features, before, base, base, rows, studio->now});
     free(rows.all);
@@ -276,8 +282,10 @@ void studio_take(struct studio *studio, const char *edits, const char *id)
     for (size_t i = 0; id != NULL && i < studio->drafts_n; i++) {
         if (str_equal(studio->drafts[i].id, id)) {
             take_plan(studio, studio->drafts[i].plan);
-            json_array_append_new(studio->took, json_string(id));
-            forget_steps(studio);
+            if (studio->drafts[i].is_orphan) {
+                json_array_append_new(studio->took, json_string(id));
+                forget_steps(studio);
+            }
         }
     }
 }
@@ -482,6 +490,7 @@ static void read_references(struct studio *studio, struct store *store)
         struct edit edit = edit_at(studio->edits, i);
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
     }
+    replace(&studio->copies, publication_find_copies(store, studio->station, studio->edits));
     kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */
     studio->lacks_references = (kinds & KIND(CALENDAR)) != 0 && !is_hub(store);
     studio->references = references_read(store, kinds, studio->now, &studio->read);
@@ -559,7 +568,7 @@ void studio_close(struct studio *studio)
     }
     json_t *owned[] = {studio->base,    studio->copy,  studio->edits,    studio->clashes,
                        studio->history, studio->took,  studio->stations, studio->seats,
-                       studio->to,      studio->marks, studio->timelines};
+                       studio->to,      studio->marks, studio->copies,   studio->timelines};
     for (size_t i = 0; i < sizeof owned / sizeof owned[0]; i++) {
         json_decref(owned[i]);
     }

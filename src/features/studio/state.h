@@ -56,6 +56,7 @@ struct studio {
     const struct catalogue *everywhere;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */
     json_t *stations;      /* {ID: name}; NULL: not known here */
+    json_t *copies;        /* from publication_find_copies, for the draft */
     json_t *seats;         /* {SESSION: how many have booked, or -1: staff have called it off} */
 
     /* How it is to be published. */
@@ -84,7 +85,8 @@ bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, 
 void studio_step_to(struct studio *studio, json_t *edits);
 /* The draft's edits, and then those that wait; the caller's. */
 json_t *studio_draft(const struct studio *studio);
-/* Edits as JSON go into the draft; id: of the stored draft that they are, or NULL. */
+/* Edits as JSON go into the draft; id: of the stored draft that they are, or NULL. That
+ * draft stays until it is published, unless its member has left. */
 void studio_take(struct studio *studio, const char *edits, const char *id);
 /* Where and when it is to be published, as members of an op's body. */
 void studio_put_plan(const struct studio *studio, json_t *body);
@@ -94,6 +96,8 @@ void studio_travel(struct studio *studio, int by);
 /* It is published: there is no draft, and no way back to one. */
 void studio_begin_anew(struct studio *studio);
 
+/* Returns the edits as a planned publication with the draft's days. */
+struct publication_row studio_make_row(const struct studio *studio, json_t *edits);
 /* Sets the first and the last day of the publication. */
 void studio_set_days(struct studio *studio, day_number first, day_number last);
 

@@ -320,5 +320,8 @@ const char *studio_reminder(struct store *store, const struct member *member, co
                         is_here ? text_get(lang, MSG_STUDIO_HERE)
                                 : kiosk_name(store, arena, lang, draft->kiosk));
     }
-    return said;
+    const char *retired = unpublished_find_lost(store, station, member->id, arena);
+    return retired != NULL ? text_fmt(arena, lang, MSG_DRAFTS_OF_OTHERS_LOST,
+                                      kiosk_name(store, arena, lang, retired))
+                           : said;
 }

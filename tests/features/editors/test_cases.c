@@ -1,6 +1,9 @@
 /* What two editors read and get when their edits meet. */
+#include <stdlib.h>
+
 #include "base/str.h"
 #include "features/objects/office.h"
+#include "features/studio/state.h"
 #include "support/check.h"
 
 static void reword(struct office *office, struct editor *editor, const char *page, size_t at,
@@ -136,6 +139,90 @@ static void test_page_stays_with_its_tile(struct office *office, struct editor *
     CHECK_STR(remind(office, li), "");
 }
 
+static void test_review_knows_plans(struct office *office)
+{
+    struct editor *li = &office->officer, *wang = &office->head;
+    editor_do(li, "@tiles/menu/resident/rooms more delete review last week publish");
+    editor_do(wang, "@tiles/menu/resident/about rename =设施 review");
+    CHECK(editor_can(wang, "publish") && !editor_reads(wang, "改不回去"));
+    studio_take(office_studio(wang),
+                "[{\"kind\":\"menu\",\"id\":\"resident\",\"item\":\"x\",\"now\":"
+                "{\"id\":\"x\",\"icon\":\"doc\",\"name\":\"占位\",\"target\":\"rooms\"}}]",
+                NULL);
+    CHECK(editor_reads(wang, "改不回去") && editor_reads(wang, "共享空间"));
+    editor_do(wang, "publish");
+    pass_days(office, 7);
+    CHECK(strstr(remind(office, li), "共享空间") != NULL);
+    editor_do(li, "leftover-dismiss");
+}
+
+static const char *dump_season(struct office *office)
+{
+    json_t *copy = station_content(&office->world, AT_HUB, "demo"),
+           *all = copy_list(copy, "season");
+    char *text = json_dumps(all, JSON_COMPACT);
+    const char *kept = arena_strdup(&office->arena, text);
+    free(text);
+    json_decref(all);
+    json_decref(copy);
+    return kept;
+}
+
+static void test_seasons(struct office *office)
+{
+    struct editor *li = &office->officer, *wang = &office->head;
+    editor_do(li, "@tiles/menu/resident/policy rename =本周停 review last week publish");
+    editor_do(li, "@tiles/menu/resident/report rename =写错了");
+    const char *mistake = office_publish(office, li);
+    editor_do(wang, "@seasons ready.3 @review publish");
+    CHECK(strstr(dump_season(office), "看政策") != NULL &&
+          strstr(dump_season(office), "写错了") != NULL);
+    editor_do(li, "@tiles/menu/resident/about more delete review");
+    CHECK(editor_reads(li, "菜单里还是老样子"));
+    editor_do(li, "also-season.*");
+    CHECK(!editor_reads(li, "菜单里还是老样子"));
+    editor_do(li, "publish");
+    CHECK(strstr(dump_season(office), "about") == NULL);
+    CHECK_INT(office_take_back(office, li, mistake), REASON_NONE);
+    editor_do(li, "@review leftover.* leftover-take publish");
+    CHECK(strstr(dump_season(office), "反映问题") != NULL);
+}
+
+static void test_correction_follows_a_notice(struct office *office)
+{
+    char twin[CONTENT_NAME_MAX + 1];
+    const char *id = "water";
+    CHECK_INT(
+        editor_send(
+            &office->chief, OP_EDIT,
+            "\"station\":\"demo\",\"stations\":[\"*\"],\"edits\":[{\"kind\":\"notice\","
+            "\"id\":\"water\",\"now\":{\"id\":\"water\",\"station\":\"demo\",\"kind\":\"news\","
+            "\"title\":\"周三停水\",\"from\":\"2026-11-24\",\"until\":\"2027-03-01\"}}]")
+            .reason,
+        REASON_NONE);
+    edit_make_id("notice", id, "hill", twin);
+    editor_do(&office->head, "@key/notice/water/_/title =周四停水");
+    editor_do(&office->head, "@tiles/menu/resident review");
+    CHECK(editor_reads(&office->head, "山坡驿站") && !editor_can(&office->head, "also-stations"));
+    editor_do(&office->chief, "@review take.wang also-stations publish");
+    CHECK_STR(json_word(office_find(office, "notice", twin), "title"), "周四停水");
+}
+
+static void test_draft_of_a_manager(struct office *office)
+{
+    struct object_change change = {.kind = CONTENT_REQUEST,
+                                   .object = office_json(office, "{" FORM "}")};
+    CHECK_INT(office_put(office, &office->head, change).errors, 0);
+    editor_do(&office->head, "@tiles/menu/resident review");
+    editor_do(&office->officer, "@review");
+    CHECK(editor_reads(&office->officer, "您不能发布") && !editor_can(&office->officer, "take.*"));
+    editor_do(&office->chief, "@review take.wang drop-all");
+    editor_close(&office->head);
+    editor_open(&office->head, &office->world, &office->clerks[1], AT_HUB);
+    editor_do(&office->head, "@review");
+    CHECK(editor_reads(&office->head, "借梯子"));
+}
+
 int main(void)
 {
     struct office office;
@@ -146,6 +233,10 @@ int main(void)
     test_offline_moves(&office, &at_kiosk);
     test_return_of_a_tile(&office);
     test_page_stays_with_its_tile(&office, &at_kiosk);
+    test_review_knows_plans(&office);
+    test_seasons(&office);
+    test_correction_follows_a_notice(&office);
+    test_draft_of_a_manager(&office);
     editor_close(&at_kiosk);
     office_close(&office);
     return check_done();

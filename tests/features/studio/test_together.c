@@ -212,8 +212,8 @@ static void test_draft_left_lying(void)
     editor_close(&scene.li);
     editor_open(&scene.li, world, &scene.clerks[1], 0);
     editor_do(&scene.li, "records take.li");
-    CHECK(!editor_can(&scene.li, "undo"));
-    editor_do(&scene.li, "publish");
+    CHECK(editor_reads(&scene.li, "还留着"));
+    editor_do(&scene.li, "drop-all take.li publish");
     station_settle(world);
     CHECK_STR(station_name(world, 1, "demo", "rooms"), "半截");
     CHECK(!editor_reads(&scene.wang, "还没发布"));

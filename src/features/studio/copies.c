@@ -1,0 +1,141 @@
+/* The review offers an edit wherever the edited thing has been copied: in prepared seasons, and at
+ * the other stations to which it was published. */
+#include "base/str.h"
+#include "features/publishing/outcome.h"
+#include "features/studio/pages.h"
+
+/* ---- seasons ---- */
+
+/* Returns the draft's content after its edits of the usual menu are also made in the season. A part
+ * in which the season differs on purpose stays. The caller owns the result. */
+static json_t *carry_to_season(const struct studio *studio, const json_t *season)
+{
+    const char *usual = json_word(copy_menu(studio->copy, json_word(season, "audience")), "id");
+    json_t *edits = json_array();
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        if (thing_kind(&edit.thing) == CONTENT_MENU && str_equal(edit.thing.id, usual) &&
+            !edit_is_whole(&edit)) {
+            edit.thing.kind = "season";
+            edit.thing.id = json_word(season, "id");
+            edit_append(edits, &edit);
+        }
+    }
+    struct edit_outcome outcome = outcome_work_out(
+        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_YIELD, true},
+        studio->copy, edits);
+    json_t *after = json_incref(outcome.copy);
+    outcome_fini(&outcome);
+    json_decref(edits);
+    return after;
+}
+
+static void carry(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    (void)studio_step(studio, carry_to_season(studio, copy_holder(studio->copy, &deed->thing)),
+                      STEP_STRICT, doing->lang);
+}
+
+static void put_season(struct maker *maker, const json_t *season)
+{
+    const struct studio *studio = maker->studio;
+    struct thing thing = {"season", json_word(season, "id"), "", ""};
+    json_t *after = carry_to_season(studio, season);
+    json_t *lacking = edits_between(studio->features, studio->copy, after);
+    const char **parts = arena_array(maker->arena, json_array_size(lacking) + 1, sizeof *parts);
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(lacking); i++) {
+        struct edit edit = edit_at(lacking, i);
+        if (edits_tell_of(lacking, &edit)) {
+            parts[n++] = words_of_edit(&maker->wording, &edit).what;
+        }
+    }
+    if (n > 0) {
+        const char *name = json_text(json_object_get(season, "name"), maker->lang);
+        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_SEASON, name),
+                       words_of_span(&maker->wording, season));
+        maker_put(maker,
+                  (struct outline_part){.kind = OUTLINE_CHOICE,
+                                        .id = FORMAT(maker, "also-season.%s", thing.id),
+                                        .label = TF(maker, MSG_COPIES_SEASON_TOO, name),
+                                        .line = text_join(maker->arena, maker->lang, parts, n),
+                                        .deed = DEED(maker, .run = carry, .thing = thing)});
+    }
+    json_decref(lacking);
+    json_decref(after);
+}
+
+/* ---- other stations ---- */
+
+static bool is_missed(const struct studio *studio, const char *station)
+{
+    return json_place(studio->to, station) < 0 && json_place(studio->to, ALL_STATIONS) < 0;
+}
+
+static void add_stations(struct doing *doing, const struct studio_deed *deed)
+{
+    struct studio *studio = doing->studio;
+    const char *station = NULL;
+    json_t *origin = NULL;
+    (void)deed;
+    json_object_foreach(studio->copies, station, origin)
+    {
+        if (is_missed(studio, station) && str_equal(json_string_value(origin), studio->station)) {
+            json_array_append_new(studio->to, json_string(station));
+        }
+    }
+    studio->is_unkept = true;
+}
+
+static void put_stations(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    const char **names =
+        arena_array(maker->arena, json_object_size(studio->copies) + 1, sizeof *names);
+    const char *station = NULL, *source = NULL;
+    json_t *origin = NULL;
+    size_t n = 0;
+    json_object_foreach(studio->copies, station, origin)
+    {
+        if (!str_equal(json_string_value(origin), studio->station)) {
+            source = words_of_station(maker, json_string_value(origin));
+        } else if (is_missed(studio, station)) {
+            names[n++] = words_of_station(maker, station);
+        }
+    }
+    bool may = studio->member.station[0] == '\0';
+    if (source != NULL) {
+        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_RECEIVED, source),
+                       TF(maker, MSG_COPIES_RECEIVED_LINE, source));
+    }
+    if (n > 0) {
+        maker_put_note(
+            maker, OUTLINE_CAUTION,
+            TF(maker, MSG_COPIES_STATIONS, text_join(maker->arena, maker->lang, names, n)),
+            may ? NULL : T(maker, MSG_COPIES_ASK));
+    }
+    if (n > 0 && may) {
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
+                                               .id = "also-stations",
+                                               .label = T(maker, MSG_COPIES_STATIONS_TOO),
+                                               .line = T(maker, MSG_COPIES_STATIONS_LINE),
+                                               .deed = DEED(maker, .run = add_stations)});
+    }
+}
+
+void copies_put_offers(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
+    json_t *seasons = copy_list(studio->copy, "season");
+    for (size_t i = 0; i < json_array_size(seasons); i++) {
+        const json_t *season = json_array_get(seasons, i);
+        if (json_day(json_object_get(season, "until")) >= start &&
+            (studio->last == 0 || json_day(json_object_get(season, "from")) <= studio->last)) {
+            put_season(maker, season);
+        }
+    }
+    json_decref(seasons);
+    put_stations(maker);
+}
