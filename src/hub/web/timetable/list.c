@@ -302,9 +302,7 @@ static void put_table(struct timetable *page, const struct session_list *list, e
         struct markup content = html_format(
             html, "<span>%s <a href=\"" COUNTER_ROOT "/tell\">%s</a></span>",
             html_say(html, MSG_TIMETABLE_UNTOLD_GONE, unlisted), html_say(html, MSG_STAFF_TELL));
-        html_write(html, "<div class=\"body\">");
         html_notice_box(html, (struct web_notice){.classes = "warn", .content = content});
-        html_write(html, "</div>");
     }
     if (list->n == 0) {
         html_write(html, "%s</div>",
