@@ -13,7 +13,7 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
                            enum lang lang)
 {
     const struct editable_kind *editable = editable_find(kind);
-    if (editable == NULL) {
+    if (editable == NULL || kind == CONTENT_ORIGIN) {
         return text_get(lang, MSG_OBJECTS_NOT_MADE_HERE);
     }
     /* An officer edits the station's hours and phones. */

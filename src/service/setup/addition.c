@@ -6,6 +6,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/load/menu_limits.h"
 #include "service/setup/adoption.h"
+#include "service/setup/installed.h"
 #include "service/setup/tree.h"
 
 /* ---- one example as the station gets it ---- */
@@ -89,6 +90,11 @@ static json_t *make_object(struct making making)
                                   making.example->section->shape);
     json_object_set_new(object, "id", json_string(making.example->own));
     return object;
+}
+
+json_t *adoption_make_object(const struct adoption *adoption, struct example *example)
+{
+    return make_object((struct making){adoption, example, true, NULL});
 }
 
 /* ---- growing an object that the station has ---- */
@@ -175,6 +181,9 @@ static void add_tiles(json_t *tiles, const json_t *was, const json_t *now, json_
         }
         while (find_entry(tiles, tile) != NULL) {
             json_object_set_new(tile, "id", json_sprintf("%s-2", json_word(tile, "id")));
+        }
+        if (str_equal(json_word(tile, "size"), "large") && !has_room(tiles, tile)) {
+            json_object_del(tile, "size");
         }
         json_array_append(has_room(tiles, tile) ? tiles : left_out, tile);
     }
@@ -305,6 +314,24 @@ static void add_station_keys(const struct adoption *adoption, json_t *content)
     }
 }
 
+static void add_records(const struct adoption *adoption, json_t *content)
+{
+    struct adoption done = *adoption;
+    int32_t edition = 0;
+    done.content = content;
+    for (const struct node *takes = adoption->taken->first; takes != NULL; takes = takes->next) {
+        const struct installed installed =
+            installed_describe(&done, &(struct programme){.key = takes->key, .takes = takes});
+        installed_record(&installed, adoption->station, content);
+        /* What the station had before may be of any edition. */
+        if (installed.objects_len > 0 && installed.objects[0].example != NULL &&
+            installed.objects[0].example->is_new &&
+            node_int(adoption->examples->plan, "edition", &edition)) {
+            origin_set(content, adoption->station, installed.key, "edition", json_integer(edition));
+        }
+    }
+}
+
 struct addition adoption_finish(const struct adoption *adoption)
 {
     struct addition addition = {json_copy((json_t *)adoption->content), json_array(), json_array()};
@@ -316,6 +343,7 @@ struct addition adoption_finish(const struct adoption *adoption)
         }
     }
     add_station_keys(adoption, addition.content);
+    add_records(adoption, addition.content);
     return addition;
 }
 

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/store/retired.h"
+#include "service/setup/origin.h"
 #include "service/setup/tree.h"
 
 /* An id that is used already gets this and a number. */
@@ -111,7 +112,8 @@ static json_t *list_roles(const struct adoption *adoption)
 void adoption_begin(struct adoption *adoption, struct examples *examples, const char *station,
                     const json_t *content)
 {
-    *adoption = (struct adoption){examples, station, content, tree_make(examples->arena, NODE_MAP)};
+    *adoption = (struct adoption){examples, station, content, tree_make(examples->arena, NODE_MAP),
+                                  tree_make(examples->arena, NODE_MAP)};
     json_t *roles = list_roles(adoption);
     for (struct example *one = examples->all; one != NULL; one = one->next) {
         const char *id =
@@ -183,33 +185,66 @@ const struct reference *adoption_find_reference(const struct examples *examples,
 
 /* ---- taking ---- */
 
-static void take(struct adoption *adoption, struct example *example);
+struct gathering {
+    const struct examples *examples;
+    bool is_for_missing; /* It stops at the examples that the station has. */
+    struct need *needs;
+};
 
-static void take_targets(struct adoption *adoption, struct example *example,
-                         const struct node *parent)
+static void gather(struct gathering *gathering, struct example *example);
+
+static void gather_targets(struct gathering *gathering, struct example *example,
+                           const struct node *parent)
 {
     for (const struct node *node = parent->first; node != NULL; node = node->next) {
         const struct reference *reference =
-            node->kind == NODE_SCALAR ? adoption_find_reference(adoption->examples, example, node)
+            node->kind == NODE_SCALAR ? adoption_find_reference(gathering->examples, example, node)
                                       : NULL;
         struct example *target =
-            reference != NULL ? adoption_resolve(adoption->examples, reference) : NULL;
+            reference != NULL ? adoption_resolve(gathering->examples, reference) : NULL;
         bool is_outermost = parent == example->node && !str_equal(node->key, "series");
         if (target != NULL && yaml_get(target->node, "with") == NULL &&
             (is_outermost || target->section->kind == CONTENT_FIGURE ||
              example->section->kind == CONTENT_FIGURE)) {
-            take(adoption, target);
+            gather(gathering, target);
         }
-        take_targets(adoption, example, node);
+        gather_targets(gathering, example, node);
     }
+}
+
+static void gather(struct gathering *gathering, struct example *example)
+{
+    struct need **at = &gathering->needs;
+    while (*at != NULL && (*at)->example != example) {
+        at = &(*at)->next;
+    }
+    if (*at == NULL && !(gathering->is_for_missing && example->own != NULL)) {
+        *at = arena_alloc(gathering->examples->arena, sizeof **at);
+        **at = (struct need){.example = example};
+        gather_targets(gathering, example, example->node);
+    }
+}
+
+struct need *adoption_list_needs(const struct examples *examples, const struct node *names)
+{
+    struct gathering gathering = {.examples = examples};
+    for (const struct node *name = examples_first(names); name != NULL;
+         name = examples_next(names, name)) {
+        struct example *one = NULL;
+        while ((one = examples_find(examples, name->text, one)) != NULL) {
+            gather(&gathering, one);
+        }
+    }
+    return gathering.needs;
 }
 
 static void take(struct adoption *adoption, struct example *example)
 {
-    if (example->own == NULL) {
-        example->own = make_id(adoption, example);
-        example->is_new = true;
-        take_targets(adoption, example, example->node);
+    struct gathering gathering = {adoption->examples, .is_for_missing = true};
+    gather(&gathering, example);
+    for (const struct need *need = gathering.needs; need != NULL; need = need->next) {
+        need->example->own = make_id(adoption, need->example);
+        need->example->is_new = true;
     }
 }
 
@@ -230,4 +265,8 @@ void adoption_take(struct adoption *adoption, const struct programme *programme)
         }
     }
     tree_merge(examples->arena, adoption->station_keys, programme->station);
+    if (programme->takes != NULL) {
+        (void)tree_set(examples->arena, adoption->taken,
+                       programme->key != NULL ? programme->key : ORIGIN_ALWAYS, programme->takes);
+    }
 }

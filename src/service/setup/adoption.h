@@ -12,6 +12,7 @@ struct adoption {
     const char *station;
     const json_t *content;
     struct node *station_keys;
+    struct node *taken; /* what each programme takes, by its key */
 };
 void adoption_begin(struct adoption *adoption, struct examples *examples, const char *station,
                     const json_t *content);
@@ -25,8 +26,12 @@ struct addition {
     json_t *reused;   /* KIND/ID of the station's own objects that the new ones lead to */
     json_t *left_out; /* the tiles for which a home screen had no room */
 };
+/* It also writes the record of each programme (service/setup/origin.h). */
 struct addition adoption_finish(const struct adoption *adoption);
 void addition_fini(struct addition *addition);
+/* Returns an example that has an id at the station as the station would get it today. The caller
+ * owns the result. */
+json_t *adoption_make_object(const struct adoption *adoption, struct example *example);
 
 /* A value that the programme asks for. */
 struct adoption_question {
@@ -46,6 +51,12 @@ struct example *adoption_resolve(const struct examples *examples,
 /* The reference that this scalar of the example is, or NULL. */
 const struct reference *adoption_find_reference(const struct examples *examples,
                                                 struct example *example, const struct node *node);
+/* Lists the examples that these names bring, beginning with the first name's own. */
+struct need {
+    struct example *example;
+    struct need *next;
+};
+struct need *adoption_list_needs(const struct examples *examples, const struct node *names);
 /* Whether the station has all of the names, with or without the new examples. */
 bool adoption_holds(const struct adoption *adoption, const struct node *names, bool with_new);
 

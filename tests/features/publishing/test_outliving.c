@@ -190,6 +190,7 @@ static const struct retirement {
     {"overviews", .warns = "They only arrange figures."},
     {"reports", .warns = "They only arrange figures."},
     {"vocabulary", .warns = "It only adds words to the search."},
+    {"origins", .warns = "No record names them."},
     {"limits", .warns = "Verdicts keep the numbers that they were given."},
     {"names", .warns = "An envelope has the name itself."},
     {"readings", .warns = "They only change pinyin."},
@@ -393,6 +394,7 @@ static const struct ending {
     {"duties", "new-year", "{}", "2027-01-01", is_on_duty},
     {"broadcasts", "studio", "{}", "2026-12-25", has_its_subject},
     {"calendar", .members = "Staff are warned before it ends; test_consequences checks that."},
+    {"origins", .members = "Its date says when the programme was stopped."},
     {"pages", .members = "Its date says when the text was last checked."},
 };
 
@@ -571,7 +573,6 @@ int main(void)
     char folder[FOLDER_SIZE];
     struct content_row *rows = NULL;
     struct listed_section sections[CONTENT_KIND_COUNT];
-    size_t sections_len = section_list_gather(sections);
     struct arena arena = {0};
     folder_make(folder);
     story_begin(&story, arena_printf(&arena, "%s/hub.db", folder), &contact_cost_least);
@@ -585,7 +586,7 @@ int main(void)
     }
     size_t n = store_content(story.data.store, "", &arena, &rows);
     json_t *copy = copy_of_rows(rows, n);
-    for (size_t i = 0; i < sections_len; i++) {
+    for (size_t i = 0, len = section_list_gather(sections); i < len; i++) {
         check_section(&story, copy, &sections[i]);
     }
     test_a_retired_wall_is_finished_and_gains_nothing(&story);

@@ -4,7 +4,7 @@
 #include "core/content/load/key_forms.h"
 #include "core/store/revision.h"
 #include "service/registry/features.h"
-#include "service/setup/adoption.h"
+#include "service/setup/installed.h"
 #include "support/check.h"
 #include "support/world.h"
 
@@ -129,7 +129,7 @@ static void test_the_order_does_not_matter(void)
     CHECK_INT(json_object_size(single), json_object_size(together.content));
     json_object_foreach(single, name, object)
     {
-        if (!copy_is_of_kind(name, "menu") &&
+        if (!copy_is_of_kind(name, "menu") && !copy_is_of_kind(name, "origin") &&
             count_values(object) != count_values(json_object_get(together.content, name))) {
             check_fail("%s depends on the order", name);
         }
@@ -185,6 +185,31 @@ static void test_content_that_exists(void)
     json_decref(before);
 }
 
+static void test_programmes_are_listed_with_or_without_a_record(void)
+{
+    struct adoption adoption;
+    json_t *content = read_station("demo");
+    json_t *own = json_deep_copy(copy_object(content, "series", "choir"));
+    json_object_set_new(own, "id", json_string("chess"));
+    json_object_set_new(content, "series/chess", own);
+    json_object_del(content, "series/choir");
+    adoption_begin(&adoption, &examples, "demo", content);
+    struct installed_list list = installed_list(&adoption);
+    const struct installed *row = installed_find(list, "services.lend-a-hand");
+    CHECK(row != NULL && row->origin == NULL && !row->is_own && !row->is_stopped &&
+          installed_has_object(row, "request/small-help"));
+    row = installed_find(list, "own.series.chess");
+    CHECK(row != NULL && row->is_own && row->objects_len == 1);
+    CHECK(installed_find(list, "own.request.small-help") == NULL);
+    CHECK(installed_find(list, "series.choir") == NULL);
+
+    (void)adopt(&content, "demo", examples_find_programme(&examples, "series.choir"));
+    adoption_begin(&adoption, &examples, "demo", content);
+    row = installed_find(installed_list(&adoption), "series.choir");
+    CHECK(row != NULL && str_equal(origin_find_first(row->origin), "series/demo-choir"));
+    json_decref(content);
+}
+
 int main(void)
 {
     struct content_report report;
@@ -200,6 +225,7 @@ int main(void)
     test_every_example_is_offered();
     test_the_order_does_not_matter();
     test_content_that_exists();
+    test_programmes_are_listed_with_or_without_a_record();
     link_hub_stop(&world.hub);
     fixture_remove(world.folder);
     arena_fini(&arena);

@@ -69,7 +69,8 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
     size_t len = 0;
     for (size_t i = 0; i < n; i++) {
         int kind = content_kind_parse(rows[i].kind);
-        if (kind < 0 || kind == CONTENT_PICTURE || kind == CONTENT_SUBJECT) {
+        if (kind < 0 || kind == CONTENT_PICTURE || kind == CONTENT_SUBJECT ||
+            kind == CONTENT_ORIGIN) {
             continue;
         }
         reader->kind = rows[i].kind;

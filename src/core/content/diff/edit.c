@@ -236,9 +236,25 @@ bool edit_is_silent(const struct edit *edit)
     return is_order(&edit->thing) && ids_are_in_order(edit->was, edit->now);
 }
 
+/* A programme's record is mentioned if the programme stops or restarts, or if nothing else changes.
+ */
+static bool tell_of_origin(const json_t *edits, const struct edit *edit)
+{
+    struct edit first = edit_at(edits, 0);
+    bool is_alone = thing_equal(&first.thing, &edit->thing);
+    for (size_t i = 1; is_alone && i < json_array_size(edits); i++) {
+        is_alone = str_equal(edit_at(edits, i).thing.kind, edit->thing.kind);
+    }
+    return is_alone || str_equal(edit->thing.key, "stopped") ||
+           json_object_get(edit->now, "stopped") != NULL;
+}
+
 bool edits_tell_of(const json_t *edits, const struct edit *edit)
 {
     bool has_move = false, has_opposite = false;
+    if (thing_kind(&edit->thing) == CONTENT_ORIGIN) {
+        return tell_of_origin(edits, edit);
+    }
     if (str_equal(edit->thing.key, "width") || str_equal(edit->thing.key, "height")) {
         return false; /* they follow from a photo's picture */
     }

@@ -64,6 +64,11 @@ const struct editable_kind *editable_at(size_t n)
 
 const struct editable_kind *editable_find(enum content_kind kind)
 {
+    /* A programme's record is published with the programme, and has no form of its own. */
+    static const struct editable_kind origin = {CONTENT_ORIGIN, false, true, SHELF_COUNT, ""};
+    if (kind == CONTENT_ORIGIN) {
+        return &origin;
+    }
     size_t n = 0;
     kind = kind == CONTENT_JOT ? CONTENT_REQUEST : kind;
     while (editable_at(n) != NULL && editable_at(n)->kind != kind) {

@@ -119,6 +119,9 @@ const char *words_of_object(const struct wording *wording, const char *kind, con
         return name_through(wording, object, "page");
     case CONTENT_BROADCAST:
         return name_through(wording, object, "series");
+    case CONTENT_ORIGIN:
+        return json_object_get(object, "name") != NULL ? name_of(wording, object, "name")
+                                                       : text_get(wording->lang, MSG_ORIGIN_BASICS);
     case CONTENT_TEXT:
         return words_of_text(wording, object);
     default:
@@ -377,9 +380,25 @@ static const char *words_of_key(const struct wording *wording, const struct edit
     return SAY(wording, MSG_EDIT_OF_TILE, tile, set);
 }
 
+static const char *words_of_origin(const struct wording *wording, const struct edit *edit)
+{
+    const struct thing *thing = &edit->thing;
+    const json_t *record = !edit_is_whole(edit) ? copy_object(wording->copy, thing->kind, thing->id)
+                           : edit->now != NULL  ? edit->now
+                                                : edit->was;
+    const char *name = words_of_object(wording, thing->kind, record);
+    if (str_equal(thing->key, "stopped") || json_object_get(edit->now, "stopped") != NULL) {
+        return SAY(wording, edit->now != NULL ? MSG_ORIGIN_STOPS : MSG_ORIGIN_RESTARTS, name);
+    }
+    return SAY(wording, MSG_ORIGIN_CHANGES, name);
+}
+
 struct edit_words words_of_edit(const struct wording *wording, const struct edit *edit)
 {
     const struct thing *thing = &edit->thing;
+    if (thing_kind(thing) == CONTENT_ORIGIN) {
+        return (struct edit_words){words_of_origin(wording, edit), ""};
+    }
     if (thing->item[0] == '\0' && thing->key[0] == '\0') {
         return words_of_whole(wording, edit);
     }

@@ -547,6 +547,7 @@ static const struct section sections[] = {
     {"texts", CONTENT_TEXT, SECTION_LIST, SCOPE_ANY, &text_shape},
     {"photos", CONTENT_PHOTO, SECTION_LIST, SCOPE_STATION, &photo_shape},
     {"vocabulary", CONTENT_SUBJECT, SECTION_LIST, SCOPE_ANY, &subject_shape},
+    {"origins", CONTENT_ORIGIN, SECTION_LIST, SCOPE_ANY, &origin_shape},
     {0},
 };
 const struct schema core_schema = {.sections = sections};

@@ -111,5 +111,6 @@ const struct object *check_find(const struct object *const *objects, size_t len,
     const struct shape name##_shape = {#name, noun, name##_rules, LEN(name##_rules), check, daily}
 extern const struct rule visitor_item, weekday_item, date_item, subject_item;
 extern const struct shape contact_shape, series_shape, room_shape, queue_shape, subject_shape;
+extern const struct shape origin_shape;
 
 #endif

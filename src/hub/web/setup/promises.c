@@ -15,10 +15,10 @@ static const char technical_keys[] =
 static const enum content_kind first_kinds[] = {CONTENT_SERVICE, CONTENT_SERIES, CONTENT_ROOM,
                                                 CONTENT_TEAM, CONTENT_REQUEST};
 
-static const uint64_t unnamed_kinds = KIND(SUBJECT) | KIND(CALENDAR) | KIND(LIMITS) | KIND(NAMES) |
-                                      KIND(READINGS) | KIND(SOUNDS) | KIND(TEXT) | KIND(PICTURE) |
-                                      KIND(PHOTO) | KIND(ESTATE) | KIND(STAFF) | KIND(FIGURE) |
-                                      KIND(CATEGORY) | KIND(HARDSHIP) | KIND(ESCALATION);
+static const uint64_t unnamed_kinds =
+    KIND(SUBJECT) | KIND(CALENDAR) | KIND(LIMITS) | KIND(NAMES) | KIND(READINGS) | KIND(SOUNDS) |
+    KIND(TEXT) | KIND(PICTURE) | KIND(PHOTO) | KIND(ESTATE) | KIND(STAFF) | KIND(FIGURE) |
+    KIND(CATEGORY) | KIND(HARDSHIP) | KIND(ESCALATION) | KIND(ORIGIN);
 /* These hold no sentence for the public, so they are only named. */
 static const uint64_t staff_kinds =
     KIND(OVERVIEW) | KIND(REPORT) | KIND(JOT) | KIND(HELP) | KIND(SENSOR);

@@ -80,7 +80,8 @@ static size_t check_all_at(const char *station, bool with_pages)
         enum content_kind kind = sections.all[k]->kind;
         const struct object_entry *all = NULL;
         if (!objects_may_edit(studio, kind)) {
-            CHECK_STR(has_studio_pages(kind) ? "" : sections.all[k]->key, "");
+            CHECK_STR(has_studio_pages(kind) || kind == CONTENT_ORIGIN ? "" : sections.all[k]->key,
+                      "");
             continue;
         }
         size_t n = objects_list(studio, kind, LANG_ZH, &arena, &all);

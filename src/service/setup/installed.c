@@ -1,0 +1,244 @@
+#include "service/setup/installed.h"
+
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/words.h"
+
+/* An object of these kinds that belongs to no programme is listed as a programme of its own. A
+ * service comes first, so that the form or event that it leads to is listed with it. */
+static const enum content_kind offered_kinds[] = {CONTENT_SERVICE, CONTENT_SERIES,   CONTENT_ROOM,
+                                                  CONTENT_REQUEST, CONTENT_LENDABLE, CONTENT_SUPPLY,
+                                                  CONTENT_QUEUE,   CONTENT_AMENITY,  CONTENT_GIFT,
+                                                  CONTENT_TEAM,    CONTENT_PAGE};
+
+struct listing {
+    const struct adoption *adoption;
+    struct arena *arena;
+    struct installed_list list;
+    json_t *listed; /* the set of the names of all objects that a row has */
+};
+
+static const char *name_example(const struct adoption *adoption, const struct example *example)
+{
+    bool is_for_staff = example->section->kind == CONTENT_REQUEST && example->own != NULL &&
+                        copy_object(adoption->content, "jot", example->own) != NULL;
+    return arena_printf(adoption->examples->arena, "%s/%s",
+                        content_kind_word(is_for_staff ? CONTENT_JOT : example->section->kind),
+                        example->own != NULL ? example->own : "");
+}
+
+static void add_name(json_t *names, const char *name)
+{
+    if (name != NULL && json_place(names, name) < 0) {
+        json_array_append_new(names, json_string(name));
+    }
+}
+
+/* Returns KIND/ID of the station's objects for what the programme takes. The caller owns it. */
+static json_t *name_objects(const struct adoption *adoption, const struct node *takes)
+{
+    json_t *names = json_array();
+    for (const struct need *need = adoption_list_needs(adoption->examples, takes); need != NULL;
+         need = need->next) {
+        add_name(names, name_example(adoption, need->example));
+    }
+    return names;
+}
+
+static struct installed_object describe_object(const struct adoption *adoption, const char *name)
+{
+    const struct examples *examples = adoption->examples;
+    const struct section *section = section_of_name(&examples->sections, name);
+    const json_t *json = json_object_get(adoption->content, name);
+    const char *id = json_word(json, "id");
+    struct example *example = examples->all;
+    while (example != NULL &&
+           !(example->section == section && example->own != NULL && str_equal(example->own, id))) {
+        example = example->next;
+    }
+    const struct thing thing = {.kind = arena_strndup(examples->arena, name, strcspn(name, "/"))};
+    return (struct installed_object){arena_strdup(examples->arena, name), thing_kind(&thing), json,
+                                     example, json_word(json, "station")[0] == '\0'};
+}
+
+/* Takes `names`, and adds those in the programme's record. */
+static struct installed describe(const struct adoption *adoption, const char *key, json_t *names)
+{
+    struct installed row = {.key = key,
+                            .programme = examples_find_programme(adoption->examples, key),
+                            .origin = origin_find(adoption->content, adoption->station, key)};
+    const json_t *recorded = json_object_get(row.origin, "objects");
+    for (size_t i = 0; i < json_array_size(recorded); i++) {
+        add_name(names, json_string_value(json_array_get(recorded, i)));
+    }
+    row.objects =
+        arena_array(adoption->examples->arena, json_array_size(names), sizeof *row.objects);
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const char *name = json_string_value(json_array_get(names, i));
+        if (json_object_get(adoption->content, name) != NULL) {
+            row.objects[row.objects_len++] = describe_object(adoption, name);
+        }
+    }
+    row.is_own = str_starts(key, "own.") && (row.objects_len == 0 || !row.objects[0].example);
+    json_decref(names);
+    return row;
+}
+
+struct installed installed_describe(const struct adoption *adoption,
+                                    const struct programme *programme)
+{
+    return describe(adoption, programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
+                    name_objects(adoption, programme->takes));
+}
+
+static void add_row(struct listing *listing, struct installed row, bool is_stopped)
+{
+    row.is_stopped = is_stopped;
+    for (size_t i = 0; i < row.objects_len; i++) {
+        json_object_set_new(listing->listed, row.objects[i].name, json_true());
+    }
+    listing->list.all[listing->list.len++] = row;
+}
+
+/* An example with `with` comes by itself and belongs to no single programme, so it is listed here.
+ */
+static void add_always(struct listing *listing)
+{
+    const struct adoption *adoption = listing->adoption;
+    json_t *names = name_objects(adoption, yaml_get(adoption->examples->plan, ORIGIN_ALWAYS));
+    for (const struct example *one = adoption->examples->all; one != NULL; one = one->next) {
+        if (yaml_get(one->node, "with") != NULL) {
+            add_name(names, name_example(adoption, one));
+        }
+    }
+    add_row(listing, describe(adoption, ORIGIN_ALWAYS, names), false);
+}
+
+/* The first object of a programme decides whether it runs, whatever its record says. */
+static bool is_offered(const struct adoption *adoption, const char *name)
+{
+    return name != NULL && json_object_get(adoption->content, name) != NULL;
+}
+
+static void add_programme(struct listing *listing, const struct programme *programme)
+{
+    const struct adoption *adoption = listing->adoption;
+    const struct example *first =
+        examples_find(adoption->examples, examples_first(programme->takes)->text, NULL);
+    if (is_offered(adoption, name_example(adoption, first))) {
+        add_row(listing, installed_describe(adoption, programme), false);
+    }
+}
+
+/* These are the stopped programmes, and those that only their record identifies. */
+static void add_recorded(struct listing *listing)
+{
+    const struct adoption *adoption = listing->adoption;
+    json_t *records = copy_list(adoption->content, content_kind_word(CONTENT_ORIGIN));
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        const char *key = arena_strdup(listing->arena, json_word(record, "programme"));
+        bool runs = is_offered(adoption, origin_find_first(record));
+        if (!str_starts(key, "update.") &&
+            str_equal(json_word(record, "station"), adoption->station) &&
+            installed_find(listing->list, key) == NULL &&
+            (runs || json_object_get(record, "stopped") != NULL)) {
+            add_row(listing, describe(adoption, key, json_array()), !runs);
+        }
+    }
+    json_decref(records);
+}
+
+static void add_unlisted(struct listing *listing, const char *kind)
+{
+    struct arena *arena = listing->arena;
+    json_t *all = copy_list(listing->adoption->content, kind);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        const json_t *object = json_array_get(all, i);
+        const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
+        if (json_object_get(listing->listed, name) == NULL) {
+            const char *action =
+                arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
+            add_row(listing,
+                    describe(listing->adoption, arena_printf(arena, "own.%s.%s", kind, id),
+                             json_pack("[s, s]", name, action)),
+                    !is_offered(listing->adoption, name));
+        }
+    }
+    json_decref(all);
+}
+
+struct installed_list installed_list(const struct adoption *adoption)
+{
+    const struct examples *examples = adoption->examples;
+    size_t most = 1 + examples->programmes_len + json_object_size(adoption->content);
+    struct listing listing = {adoption,
+                              examples->arena,
+                              {arena_array(examples->arena, most, sizeof(struct installed)), 0},
+                              json_object()};
+    add_always(&listing);
+    for (size_t i = 0; i < examples->programmes_len; i++) {
+        add_programme(&listing, &examples->programmes[i]);
+    }
+    add_recorded(&listing);
+    for (size_t i = 0; i < sizeof offered_kinds / sizeof offered_kinds[0]; i++) {
+        add_unlisted(&listing, content_kind_word(offered_kinds[i]));
+    }
+    json_decref(listing.listed);
+    return listing.list;
+}
+
+const struct installed *installed_find(struct installed_list list, const char *key)
+{
+    for (size_t i = 0; i < list.len; i++) {
+        if (str_equal(list.all[i].key, key)) {
+            return &list.all[i];
+        }
+    }
+    return NULL;
+}
+
+bool installed_has_object(const struct installed *installed, const char *name)
+{
+    for (size_t i = 0; i < installed->objects_len; i++) {
+        if (str_equal(installed->objects[i].name, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static json_t *make_name(const struct installed_object *first, const json_t *content)
+{
+    if (json_object_get(first->json, "name") != NULL) {
+        return json_deep_copy(json_object_get(first->json, "name"));
+    }
+    struct arena arena = {0};
+    const struct wording zh = {.copy = content, .lang = LANG_ZH, .arena = &arena};
+    const struct wording en = {.copy = content, .lang = LANG_EN, .arena = &arena};
+    const char *kind = content_kind_word(first->kind);
+    json_t *name = json_make_text(words_of_object(&zh, kind, first->json),
+                                  words_of_object(&en, kind, first->json));
+    arena_fini(&arena);
+    return name;
+}
+
+void installed_record(const struct installed *installed, const char *station, json_t *content)
+{
+    if (installed->is_stopped || installed->objects_len == 0) {
+        return;
+    }
+    json_t *names = json_array();
+    for (size_t i = 0; i < installed->objects_len; i++) {
+        if (i == 0 || !installed->objects[i].is_shared) {
+            add_name(names, installed->objects[i].name);
+        }
+    }
+    origin_set(content, station, installed->key, "objects", names);
+    if (!str_equal(installed->key, ORIGIN_ALWAYS)) {
+        origin_set(content, station, installed->key, "name",
+                   make_name(&installed->objects[0], content));
+    }
+}
