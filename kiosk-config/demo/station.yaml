@@ -4,6 +4,7 @@
 #   id (the folder's name), name, area, address, hours (as text), phone and desk are required
 #   desk   服务台时间: {opens: 08:30, closes: 17:30}. Time limits in desk hours count these hours. On working
 #          days, visitors who call for help in these hours are told that staff are in; duties.yaml adds others
+#   week   每周的时间: {mon: {open: 6:00-22:00, staffed: 8:30-12:00 14:00-17:30}, …, holidays: {…}} replaces hours and desk
 #   text_phone  短信号码: a mobile number that staff check for texts from visitors who cannot hear. It is shown
 #             next to the phone on screens and slips
 #   printer   小票打印机: {paper_mm: 58 or 80, dots: 384 or 576, cutter: true, buzzer: true, speed: 100}

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/unkept.h"
 #include "core/crypto/env_real.h"
 #include "core/i18n/text.h"
 #include "core/store/revision.h"
@@ -44,6 +46,22 @@ enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE 
     return status;
 }
 
+static void print_unkept(const struct catalogue *catalogue, const char *dir, enum lang lang,
+                         struct arena *arena)
+{
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        const struct station *station = &catalogue->stations[i];
+        for (size_t k = 0; k < catalogue->requests_len; k++) {
+            /* Any week will do that has no dated duties. */
+            const char *sentence = unkept_say(catalogue, station, &catalogue->requests[k],
+                                              (instant)STAFFING_DAYS * DAY_S, lang, arena);
+            if (sentence != NULL) {
+                printf("%s: %s: %s\n", dir, station->id, sentence);
+            }
+        }
+    }
+}
+
 /* These are no warnings, because content of an earlier release is as good as it was. */
 static void print_assumed(const struct checked *checked, const char *dir, enum lang lang,
                           struct arena *arena)
@@ -54,6 +72,7 @@ static void print_assumed(const struct checked *checked, const char *dir, enum l
                        sizeof why) != OK) {
         return;
     }
+    print_unkept(&catalogue, dir, lang, arena);
     for (const struct assumption *one = assumed_list(&catalogue, "", lang, arena); one != NULL;
          one = one->next) {
         printf("%s: %s\n", dir, text_fmt(arena, lang, MSG_ASSUMED_LINE, one->text, one->key));

@@ -32,6 +32,7 @@ add_test(NAME pinyin_phrases COMMAND score_pinyin --least 80 tests/kiosk/phrases
 yizhan_test(test_discreet SOURCES test_discreet.c LINKS screens_world public_phone)
 yizhan_test(test_forms SOURCES test_forms.c LINKS screens_world)
 yizhan_test(test_unreached SOURCES test_unreached.c LINKS screens_world public_phone)
+yizhan_test(test_part_time SOURCES test_part_time.c LINKS screens_world public_phone)
 yizhan_test(test_evacuation SOURCES test_evacuation.c LINKS screens_world)
 yizhan_test(test_scan SOURCES test_scan.c LINKS screens_world)
 yizhan_test(test_lookup SOURCES test_lookup.c LINKS screens_world)

@@ -118,3 +118,23 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
     }
     return say_sentence(arena, lang, week, OPENING_OPEN, MSG_HOURS_SAY_BOTH);
 }
+
+const char *opening_say_promise(struct arena *arena, const struct opening_week *week,
+                                const char *promise)
+{
+    bool has_day_off = false;
+    for (int row = MONDAY; week != NULL && row <= FRIDAY; row++) {
+        has_day_off = has_day_off || week->days[row][OPENING_STAFFED].n == 0;
+    }
+    if (promise == NULL || !has_day_off || !opening_has_any(week, OPENING_STAFFED)) {
+        return promise;
+    }
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        const char *word = text_get(lang, MSG_HOURS_WORKING_DAY);
+        for (const char *at = strstr(promise, word); at != NULL; at = strstr(promise, word)) {
+            promise = arena_printf(arena, "%.*s%s%s", (int)(at - promise), promise,
+                                   text_get(lang, MSG_HOURS_STAFFED_DAY), at + strlen(word));
+        }
+    }
+    return promise;
+}

@@ -3,6 +3,7 @@
 #include "core/fleet/name.h"
 #include "features/alarm_chain/links.h"
 #include "features/escalation/content.h"
+#include "features/escalation/on_duty.h"
 #include "features/sensors/content.h"
 #include "features/sensors/device.h"
 
@@ -58,8 +59,8 @@ static struct chain_link judge_unseen(const struct chain_question *question,
 
 struct chain_link link_judge_kiosks(const struct chain_question *question)
 {
-    const struct escalation *settings =
-        catalogue_find_escalation(question->catalogue, question->station);
+    enum station_door door =
+        on_duty_find_door(question->catalogue, question->station, question->now);
     struct health health = judge_health(question, HEALTH_OF_STATIONS);
     const struct health_finding *silent = health_find(&health, HEALTH_KIOSK, "silent");
     const struct health_finding *unseen = find_unseen(&health);
@@ -85,7 +86,7 @@ struct chain_link link_judge_kiosks(const struct chain_question *question)
             active > 0 ? CHAIN_FILL(question, MSG_CHAIN_KIOSKS_GOOD, CHAIN_COUNT(question, heard))
                        : CHAIN_SAY(question, MSG_CHAIN_KIOSKS_NONE);
         link.detail = active == 0 ? ""
-                                  : CHAIN_SAY(question, settings->has_open_hours
+                                  : CHAIN_SAY(question, door != STATION_DOOR_UNKNOWN
                                                             ? MSG_CHAIN_KIOSKS_WATCHED
                                                             : MSG_CHAIN_KIOSKS_UNWATCHED);
         return link;

@@ -9,6 +9,7 @@
 #include "features/alarm_chain/drill.h"
 #include "features/alarm_chain/links.h"
 #include "features/alarm_chain/tell.h"
+#include "features/escalation/on_duty.h"
 #include "features/escalation/watch.h"
 
 #define CHAIN_DUE "alarm_chain"
@@ -92,8 +93,10 @@ static void watch_kiosk(const struct message_context *context, const struct flee
 static void watch_kiosks(const struct message_context *context)
 {
     struct kiosk_health *kiosks = NULL;
-    if (escalation_is_open(context->settings, context->now) &&
-        escalation_is_open(context->settings, context->now - KIOSK_SILENT_S)) {
+    if (on_duty_find_door(context->catalogue, context->station, context->now) ==
+            STATION_DOOR_OPEN &&
+        on_duty_find_door(context->catalogue, context->station, context->now - KIOSK_SILENT_S) ==
+            STATION_DOOR_OPEN) {
         size_t n =
             kiosk_list(context->store, context->station, context->now, context->arena, &kiosks);
         for (size_t i = 0; i < n; i++) {

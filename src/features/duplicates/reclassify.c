@@ -65,7 +65,7 @@ enum reason reclassify_find_objection(struct store *store, const char *ticket,
     if (ties.is_on_board || to == NULL) {
         return ties.is_on_board ? REASON_OWN_COURSE : REASON_NONE;
     }
-    if (to->visitors == 0 || !catalogue_is_for(to->station, ties.station)) {
+    if (to->visitors == 0 || !request_is_offered(to, ties.station)) {
         return REASON_UNKNOWN_KIND;
     }
     bool is_discreet = request_is_discreet(catalogue, to);

@@ -2,6 +2,7 @@
 
 #include "core/content/catalogue/staffing.h"
 #include "core/domain/phone.h"
+#include "features/escalation/content.h"
 
 enum { DUTIES_OF_DAY_MAX = 32 };
 
@@ -70,4 +71,18 @@ bool on_duty_is_mobile(const char *phone)
 {
     char dialled[PHONE_SIZE];
     return phone_dial(phone, dialled) && phone_is_mobile(dialled);
+}
+
+enum station_door on_duty_find_door(const struct catalogue *catalogue, const char *station,
+                                    instant at)
+{
+    const struct station *found =
+        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
+    const struct escalation *settings = catalogue_find_escalation(catalogue, station);
+    if (found != NULL && found->week != NULL) {
+        return staffing_is_open(catalogue, found, at) ? STATION_DOOR_OPEN : STATION_DOOR_SHUT;
+    }
+    return !settings->has_open_hours          ? STATION_DOOR_UNKNOWN
+           : escalation_is_open(settings, at) ? STATION_DOOR_OPEN
+                                              : STATION_DOOR_SHUT;
 }

@@ -19,12 +19,17 @@ struct on_duty {
 };
 
 /* Lists everybody whom the rota names at this moment. If none of them is certain, it adds the desk
- * during its hours on a working day, and otherwise the night phone. Returns how many there are. */
+ * during its hours, and otherwise the night phone. Returns how many there are. */
 size_t on_duty_list(const struct catalogue *catalogue, const char *station, instant at,
                     struct on_duty out[ON_DUTY_MAX]);
 /* The first phone of that list on which one can rely, or "" if there is none. */
 const char *on_duty_phone(const struct catalogue *catalogue, const char *station, instant at);
 /* Whether a phone number from the content can receive a text, which a landline cannot. */
 bool on_duty_is_mobile(const char *phone);
+
+/* Whether visitors can get to a kiosk, by the station's week or else by the escalation's `open`. */
+enum station_door { STATION_DOOR_UNKNOWN, STATION_DOOR_OPEN, STATION_DOOR_SHUT };
+enum station_door on_duty_find_door(const struct catalogue *catalogue, const char *station,
+                                    instant at);
 
 #endif

@@ -5,6 +5,7 @@
 #include "core/store/internal.h"
 #include "core/store/vault.h"
 #include "features/escalation/content.h"
+#include "features/escalation/on_duty.h"
 #include "features/health/checks.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/channel.h"
@@ -153,10 +154,7 @@ static void add_kiosk(const struct kiosk_check *check, struct health_finding fin
 static bool is_closed(const struct health *health, const char *station)
 {
     const struct catalogue *catalogue = store_catalogue(health->store);
-    const struct escalation *settings =
-        catalogue != NULL ? catalogue_find_escalation(catalogue, station) : NULL;
-    return settings != NULL && settings->has_open_hours &&
-           !escalation_is_open(settings, health->now);
+    return on_duty_find_door(catalogue, station, health->now) == STATION_DOOR_SHUT;
 }
 
 /* A kiosk has a problem if it cannot serve visitors. Staff are sent its other troubles as news. */

@@ -66,12 +66,22 @@ static bool names_estate(struct routed *request, const struct partner_route *rou
                : id_set_has(route->estates, request->estate);
 }
 
+/* A station's own version of a shared form has the same routes. */
+static bool is_same_form(const struct routed *request, const char *id)
+{
+    const struct request_kind *form =
+        catalogue_find_offered(request->catalogue, id, request->station);
+    return str_equal(id, request->kind) ||
+           (form != NULL &&
+            (str_equal(form->id, request->kind) || str_equal(form->replaces, request->kind)));
+}
+
 static const struct partner_route *find_route(struct routed *request, const struct partner *partner,
                                               bool is_local, bool must_be_straight)
 {
     for (size_t i = 0; i < partner->routes_len; i++) {
         const struct partner_route *route = &partner->routes[i];
-        if (str_equal(route->request, request->kind) && (route->is_straight || !must_be_straight) &&
+        if (is_same_form(request, route->request) && (route->is_straight || !must_be_straight) &&
             (route->estates[0] != '\0' ? is_local && names_estate(request, route) : !is_local)) {
             return route;
         }

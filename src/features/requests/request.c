@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/opening.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
@@ -237,8 +238,12 @@ static instant move_to_working_day(struct application *a, const struct request_r
           calendar_is_service_day(&catalogue->calendar, urgency->term.days, day_of_instant(at))))) {
         return at;
     }
-    return instant_of_day(calendar_add_working_days(&catalogue->calendar, day_of_instant(at), 0),
-                          second_of_instant(at));
+    const struct station *station = station_of(a, row->kiosk);
+    day_number day =
+        station != NULL && station->week != NULL
+            ? opening_add_working_days(station->week, &catalogue->calendar, day_of_instant(at), 0)
+            : calendar_add_working_days(&catalogue->calendar, day_of_instant(at), 0);
+    return instant_of_day(day, second_of_instant(at));
 }
 
 /* Put off is to a day to come, and not for ever. */

@@ -63,16 +63,17 @@ void concern_moved(struct application *a, int64_t op)
 
 #define CLOSED_LATE REQUEST_IS_LATE("c.settle_by", "r.closed_at")
 
-static json_t *make_list(struct store *store, const char *station, const char *request)
+static json_t *make_list(struct store *store, const char *station, const struct request_kind *kind)
 {
     json_t *list = json_array();
     struct query *query = db_query(
         store->db,
         "SELECT c.answer_by, c.answered_at, c.settle_by, r.closed_at, r.filed_at, c.what, r.state,"
         " c.words, r.is_referred"
-        " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1 AND c.kind = ?2"
+        " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1"
+        " AND c.kind IN (?2, ?4)"
         " AND (r.state <> 'withdrawn' OR " CLOSED_LATE ") ORDER BY c.op DESC LIMIT ?3",
-        "ssi", station, request, (int64_t)CONCERNS_COUNTED);
+        "ssis", station, kind->id, (int64_t)CONCERNS_COUNTED, kind->replaces);
     while (query_next(query)) {
         /* One that was declined or referred in time has neither kept nor missed its deadline. */
         bool is_open_or_done = !request_is_given_up(request_state_of(query_text(query, 6)));
@@ -106,7 +107,7 @@ static json_t *make_board(struct store *store, const char *station)
         const struct request_kind *kind =
             catalogue_find_request(store_catalogue_locked(store), query_text(query, 0));
         if (kind != NULL && kind->answer_hours > 0) {
-            json_object_set_new(board, kind->id, make_list(store, station, kind->id));
+            json_object_set_new(board, kind->id, make_list(store, station, kind));
         }
     }
     query_end(query);
@@ -128,6 +129,12 @@ void concern_read(struct store *store, const char *station, const char *request,
 {
     json_t *board = board_read(store, &concern_board, station);
     const json_t *list = json_object_get(board, request);
+    const struct catalogue *catalogue = list == NULL ? store_catalogue_locked(store) : NULL;
+    const struct request_kind *kind =
+        catalogue != NULL ? catalogue_find_request(catalogue, request) : NULL;
+    if (kind != NULL) { /* A station's own version continues the list of the shared form. */
+        list = json_object_get(board, kind->replaces);
+    }
     *out = (struct concerns){.n = (int32_t)json_array_size(list)};
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *row = json_array_get(list, i);

@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/parse/spans.h"
 #include "core/store/mechanism.h"
 #include "features/publishing/publication.h"
 #include "features/rota/change.h"
@@ -113,8 +114,18 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
                     : may_change(call)          ? LT(call, MSG_ROTA_FILL)
                                                 : NULL;
         break;
-    case WEEK_DESK:
+    case WEEK_DESK: {
+        struct opening_day staffed = week_find_staffed(
+            call->catalogue, catalogue_find_station(call->catalogue, call->station), row,
+            cell->day);
         part.label = LT(call, MSG_ROTA_DESK);
+        if (staffed.n > 0 && !opening_day_covers(&staffed, row->starts_s, row->ends_s)) {
+            part.line = spans_write(call->arena, &staffed, "–");
+        }
+        break;
+    }
+    case WEEK_UNSTAFFED:
+        part.label = LT(call, MSG_HOURS_NO_SHIFT);
         break;
     case WEEK_NIGHT:
         part.label = LT(call, MSG_ROTA_NIGHT_PHONE);

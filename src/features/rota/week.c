@@ -117,6 +117,22 @@ static bool is_within_others(const struct week *week, const struct week_row *row
     return reach >= row->ends_s;
 }
 
+struct opening_day week_find_staffed(const struct catalogue *catalogue,
+                                     const struct station *station, const struct week_row *row,
+                                     day_number day)
+{
+    struct opening_day desk = staffing_find_desk(catalogue, station, day), within = {0};
+    for (int32_t i = 0; station->week != NULL && i < desk.n; i++) {
+        struct opening_span span = desk.spans[i];
+        span.from_s = span.from_s > row->starts_s ? span.from_s : row->starts_s;
+        span.until_s = span.until_s < row->ends_s ? span.until_s : row->ends_s;
+        if (span.from_s < span.until_s) {
+            within.spans[within.n++] = span;
+        }
+    }
+    return within;
+}
+
 static enum week_state judge_empty(const struct catalogue *catalogue, const struct station *station,
                                    const struct week *week, const struct week_row *row,
                                    day_number day)
@@ -126,12 +142,16 @@ static enum week_state judge_empty(const struct catalogue *catalogue, const stru
     bool is_staffed =
         staffing.is_there &&
         (staffing.changes_at == 0 || staffing.changes_at >= instant_of_day(day, row->ends_s));
-    if (calendar_is_working_day(&catalogue->calendar, day) &&
-        station->desk.opens_s <= row->starts_s && row->ends_s <= station->desk.closes_s) {
+    struct opening_day desk = staffing_find_desk(catalogue, station, day);
+    if (opening_day_covers(&desk, row->starts_s, row->ends_s) ||
+        week_find_staffed(catalogue, station, row, day).n > 0) {
         return WEEK_DESK;
     }
     if (is_staffed || is_within_others(week, row)) {
         return WEEK_OTHER;
+    }
+    if (station->week != NULL) {
+        return station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_UNSTAFFED;
     }
     return row->is_filler && station->night_phone[0] != '\0' ? WEEK_NIGHT : WEEK_GAP;
 }

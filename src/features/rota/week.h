@@ -4,17 +4,19 @@
 
 #include "base/arena.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/opening.h"
 
 enum { WEEK_DAYS = 7, WEEK_CELL_DUTIES_MAX = 32 };
 
 enum week_state {
     WEEK_OVER, /* The content does not say who was there; past.h does. */
     WEEK_MANNED,
-    WEEK_LEFT,    /* One of its duties names a colleague who has left. */
-    WEEK_HOLIDAY, /* It has only weekly duties, which do not count on a holiday. */
-    WEEK_DESK,    /* It has no duty, and lies within the desk's hours. */
-    WEEK_OTHER,   /* It has no duty, and another row says who is there. */
-    WEEK_NIGHT,   /* The rota has no such shift, and the station has a night phone. */
+    WEEK_LEFT,      /* One of its duties names a colleague who has left. */
+    WEEK_HOLIDAY,   /* It has only weekly duties, which do not count on a holiday. */
+    WEEK_DESK,      /* It has no duty, and lies within the desk's hours. */
+    WEEK_OTHER,     /* It has no duty, and another row says who is there. */
+    WEEK_NIGHT,     /* The rota has no such shift, and the station has a night phone. */
+    WEEK_UNSTAFFED, /* The station's week has nobody there then. */
     WEEK_GAP,
 };
 
@@ -50,5 +52,10 @@ bool week_is_dated(const struct catalogue *catalogue, const char *station, day_n
 bool week_lists(const struct catalogue *catalogue, const struct duty *duty, const char *station,
                 day_number day);
 bool week_is_holiday(const struct catalogue *catalogue, day_number day);
+
+/* The staffed hours of the station's week that fall in this row on this day. */
+struct opening_day week_find_staffed(const struct catalogue *catalogue,
+                                     const struct station *station, const struct week_row *row,
+                                     day_number day);
 
 #endif

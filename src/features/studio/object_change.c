@@ -3,8 +3,11 @@
 
 #include "base/str.h"
 #include "core/content/diff/privacy.h"
+#include "core/content/diff/shared.h"
 #include "core/content/facts/follow.h"
 #include "features/publishing/guard.h"
+#include "features/studio/object_batch.h"
+#include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
 #include "features/studio/pages.h"
@@ -19,6 +22,7 @@ struct attempt {
     json_t *after; /* owned: the draft's content with the change */
     struct object_problem *problems;
     size_t n, errors;
+    bool is_split; /* A shared form changes for this station alone. */
 };
 
 #define SAY(attempt, ...) text_fmt((attempt)->wording.arena, (attempt)->wording.lang, __VA_ARGS__)
@@ -167,9 +171,16 @@ static bool apply(struct attempt *attempt)
     const json_t *current = objects_locate(studio, change->kind, change->id, &attempt->thing);
     bool is_new = attempt->thing.id[0] == '\0';
     attempt->thing.id = arena_strdup(attempt->wording.arena, attempt->thing.id);
+    attempt->is_split =
+        !change->is_shared && objects_can_split(studio, change->kind, attempt->thing.id);
+    if (attempt->is_split &&
+        shared_find_own(studio->copy, studio->station, attempt->thing.id) != NULL) {
+        refuse(attempt, "", MSG_SHARED_HAS_OWN);
+    }
     add_problem(attempt, CONTENT_ERROR, "",
                 objects_refuse(studio, change->kind,
-                               current != NULL && objects_is_shared(change->kind, current),
+                               current != NULL && !attempt->is_split &&
+                                   objects_is_shared(change->kind, current),
                                attempt->wording.lang));
     if (attempt->errors == 0 &&
         (is_new ? !objects_may_create(studio, change->kind) : current == NULL)) {
@@ -378,6 +389,28 @@ static void advise(struct attempt *attempt)
     }
 }
 
+/* The change was checked as one of the shared form, so the copy keeps all of that form's privacy.
+ */
+static void split(struct attempt *attempt)
+{
+    const struct studio *studio = attempt->studio;
+    const struct thing shared = attempt->thing;
+    const json_t *original = copy_holder(studio->copy, &shared);
+    shared_set_declined(attempt->after, studio->station, shared.id, false);
+    if (json_equal(original, copy_holder(attempt->after, &shared))) {
+        return;
+    }
+    attempt->thing.id =
+        arena_strdup(attempt->wording.arena,
+                     shared_make_own(studio->features, attempt->after, studio->station, shared.id));
+    (void)copy_set(attempt->after, &shared, original);
+    struct object_sentences obstacles =
+        objects_try_batch(studio, attempt->after, attempt->wording.lang, attempt->wording.arena);
+    for (size_t i = 0; i < obstacles.n; i++) {
+        add_problem(attempt, CONTENT_ERROR, "", obstacles.all[i]);
+    }
+}
+
 struct object_result objects_try(const struct studio *studio, const struct object_change *change,
                                  enum lang lang, struct arena *arena, json_t **content)
 {
@@ -399,6 +432,9 @@ struct object_result objects_try(const struct studio *studio, const struct objec
             place_tiles(&attempt);
         }
         advise(&attempt);
+        if (attempt.is_split && attempt.errors == 0) {
+            split(&attempt);
+        }
         if (change->kind == CONTENT_QUEUE) {
             check_letter(&attempt, copy_holder(attempt.after, &attempt.thing));
         }

@@ -1,7 +1,9 @@
 /* Retiring an object, with the things that only lead to it. */
 #include "base/str.h"
 #include "core/content/diff/release.h"
+#include "core/content/diff/shared.h"
 #include "core/content/facts/team_choices.h"
+#include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
 
@@ -20,6 +22,7 @@ struct retiring {
     struct sentences obstacles, also;
     struct object_user *users;
     size_t users_len;
+    bool is_declining; /* A shared form goes at this station alone. */
 };
 
 #define SAY(retiring, ...)                                                                         \
@@ -81,6 +84,42 @@ static void add_user(struct retiring *retiring, const struct content_problem *er
     }
 }
 
+/* A declined form still exists, so figures go on counting it and shared objects may name it. */
+static bool may_name_declined(const char *name, const json_t *object)
+{
+    return copy_is_of_kind(name, "figure") || json_word(object, "station")[0] == '\0';
+}
+
+static void restore_for_declined(struct retiring *retiring)
+{
+    const json_t *form = copy_holder(retiring->studio->copy, &retiring->thing);
+    const char *name;
+    json_t *object;
+    json_object_foreach(retiring->studio->copy, name, object)
+    {
+        if (object != form && may_name_declined(name, object)) {
+            json_object_set(retiring->after, name, object);
+        }
+    }
+}
+
+/* When a station's own version goes, the shared form must not come back in its place. */
+static void decline(struct retiring *retiring)
+{
+    const struct studio *studio = retiring->studio;
+    const json_t *form = copy_holder(studio->copy, &retiring->thing);
+    const char *id = json_word(form, retiring->is_declining ? "id" : "replaces");
+    if (retiring->is_declining) {
+        (void)copy_set(retiring->after, &retiring->thing, form);
+    }
+    if (retiring->is_declining && shared_find_own(studio->copy, studio->station, id) != NULL) {
+        add_once(&retiring->obstacles, text_get(retiring->wording.lang, MSG_SHARED_HAS_OWN));
+    } else if (shared_find(retiring->after, id) != NULL) {
+        shared_set_declined(retiring->after, studio->station, id, true);
+        add_once(&retiring->also, text_get(retiring->wording.lang, MSG_SHARED_STAYS_ELSEWHERE));
+    }
+}
+
 static void list_errors(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
@@ -92,6 +131,11 @@ static void list_errors(struct retiring *retiring)
     for (size_t i = 0; i < problems.errors; i++) {
         const struct content_problem *error = &problems.all[i];
         const char *name = name_holder(retiring, error->kind, error->id);
+        const char *holder = arena_printf(wording->arena, "%s/%s", error->kind, error->id);
+        if (retiring->is_declining &&
+            may_name_declined(holder, json_object_get(studio->copy, holder))) {
+            continue;
+        }
         if (str_equal(error->target, retiring->thing.id)) {
             add_user(retiring, error, name);
         } else if (!objects_has_error(studio, error, wording->lang)) {
@@ -118,13 +162,15 @@ static void list_left_by_wall(struct retiring *retiring)
 }
 
 static struct retiring try_retire(const struct studio *studio, enum content_kind kind,
-                                  const char *id, enum lang lang, struct arena *arena)
+                                  const char *id, bool is_everywhere, enum lang lang,
+                                  struct arena *arena)
 {
     struct object_entry entry;
     struct retiring retiring = {
         .studio = studio,
         .wording = {studio->features, studio->copy, lang, studio_today(studio), arena},
         .after = json_copy(studio->copy),
+        .is_declining = !is_everywhere && objects_can_split(studio, kind, id),
         .obstacles = {arena_array(arena, SENTENCES_MAX, sizeof(const char *)), 0},
         .also = {arena_array(arena, SENTENCES_MAX, sizeof(const char *)), 0},
         .users = arena_array(arena, SENTENCES_MAX, sizeof(struct object_user))};
@@ -134,6 +180,8 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         add_once(&retiring.obstacles, entry.may_edit
                                           ? text_get(lang, MSG_OBJECTS_STAYS)
                                           : objects_refuse(studio, kind, entry.is_shared, lang));
+    } else if (entry.is_shared && !retiring.is_declining && !studio->may_edit_shared) {
+        add_once(&retiring.obstacles, objects_refuse(studio, kind, true, lang));
     } else {
         (void)objects_locate(studio, kind, entry.id, &retiring.thing);
         (void)copy_set(retiring.after, &retiring.thing, NULL);
@@ -143,12 +191,16 @@ static struct retiring try_retire(const struct studio *studio, enum content_kind
         if (studio->member.role == MEMBER_HEAD) {
             team_choices_follow(studio->copy, retiring.after, arena);
         }
+        if (retiring.is_declining) {
+            restore_for_declined(&retiring);
+        }
         list_released(&retiring);
         list_errors(&retiring);
+        decline(&retiring);
         if (kind == CONTENT_WALL) {
             list_left_by_wall(&retiring);
         }
-        if (entry.is_shared && entry.state != OBJECT_NEW &&
+        if (entry.is_shared && !retiring.is_declining && entry.state != OBJECT_NEW &&
             json_object_size(studio->stations) > 1) {
             add_once(&retiring.also, text_get(lang, MSG_OBJECTS_GOES_EVERYWHERE));
         }
@@ -165,19 +217,41 @@ static struct object_retirement finish(struct retiring *retiring)
                                       retiring->users_len};
 }
 
+static struct object_retirement take_step(struct studio *studio, struct retiring *retiring)
+{
+    enum lang lang = retiring->wording.lang;
+    if (retiring->obstacles.n == 0 && !objects_step(studio, json_incref(retiring->after), lang)) {
+        add_once(&retiring->obstacles, text_get(lang, MSG_OBJECTS_SENDING));
+    }
+    return finish(retiring);
+}
+
 struct object_retirement objects_try_retire(const struct studio *studio, enum content_kind kind,
                                             const char *id, enum lang lang, struct arena *arena)
 {
-    struct retiring retiring = try_retire(studio, kind, id, lang, arena);
+    struct retiring retiring = try_retire(studio, kind, id, false, lang, arena);
     return finish(&retiring);
 }
 
 struct object_retirement objects_retire(struct studio *studio, enum content_kind kind,
                                         const char *id, enum lang lang, struct arena *arena)
 {
-    struct retiring retiring = try_retire(studio, kind, id, lang, arena);
-    if (retiring.obstacles.n == 0 && !objects_step(studio, json_incref(retiring.after), lang)) {
-        add_once(&retiring.obstacles, text_get(lang, MSG_OBJECTS_SENDING));
-    }
+    struct retiring retiring = try_retire(studio, kind, id, false, lang, arena);
+    return take_step(studio, &retiring);
+}
+
+struct object_retirement objects_try_retire_everywhere(const struct studio *studio,
+                                                       enum content_kind kind, const char *id,
+                                                       enum lang lang, struct arena *arena)
+{
+    struct retiring retiring = try_retire(studio, kind, id, true, lang, arena);
     return finish(&retiring);
+}
+
+struct object_retirement objects_retire_everywhere(struct studio *studio, enum content_kind kind,
+                                                   const char *id, enum lang lang,
+                                                   struct arena *arena)
+{
+    struct retiring retiring = try_retire(studio, kind, id, true, lang, arena);
+    return take_step(studio, &retiring);
 }

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/shared.h"
 #include "core/content/load/week.h"
+#include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 
 /* ---- rights ---- */
@@ -29,6 +31,20 @@ const char *objects_refuse(const struct studio *studio, enum content_kind kind, 
 bool objects_is_shared(enum content_kind kind, const json_t *object)
 {
     return kind != CONTENT_STATION && json_word(object, "station")[0] == '\0';
+}
+
+bool objects_can_split(const struct studio *studio, enum content_kind kind, const char *id)
+{
+    return kind == CONTENT_REQUEST && shared_find(studio->base, id) != NULL &&
+           shared_find(studio->copy, id) != NULL &&
+           (json_object_size(studio->stations) > 1 || !studio->may_edit_shared ||
+            shared_is_declined(studio->copy, studio->station, id) ||
+            shared_find_own(studio->copy, studio->station, id) != NULL);
+}
+
+bool objects_may_edit_everywhere(const struct studio *studio)
+{
+    return studio->may_edit_shared;
 }
 
 bool objects_may_edit(const struct studio *studio, enum content_kind kind)
@@ -131,7 +147,9 @@ static bool describe(const struct studio *studio, const struct object_menus *men
                                                                           : OBJECT_CHANGED,
                                  .is_shared = objects_is_shared(kind, object),
                                  .homes = objects_find_homes(studio, menus, &thing)};
-    out->may_edit = objects_refuse(studio, kind, out->is_shared, lang) == NULL;
+    out->may_edit =
+        objects_refuse(studio, kind, out->is_shared && !objects_can_split(studio, kind, id),
+                       lang) == NULL;
     out->may_retire =
         out->may_edit && editable_find(kind)->comes_and_goes && !is_calendar_in_use(studio, &thing);
     return true;

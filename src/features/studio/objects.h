@@ -81,7 +81,7 @@ struct object_change {
     const json_t *seen;
     unsigned homes; /* 1 << enum visitor for each home screen that is to get a tile for it */
     struct object_place places[VISITOR_COUNT];
-    bool is_shared; /* a new object is for all stations, where its kind allows both */
+    bool is_shared; /* a new object, or the change of a shared form, is for all stations */
 };
 
 struct object_problem {

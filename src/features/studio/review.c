@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/content/facts/stale.h"
+#include "features/studio/impact.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 
@@ -194,10 +195,16 @@ static const char *words_of_where(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     size_t n = json_array_size(studio->to);
-    const char **names = arena_array(maker->arena, n + 1, sizeof *names);
+    const char **names =
+        arena_array(maker->arena, n + 1 + studio->impact->stations_len, sizeof *names);
     names[0] = words_of_station(maker, studio->station);
     for (size_t i = 0; i < n; i++) {
         names[i + 1] = words_of_station(maker, json_string_value(json_array_get(studio->to, i)));
+    }
+    for (size_t i = 0; i < studio->impact->stations_len; i++) {
+        if (json_place(studio->to, studio->impact->stations[i]) < 0) {
+            names[++n] = words_of_station(maker, studio->impact->stations[i]);
+        }
     }
     return is_to_all(studio) ? T(maker, MSG_STUDIO_ALL_STATIONS)
                              : text_join(maker->arena, maker->lang, names, n + 1);
@@ -471,6 +478,11 @@ static void put_cautions(struct maker *maker)
             maker_put_note(maker, OUTLINE_CAUTION, why, words_of_holder(&maker->wording, &object));
         }
     }
+    for (const struct impact_note *note = studio->impact->notes[maker->lang]; note != NULL;
+         note = note->next) {
+        maker_put_note(maker, OUTLINE_CAUTION, maker_keep(maker, note->label),
+                       note->line != NULL ? maker_keep(maker, note->line) : NULL);
+    }
     if (ends_too_soon(studio)) {
         day_number start =
             studio->first > studio_today(studio) ? studio->first : studio_today(studio);
@@ -482,6 +494,29 @@ static void put_cautions(struct maker *maker)
                        T(maker, edits_are_face(studio->edits) ? MSG_STUDIO_OFFLINE_FACE
                                                               : MSG_STUDIO_OFFLINE_RULES));
     }
+}
+
+/* A station's copy of a shared form is a new object, but staff think of it as a change. */
+static void put_own_version(struct maker *maker, const struct edit *edit)
+{
+    const struct studio *studio = maker->studio;
+    const struct thing shared = {edit->thing.kind, json_word(edit->now, "replaces"), "", ""};
+    if (!edit_is_whole(edit) || copy_holder(studio->copy, &shared) == NULL) {
+        return;
+    }
+    json_t *after = json_copy(studio->copy);
+    (void)copy_set(after, &shared, edit->now);
+    json_t *edits = edits_between(studio->features, studio->copy, after);
+    size_t n = json_array_size(edits);
+    const char **changes = arena_array(maker->arena, n, sizeof *changes);
+    for (size_t i = 0; i < n; i++) {
+        struct edit one = edit_at(edits, i);
+        changes[i] = words_of_edit(&maker->wording, &one).what;
+    }
+    maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_SHARED_OWN_VERSION),
+                   n > 0 ? text_join(maker->arena, maker->lang, changes, n) : NULL);
+    json_decref(edits);
+    json_decref(after);
 }
 
 bool studio_make_review(struct maker *maker)
@@ -515,6 +550,7 @@ bool studio_make_review(struct maker *maker)
                                             .label = T(maker, MSG_STUDIO_DROP),
                                             .deed = DEED(maker, .run = drop, .thing = edit.thing)});
             seasons_put_edits(maker, &edit);
+            put_own_version(maker, &edit);
         }
     }
     if (json_array_size(studio->edits) > 0) {

@@ -11,6 +11,7 @@
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/outcome.h"
+#include "features/studio/impact.h"
 
 enum { STEPS_MOST = 200 };
 
@@ -526,6 +527,7 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     read_drafts(studio, world->store);
     replace(&studio->stations, unpublished_stations(world->store, studio->station));
     read_references(studio, world->store);
+    studio->impact = impact_read(studio, world->store, &studio->read);
 }
 
 void studio_note_seats(struct studio *studio, const char *session, int seats, bool is_off)

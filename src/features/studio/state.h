@@ -52,6 +52,7 @@ struct studio {
     const struct reference *references;
     struct promises promises; /* read only if the draft could affect bookings */
     struct catalogue in_force;
+    const struct impact *impact;
     /* All stations with the draft if it goes to several or changes the calendar; else NULL. */
     const struct catalogue *everywhere;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */

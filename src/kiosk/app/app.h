@@ -101,6 +101,7 @@
     X(CONCERNS, concerns)                                                                          \
     X(SEARCH, search)                                                                              \
     X(MY_DATA, my_data)                                                                            \
+    X(OPENING, opening)                                                                            \
     X(NOTE, note)                                                                                  \
     X(LENDING, lending)                                                                            \
     X(THING, thing)                                                                                \

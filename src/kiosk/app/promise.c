@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/request.h"
+#include "core/i18n/opening_words.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
 
@@ -19,7 +20,8 @@ bool promise_holds(const struct app *app, const struct urgency *urgency)
     if (station == NULL || app->link.state == LINK_OFFLINE) {
         return false;
     }
-    if (app->model.can_reach_staff) {
+    if (app->model.can_reach_staff &&
+        promise_rests_on_message(catalogue, station, urgency, app->setup.now)) {
         return true;
     }
     return !app->setup.has_lost_time &&
@@ -33,7 +35,18 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
             return false;
         }
     }
-    return true;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    const struct urgency answer = {.term = {.unit = TERM_HOURS, .n = kind->answer_hours}};
+    return kind->answer_hours == 0 || station == NULL || station->week == NULL ||
+           promise_holds(app, &answer);
+}
+
+const char *promise_say(const struct app *app, struct arena *arena, const char *promise)
+{
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    return opening_say_promise(arena, station != NULL ? station->week : NULL, promise);
 }
 
 static bool is_unreached(const struct app *app, const struct untaken_request *request)

@@ -14,4 +14,7 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
 void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket);
 void promise_check_submission(struct app *app);
 
+/* The words of a promise as they hold at this station (opening_say_promise). */
+const char *promise_say(const struct app *app, struct arena *arena, const char *promise);
+
 #endif

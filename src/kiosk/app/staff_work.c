@@ -250,8 +250,8 @@ void staff_delay(struct app *app, const char *note, int days, struct effects *ef
     struct staff_state *staff = &app->visit.staff;
     if (begin(app)) {
         const struct clerk_matter *one = &staff->clerk.one;
-        staff->move.work.until =
-            times_delayed(&app->setup.catalogue->calendar, one->due_at, days, app->setup.now);
+        staff->move.work.until = times_delayed(app->setup.catalogue, app->setup.station,
+                                               one->due_at, days, app->setup.now);
         fill(app, OP_DELAY, one->ticket, note);
         send(app, &staff->move, effects);
     }

@@ -3,6 +3,7 @@
 
 #include "kiosk/app/alert.h"
 #include "kiosk/app/speak.h"
+#include "kiosk/layout/promise_text.h"
 
 /* Air beside, and above and below where the window is low. */
 enum { PAD_PX = 16, PAD_LOW_PX = 4 };
@@ -30,7 +31,7 @@ static const char *own_alarm_words(const struct canvas *canvas)
     const struct app *app = canvas->app;
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
-    const char *numbers = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
+    const char *numbers = promise_text_numbers(canvas, false);
     /* In large type, a form cannot spare the line. */
     bool has_room =
         app->style.type_scale != SCALE_LARGE || app_location(app)->screen == SCREEN_HOME;
@@ -47,8 +48,7 @@ static const char *own_alarm_speech(const struct canvas *canvas)
     const struct app *app = canvas->app;
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
-    return arena_printf(canvas->arena, "%s\n%s",
-                        TF(canvas, MSG_SOS_BAR_SPOKEN, desk_phone(app).number),
+    return arena_printf(canvas->arena, "%s\n%s", promise_text_numbers(canvas, true),
                         station != NULL ? canvas_text(canvas, station->address) : "");
 }
 
@@ -282,7 +282,7 @@ void chrome_alarm(const struct canvas *canvas, struct page_header *header)
     const struct app *app = canvas->app;
     if (needs_alarm_numbers(app) && app_location(app)->screen != SCREEN_SOS &&
         bar_of(canvas).alert != SCREEN_SOS) {
-        header->alarm = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
+        header->alarm = promise_text_numbers(canvas, false);
         header->alarm_spoken = own_alarm_speech(canvas);
     }
 }

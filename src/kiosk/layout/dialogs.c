@@ -4,6 +4,7 @@
 #include "features/riders/content.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/promise_text.h"
 
 void dialog_idle(const struct app *app, const struct canvas *canvas)
 {
@@ -24,8 +25,8 @@ void dialog_idle(const struct app *app, const struct canvas *canvas)
         .is_who = true,
     };
     if (alert_is_waited_for(app)) {
-        dialog.line = TF(canvas, MSG_SOS_BAR, desk_phone(app).number);
-        dialog.line_spoken = TF(canvas, MSG_SOS_BAR_SPOKEN, desk_phone(app).number);
+        dialog.line = promise_text_numbers(canvas, false);
+        dialog.line_spoken = promise_text_numbers(canvas, true);
     }
     if (app->model.evacuation != NULL) {
         dialog.line = T(canvas, MSG_DANGER_LEAVE);

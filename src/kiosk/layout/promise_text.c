@@ -8,6 +8,9 @@
 const char *promise_text_warning(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
+    if (desk_phone(app).is_unanswered) {
+        return T(canvas, MSG_HOURS_UNANSWERED);
+    }
     if (app->link.state == LINK_OFFLINE) {
         return T(canvas, MSG_FORM_UNTOLD);
     }
@@ -62,16 +65,33 @@ static bool promises_too_much(const struct canvas *canvas, const struct request_
 const char *promise_text_line(const struct canvas *canvas, const struct request_kind *kind,
                               const char *line)
 {
-    return kind != NULL && promises_too_much(canvas, kind, line)
-               ? TF(canvas, MSG_FORM_RING, desk_phone(canvas->app).number)
-               : line;
+    if (kind == NULL || !promises_too_much(canvas, kind, line)) {
+        return kind != NULL ? promise_say(canvas->app, canvas->arena, line) : line;
+    }
+    struct desk_phone phone = desk_phone(canvas->app);
+    return phone.is_unanswered ? T(canvas, MSG_CALL_EMPTY)
+                               : TF(canvas, MSG_FORM_RING, phone.number);
 }
 
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached)
 {
+    if (desk_phone(canvas->app).is_unanswered) {
+        return (struct readout){.icon = "phone",
+                                .label = T(canvas, MSG_HOURS_UNTOLD),
+                                .value = "110 / 119 / 120",
+                                .type = TYPE_TITLE};
+    }
     return (struct readout){.icon = "phone",
                             .label =
                                 T(canvas, is_unreached ? MSG_RESULT_UNREACHED : MSG_RESULT_UNTOLD),
                             .value = desk_phone(canvas->app).number,
                             .type = TYPE_TITLE};
+}
+
+const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken)
+{
+    struct desk_phone phone = desk_phone(canvas->app);
+    return phone.is_unanswered
+               ? T(canvas, is_spoken ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_BAR)
+               : TF(canvas, is_spoken ? MSG_SOS_BAR_SPOKEN : MSG_SOS_BAR, phone.number);
 }

@@ -14,4 +14,7 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
  * is_unreached tells a request that the hub has from one that has not left the kiosk. */
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached);
 
+/* The numbers to call during an alarm. The duty phone is among them only while it is answered. */
+const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken);
+
 #endif

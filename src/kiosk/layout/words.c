@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
+#include "kiosk/app/promise.h"
 
 const char *canvas_text(const struct canvas *canvas, struct text text)
 {
@@ -174,6 +175,9 @@ struct desk_phone desk_phone(const struct app *app)
 const char *desk_phone_words(const struct canvas *canvas, const struct desk_phone *phone,
                              enum msg otherwise)
 {
+    if (phone->is_unanswered) {
+        return T(canvas, MSG_HOURS_PHONE_LATER);
+    }
     return phone->duty ? TF(canvas, MSG_CALL_ON_DUTY, canvas_text(canvas, phone->duty->name))
                        : T(canvas, phone->is_night ? MSG_SOS_DUTY_PHONE : otherwise);
 }
@@ -196,7 +200,9 @@ struct banner warning_banner(const struct canvas *canvas, const struct draft_war
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)
 {
     struct text promise = catalogue_promise(canvas->app->setup.catalogue, request, urgency);
-    return text_is_empty(promise) ? T(canvas, MSG_RESULT_DUE) : canvas_text(canvas, promise);
+    return text_is_empty(promise)
+               ? T(canvas, MSG_RESULT_DUE)
+               : promise_say(canvas->app, canvas->arena, canvas_text(canvas, promise));
 }
 
 size_t facts_of(const struct canvas *canvas, const struct facts *facts, struct fact out[FACTS_MAX])

@@ -13,7 +13,7 @@
 bool api_may_file(const struct catalogue *catalogue, const char *station,
                   const struct request_kind *kind)
 {
-    if (request_kind_is_discreet(catalogue, kind) || !catalogue_is_for(kind->station, station)) {
+    if (request_kind_is_discreet(catalogue, kind) || !request_is_offered(kind, station)) {
         return false;
     }
     /* A system cannot name the posting that a following needs. */
@@ -47,7 +47,8 @@ static void prepare(struct api_call *call, const json_t *body, const char *stati
 {
     char kiosk[KIOSK_ID_SIZE];
     const struct catalogue *catalogue = store_catalogue(call->store);
-    const struct request_kind *kind = catalogue_find_request(catalogue, row_text(body, "kind"));
+    const struct request_kind *kind =
+        catalogue_find_offered(catalogue, row_text(body, "kind"), station);
     if (!api_may_file(catalogue, station, kind)) {
         api_fail_field(call, "kind", "Expected one of the kinds that /kinds lists.");
         return;

@@ -208,7 +208,7 @@ static void add_items(struct build *build, const struct catalogue *catalogue, co
     }
 }
 
-static void add_functions(struct build *build)
+static void add_functions(struct build *build, const struct station *station)
 {
 #define FUNCTION_ROW(name, id, title, icon) {FUNCTION_##name, id, title, MSG_SEARCH_WORDS_##name},
     static const struct {
@@ -218,6 +218,9 @@ static void add_functions(struct build *build)
     } rows[] = {FUNCTION_LIST(FUNCTION_ROW)};
 #undef FUNCTION_ROW
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if (rows[i].function == FUNCTION_HOURS && (station == NULL || station->week == NULL)) {
+            continue;
+        }
         size_t owner = add_item(build->index, rows[i].function, CONTENT_MENU, rows[i].id);
         for (int lang = 0; lang < LANG_COUNT; lang++) {
             add_text(build, text_get((enum lang)lang, rows[i].title), SOURCE_NAME, owner);
@@ -278,7 +281,7 @@ struct search_index *search_index_build(const struct catalogue *catalogue, const
         add_text(&build, text_get((enum lang)lang, MSG_SEARCH_FILLERS), SOURCE_FILLER, 0);
     }
     add_items(&build, catalogue, station);
-    add_functions(&build);
+    add_functions(&build, catalogue_find_station(catalogue, station));
     index->lacking = (uint32_t)add_item(index, FUNCTION_NONE, CONTENT_MENU, "");
     add_subjects(&build, catalogue, station);
     stemmer_close(build.stemmer);

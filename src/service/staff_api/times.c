@@ -18,9 +18,16 @@ struct coming times_coming(day_number day, int n)
 
 const int times_delays[DELAYS] = {1, 3, 7};
 
-instant times_delayed(const struct calendar *calendar, instant due_at, int days, instant now)
+instant times_delayed(const struct catalogue *catalogue, const char *station, instant due_at,
+                      int days, instant now)
 {
     instant from = due_at > now ? due_at : now;
-    return instant_of_day(calendar_add_working_days(calendar, day_of_instant(from), days),
-                          second_of_instant(from));
+    const struct station *found = catalogue_find_station(catalogue, station);
+    if (found != NULL && found->week != NULL) {
+        return catalogue_due(catalogue, found, &(struct term){.unit = TERM_WORKING_DAYS, .n = days},
+                             from);
+    }
+    return instant_of_day(
+        calendar_add_working_days(&catalogue->calendar, day_of_instant(from), days),
+        second_of_instant(from));
 }

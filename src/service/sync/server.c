@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/fleet/known_keys.h"
 #include "core/fleet/vitals.h"
 #include "core/store/feed.h"
 #include "core/store/fleet.h"
@@ -141,7 +142,8 @@ static bool take_vitals(struct handling *h)
 {
     struct vitals vitals;
     return !vitals_take(json_object_get(h->body, "vitals"), &vitals) ||
-           vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK;
+           (vitals_keep(h->server->store, h->session->kiosk, &vitals) == OK &&
+            known_keys_keep(h->server->store, h->session->kiosk, server_older_known_keys(h)) == OK);
 }
 
 static void note_release(struct handling *h)

@@ -86,8 +86,7 @@ static void test_shared_forms(struct office *office)
     struct object_entry entry;
     CHECK(objects_find(office_studio(&office->hill), CONTENT_REQUEST, id, LANG_EN, &office->arena,
                        &entry));
-    CHECK(entry.is_shared && !entry.may_edit && !entry.may_retire);
-    CHECK_INT(office_change(office, head, CONTENT_REQUEST, id, "'line':'新'").errors, 1);
+    CHECK(entry.is_shared && entry.may_edit && entry.may_retire); /* for her own station */
     CHECK_INT(send_key(office, head, "request", id, "line", "'新'"), REASON_NO_RIGHT);
     CHECK_INT(send_removal(office, head, "request", id), REASON_NO_RIGHT);
     CHECK_INT(office_take_back(office, head, publication), REASON_NO_RIGHT);

@@ -172,6 +172,9 @@ static void look_at_search(struct walk *walk)
     walk_start(walk);
     app_go(app, SCREEN_MY_DATA, ""); /* Only typed words lead there. */
     walk_look_through(walk);
+    walk_start(walk);
+    app_go(app, SCREEN_OPENING, "");
+    walk_look_through(walk);
     for (int is_red = 0; is_red <= 1; is_red++) {
         walk_start(walk);
         app_go(app, SCREEN_SEARCH, "");

@@ -22,6 +22,9 @@ struct subject *subjects_read(const struct catalogue *catalogue, const char *sta
         reader.id = subject->id = read_string(&reader, row, "id");
         subject->offered_as = read_string(&reader, row, "offered_as");
         subject->leads_to = read_string(&reader, row, "leads_to");
+        const struct request_kind *form =
+            catalogue_find_offered(catalogue, subject->leads_to, station);
+        subject->leads_to = form != NULL ? form->id : subject->leads_to;
         subject->words.zh = read_string(&reader, row, "zh");
         subject->words.en = read_string(&reader, row, "en");
         subject->hints = read_string(&reader, row, "hints");

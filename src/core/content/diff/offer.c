@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/shared.h"
 #include "core/content/load/tile_target.h"
 #include "core/i18n/text.h"
 
@@ -141,9 +142,17 @@ json_t *offer_list(const struct mechanism *const *features, const json_t *copy, 
     }
     json_t *all = copy_list(copy, group);
     const char *target = target_of(features, group);
+    json_t *stations = str_equal(group, "request") ? copy_list(copy, "station") : NULL;
+    const char *station = json_word(json_array_get(stations, 0), "id");
     for (size_t i = 0; i < json_array_size(all); i++) {
-        add_offer(offers, offer_object(json_array_get(all, i), target));
+        const char *id = json_word(json_array_get(all, i), "id");
+        if (stations == NULL || shared_find(copy, id) == NULL ||
+            (!shared_is_declined(copy, station, id) &&
+             shared_find_own(copy, station, id) == NULL)) {
+            add_offer(offers, offer_object(json_array_get(all, i), target));
+        }
     }
+    json_decref(stations);
     json_decref(all);
     return offers;
 }

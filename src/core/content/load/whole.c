@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/rules_sense.h"
+#include "core/content/load/rules_shared.h"
 #include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_rules.h"
 
@@ -456,6 +457,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);
+    check_shared_forms(checker, index.objects, index.len);
     check_surprises(checker);
     check_twin_terms(checker);
     check_sense(checker);

@@ -316,10 +316,14 @@ struct id_list subjects_of_figure(struct subjects *subjects, const struct figure
         }
     }
     for (const struct subject *one = list->all; one < list->all + list->n; one++) {
+        const struct request_kind *form = (KIND(REQUEST) | KIND(JOT)) >> one->kind & 1
+                                              ? catalogue_find_request(catalogue, one->id)
+                                              : NULL;
         bool is_secret = is_public && one->removed_by != 0 && one->is_confidential;
         if ((kinds >> one->kind & 1) != 0 && !is_secret &&
             ((id_list_has(figure->of, one->category) && counts_for_category(list, one)) ||
              id_list_has(figure->of, one->occasion) ||
+             (form != NULL && id_list_has(figure->of, form->replaces)) ||
              was_named_until_removed(subjects, figure, one))) {
             ids[n++] = one->id;
         }

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/staffing.h"
+#include "core/i18n/opening_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/body.h"
 #include "features/escalation/promise.h"
@@ -153,8 +154,11 @@ static bool can_keep_promises(const struct report *report)
     const struct request_kind *kind = report->form.kind;
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         if (!promise_is_staffed(store_catalogue(html->store), station, &kind->urgencies[i],
-                                html->now)) {
-            return reach_is_possible(html->store, station->id, html->now);
+                                html->now) &&
+            !(promise_rests_on_message(store_catalogue(html->store), station, &kind->urgencies[i],
+                                       html->now) &&
+              reach_is_possible(html->store, station->id, html->now))) {
+            return false;
         }
     }
     return true;
@@ -167,15 +171,17 @@ static void put_promise(struct report *report)
     struct html *html = &report->visit.html;
     if (can_keep_promises(report)) {
         html_write(html, "%s",
-                   html_some(html, "<p class=\"muted\">%s</p>", report->form.kind->line));
+                   html_some(html, "<p class=\"muted\">%s</p>",
+                             opening_say_promise(html->arena, report->visit.station->week,
+                                                 text_in(report->form.kind->line, html->lang))));
         return;
     }
-    const char *phone =
-        staffing_find_phone(store_catalogue(html->store), report->visit.station, html->now).number;
-    html_notice_box(html,
-                    (struct web_notice){
-                        "warn", html_format(html, "%s", html_say(html, MSG_FORM_UNREACHED, phone)),
-                        .more = ATTRIBUTES(" id=\"unreached\"")});
+    struct desk_phone phone =
+        staffing_find_phone(store_catalogue(html->store), report->visit.station, html->now);
+    const char *warning = phone.is_unanswered ? html_say(html, MSG_HOURS_UNANSWERED)
+                                              : html_say(html, MSG_FORM_UNREACHED, phone.number);
+    html_notice_box(html, (struct web_notice){"warn", html_format(html, "%s", warning),
+                                              .more = ATTRIBUTES(" id=\"unreached\"")});
 }
 
 /* After the visitor has declined to join, the question is not asked again. */

@@ -78,7 +78,8 @@ static bool begin(struct report *report)
         (void)report_show_kinds(report, SHOWN, NULL);
         return false;
     }
-    const struct request_kind *kind = catalogue_find_request(catalogue, report->kind_id);
+    const struct request_kind *kind =
+        catalogue_find_offered(catalogue, report->kind_id, origin->station);
     if (kind != NULL && poster_offers(kind, origin->station)) {
         report->form = (struct phone_form){.html = html,
                                            .station = origin->station,

@@ -37,7 +37,8 @@ void station_put_crisis(struct station_visit *page, enum crisis crisis)
 {
     struct html *html = &page->visit.html;
     const struct crisis_help *help = crisis_find_help(crisis);
-    const char *phone = staffing_find_phone(page->catalogue, page->visit.station, html->now).number;
+    struct desk_phone desk = staffing_find_phone(page->catalogue, page->visit.station, html->now);
+    const char *phone = desk.is_unanswered ? "" : desk.number;
     html_write(html, "<section id=\"crisis\" class=\"crisis stack close %s\"><h2>%s</h2>",
                help->is_red ? "bad" : "calm", SAY(page, help->title));
     put_lines(page, help);

@@ -137,6 +137,11 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     const struct search_hit *hits = search_ask(search, &question, html->arena, &hits_n);
     search_destroy(search);
     const struct search_item *items = list_items(page, &items_n);
+    bool has_hours = false;
+    for (size_t i = 0; i < hits_n && i < HITS_MAX; i++) {
+        has_hours = has_hours || (hits[i].function == FUNCTION_HOURS && !hits[i].is_only_related);
+    }
+    html_notice(html, "good", has_hours ? SAY_TEXT(page, page->visit.station->hours) : NULL);
     for (size_t i = 0; i < hits_n && listed < HITS_MAX; i++) {
         const struct search_item *item =
             hits[i].function == FUNCTION_NONE
@@ -164,7 +169,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     }
     if (listed > 0) {
         station_end_rows(page);
-    } else if (!is_crisis) {
+    } else if (!is_crisis && !has_hours) {
         html_notice(&page->visit.html, "warn", SAY(page, MSG_STATION_PAGE_NOTHING_FOUND));
     }
     station_begin_rows(page, NULL);

@@ -8,7 +8,10 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
+#include "core/content/diff/shared.h"
 #include "core/i18n/opening_words.h"
+#include "features/studio/object_batch.h"
+#include "features/studio/object_scope.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
@@ -18,7 +21,7 @@
 #include "hub/web/preview/preview.h"
 
 #define FORM_ID "editor"
-#define SHARED "shared"     /* the field that makes a new object one for all stations */
+#define SHARED "shared"     /* the field that makes an object or a change one for all stations */
 #define AS_NEW "as_new"     /* the page has said that the object is gone, and will be made anew */
 #define CHECKED "checked"   /* in the query: the page shows the form's problems */
 #define WARNED "warned"     /* the field that names the warnings which the page has shown */
@@ -238,6 +241,30 @@ static void put_week(const struct sheet *sheet, struct html *html)
                sheet->station, html_say(html, MSG_HOURS_TITLE));
 }
 
+static void put_scope(const struct editor_place *place, const struct sheet *sheet,
+                      struct html *html)
+{
+    const json_t *content = objects_content(sheet->studio);
+    const json_t *name = json_object_get(copy_object(content, "station", sheet->station), "name");
+    bool is_shared = values_get(sheet->values, SHARED)[0] != '\0';
+    enum msg line = shared_find_own(content, sheet->station, place->id) != NULL ? MSG_SHARED_HAS_OWN
+                    : shared_is_declined(content, sheet->station, place->id)
+                        ? MSG_SHARED_DECLINED_LINE
+                        : MSG_SHARED_HERE_LINE;
+    html_write(html, "<div class=\"body stack close\">");
+    if (objects_may_edit_everywhere(sheet->studio)) {
+        html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
+                   html_say(html, MSG_SHARED_WHICH));
+        html_choose(html, (struct web_choice){
+                              html_say(html, MSG_SHARED_ONLY_HERE, json_text(name, html->lang)),
+                              VALUES_PREFIX SHARED, "", .is_chosen = !is_shared});
+        html_choose(html, (struct web_choice){html_say(html, MSG_SHARED_EVERYWHERE),
+                                              VALUES_PREFIX SHARED, "1", .is_chosen = is_shared});
+        html_write(html, "</div></fieldset>");
+    }
+    html_write(html, "<p class=\"small\">%s</p></div>\n", html_say(html, line));
+}
+
 static void put_form(const struct editor_place *place, struct sheet *sheet, struct html *html,
                      struct web_draft draft)
 {
@@ -267,6 +294,9 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     if (sheet->kind == CONTENT_STATION &&
         objects_may_edit_key(sheet->studio, sheet->kind, "week")) {
         put_week(sheet, html);
+    }
+    if (!sheet->is_new && objects_can_split(sheet->studio, place->kind, place->id)) {
+        put_scope(place, sheet, html);
     }
     sheet_put_front(sheet, html);
     put_reach(place, sheet, html);
@@ -328,9 +358,10 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                "\" name=\"do\" value=\"check\" hidden></button>"
                "%s</div></div>\n",
                make_buttons(html, true));
-    bool is_for_all = sheet->is_new
-                          ? find_section(place)->scope == SCOPE_ALL || place->kind == CONTENT_TEXT
-                          : place->entry.is_shared;
+    bool is_for_all =
+        sheet->is_new
+            ? find_section(place)->scope == SCOPE_ALL || place->kind == CONTENT_TEXT
+            : place->entry.is_shared && !objects_can_split(sheet->studio, place->kind, place->id);
     if (place->page == EDITOR_EDIT && !place->is_found) {
         html_outcome(html, "warn", html_say(html, MSG_EDITOR_GONE_MEANWHILE));
     } else if (is_for_all && store_catalogue(html->store)->stations_len > 1) {

@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
+#include "core/content/diff/shared.h"
+#include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
@@ -214,6 +216,16 @@ static struct markup make_tag(struct html *html, bool is_shown, const char *colo
                     : MARKUP("");
 }
 
+static enum msg name_sharing(const struct editor_place *place, const struct object_entry *entry)
+{
+    const json_t *content = objects_content(place->sitting->studio);
+    const char *station = place->sitting->station;
+    return place->kind != CONTENT_REQUEST || !entry->is_shared    ? MSG_EDITOR_IS_SHARED
+           : shared_find_own(content, station, entry->id) != NULL ? MSG_SHARED_IS_REPLACED
+           : shared_is_declined(content, station, entry->id)      ? MSG_SHARED_IS_DECLINED
+                                                                  : MSG_EDITOR_IS_SHARED;
+}
+
 static void put_row(const struct editor_place *place, struct html *html,
                     const struct object_entry *entry, const char *icon, const char *summary)
 {
@@ -233,7 +245,7 @@ static void put_row(const struct editor_place *place, struct html *html,
                make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),
                make_tag(html, entry->state == OBJECT_CHANGED, "yellow", MSG_EDITOR_IS_CHANGED),
                make_tag(html, entry->homes != 0, "green", MSG_EDITOR_IS_ON_HOME),
-               make_tag(html, entry->is_shared, "blue", MSG_EDITOR_IS_SHARED),
+               make_tag(html, entry->is_shared, "blue", name_sharing(place, entry)),
                html_some(html, "<small>%s</small>", summary),
                may_copy ? markup_button(html, copy) : MARKUP(""));
 }

@@ -1,6 +1,10 @@
 /* The page that asks whether to retire an object, and says what goes with it. */
+#include "features/studio/object_scope.h"
+#include "hub/form/form.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
+
+#define EVERYWHERE "everywhere" /* A shared form goes at every station. */
 
 enum { NOT_FOUND = 404 };
 
@@ -37,8 +41,11 @@ enum counter_next editor_show_retire(const struct editor_place *place)
         counter_refuse(turn, NOT_FOUND, MSG_EDITOR_NO_SUCH);
         return COUNTER_ANSWERS;
     }
+    const struct studio *studio = place->sitting->studio;
+    bool is_everywhere = turn_query(turn, EVERYWHERE) != NULL;
     struct object_retirement retirement =
-        objects_try_retire(place->sitting->studio, place->kind, place->id, turn->lang, turn->arena);
+        (is_everywhere ? objects_try_retire_everywhere : objects_try_retire)(
+            studio, place->kind, place->id, turn->lang, turn->arena);
     frame_begin(turn, &html, place_kind_title(place), "editing column");
     place_begin_head(place, &html, place_link(place, EDITOR_EDIT, place->id), place->entry.name,
                      text_fmt(turn->arena, turn->lang, MSG_EDITOR_RETIRE_ASK, place->entry.name));
@@ -54,10 +61,19 @@ enum counter_next editor_show_retire(const struct editor_place *place)
     if (retirement.obstacles.n == 0) {
         html_form(&html, arena_printf(turn->arena, COUNTER_CONTENT "/%s", turn->rest), "retire");
         html_hidden(&html, "station", place->sitting->station);
+        html_hidden(&html, EVERYWHERE, is_everywhere ? "1" : "");
         html_submit(&html, html_say(&html, MSG_EDITOR_RETIRE_DO), "primary");
     }
     html_button(&html, (struct web_button){html_say(&html, MSG_EDITOR_KEEP),
                                            .href = place_address(place, EDITOR_LIST, "")});
+    if (!is_everywhere && objects_can_split(studio, place->kind, place->id) &&
+        objects_may_edit_everywhere(studio)) {
+        const char *address = place_address(place, EDITOR_RETIRE, place->id);
+        html_button(&html,
+                    (struct web_button){
+                        html_say(&html, MSG_SHARED_RETIRE_EVERYWHERE), .classes = "plain end",
+                        .href = counter_add_query(turn->arena, address, EVERYWHERE "=1")});
+    }
     html_write(&html, "</footer></div>\n");
     return frame_end(turn, &html);
 }
@@ -65,10 +81,15 @@ enum counter_next editor_show_retire(const struct editor_place *place)
 enum counter_next editor_take_retire(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    if (place->is_found &&
-        objects_retire(place->sitting->studio, place->kind, place->id, turn->lang, turn->arena)
-                .obstacles.n > 0) {
-        return turn_go(turn, place_link(place, EDITOR_RETIRE, place->id));
+    bool is_everywhere =
+        form_take_pasted(turn->request->form, EVERYWHERE, false, turn->arena)[0] != '\0';
+    if (place->is_found && (is_everywhere ? objects_retire_everywhere
+                                          : objects_retire)(place->sitting->studio, place->kind,
+                                                            place->id, turn->lang, turn->arena)
+                                   .obstacles.n > 0) {
+        const char *link = place_link(place, EDITOR_RETIRE, place->id);
+        return turn_go(turn, is_everywhere ? counter_add_query(turn->arena, link, EVERYWHERE "=1")
+                                           : link);
     }
     return place_go_on(place, true);
 }

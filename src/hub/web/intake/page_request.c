@@ -155,7 +155,8 @@ enum counter_next intake_answer_request(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     const char *path = arena_printf(turn->arena, "/new/request/%s", turn->rest);
-    const struct request_kind *kind = catalogue_find_request(intake.catalogue, turn->rest);
+    const struct request_kind *kind =
+        catalogue_find_offered(intake.catalogue, turn->rest, intake.call.station);
     if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind) ||
         is_following(&intake, kind)) {
         return intake_answer_withdrawn(&intake, path);

@@ -117,8 +117,8 @@ static void put_delays(const struct request_view *view, const struct web_draft *
     struct html *html = view->html;
     begin_choices(html, MSG_COUNTER_UNTIL);
     for (int i = 0; i < DELAYS; i++) {
-        instant until = times_delayed(&store_catalogue(html->store)->calendar, view->summary.due_at,
-                                      times_delays[i], html->now);
+        instant until = times_delayed(store_catalogue(html->store), view->summary.station,
+                                      view->summary.due_at, times_delays[i], html->now);
         put_number(html, draft, "number", until, -1,
                    text_moment(html->arena, html->lang, until, html->now));
     }

@@ -1,12 +1,14 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/name.h"
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
+#include "hub/web/editing.h"
 #include "hub/web/health/findings.h"
 #include "hub/web/today/today.h"
 
@@ -57,17 +59,41 @@ static instant find_relief(const struct html *html, const char *station, const c
     return first;
 }
 
+static const char *say_staffing(const struct html *html, const struct station *station)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    struct staffing staffing = staffing_find(catalogue, station, html->now);
+    const char *state = html_say(html, staffing.is_there ? MSG_CALL_STAFFED : MSG_CALL_EMPTY);
+    instant at = staffing.changes_at;
+    if (staffing.is_there && at != 0) {
+        state = html_say(html, MSG_HOURS_DUTY_UNTIL,
+                         text_moment(html->arena, html->lang, at, html->now));
+        at = staffing_find(catalogue, station, at).changes_at;
+    }
+    return at != 0 ? html_say(html, MSG_HOURS_DUTY_NEXT, state,
+                              text_moment(html->arena, html->lang, at, html->now))
+                   : state;
+}
+
 void today_put_duty(const struct turn *turn, struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     const char *station =
         turn->member.station[0] != '\0' ? turn->member.station : turn->session->station;
     const char *now = NULL, *next = NULL;
+    struct markup link = {0};
     if (catalogue != NULL && catalogue->stations_len > 0) {
         station = station[0] != '\0' ? station : catalogue->stations[0].id;
         const char *names = name_duties(html, station, html->now);
         instant relief = find_relief(html, station, names);
         now = names[0] != '\0' ? html_say(html, MSG_WEB_DUTY_NOW, names) : NULL;
+        const struct station *found = catalogue_find_station(catalogue, station);
+        if (found != NULL && found->week != NULL) {
+            now = now != NULL ? now : say_staffing(html, found);
+            link = html_some(html, " <a href=\"" COUNTER_ROOT HOURS_PAGE "?station=%s\">%s</a>",
+                             turn->member.role == MEMBER_HEAD ? station : NULL,
+                             html_say(html, MSG_HOURS_CHANGE));
+        }
         if (relief != 0) {
             const char *when = day_of_instant(relief) == day_of_instant(html->now)
                                    ? text_clock(html->arena, relief)
@@ -75,8 +101,8 @@ void today_put_duty(const struct turn *turn, struct html *html)
             next = html_say(html, MSG_WEB_DUTY_NEXT, when, name_duties(html, station, relief));
         }
     }
-    html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s</p>", now,
-               now != NULL && next != NULL ? " · " : "", next);
+    html_write(html, "<p class=\"small end\" id=\"duty\" data-live>%s%s%s%s</p>", now,
+               now != NULL && next != NULL ? " · " : "", next, link);
 }
 
 /* ---- sessions ---- */

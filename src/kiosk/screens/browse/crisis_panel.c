@@ -92,7 +92,7 @@ static const char *complete_note(const struct canvas *canvas, enum msg note, con
         if (phone.duty != NULL) {
             *lead = TF(canvas, MSG_CRISIS_ALSO_NAMED, canvas_text(canvas, phone.duty->name));
         }
-        return phone.number;
+        return phone.is_unanswered ? "" : phone.number;
     }
     if (note == MSG_CRISIS_HERE) {
         const char *area = station != NULL ? canvas_text(canvas, station->area) : "";

@@ -73,6 +73,7 @@ static const struct action function_actions[FUNCTION_COUNT] = {
     [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},
     [FUNCTION_SUPPLIES] = {ACT_GO, SCREEN_SUPPLIES, ""},
     [FUNCTION_MY_DATA] = {ACT_GO, SCREEN_MY_DATA, ""},
+    [FUNCTION_HOURS] = {ACT_GO, SCREEN_OPENING, ""},
 };
 
 bool found_is_opened_by(const struct app *app, const struct action *action)
@@ -110,7 +111,11 @@ static enum msg function_title(const struct app *app, enum search_function funct
 static const char *function_line(const struct canvas *canvas, enum search_function function)
 {
     const struct visit *visit = &canvas->app->visit;
+    const struct station *station =
+        catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
     switch (function) {
+    case FUNCTION_HOURS:
+        return station != NULL ? canvas_text(canvas, station->hours) : "";
     case FUNCTION_TICKETS:
         return T(canvas, MSG_SEARCH_TICKETS_LINE);
     case FUNCTION_LOUDER:

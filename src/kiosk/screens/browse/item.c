@@ -95,8 +95,9 @@ static void put_desk(const struct canvas *canvas, struct column *column)
 {
     struct desk_phone phone = desk_phone(canvas->app);
     if (phone.number[0] != '\0') {
-        column_banner(column, &(struct banner){TONE_BLUE, "phone",
-                                               TF(canvas, MSG_ITEM_ASK_DESK, phone.number), NULL});
+        column_banner(column, &(struct banner){
+                                  TONE_BLUE, "phone", TF(canvas, MSG_ITEM_ASK_DESK, phone.number),
+                                  phone.is_unanswered ? T(canvas, MSG_CALL_EMPTY) : NULL});
     }
     written_put_message(canvas, column);
 }
@@ -199,7 +200,7 @@ const struct screen screen_service = {
 
 static const struct request_kind *kind_of(const struct app *app)
 {
-    return catalogue_find_request(app->setup.catalogue, app_location(app)->ref);
+    return catalogue_find_offered(app->setup.catalogue, app_location(app)->ref, app->setup.station);
 }
 
 static void put_promises(const struct canvas *canvas, const struct request_kind *kind,
@@ -212,9 +213,11 @@ static void put_promises(const struct canvas *canvas, const struct request_kind 
             !promise_holds(canvas->app, &kind->urgencies[i])) {
             continue;
         }
-        facts[n++] = (struct fact){.icon = "clock",
-                                   .label = canvas_text(canvas, kind->urgencies[i].name),
-                                   .value = canvas_text(canvas, kind->urgencies[i].promise)};
+        facts[n++] =
+            (struct fact){.icon = "clock",
+                          .label = canvas_text(canvas, kind->urgencies[i].name),
+                          .value = promise_say(canvas->app, canvas->arena,
+                                               canvas_text(canvas, kind->urgencies[i].promise))};
     }
     if (n == 0) {
         return;
@@ -266,14 +269,15 @@ static void view_request(const struct app *app, struct canvas *canvas)
     };
     chrome_bottom(canvas, &rest, &go, 1);
     chrome_hero(canvas, &rest,
-                &(struct page_hero){.eyebrow = kind->is_confidential ? own : NULL,
-                                    .title = name,
-                                    /* What the line promises nobody can hear of now. */
-                                    .line = app->link.is_refused ? T(canvas, MSG_REFUSED_LINE)
-                                            : !promise_holds_for_kind(app, kind)
-                                                ? promise_text_warning(canvas)
-                                                : canvas_text(canvas, kind->line),
-                                    .icon = kind->icon});
+                &(struct page_hero){
+                    .eyebrow = kind->is_confidential ? own : NULL,
+                    .title = name,
+                    /* What the line promises nobody can hear of now. */
+                    .line = app->link.is_refused ? T(canvas, MSG_REFUSED_LINE)
+                            : !promise_holds_for_kind(app, kind)
+                                ? promise_text_warning(canvas)
+                                : promise_say(app, canvas->arena, canvas_text(canvas, kind->line)),
+                    .icon = kind->icon});
     chrome_column(canvas, rest, "list.request", name, body_request);
 }
 
@@ -430,8 +434,8 @@ static void put_leads(const struct canvas *canvas, struct column *column, const 
 static void put_passage(const struct canvas *canvas, struct column *column,
                         const struct page_section *section)
 {
-    const struct request_kind *kind =
-        catalogue_find_request(canvas->app->setup.catalogue, section->request);
+    const struct request_kind *kind = catalogue_find_offered(
+        canvas->app->setup.catalogue, section->request, canvas->app->setup.station);
     column_card(canvas, column, canvas_text(canvas, section->heading),
                 canvas_text(canvas, section->body));
     if (kind == NULL || kind->visitors == 0) {

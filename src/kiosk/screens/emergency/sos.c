@@ -73,7 +73,7 @@ static enum msg find_unreached_hint(const struct app *app)
     }
 }
 
-struct banner sos_message(const struct canvas *canvas)
+static struct banner tell_state(const struct canvas *canvas)
 {
     const struct app *app = canvas->app;
     const struct alert *alert = &app->model.alert;
@@ -107,6 +107,19 @@ struct banner sos_message(const struct canvas *canvas)
     return (struct banner){.tone = TONE_RED,
                            .title = T(canvas, MSG_SOS_UNREACHED),
                            .line = T(canvas, find_unreached_hint(app))};
+}
+
+/* While the alarm is open, the last line of each hint says to call the duty phone. */
+struct banner sos_message(const struct canvas *canvas)
+{
+    struct banner banner = tell_state(canvas);
+    if (canvas->app->model.alert.own->closed_at == 0 && desk_phone(canvas->app).is_unanswered) {
+        const char *end = strrchr(banner.line, '\n');
+        banner.line = arena_printf(
+            canvas->arena, "%.*s%s", end != NULL ? (int)(end + 1 - banner.line) : 0, banner.line,
+            T(canvas, banner.tone == TONE_GOOD ? MSG_HOURS_SOS_NUMBERS : MSG_HOURS_SOS_CALL));
+    }
+    return banner;
 }
 
 /* ---- the screen ---- */
@@ -148,6 +161,11 @@ static struct banner find_message(const struct canvas *canvas)
     if (app->visit.sos.has_failed || !is_possible(app)) {
         return (struct banner){
             .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_CANNOT)};
+    }
+    if (app->model.alert.own == NULL && desk_phone(app).is_unanswered) {
+        return (struct banner){.tone = TONE_RED,
+                               .title = T(canvas, MSG_HOURS_SOS_NOBODY),
+                               .line = T(canvas, MSG_HOURS_SOS_THEN)};
     }
     if (app->model.alert.own == NULL) {
         return (struct banner){
@@ -297,9 +315,12 @@ static void take_back_promise(struct app *app, struct effects *effects)
     if (!(speak_is_on(app) && app_location(app)->screen == SCREEN_SOS) &&
         !clerk_is_in(&app->visit.staff.clerk)) {
         struct arena arena = {0};
-        speak_passing(app,
-                      text_fmt(&arena, app->visit.lang, MSG_SOS_NOT_COMING, desk_phone(app).number),
-                      app->visit.lang, effects);
+        speak_passing(
+            app,
+            desk_phone(app).is_unanswered
+                ? text_get(app->visit.lang, MSG_HOURS_SOS_NOT_COMING)
+                : text_fmt(&arena, app->visit.lang, MSG_SOS_NOT_COMING, desk_phone(app).number),
+            app->visit.lang, effects);
         arena_fini(&arena);
     }
 }

@@ -272,6 +272,9 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
     if (panel->about != NULL && !alarm_has_place(panel->about, canvas->app->setup.catalogue)) {
         drop_part(&stacks[len - 1], PART_ADDRESS);
     }
+    if (desk_phone(canvas->app).is_unanswered) {
+        drop_part(&stacks[0], PART_PHONE);
+    }
     put_buttons(canvas, &stacks[0].box, panel);
     for (int i = 0; i < len; i++) {
         struct painter painter = {canvas, widget_dry(&canvas->ui), all_sizes};

@@ -148,7 +148,9 @@ static void put_way(const struct canvas *canvas, struct column *column,
     const char *due = answers_due_words(canvas, kind);
     if (due && n > 0 && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
         facts[n++] = (struct fact){
-            .icon = "clock", .label = canvas_text(canvas, urgency->promise), .value = due};
+            .icon = "clock",
+            .label = promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise)),
+            .value = due};
     }
     if (n > 0) {
         column_facts_if_room(column, FACTS_BESIDE, facts, n);

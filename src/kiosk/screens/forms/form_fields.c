@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 
 /* The questions of a form, as they are put: one function for each kind of field. */
@@ -45,7 +46,9 @@ static const char *option_line(const struct canvas *canvas, const struct request
     }
     const struct urgency *urgency = which >= 0 ? &kind->urgencies[which] : NULL;
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
-    return due && urgency->term.unit != TERM_SAME_DAY ? canvas_text(canvas, urgency->promise) : due;
+    return due && urgency->term.unit != TERM_SAME_DAY
+               ? promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise))
+               : due;
 }
 
 void form_details_put(const struct canvas *canvas, struct column *column, const struct field *field,

@@ -139,7 +139,9 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
     if (due && !kind->wording.is_untimed) {
-        add_line(canvas, lines, "clock", canvas_text(canvas, urgency->promise), due, EDIT_NONE);
+        add_line(canvas, lines, "clock",
+                 promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise)),
+                 due, EDIT_NONE);
     }
 }
 

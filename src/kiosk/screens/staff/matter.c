@@ -303,8 +303,8 @@ static void put_delays(const struct canvas *canvas, struct column *column)
     struct choice *choices = arena_array(canvas->arena, DELAYS, sizeof *choices);
     for (int i = 0; i < DELAYS; i++) {
         instant until =
-            times_delayed(&app->setup.catalogue->calendar, app->visit.staff.clerk.one.due_at,
-                          times_delays[i], app->setup.now);
+            times_delayed(app->setup.catalogue, app->setup.station,
+                          app->visit.staff.clerk.one.due_at, times_delays[i], app->setup.now);
         choices[i] = last_choice(canvas, "delay", times_delays[i],
                                  text_moment(canvas->arena, canvas->lang, until, app->setup.now));
     }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/content/catalogue/staffing.h"
 #include "kiosk/app/screen.h"
 #include "service/staff_api/day.h"
 
@@ -23,8 +24,10 @@ static bool is_due(const struct app *app)
     instant now = app->setup.now;
     int32_t second = second_of_instant(now);
     return station && station->desk_printer_uri[0] != '\0' && app->setup.store &&
-           !app->setup.has_lost_time && !app->link.is_refused && second >= station->desk.opens_s &&
-           second < station->desk.closes_s;
+           !app->setup.has_lost_time && !app->link.is_refused &&
+           (station->week != NULL
+                ? staffing_is_there_between(app->setup.catalogue, station, now, now + 1)
+                : second >= station->desk.opens_s && second < station->desk.closes_s);
 }
 
 /* One whose printer is out of reach keeps the sheet until it hears that another one was faster. */

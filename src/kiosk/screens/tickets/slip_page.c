@@ -7,6 +7,7 @@
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
+#include "kiosk/app/promise.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
@@ -138,10 +139,10 @@ static void fill_request(const struct app *app, const struct intent *intent,
             catalogue_promise(app->setup.catalogue, kind->id, intent->file.urgency);
         bool is_kept = app->visit.submission.is_recalled &&
                        ticket_find_limit(&app->visit.lookup.ticket).is_contacted;
-        out->when =
-            (struct slip_field){is_kept || text_is_empty(promise) ? text_get(lang, MSG_RESULT_DUE)
-                                                                  : words(lang, promise),
-                                text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
+        out->when = (struct slip_field){is_kept || text_is_empty(promise)
+                                            ? text_get(lang, MSG_RESULT_DUE)
+                                            : promise_say(app, arena, words(lang, promise)),
+                                        text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
     }
     if (request_is_discreet(app->setup.catalogue, kind)) {
         return;

@@ -16,6 +16,11 @@ yizhan_test(test_editor_sections REPEATS SOURCES test_sections.c bench.c filled.
 yizhan_test_seconds(30 test_editor_sections)
 yizhan_long_tests(test_counter_editor test_editor_merge test_editor_sections)
 
+add_test(NAME counter_hours
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_hours.py)
+set_tests_properties(counter_hours PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(counter_hours)
+
 add_test(NAME counter_timetable
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_timetable.py)
 set_tests_properties(counter_timetable PROPERTIES

@@ -524,10 +524,11 @@ static void test_rights_and_wrong_addresses(void)
 
     /* Shared forms are a station's own as long as no other station has a kiosk. */
     db_run(store_db(home.world.hub.store), "UPDATE kiosk SET station = 'riverside'", "");
-    go(&head, "/content/request");
+    go(&head, "/content/subject");
     CHECK(says(&head, text_get(LANG_ZH, MSG_EDITOR_SHARED_NOT_YOURS)));
     go(&head, "/content/request/edit/road");
-    CHECK_INT(head.status, FORBIDDEN);
+    CHECK(says(&head, text_get(LANG_ZH, MSG_SHARED_HERE_LINE)));
+    CHECK(!says(&head, text_get(LANG_ZH, MSG_SHARED_EVERYWHERE)));
     go(&head, "/content/request/copy/road");
     CHECK_INT(head.status, OK_PAGE);
     db_run(store_db(home.world.hub.store), "UPDATE kiosk SET station = 'demo'", "");

@@ -1,0 +1,32 @@
+#include "core/content/catalogue/unkept.h"
+
+#include "core/content/catalogue/staffing.h"
+#include "core/i18n/text.h"
+
+const char *unkept_say(const struct catalogue *catalogue, const struct station *station,
+                       const struct request_kind *kind, instant now, enum lang lang,
+                       struct arena *arena)
+{
+    if (kind->visitors == 0 || kind->wording.is_untimed || !request_is_offered(kind, station->id)) {
+        return NULL;
+    }
+    struct catalogue ordinary = *catalogue;
+    ordinary.calendar = (struct calendar){0};
+    day_number today = day_of_instant(now);
+    instant monday = instant_of_day(today - (day_number)weekday_of_day(today), 0);
+    const struct term answer = {.unit = TERM_HOURS, .n = kind->answer_hours};
+    for (const struct urgency *one = kind->urgencies; one < kind->urgencies + kind->urgencies_len;
+         one++) {
+        instant at =
+            one->is_danger ? 0 : staffing_find_unkept(&ordinary, station, &one->term, monday);
+        if (at == 0 && answer.n > 0) {
+            at = staffing_find_unkept(&ordinary, station, &answer, monday);
+        }
+        if (at != 0) {
+            return text_fmt(arena, lang, MSG_HOURS_UNKEPT, text_in(kind->name, lang),
+                            text_in(one->promise, lang), text_weekday(lang, at),
+                            text_clock(arena, at));
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,13 @@
+/* Warns of promises in plain hours that a station's week cannot keep. */
+#ifndef CORE_CONTENT_CATALOGUE_UNKEPT_H
+#define CORE_CONTENT_CATALOGUE_UNKEPT_H
+
+#include "core/content/catalogue/catalogue.h"
+
+/* Returns a sentence about the form's first such promise in an ordinary week, or NULL. A danger to
+ * life is left out: it raises an alarm at every hour, and nobody should be advised to soften it. */
+const char *unkept_say(const struct catalogue *catalogue, const struct station *station,
+                       const struct request_kind *kind, instant now, enum lang lang,
+                       struct arena *arena);
+
+#endif

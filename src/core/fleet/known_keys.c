@@ -1,0 +1,28 @@
+#include "core/fleet/known_keys.h"
+
+#include <stdio.h>
+
+#include "base/str.h"
+
+#define PREFIX "content_keys."
+
+enum { NAME_SIZE = sizeof PREFIX + KIOSK_ID_SIZE, DIGITS_SIZE = 24 };
+
+enum status known_keys_keep(struct store *store, const char *kiosk, size_t known)
+{
+    char name[NAME_SIZE], digits[DIGITS_SIZE];
+    (void)snprintf(name, sizeof name, PREFIX "%s", kiosk);
+    (void)snprintf(digits, sizeof digits, "%zu", known);
+    return known == known_keys_read(store, kiosk) ? OK : store_meta_set(store, name, digits);
+}
+
+size_t known_keys_read(struct store *store, const char *kiosk)
+{
+    char name[NAME_SIZE], digits[DIGITS_SIZE];
+    int64_t known = 0;
+    (void)snprintf(name, sizeof name, PREFIX "%s", kiosk);
+    return store_meta_get(store, name, digits, sizeof digits) &&
+                   str_to_int(digits, 0, INT32_MAX, &known)
+               ? (size_t)known
+               : 0;
+}

@@ -1,0 +1,283 @@
+#include "features/studio/impact.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/unkept.h"
+#include "core/content/diff/later_keys.h"
+#include "core/fleet/known_keys.h"
+#include "core/fleet/manage.h"
+#include "core/fleet/name.h"
+#include "core/i18n/text.h"
+#include "core/store/internal.h"
+#include "features/escalation/content.h"
+
+struct survey {
+    const struct studio *studio;
+    struct store *store;
+    const struct catalogue *before, *after;
+    struct arena *arena;
+    enum lang lang;
+    const struct impact_note **tail;
+};
+
+#define SAY(survey, ...) text_fmt((survey)->arena, (survey)->lang, __VA_ARGS__)
+
+static void add_note(struct survey *survey, const char *label, const char *line)
+{
+    struct impact_note *note = arena_alloc(survey->arena, sizeof *note);
+    *note = (struct impact_note){label, line, NULL};
+    *survey->tail = note;
+    survey->tail = &note->next;
+}
+
+static const char *join(const struct survey *survey, const char *list, const char *more)
+{
+    return list == NULL ? more
+                        : text_join(survey->arena, survey->lang, (const char *[]){list, more}, 2);
+}
+
+static bool is_form(const struct thing *thing)
+{
+    return thing_kind(thing) == CONTENT_REQUEST || thing_kind(thing) == CONTENT_JOT;
+}
+
+static bool edits_station(const struct studio *studio, const char *key)
+{
+    const struct thing thing = {"station", studio->station, "", key};
+    return edits_find(studio->edits, &thing) < json_array_size(studio->edits);
+}
+
+/* ---- other stations ---- */
+
+static bool reaches(const struct survey *survey, const struct edit *edit, const char *station)
+{
+    const char *whose = edit_station(survey->studio->copy, edit);
+    if (whose == NULL || whose[0] != '\0' || str_equal(station, survey->studio->station) ||
+        !edits_tell_of(survey->studio->edits, edit)) {
+        return false;
+    }
+    const struct request_kind *form =
+        is_form(&edit->thing) ? catalogue_find_request(survey->before, edit->thing.id) : NULL;
+    return form == NULL || request_is_offered(form, station);
+}
+
+static void list_stations(const struct survey *survey, struct impact *impact)
+{
+    const struct studio *studio = survey->studio;
+    const char *id;
+    json_t *name;
+    impact->stations =
+        arena_array(survey->arena, json_object_size(studio->stations), sizeof(const char *));
+    json_object_foreach(studio->stations, id, name)
+    {
+        for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+            struct edit edit = edit_at(studio->edits, i);
+            if (reaches(survey, &edit, id)) {
+                impact->stations[impact->stations_len++] = arena_strdup(survey->arena, id);
+                break;
+            }
+        }
+    }
+}
+
+static void note_stations(struct survey *survey, const struct impact *impact)
+{
+    const char *names = NULL;
+    for (size_t i = 0; i < impact->stations_len; i++) {
+        const json_t *name = json_object_get(survey->studio->stations, impact->stations[i]);
+        names = join(survey, names, json_text(name, survey->lang));
+    }
+    if (names != NULL) {
+        add_note(survey, SAY(survey, MSG_SHARED_OTHERS_CHANGE, names),
+                 text_get(survey->lang, MSG_SHARED_OTHERS_CHANGE_LINE));
+    }
+}
+
+/* ---- alarms ---- */
+
+enum alarm_level { LEVEL_NONE, LEVEL_URGENT, LEVEL_DANGER };
+
+/* Returns the level of one urgency of the form, or with -1 its highest. The form may be NULL. */
+static enum alarm_level find_level(const struct survey *survey, const struct catalogue *catalogue,
+                                   const struct request_kind *form, int32_t only)
+{
+    const struct escalation *settings =
+        catalogue_find_escalation(catalogue, survey->studio->station);
+    enum alarm_level highest = LEVEL_NONE;
+    for (size_t i = 0; form != NULL && i < form->urgencies_len; i++) {
+        enum alarm_level level = form->urgencies[i].is_danger ? LEVEL_DANGER
+                                 : escalation_is_urgent(settings, &form->urgencies[i])
+                                     ? LEVEL_URGENT
+                                     : LEVEL_NONE;
+        highest = (only < 0 || (size_t)only == i) && level > highest ? level : highest;
+    }
+    return highest;
+}
+
+static const char *name_silenced(const struct survey *survey, const struct request_kind *was,
+                                 const struct request_kind *now)
+{
+    const char *names = NULL;
+    for (const struct field *field = was->fields; field < was->fields + was->fields_len; field++) {
+        const struct field *kept = now != NULL ? request_find_field(now, field->id) : NULL;
+        for (size_t i = 0; i < field->options_len; i++) {
+            const struct option *old = &field->options[i];
+            const struct option *same = kept != NULL ? field_find_option(kept, old->id) : NULL;
+            enum alarm_level level = same != NULL && same->urgency >= 0
+                                         ? find_level(survey, survey->after, now, same->urgency)
+                                         : LEVEL_NONE;
+            if (old->urgency >= 0 &&
+                level < find_level(survey, survey->before, was, old->urgency)) {
+                names = join(survey, names, text_in(old->name, survey->lang));
+            }
+        }
+    }
+    return names;
+}
+
+static void note_alarms(struct survey *survey, const struct request_kind *was)
+{
+    const char *station = survey->studio->station, *name = text_in(was->name, survey->lang);
+    if (!catalogue_is_for(was->station, station)) {
+        return;
+    }
+    /* A shared form that is not offered here can still be changed for the other stations. */
+    const struct request_kind *now = request_is_offered(was, station)
+                                         ? catalogue_find_offered(survey->after, was->id, station)
+                                         : catalogue_find_request(survey->after, was->id);
+    now = now != NULL ? now : catalogue_find_offered(survey->after, was->replaces, station);
+    const char *answers = name_silenced(survey, was, now);
+    if (answers != NULL ||
+        find_level(survey, survey->after, now, -1) < find_level(survey, survey->before, was, -1)) {
+        add_note(survey,
+                 answers != NULL ? SAY(survey, MSG_SHARED_ANSWERS_SILENT, name, answers)
+                                 : SAY(survey, MSG_SHARED_FORM_SILENT, name),
+                 text_get(survey->lang, MSG_SHARED_SILENT_LINE));
+    }
+}
+
+/* ---- promises ---- */
+
+/* New hours are held against every form. Otherwise only what the draft brings about is named. */
+static void note_promises(struct survey *survey)
+{
+    enum { NAMED_MAX = 3 };
+    const struct studio *studio = survey->studio;
+    const struct station *was = catalogue_find_station(survey->before, studio->station);
+    const struct station *now = catalogue_find_station(survey->after, studio->station);
+    const char *others = NULL;
+    size_t n = 0;
+    for (size_t i = 0; was != NULL && now != NULL && i < survey->after->requests_len; i++) {
+        const struct request_kind *form = &survey->after->requests[i];
+        const struct request_kind *old = catalogue_find_request(survey->before, form->id);
+        const char *sentence =
+            unkept_say(survey->after, now, form, studio->now, survey->lang, survey->arena);
+        const char *known =
+            sentence != NULL && old != NULL && !edits_station(studio, "week")
+                ? unkept_say(survey->before, was, old, studio->now, survey->lang, survey->arena)
+                : NULL;
+        if (sentence == NULL || (known != NULL && str_equal(known, sentence))) {
+            continue;
+        }
+        if (n++ < NAMED_MAX) {
+            add_note(survey, sentence,
+                     n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : NULL);
+        } else {
+            others = join(survey, others, text_in(form->name, survey->lang));
+        }
+    }
+    if (others != NULL) {
+        add_note(survey, text_get(survey->lang, MSG_HOURS_UNKEPT_OTHERS),
+                 arena_strdup(survey->arena, others));
+    }
+}
+
+/* ---- older kiosks ---- */
+
+static bool lacks_key(struct store *store, const char *kiosk, const char *key)
+{
+    for (size_t i = known_keys_read(store, kiosk); i < later_keys_count(); i++) {
+        if (str_equal(later_key_at(i)->path, key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_kiosks(struct survey *survey, const char *key, enum msg line)
+{
+    const struct studio *studio = survey->studio;
+    struct kiosk_health *kiosks = NULL;
+    const char *names = NULL;
+    /* Only the hub knows the kiosks' releases. */
+    size_t n = studio->is_at_kiosk ? 0
+                                   : kiosk_list(survey->store, studio->station, studio->now,
+                                                survey->arena, &kiosks);
+    for (size_t i = 0; i < n; i++) {
+        const struct kiosk_row *kiosk = &kiosks[i].status.kiosk;
+        if (kiosk->is_active && kiosks[i].status.last_contact != 0 &&
+            lacks_key(survey->store, kiosk->id, key)) {
+            names = join(survey, names,
+                         kiosk_name(survey->store, survey->arena, survey->lang, kiosk->id));
+        }
+    }
+    if (names != NULL) {
+        add_note(survey, SAY(survey, MSG_SHARED_OLDER_KIOSKS, names), text_get(survey->lang, line));
+    }
+}
+
+static bool hides_shared_form(const struct survey *survey)
+{
+    for (size_t i = 0; i < survey->after->requests_len; i++) {
+        const struct request_kind *now = &survey->after->requests[i];
+        const struct request_kind *was =
+            now->not_at_len > 0 ? catalogue_find_request(survey->before, now->id) : NULL;
+        if (was != NULL && request_is_offered(was, survey->studio->station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_rules(struct survey *survey)
+{
+    for (size_t i = 0; i < survey->before->requests_len; i++) {
+        note_alarms(survey, &survey->before->requests[i]);
+    }
+    note_promises(survey);
+    if (edits_station(survey->studio, "week")) {
+        note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
+    }
+    if (hides_shared_form(survey)) {
+        note_kiosks(survey, "declines", MSG_SHARED_OLDER_LINE);
+    }
+}
+
+const struct impact *impact_read(const struct studio *studio, struct store *store,
+                                 struct arena *arena)
+{
+    const uint64_t rules =
+        KIND(STATION) | KIND(REQUEST) | KIND(JOT) | KIND(ESCALATION) | KIND(DUTY);
+    struct impact *impact = arena_alloc(arena, sizeof *impact);
+    uint64_t kinds = 0;
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct edit edit = edit_at(studio->edits, i);
+        kinds |= UINT64_C(1) << thing_kind(&edit.thing);
+    }
+    /* A kiosk's screens hold on to its catalogue, which therefore must not be read anew here. */
+    const struct catalogue *before = kinds == 0            ? NULL
+                                     : studio->is_at_kiosk ? store_catalogue_locked(store)
+                                                           : store_catalogue(store);
+    struct survey survey = {studio, store, before, &studio->catalogue, .arena = arena};
+    if (survey.before == NULL) {
+        return impact;
+    }
+    list_stations(&survey, impact);
+    for (survey.lang = 0; survey.lang < LANG_COUNT; survey.lang++) {
+        survey.tail = &impact->notes[survey.lang];
+        note_stations(&survey, impact);
+        if ((kinds & rules) != 0 && studio->problems[survey.lang].errors == 0) {
+            note_rules(&survey);
+        }
+    }
+    return impact;
+}

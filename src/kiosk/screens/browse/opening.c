@@ -1,0 +1,39 @@
+/* Tells a visitor when the station is open and when somebody is there. The search leads here. */
+#include "core/i18n/opening_words.h"
+#include "kiosk/layout/chrome.h"
+#include "kiosk/layout/written.h"
+
+static void body(const struct canvas *canvas, struct column *column)
+{
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    column_title(column, T(canvas, MSG_HOURS_OPENING),
+                 station != NULL && station->week == NULL ? canvas_text(canvas, station->hours)
+                                                          : NULL);
+    if (station != NULL && station->week != NULL) {
+        const struct fact facts[] = {
+            {.icon = "clock",
+             .label = T(canvas, MSG_HOURS_WHEN_OPEN),
+             .value = opening_say_fully(canvas->arena, canvas->lang, station->week, OPENING_OPEN)},
+            {.icon = "user",
+             .label = T(canvas, MSG_HOURS_WHEN_STAFFED),
+             .value =
+                 opening_say_fully(canvas->arena, canvas->lang, station->week, OPENING_STAFFED)}};
+        column_facts(column, FACTS_BESIDE, facts, sizeof facts / sizeof facts[0]);
+    }
+    if (written_find_desk(app) != DESK_UNKNOWN) {
+        written_put_desk(canvas, column);
+    }
+    written_put_message(canvas, column);
+}
+
+static void view(const struct app *app, struct canvas *canvas)
+{
+    (void)app;
+    struct box rest = chrome_begin(canvas);
+    chrome_bottom(canvas, &rest, NULL, 0);
+    chrome_column(canvas, rest, "list.opening", T(canvas, MSG_HOURS_OPENING), body);
+}
+
+const struct screen screen_opening = {.name = "opening", .view = view};

@@ -1,0 +1,210 @@
+/* An edit of a shared form concerns the station that it names, and the review says what else a
+ * draft does. */
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/later_keys.h"
+#include "core/content/diff/offer.h"
+#include "core/fleet/known_keys.h"
+#include "core/fleet/manage.h"
+#include "features/escalation/on_duty.h"
+#include "features/objects/office.h"
+#include "features/rota/week.h"
+#include "features/stats/indicators/subjects.h"
+#include "features/studio/object_batch.h"
+#include "features/studio/object_scope.h"
+#include "lib/db/db.h"
+#include "service/api/filing.h"
+#include "service/registry/features.h"
+#include "support/check.h"
+
+#define URGENCY(promise, within)                                                                   \
+    "'urgencies':[{'id':'now','name':'急','promise':'" promise "','within':" within "}]"
+#define SOFT URGENCY("下次值班时回话", "{'unit':'working-days','n':1}")
+#define LEAK                                                                                             \
+    "{'icon':'doc','name':'漏水','line':'楼里漏水','category':'home',"                             \
+    "'fields':[{'id':'what','kind':'choice','required':true,'label':'哪里',"                           \
+    "'options':[{'id':'pipe','name':'水管爆了','urgency':'now'},{'id':'tap','name':'龙头'}]}]," URGENCY( \
+        "30 分钟内处理", "{'unit':'minutes','n':30}") "}"
+
+static const struct catalogue *in_force(struct office *office)
+{
+    return store_catalogue(office->world.hub.store);
+}
+
+static const char *promised(struct office *office, const char *id, const char *station)
+{
+    const struct request_kind *form = catalogue_find_offered(in_force(office), id, station);
+    return form != NULL ? form->urgencies[0].promise.zh : "not offered";
+}
+
+static bool review_says(struct editor *editor, const char *words)
+{
+    (void)office_studio(editor);
+    editor_do(editor, "@review");
+    CHECK(editor_can(editor, "publish"));
+    return editor_reads(editor, words);
+}
+
+static bool has_ref(const json_t *list, const char *id)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (strcmp(json_word(json_array_get(list, i), "ref"), id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_tile(struct editor *editor, const char *id)
+{
+    return has_ref(
+        json_object_get(copy_menu(objects_content(office_studio(editor)), "resident"), "items"),
+        id);
+}
+
+static bool can_get_tile(struct editor *editor, const char *id)
+{
+    json_t *offers = offer_list(mechanisms, objects_content(office_studio(editor)), "request");
+    bool can = has_ref(offers, id);
+    json_decref(offers);
+    return can;
+}
+
+static const char *share_form(struct office *office)
+{
+    struct object_change change = {
+        .kind = CONTENT_REQUEST, .object = office_json(office, LEAK), .is_shared = true};
+    const char *id = office_put(office, &office->chief, change).id;
+    (void)office_publish(office, &office->chief);
+    /* A tile alone makes no copy. */
+    change =
+        (struct object_change){CONTENT_REQUEST, id, change.object, .homes = 1U << VISITOR_RESIDENT};
+    CHECK_STR(office_put(office, &office->hill, change).id, id);
+    (void)office_publish(office, &office->hill);
+    CHECK(has_tile(&office->hill, id) && can_get_tile(&office->hill, id));
+    return id;
+}
+
+static void test_a_softer_promise_stays_at_its_station(struct office *office, const char *id)
+{
+    struct editor *hill = &office->hill;
+    const char *own = office_change(office, hill, CONTENT_REQUEST, id, SOFT).id;
+    CHECK(review_says(hill, "选“水管爆了”，不再") && review_says(hill, "下次值班时回话"));
+    CHECK(!review_says(hill, "别的驿站也会变"));
+    const char *publication = office_publish(office, hill);
+    CHECK_STR(promised(office, id, "hill"), "下次值班时回话");
+    CHECK_STR(promised(office, id, "demo"), "30 分钟内处理");
+    CHECK(has_tile(hill, own) && !has_tile(hill, id) && !can_get_tile(hill, id));
+    CHECK_INT(office_change(office, hill, CONTENT_REQUEST, id, "'line':'又改'").errors, 1);
+
+    day_number today = day_of_date((struct date){2026, 11, 24});
+    const struct figure figure = {.id = "leaks", .measure = MEASURE_ORDERED, .of = {&id, 1}};
+    struct id_list counted = subjects_of_figure(
+        subjects_begin(office->world.hub.store, in_force(office), "hill", today, &office->arena),
+        &figure, today, false);
+    CHECK(id_list_has(counted, id) && id_list_has(counted, own));
+
+    /* Retiring the copy does not bring the shared form back, but taking both steps back does. */
+    CHECK_INT(office_retire(office, hill, CONTENT_REQUEST, own).obstacles.n, 0);
+    const char *retirement = office_publish(office, hill);
+    CHECK_STR(promised(office, id, "hill"), "not offered");
+    CHECK_INT(office_take_back(office, hill, retirement), REASON_NONE);
+    CHECK_INT(office_take_back(office, hill, publication), REASON_NONE);
+    station_settle(&office->world);
+    CHECK_STR(promised(office, id, "hill"), "30 分钟内处理");
+    CHECK(has_tile(hill, id));
+}
+
+static void change_everywhere(struct office *office, const char *id, const char *line)
+{
+    json_t *form = office_get(office, &office->chief, CONTENT_REQUEST, id);
+    json_object_set_new(form, "line", json_string(line));
+    const struct object_change change = {CONTENT_REQUEST, id, form, .is_shared = true};
+    CHECK_INT(office_put(office, &office->head, change).errors, 1);
+    CHECK_STR(office_put(office, &office->chief, change).id, id);
+}
+
+static void test_declining(struct office *office, const char *id)
+{
+    struct editor *hill = &office->hill, *chief = &office->chief;
+    change_everywhere(office, id, "各站都改");
+    const char *name = catalogue_find_station(in_force(office), "hill")->name.zh;
+    CHECK(review_says(chief, arena_printf(&office->arena, "别的驿站也会变：%s", name)));
+    (void)office_publish(office, chief);
+
+    CHECK_INT(
+        objects_retire_everywhere(office_studio(hill), CONTENT_REQUEST, id, LANG_EN, &office->arena)
+            .obstacles.n,
+        1);
+    CHECK_INT(office_retire(office, hill, CONTENT_REQUEST, id).obstacles.n, 0);
+    CHECK(review_says(hill, "选“水管爆了”，不再"));
+    (void)office_publish(office, hill);
+    const struct request_kind *form = catalogue_find_request(in_force(office), id);
+    CHECK(api_may_file(in_force(office), "demo", form) &&
+          !api_may_file(in_force(office), "hill", form));
+    CHECK(!has_tile(hill, id) && !can_get_tile(hill, id));
+    change_everywhere(office, id, "再改一次");
+    CHECK(!review_says(chief, "别的驿站也会变"));
+    (void)office_publish(office, chief);
+
+    CHECK_STR(office_change(office, hill, CONTENT_REQUEST, id, "").id, id);
+    (void)office_publish(office, hill);
+    CHECK_STR(promised(office, id, "hill"), "30 分钟内处理");
+}
+
+static void test_the_review_of_a_week(struct office *office)
+{
+    struct editor *head = &office->head;
+    struct store *store = office->world.hub.store;
+    struct kiosk_health *kiosks = NULL;
+    size_t n = kiosk_list(store, "demo", 0, &office->arena, &kiosks);
+    db_run(store_db(store), "UPDATE kiosk SET last_contact = 1", "");
+    for (size_t i = 0; i < n; i++) {
+        CHECK_INT(known_keys_keep(store, kiosks[i].status.kiosk.id, later_keys_count()), OK);
+    }
+    CHECK_STR(office_paths(office, office_change(office, head, CONTENT_STATION, "demo",
+                                                 "'week':{'mon':{'open':'9-8'}}")),
+              "[week.mon.open]");
+    CHECK_INT(
+        office_change(office, head, CONTENT_STATION, "demo",
+                      "'week':{'mon':{'open':'6-22','staffed':'8-12 14-17'},'tue':{'open':'6-22'}}")
+            .errors,
+        0);
+    CHECK(!review_says(head, "到期前没人值班") && !review_says(head, "版本旧"));
+    CHECK_INT(known_keys_keep(store, kiosks[1].status.kiosk.id, LATER_KEYS_OF_78D5200C), OK);
+    CHECK_INT(office_change(office, head, CONTENT_STATION, "demo", "'night_phone':null").errors, 0);
+    CHECK(review_says(head, "到期前没人值班") && review_says(head, "版本旧：2 号机"));
+    (void)office_publish(office, head);
+    CHECK(!objects_may_edit_key(office_studio(head), CONTENT_STATION, "desk.opens"));
+}
+
+static void test_calls_and_rota_follow_the_week(struct office *office)
+{
+    struct catalogue catalogue = *in_force(office);
+    day_number monday = day_of_date((struct date){2026, 11, 30});
+    catalogue.duties_len = 0;
+    CHECK_STR(on_duty_phone(&catalogue, "demo", instant_of_day(monday, 9 * HOUR_S)), "000-0101");
+    CHECK_STR(on_duty_phone(&catalogue, "demo", instant_of_day(monday, 13 * HOUR_S)), "");
+    CHECK_STR(on_duty_phone(&catalogue, "demo", instant_of_day(monday + 1, 9 * HOUR_S)), "");
+    CHECK_INT(on_duty_find_door(&catalogue, "demo", instant_of_day(monday + 1, 9 * HOUR_S)),
+              STATION_DOOR_OPEN);
+    CHECK_INT(on_duty_find_door(&catalogue, "demo", instant_of_day(monday + 2, 9 * HOUR_S)),
+              STATION_DOOR_SHUT);
+    struct week rota = week_make(&catalogue, catalogue_find_station(&catalogue, "demo"), monday,
+                                 instant_of_day(monday, 0), &office->arena);
+    CHECK_INT(rota.rows[0].cells[MONDAY].state, WEEK_DESK);
+    CHECK_INT(rota.rows[0].cells[TUESDAY].state, WEEK_UNSTAFFED);
+}
+
+int main(void)
+{
+    static struct office office;
+    office_open(&office);
+    office.hill.lang = office.chief.lang = office.head.lang = LANG_ZH;
+    const char *id = share_form(&office);
+    test_a_softer_promise_stays_at_its_station(&office, id);
+    test_declining(&office, id);
+    test_the_review_of_a_week(&office);
+    test_calls_and_rota_follow_the_week(&office);
+    office_close(&office);
+    return check_done();
+}

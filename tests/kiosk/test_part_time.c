@@ -1,0 +1,111 @@
+/* A keeper comes on Monday, Wednesday and Friday, and there is no night phone. Kiosk and phone say
+ * that somebody is there, or will come, only when that is so. */
+#include <string.h>
+
+#include "core/i18n/text.h"
+#include "hub/public/ticket/phone.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/browse/results.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/world.h"
+#include "support/check.h"
+
+#define CONTENT "tests/support/station"
+#define KEPT "{\"open\":\"6-22\",\"staffed\":\"10-14\"}"
+
+static bool shows(struct world *world, const char *words)
+{
+    struct buf text = {0};
+    dump_page(NULL, app_frame(&world->app), &text);
+    bool is_shown = strstr(text.data, words) != NULL;
+    buf_fini(&text);
+    return is_shown;
+}
+
+static void open_screen(struct world *world, enum screen_id screen, const char *ref)
+{
+    app_go(&world->app, screen, ref);
+    world_event(world, (struct event){.kind = EVENT_TIME});
+}
+
+/* A message reaches the group chat in both cases. */
+static void check_report(struct world *world, bool is_promised)
+{
+    static const char *const taps[] = {"#item.go",
+                                       "#place.street",
+                                       "#place.wutong-road",
+                                       "#place.station",
+                                       "#field.what.blocked",
+                                       "#form.next",
+                                       "#contact.none",
+                                       "#submit"};
+    struct arena arena = {0};
+    struct phone phone;
+    open_screen(world, SCREEN_REQUEST, "fire-risk");
+    CHECK_INT(shows(world, "现在没人值班，有危险请打 110"), !is_promised);
+    for (size_t i = 0; i < sizeof taps / sizeof taps[0]; i++) {
+        CHECK(world_tap(world, taps[i]));
+    }
+    CHECK_INT(shows(world, "2 小时内"), is_promised);
+    CHECK_INT(shows(world, "110 / 119 / 120"), !is_promised);
+    const struct intent_answer *answer = &world->app.visit.submission.answer;
+    phone_open(&phone, world->reader, NULL, NULL);
+    phone.now = world->now;
+    phone_get(&phone, arena_printf(&arena, "/T/%s.%s", answer->ticket, answer->token));
+    CHECK_INT(phone_shows(&phone, "2 小时内"), is_promised);
+    CHECK_INT(phone_shows(&phone, "现在没人值班"), !is_promised);
+    phone_close(&phone);
+    arena_fini(&arena);
+}
+
+static void check_help(struct world *world, bool is_staffed)
+{
+    open_screen(world, SCREEN_CALL, "");
+    CHECK(shows(world, is_staffed ? "现在有人值班，到 14:00" : "明天 10:00 起有人"));
+    open_screen(world, SCREEN_SOS, "");
+    CHECK_INT(shows(world, "站里没人"), !is_staffed);
+    CHECK(world_tap(world, "#sos.call"));
+    CHECK(world->app.model.alert.own != NULL); /* An alarm goes out at every hour. */
+    CHECK_INT(shows(world, "值班电话"), is_staffed);
+    CHECK_INT(shows(world, "请马上打 119、120 或 110"), !is_staffed);
+}
+
+static void check_search(struct world *world)
+{
+    static const char *const questions[] = {"几点开门", "你们几点关门", "jidiankaimen",
+                                            "opening hours"};
+    open_screen(world, SCREEN_SEARCH, "");
+    for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
+        finder_set(&world->app, questions[i]);
+        CHECK_INT(world->app.visit.finder.state, FINDER_FOUND);
+        CHECK_STR(world->app.visit.finder.hits[0].id, "hours");
+    }
+    CHECK(world_tap(world, "#found.function.hours"));
+    CHECK(shows(world, "周一、三、五 10:00–14:00"));
+}
+
+static void visit(enum weekday weekday)
+{
+    static struct world world;
+    world_open(&world, CONTENT, &world_measure, 1080, 1920);
+    world_publish_changed(&world, CONTENT, "station", "demo",
+                          "{\"night_phone\":\"\",\"week\":{\"mon\":" KEPT ",\"wed\":" KEPT
+                          ",\"fri\":" KEPT ",\"thu\":{\"open\":\"6-22\"}}}");
+    world.now = instant_of_day(day_of_instant(WORLD_NOW) + (int)weekday - TUESDAY, 11 * HOUR_S);
+    world_event(&world, (struct event){.kind = EVENT_TIME});
+    CHECK(world_escalate(&world, "channel"));
+    check_search(&world);
+    open_screen(&world, SCREEN_REQUEST, "message");
+    CHECK(shows(&world, "1 个值班日") && !shows(&world, "工作日"));
+    check_report(&world, weekday == WEDNESDAY);
+    check_help(&world, weekday == WEDNESDAY);
+    world_close(&world);
+}
+
+int main(void)
+{
+    text_init();
+    visit(WEDNESDAY);
+    visit(THURSDAY);
+    return check_done();
+}
