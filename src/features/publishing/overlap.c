@@ -174,6 +174,8 @@ static bool rebase_plan(json_t *planned, const struct edit *done)
 void overlap_rebase_plans(struct store *store, const struct publication_row *turned,
                           struct publication_rows others, const json_t *done)
 {
+    /* A kiosk also plays turns that its unsent rows have seen already. */
+    instant turned_at = turned->state == PUBLICATION_OVER ? turned->ends_at : turned->starts_at;
     /* Only a scheduled start or end was known to those who planned. */
     bool is_scheduled = turned->state == PUBLICATION_OVER ||
                         (turned->state == PUBLICATION_IN_FORCE && turned->starts_at > turned->at);
@@ -182,7 +184,7 @@ void overlap_rebase_plans(struct store *store, const struct publication_row *tur
         bool has_changed = false;
         bool is_later = plan->at >= turned->at && is_scheduled &&
                         (is_other(turned, plan, PUBLICATION_PLANNED) ||
-                         is_other(turned, plan, PUBLICATION_UNSENT));
+                         (is_other(turned, plan, PUBLICATION_UNSENT) && plan->at < turned_at));
         for (size_t i = 0; is_later && i < json_array_size(done); i++) {
             struct edit edit = edit_at(done, i);
             has_changed |= rebase_plan(plan->edits, &edit);

@@ -76,7 +76,8 @@ static bool try_pair(struct rng *rng)
     json_t *alone[2], *edits[2], *both[2];
     enum action actions[2];
     size_t at[2] = {(size_t)rng_range(rng, 0, ENTRIES - 1)};
-    bool fits = true, may_clash = false;
+    unsigned moved[2] = {0};
+bool fits = true;
     at[1] = (at[0] + (size_t)rng_range(rng, 1, ENTRIES - 1)) % ENTRIES;
     for (size_t i = 0; i < ENTRIES; i++) {
         json_array_append_new(entries_of(list, base), make_entry(list, i));
@@ -87,14 +88,14 @@ static bool try_pair(struct rng *rng)
         alone[i] = change(list, base, actions[i], at[i], to);
         edits[i] = edits_between(mechanisms, base, alone[i]);
         /* A swap with the neighbour moves that entry too. */
-        may_clash |= actions[i] == MOVE && to == at[1 - i] && (to + 1 == at[i] || at[i] + 1 == to);
+        moved[i] = actions[i] != MOVE ? 0 : 1U << at[i] | (unsigned)(to + 1 == at[i] || at[i] + 1 == to) << to;
     }
     for (int i = 0; i < 2; i++) {
         both[i] = json_copy(base);
         CHECK(apply(both[i], edits[i]) && json_equal(both[i], alone[i]));
         fits = apply(both[i], edits[1 - i]) && fits;
     }
-    CHECK(fits || (may_clash && actions[0] == actions[1]));
+    CHECK(fits || (moved[0] & moved[1]) != 0);
     /* The editor that removes a large tile leaves one fewer. */
     bool is_resized = str_equal(list->key, "items") && actions[0] + actions[1] == MOVE + REMOVE;
     for (size_t i = 0; fits && i < json_array_size(entries_of(list, both[0])); i++) {
