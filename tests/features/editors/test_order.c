@@ -77,7 +77,7 @@ static bool try_pair(struct rng *rng)
     enum action actions[2];
     size_t at[2] = {(size_t)rng_range(rng, 0, ENTRIES - 1)};
     unsigned moved[2] = {0};
-bool fits = true;
+    bool fits = true;
     at[1] = (at[0] + (size_t)rng_range(rng, 1, ENTRIES - 1)) % ENTRIES;
     for (size_t i = 0; i < ENTRIES; i++) {
         json_array_append_new(entries_of(list, base), make_entry(list, i));
@@ -88,7 +88,9 @@ bool fits = true;
         alone[i] = change(list, base, actions[i], at[i], to);
         edits[i] = edits_between(mechanisms, base, alone[i]);
         /* A swap with the neighbour moves that entry too. */
-        moved[i] = actions[i] != MOVE ? 0 : 1U << at[i] | (unsigned)(to + 1 == at[i] || at[i] + 1 == to) << to;
+        moved[i] = actions[i] != MOVE
+                       ? 0
+                       : 1U << at[i] | (unsigned)(to + 1 == at[i] || at[i] + 1 == to) << to;
     }
     for (int i = 0; i < 2; i++) {
         both[i] = json_copy(base);

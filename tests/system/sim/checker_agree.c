@@ -152,6 +152,18 @@ static const char *end_of(const char *row)
     return row + (len > 30 ? len - 30 : 0);
 }
 
+/* If a ticket is lost at both its kiosk and the hub, a restored op about it waits for ever. Its own
+ * kiosk may have heard a verdict from before the restore. */
+static bool waits_for_lost_ticket(struct world *world, const char *theirs, const char *ours)
+{
+    return world->has_old_copies && strncmp(theirs, ours, (size_t)2 * OP_ID_SIZE) == 0 &&
+           db_int(store_db(world->hub.ctl), 0,
+                  "SELECT 1 FROM op o WHERE hex(id) = substr(?1, 1, 32) AND code = 'provisional'"
+                  " AND reason = 'unknown_ticket' AND NOT EXISTS (SELECT 1 FROM op m"
+                  "  WHERE m.ticket = o.ticket AND m.kind IN('file', 'book', 'lend'))",
+                  "s", theirs) != 0;
+}
+
 static void compare(struct world *world, const struct kiosk_node *kiosk, const char *kiosk_id,
                     const struct subject *subject)
 {
@@ -165,7 +177,7 @@ static void compare(struct world *world, const struct kiosk_node *kiosk, const c
         }
         const char *theirs = has_hub ? query_text(hub, 0) : "(nothing)";
         const char *ours = has_own ? query_text(own, 0) : "(nothing)";
-        if (strcmp(theirs, ours) == 0) {
+        if (strcmp(theirs, ours) == 0 || waits_for_lost_ticket(world, theirs, ours)) {
             continue;
         }
         violation(world, kiosk->label, "disagrees on %s: hub %.60s … %s, kiosk %.60s … %s",
