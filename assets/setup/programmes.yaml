@@ -94,7 +94,7 @@ groups:
   - name: {zh: 调解、法律和政策, en: "Mediation, law and benefits"}
     programmes:
       - {takes: [services/policy-answer], ticked: true}
-      - {takes: [services/mediation, requests/appointment], ticked: true}
+      - {takes: [services/mediation, requests/appointment], about: [services/mediation, requests/appointment], ticked: true}
       - {each: {services: [law-advice, heart-station]}, takes: [requests/appointment]}
       - {takes: [requests/legal, requests/appointment], dropped: true}
       - each: {series: [police-hour, mind-class], pages: [policies]}

@@ -4,7 +4,6 @@
 
 #include "base/str.h"
 #include "core/content/load/key_forms.h"
-#include "core/content/load/phrases.h"
 #include "features/studio/emoji.h"
 #include "service/setup/rhythm_codes.h"
 
@@ -116,26 +115,11 @@ static const char *write_words(struct slot slot, const char *typed)
 
 static const char *write_price(struct slot slot, const char *typed)
 {
-    int64_t yuan = -1;
-    (void)str_to_int(typed, 0, INT32_MAX, &yuan);
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        struct sentence sentence = {typed, lang};
-        if (phrase_is_all(sentence, MSG_PHRASES_FREE)) {
-            yuan = 0;
-        } else if (phrase_is_all(sentence, MSG_PHRASES_PRICE)) {
-            (void)phrase_next(&sentence, MSG_PHRASES_PRICE, &yuan);
-        }
-    }
-    if (yuan < 0) {
+    json_t *price = stated_make_price(typed, slot.arena);
+    if (price == NULL) {
         return write_words(slot, typed);
     }
-    const char *words[LANG_COUNT];
-    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        words[lang] = yuan == 0 ? text_get(lang, MSG_QUESTIONS_FREE)
-                                : text_fmt(slot.arena, lang, MSG_QUESTIONS_PRICE,
-                                           text_number(slot.arena, yuan));
-    }
-    json_object_set_new(slot.holder, slot.key, json_make_text(words[LANG_ZH], words[LANG_EN]));
+    json_object_set_new(slot.holder, slot.key, price);
     return NULL;
 }
 

@@ -120,6 +120,11 @@ static const struct example *find_home(const struct examples *examples, const ch
                                            NULL);
 }
 
+static bool is_installed(const struct example *example)
+{
+    return example != NULL && example->own != NULL && !example->is_new;
+}
+
 struct questions questions_list(const struct examples *examples, const struct programme *programme,
                                 enum lang lang)
 {
@@ -132,7 +137,10 @@ struct questions questions_list(const struct examples *examples, const struct pr
     for (const struct node *name = examples_first(about); name != NULL;
          name = examples_next(about, name)) {
         const struct example *home = find_home(examples, name->text);
-        if (home != NULL && !home->is_shared) {
+        /* Adding a programme leaves alone what another one has brought. */
+        bool is_reused = name != examples_first(about) && is_installed(home) &&
+                         !is_installed(find_home(examples, examples_first(about)->text));
+        if (home != NULL && !home->is_shared && !is_reused) {
             ask_about(&questions, home);
         }
     }

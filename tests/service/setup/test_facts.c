@@ -369,8 +369,8 @@ static void test_a_confidential_form_keeps_its_cover(void)
     (void)answer_with(&questions, "requests.appointment", "limit", "working-days:5");
     json_t *first = adopt(bare, questions.programme);
     fill(&questions, first);
+    json_t *both = adopt(first, examples_find_programme(&examples, "services.mediation"));
     CHECK(answer_with(&questions, "services.mediation", "limit", "") == NULL);
-    json_t *both = adopt(first, questions.programme);
     fill(&questions, both);
     const json_t *form = copy_object(both, "request", STATION "-mediation");
     CHECK_INT(json_integer_value(question_find_value(form, "urgencies.usual.within.n", &arena)), 5);

@@ -175,11 +175,33 @@ static void follow_change(const struct change *change, json_t *after, enum follo
     }
 }
 
+/* Returns the object, with the English price changed if the edit has left it behind. */
+static json_t *translate_price(const json_t *was, json_t *now, struct arena *arena)
+{
+    const json_t *old = json_object_get(was, "cost"), *cost = json_object_get(now, "cost");
+    bool is_behind = json_word(cost, "en")[0] != '\0' && stated_is_same(old, cost, "en") &&
+                     !stated_is_same(old, cost, "zh");
+    json_t *price = is_behind ? stated_make_price(json_word(cost, "zh"), arena) : NULL;
+    if (price == NULL) {
+        return json_incref(now);
+    }
+    json_t *object = json_copy(now);
+    json_object_set(price, "zh", json_object_get(cost, "zh"));
+    json_object_set_new(object, "cost", price);
+    return object;
+}
+
 void follow_changes(const json_t *before, json_t *after, enum follow_scope scope,
                     struct arena *arena)
 {
-    json_t *edited = json_copy(after), *now;
+    json_t *now;
     const char *name;
+    json_object_foreach(after, name, now)
+    {
+        json_object_iter_set_new(after, json_object_key_to_iter(name),
+                                 translate_price(json_object_get(before, name), now, arena));
+    }
+    json_t *edited = json_copy(after);
     json_object_foreach(edited, name, now)
     {
         const json_t *was = json_object_get(before, name);

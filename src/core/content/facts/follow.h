@@ -1,6 +1,7 @@
 /* Keeps the copies of a fact in step when an edit changes it:
  *
  * - A service and the event or form that it opens share the details in which they agreed.
+ * - The English of a plain price follows the Chinese.
  * - A `when` that only stated the days and hours states the new ones.
  * - "Within 3 working days" in a form's, service's or tile's sentences follows the time limit.
  * - A form's choice of teams follows the teams (team_choices.h).

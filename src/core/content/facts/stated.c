@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/load/check.h"
+#include "core/content/load/phrases.h"
 
 struct bookable stated_read_times(const json_t *object, struct arena *arena)
 {
@@ -43,6 +44,30 @@ const char *stated_say_limit(const json_t *within, enum lang lang, struct arena 
         }
     }
     return "";
+}
+
+json_t *stated_make_price(const char *text, struct arena *arena)
+{
+    int64_t yuan = -1;
+    (void)str_to_int(text, 0, INT32_MAX, &yuan);
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        struct sentence sentence = {text, lang};
+        if (phrase_is_all(sentence, MSG_PHRASES_FREE)) {
+            yuan = 0;
+        } else if (phrase_is_all(sentence, MSG_PHRASES_PRICE)) {
+            (void)phrase_next(&sentence, MSG_PHRASES_PRICE, &yuan);
+        }
+    }
+    if (yuan < 0) {
+        return NULL;
+    }
+    const char *words[LANG_COUNT];
+    for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
+        words[lang] = yuan == 0
+                          ? text_get(lang, MSG_QUESTIONS_FREE)
+                          : text_fmt(arena, lang, MSG_QUESTIONS_PRICE, text_number(arena, yuan));
+    }
+    return json_make_text(words[LANG_ZH], words[LANG_EN]);
 }
 
 static bool are_digits(char a, char b)

@@ -11,6 +11,9 @@ struct bookable stated_read_times(const json_t *object, struct arena *arena);
 unsigned stated_read_weekdays(const json_t *list);
 /* An urgency's `within` as "3 working days", or "" if it is an hour of the day. */
 const char *stated_say_limit(const json_t *within, enum lang lang, struct arena *arena);
+/* Words "8", "8 yuan" or "free" in both languages, for the caller to own. Any other text gives
+ * NULL. */
+json_t *stated_make_price(const char *text, struct arena *arena);
 /* Returns where the text has these words, unless they are part of a longer number. Else NULL. */
 const char *stated_find_words(const char *text, const char *words);
 /* The entry of a list that has this id, or NULL. */
