@@ -47,7 +47,7 @@ static void check_report(struct world *world, bool is_promised)
         CHECK(world_tap(world, taps[i]));
     }
     CHECK_INT(shows(world, "2 小时内"), is_promised);
-    CHECK_INT(shows(world, "110 / 119 / 120"), !is_promised);
+    CHECK_INT(shows(world, "11月27日 10:00 起有人"), !is_promised);
     const struct intent_answer *answer = &world->app.visit.submission.answer;
     phone_open(&phone, world->reader, NULL, NULL);
     phone.now = world->now;
@@ -97,6 +97,8 @@ static void visit(enum weekday weekday)
     check_search(&world);
     open_screen(&world, SCREEN_REQUEST, "message");
     CHECK(shows(&world, "1 个值班日") && !shows(&world, "工作日"));
+    open_screen(&world, SCREEN_REQUEST, "rider-voice");
+    CHECK_INT(shows(&world, "12 小时"), weekday == WEDNESDAY);
     check_report(&world, weekday == WEDNESDAY);
     check_help(&world, weekday == WEDNESDAY);
     world_close(&world);

@@ -5,6 +5,32 @@
 #include "features/escalation/reach.h"
 #include "features/requests/outside_ticket.h"
 
+/* A concern also promises a first answer, which a station's week must allow. */
+static instant find_first_limit(const struct station *station, const struct request_kind *kind,
+                                instant since, instant due_at)
+{
+    if (station == NULL || station->week == NULL || kind == NULL || kind->answer_hours == 0) {
+        return due_at;
+    }
+    instant answer_by = since + (instant)kind->answer_hours * HOUR_S;
+    return answer_by < due_at ? answer_by : due_at;
+}
+
+static instant foretell(const struct catalogue *catalogue, const struct station *station,
+                        const struct urgency *urgency, instant now)
+{
+    instant due_at = catalogue_due(catalogue, station, &urgency->term, now);
+    for (size_t i = 0; station->week != NULL && i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        for (size_t k = 0; k < kind->urgencies_len; k++) {
+            if (&kind->urgencies[k] == urgency) {
+                return find_first_limit(station, kind, now, due_at);
+            }
+        }
+    }
+    return due_at;
+}
+
 static bool is_message_read(const struct catalogue *catalogue, const struct station *station,
                             instant from, instant until)
 {
@@ -21,8 +47,7 @@ bool promise_rests_on_message(const struct catalogue *catalogue, const struct st
                               const struct urgency *urgency, instant now)
 {
     return station->week == NULL ||
-           is_message_read(catalogue, station, now,
-                           catalogue_due(catalogue, station, &urgency->term, now));
+           is_message_read(catalogue, station, now, foretell(catalogue, station, urgency, now));
 }
 
 const struct station *promise_find_unreached(struct store *store, const struct catalogue *catalogue,
@@ -38,7 +63,9 @@ const struct station *promise_find_unreached(struct store *store, const struct c
         query_ticket_key(store, request->number, &kiosk) != NULL
             ? catalogue_find_station(catalogue, kiosk.station)
             : outside_ticket_find_station(store, catalogue, request->number);
-    instant until = now < request->due_at ? request->due_at : now + 1;
+    instant due_at = find_first_limit(station, catalogue_find_request(catalogue, request->kind),
+                                      request->since, request->due_at);
+    instant until = now < due_at ? due_at : now + 1;
     if (station == NULL || staffing_is_there_between(catalogue, station, request->since, until)) {
         return NULL;
     }
@@ -51,6 +78,6 @@ const struct station *promise_find_unreached(struct store *store, const struct c
 bool promise_is_staffed(const struct catalogue *catalogue, const struct station *station,
                         const struct urgency *urgency, instant now)
 {
-    instant due_at = catalogue_due(catalogue, station, &urgency->term, now);
+    instant due_at = foretell(catalogue, station, urgency, now);
     return staffing_is_there_between(catalogue, station, now, due_at);
 }

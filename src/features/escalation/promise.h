@@ -13,6 +13,7 @@ struct untaken_request {
     const char *number;
     instant since; /* when it was filed, or last reopened */
     instant due_at;
+    const char *kind;
 };
 
 /* Returns the request's station if nobody there can have learned of the request in time, and NULL

@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "features/studio/impact.h"
 #include "features/studio/objects_private.h"
@@ -37,6 +38,13 @@ static void drop(struct doing *doing, const struct studio_deed *deed)
     for (size_t i = 0; str_equal(deed->thing.key, KEY_ORDER) && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (str_equal(edit.thing.id, deed->thing.id) && !edits_tell_of(edits, &edit)) {
+            without(draft, &edit.thing);
+        }
+    }
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        const char *own = repointed_find(edits, edit.was, edit.now);
+        if (own != NULL && str_equal(own, deed->thing.id)) {
             without(draft, &edit.thing);
         }
     }

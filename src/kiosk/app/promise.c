@@ -35,11 +35,7 @@ bool promise_holds_for_kind(const struct app *app, const struct request_kind *ki
             return false;
         }
     }
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
-    const struct urgency answer = {.term = {.unit = TERM_HOURS, .n = kind->answer_hours}};
-    return kind->answer_hours == 0 || station == NULL || station->week == NULL ||
-           promise_holds(app, &answer);
+    return true;
 }
 
 const char *promise_say(const struct app *app, struct arena *arena, const char *promise)
@@ -67,7 +63,8 @@ void promise_check_ticket(const struct app *app, struct lookup_ticket *ticket)
     struct untaken_request request = {.number = ticket->number,
                                       .since =
                                           n > 0 ? ticket->events[n - 1].at : ticket->created_at,
-                                      .due_at = ticket->due_at};
+                                      .due_at = ticket->due_at,
+                                      .kind = ticket->programme};
     ticket->is_unreached = ticket->kind == TICKET_REQUEST &&
                            str_equal(ticket->state, request_state_word(REQUEST_FILED)) &&
                            is_unreached(app, &request);
@@ -81,7 +78,7 @@ void promise_check_submission(struct app *app)
         return;
     }
     struct untaken_request request = {answer->ticket, submission->answered_at,
-                                      answer->verdict.due_at};
+                                      answer->verdict.due_at, submission->intent.file.request};
     submission->is_unreached =
         answer->status == OK && answer->hub_answered && is_unreached(app, &request);
 }

@@ -73,12 +73,27 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
                                : TF(canvas, MSG_FORM_RING, phone.number);
 }
 
+/* A slip is read on later days too, so this names the date. */
+static const char *say_return(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    instant at = staffing_find(app->setup.catalogue, station, app->setup.now).changes_at;
+    return at == 0
+               ? T(canvas, MSG_HOURS_NEVER_STAFFED)
+               : TF(canvas, MSG_HOURS_BACK_AT,
+                    arena_printf(canvas->arena, "%s %s", text_date(canvas->arena, canvas->lang, at),
+                                 text_clock(canvas->arena, at)));
+}
+
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached)
 {
     if (desk_phone(canvas->app).is_unanswered) {
-        return (struct readout){.icon = "phone",
-                                .label = T(canvas, MSG_HOURS_UNTOLD),
-                                .value = "110 / 119 / 120",
+        return (struct readout){.icon = "clock",
+                                .label =
+                                    T(canvas, is_unreached ? MSG_HOURS_UNTOLD : MSG_HOURS_UNSENT),
+                                .value = say_return(canvas),
                                 .type = TYPE_TITLE};
     }
     return (struct readout){.icon = "phone",

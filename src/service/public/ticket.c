@@ -75,7 +75,8 @@ static const char *find_phone_to_call(struct store *store, const struct ticket_v
     }
     struct untaken_request request = {.number = view->ticket,
                                       .since = n > 0 ? view->events[n - 1].at : view->created_at,
-                                      .due_at = view->due_at};
+                                      .due_at = view->due_at,
+                                      .kind = view->programme};
     const struct station *station = promise_find_unreached(store, catalogue, &request, now);
     return station != NULL ? staffing_find_phone(catalogue, station, now).number : NULL;
 }

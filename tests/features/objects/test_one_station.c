@@ -87,6 +87,11 @@ static const char *share_form(struct office *office)
 static void test_a_softer_promise_stays_at_its_station(struct office *office, const char *id)
 {
     struct editor *hill = &office->hill;
+    /* The tile follows the copy without a word, and is dropped with it. */
+    CHECK_INT(office_change(office, hill, CONTENT_REQUEST, id, SOFT).errors, 0);
+    CHECK(!review_says(hill, "有两项都叫") && !has_tile(hill, id));
+    editor_do(hill, "drop.*");
+    CHECK(has_tile(hill, id) && can_get_tile(hill, id));
     const char *own = office_change(office, hill, CONTENT_REQUEST, id, SOFT).id;
     CHECK(review_says(hill, "选“水管爆了”，不再") && review_says(hill, "下次值班时回话"));
     CHECK(!review_says(hill, "别的驿站也会变"));

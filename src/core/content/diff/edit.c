@@ -8,6 +8,7 @@
 #include "core/content/diff/digest.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/later_keys.h"
+#include "core/content/diff/repointed.h"
 
 struct edit edit_at(const json_t *edits, size_t i)
 {
@@ -268,7 +269,8 @@ bool edits_tell_of(const json_t *edits, const struct edit *edit)
                                             (other.now == NULL) != (edit->now == NULL));
         }
     }
-    return !edit_is_silent(edit) && !(has_move && has_opposite);
+    return !edit_is_silent(edit) && !(has_move && has_opposite) &&
+           repointed_find(edits, edit->was, edit->now) == NULL;
 }
 
 size_t edits_count(const json_t *edits)

@@ -199,5 +199,8 @@ json_t *offer_find(const struct mechanism *const *features, const json_t *copy, 
         }
         json_decref(offers);
     }
-    return found;
+    /* The list leaves out a shared form that the station does without. */
+    return found == NULL && str_equal(json_word(tile, "target"), "request")
+               ? offer_for(features, copy, "request", json_word(tile, "ref"))
+               : found;
 }

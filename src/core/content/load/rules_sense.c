@@ -248,13 +248,19 @@ static bool is_checked(const struct object *object)
     return object->node != NULL && !object->is_in_force;
 }
 
+static bool replaces(const struct object *own, const struct object *shared)
+{
+    const char *id = json_string_value(json_object_get(object_json(own), "replaces"));
+    return id != NULL && str_equal(id, shared->id);
+}
+
 /* Items of one kind are listed together. Two activities may share a name, since their dates tell
  * them apart. Of two that are both checked, the later one gets the warning. */
 static void check_namesakes(struct checker *checker, const struct object *object)
 {
     for (const struct object *other = checker->objects; other != NULL; other = other->next) {
-        if (other->kind != object->kind || other == object ||
-            (is_checked(other) && other->number > object->number) ||
+        if (other->kind != object->kind || other == object || replaces(object, other) ||
+            replaces(other, object) || (is_checked(other) && other->number > object->number) ||
             !(other->station[0] == '\0' || object->station[0] == '\0' ||
               str_equal(other->station, object->station))) {
             continue;

@@ -111,6 +111,17 @@ static void put_obstacles(struct html *html, const struct visit *visit,
     json_decref(content);
 }
 
+static bool has_weekly_duty(const struct catalogue *catalogue, const char *station)
+{
+    for (size_t i = 0; i < catalogue->duties_len; i++) {
+        if (catalogue->duties[i].weekday_mask != 0 &&
+            str_equal(catalogue->duties[i].station, station)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum counter_next hours_show(struct turn *turn)
 {
     struct visit visit;
@@ -140,6 +151,9 @@ enum counter_next hours_show(struct turn *turn)
         html_outcome(&html, "warn", html_say(&html, MSG_HOURS_MEANWHILE, current));
     } else if (!visit.has_week) {
         html_notice(&html, "", html_say(&html, MSG_HOURS_SO_FAR, current));
+    }
+    if (has_weekly_duty(store_catalogue(turn->store), visit.place.sitting->station)) {
+        html_write(&html, "<p class=\"muted\">%s</p>", html_say(&html, MSG_HOURS_ALSO_ROTA));
     }
     html_write(&html, "<form method=\"post\" id=\"hours\" action=\"" COUNTER_ROOT HOURS_PAGE "\">");
     html_hidden(&html, "token", html.token);

@@ -246,7 +246,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
         out->offline = text_get(lang, MSG_SLIP_OFFLINE);
     }
     /* A slip that asks the visitor to ring has that number already, and a second would confuse. */
-    if (station && !submission_is_untold(submission)) {
+    if (station && (!submission_is_untold(submission) || desk_phone(app).is_unanswered)) {
         const char *numbers =
             slip_phone_words(&(struct canvas){.app = app, .arena = arena, .lang = lang});
         if (station->text_phone[0] != '\0') {

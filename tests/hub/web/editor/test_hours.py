@@ -62,11 +62,11 @@ class HoursTest(Station):
         self.look("error")
         self.fill("wed.staffed", "10-14")
         browser.wait("document.getElementById('hours-says').innerText.includes('周三 14:00 前')")
-        self.check_page(browser, "hours-filled")
+        self.show(browser, "hours-filled")
         browser.follow(".head .primary")
         self.assertIn("每天 6:00–22:00 开门；周一、三 10:00–14:00 有人", browser.text())
         self.assertIn("到期前没人值班", browser.text())
-        self.look("review")
+        self.show(browser, "hours-review")
         self.publish()
         station = self.list_content("station")["demo"]
         self.assertEqual(station["week"]["wed"], {"open": "6:00-22:00", "staffed": "10:00-14:00"})
@@ -79,12 +79,12 @@ class HoursTest(Station):
         browser = self.browser
         before = self.list_content("request")["rider-voice"]
         self.open("/content/request/edit/rider-voice")
-        self.look("shared")
+        self.check_page(browser, "hours-shared")
         self.fill("line", "下次值班时回话")
         browser.follow(".head [value=publish]")
         browser.follow(".head [value=publish]")  # It has warned of the old English.
         self.assertIn("别的驿站不变", browser.text())
-        self.look("own-review")
+        self.show(browser, "hours-own-review")
         self.publish()
         forms = self.list_content("request")
         self.assertEqual(forms["rider-voice"], before)
@@ -92,7 +92,7 @@ class HoursTest(Station):
         self.assertEqual((own["station"], own["line"]["zh"]), ("demo", "下次值班时回话"))
         self.assertEqual(self.list_content("series")["rider-tea"]["answers"], own["id"])
         self.open("/content/request/retire/flood")
-        self.look("decline")
+        self.show(browser, "hours-decline")
         browser.follow(".retire button")
         self.assertIn("不再像原来那样发警报", browser.text())
         self.publish()
