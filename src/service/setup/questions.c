@@ -1,5 +1,6 @@
 #include "service/setup/questions.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -205,6 +206,7 @@ static const char *find_error(const struct question *question, const json_t *obj
     const struct content_problem spot = {.kind = "", .id = "", .item = "", .key = ""};
     checker.lang = question->lang;
     json_decref(check_object(&checker, json_tree_make(&spots, spot, object, &rule, 0), rule.shape));
+    free(spots.all);
     for (const struct note *one = checker.notes; one != NULL; one = one->next) {
         if (one->note.severity == CONTENT_ERROR) {
             return one->note.text;
