@@ -86,6 +86,8 @@ static int check(const struct program *program, struct ctl *ctl, const char *dir
     enum status status = checked_read(ctl, dir, lang, stdout, &arena, &checked);
     if (status == OK) {
         print_assumed(&checked, dir, lang, &arena);
+        checked_print_updates(&checked, dir, day_of_instant(ctl->env.wall(ctl->env.ctx)), lang,
+                              &arena);
     }
     if (status == OK || checked.report.errors > 0) {
         printf("%s: %s\n", dir,

@@ -17,5 +17,8 @@ struct checked {
  * force for all. Fails as content_read does; out lies in the arena. */
 enum status checked_read(struct ctl *ctl, const char *dir, enum lang lang, FILE *to,
                          struct arena *arena, struct checked *out) MUST_CHECK;
+/* check_updates.c: prints a line for each update that the checked content lacks. */
+void checked_print_updates(const struct checked *checked, const char *dir, day_number today,
+                           enum lang lang, struct arena *arena);
 
 #endif

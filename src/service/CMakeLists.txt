@@ -7,13 +7,16 @@ add_custom_command(OUTPUT ${crisis_table}
     ${crisis_words} ${crisis_table}
   DEPENDS search/crisis_table.py ${crisis_words}
   VERBATIM)
-yizhan_library(service SOURCES ${crisis_table} LINKS features tones ${STEMMER_LIBRARY} m)
+yizhan_library(service SOURCES ${crisis_table} LINKS features tones ${STEMMER_LIBRARY} m
+  PkgConfig::ZLIB)
 
 # A new station is made from these examples, which the programs look for beside themselves.
 set(examples ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/examples)
 set(programmes ${PROJECT_SOURCE_DIR}/assets/setup/programmes.yaml
   ${PROJECT_SOURCE_DIR}/assets/setup/kinds.yaml)
 file(GLOB_RECURSE content CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/kiosk-config/*.yaml)
+list(APPEND programmes ${PROJECT_SOURCE_DIR}/assets/setup/updates.yaml
+  ${PROJECT_SOURCE_DIR}/assets/setup/editions.json.gz)
 add_custom_command(OUTPUT ${examples}/programmes.yaml
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${examples}
   COMMAND ${CMAKE_COMMAND} -E copy_directory ${PROJECT_SOURCE_DIR}/kiosk-config

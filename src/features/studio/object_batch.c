@@ -39,6 +39,11 @@ const json_t *objects_content(const struct studio *studio)
     return studio->copy;
 }
 
+bool objects_has_draft(const struct studio *studio)
+{
+    return json_array_size(studio->edits) + json_array_size(studio->clashes) > 0;
+}
+
 struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
                                           enum lang lang, struct arena *arena)
 {

@@ -38,6 +38,7 @@ void counter_init(const struct env *env, const struct hub_keys *keys,
     counter->costs = costs;
     counter->key_figures = key_cache_create();
     counter->previews = previews_create(env, NULL);
+    counter->update_marks = json_object();
     drafts_init(&counter->drafts, env, keys);
     pthread_mutex_init(&counter->mutex, NULL);
     sessions_init(&counter->sessions, env, keys);
@@ -49,6 +50,7 @@ void counter_destroy(struct counter *counter)
     if (counter != NULL) {
         key_cache_destroy(counter->key_figures);
         previews_destroy(counter->previews);
+        json_decref(counter->update_marks);
         drafts_fini(&counter->drafts);
         press_fini(&counter->press);
         sessions_fini(&counter->sessions);

@@ -37,6 +37,7 @@ struct counter {
     struct sessions sessions;
     struct attempts attempts;
     uint64_t sittings_opened;
+    struct json_t *update_marks; /* by station (hub/web/updates/marks.c) */
 };
 
 /* One request on its way. */

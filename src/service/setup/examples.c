@@ -115,18 +115,41 @@ static void add_sections(struct examples *examples, const struct node *root, enu
     }
 }
 
+/* Appends a copy of each object of the file, because the plan changes the original. */
+static struct example **keep_file(struct examples *examples, const struct node *root,
+                                  bool is_shared, struct example **tail)
+{
+    struct arena *arena = examples->arena;
+    root = tree_append(arena, tree_make(arena, NODE_LIST), NULL, root);
+    for (const struct node *one = root->first; one != NULL; one = one->next) {
+        const struct section *section = section_of_key(&examples->sections, one->key);
+        for (const struct node *entry = section != NULL ? examples_first(one) : NULL; entry != NULL;
+             entry = examples_next(one, entry)) {
+            *tail = arena_alloc(arena, sizeof **tail);
+            **tail = (struct example){.section = section,
+                                      .id = node_word(entry, "id"),
+                                      .node = (struct node *)entry,
+                                      .is_shared = is_shared};
+            tail = &(*tail)->next;
+        }
+    }
+    return tail;
+}
+
 static enum status add_files(struct examples *examples, const char *dir)
 {
     struct checker checker = examples_make_checker(examples);
     struct folder_files folder = folder_read(&checker, dir, false);
+    struct example **tail = &examples->in_files;
     for (size_t i = 0; folder.status == OK && i < folder.len; i++) {
         const struct content_file *file = &folder.files[i];
         bool is_shared = file->station[0] == '\0';
+        const struct node *root = read_tree(examples->arena, file);
+        if (root == NULL) {
+            return ERR_PARSE;
+        }
+        tail = keep_file(examples, root, is_shared, tail);
         if (is_shared || str_equal(file->station, node_word(examples->plan, "source"))) {
-            const struct node *root = read_tree(examples->arena, file);
-            if (root == NULL) {
-                return ERR_PARSE;
-            }
             add_sections(examples, root, is_shared ? FROM_SHARED : FROM_SOURCE);
         }
     }
@@ -254,35 +277,40 @@ static void add_programmes(struct examples *examples, enum lang lang)
     buf_fini(&all);
 }
 
-static enum status read_folder(struct examples *examples, const char *folder)
+struct node *examples_read_tree(const struct examples *examples, const char *name)
 {
     char *text = NULL;
     struct content_file file = {.path =
-                                    arena_printf(examples->arena, "%s/programmes.yaml", folder)};
+                                    arena_printf(examples->arena, "%s/%s", examples->folder, name)};
     enum status status = file_read(examples->arena, file.path, YAML_BYTES_MAX, &text, &file.len);
     if (status != OK) {
-        return status;
+        LOG_WARN("%s: %s", file.path, status_text(status));
+        return NULL;
     }
     file.text = text;
-    examples->plan = read_tree(examples->arena, &file);
-    return examples->plan != NULL
-               ? add_files(examples, arena_printf(examples->arena, "%s/kiosk-config", folder))
-               : ERR_PARSE;
+    return read_tree(examples->arena, &file);
 }
 
 enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out)
 {
+    enum status status = examples_read_shipped(store_mechanisms(store), today, lang, arena, out);
+    out->store = store;
+    return status == OK ? revision_read(store, arena, &out->in_force, &out->in_force_len) : status;
+}
+
+enum status examples_read_shipped(const struct mechanism *const *features, day_number today,
+                                  enum lang lang, struct arena *arena, struct examples *out)
+{
     char folder[PATH_MAX];
-    *out = (struct examples){
-        .arena = arena, .store = store, .features = store_mechanisms(store), .today = today};
-    out->sections = sections_gather(out->features);
-    enum status status = revision_read(store, arena, &out->in_force, &out->in_force_len);
-    if (status != OK) {
-        return status;
-    }
     file_beside_program("examples", YIZHAN_BUILT_DIR, folder);
-    status = read_folder(out, folder);
+    *out = (struct examples){.arena = arena, .features = features, .today = today};
+    out->sections = sections_gather(features);
+    out->folder = arena_strdup(arena, folder);
+    out->plan = examples_read_tree(out, "programmes.yaml");
+    enum status status = out->plan != NULL
+                             ? add_files(out, arena_printf(arena, "%s/kiosk-config", folder))
+                             : ERR_PARSE;
     if (status != OK) {
         LOG_WARN("the example programmes in %s cannot be read: %s; install the hub again", folder,
                  status_text(status));

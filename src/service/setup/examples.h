@@ -44,6 +44,8 @@ struct examples {
     struct node *plan; /* programmes.yaml */
     size_t mistakes;   /* names and paths of the plan that lead nowhere; each is logged */
     struct example *all;
+    struct example *in_files; /* of all stations, as kiosk-config has them */
+    const char *folder;
     struct programme *programmes;
     size_t programmes_len;
 };
@@ -51,6 +53,12 @@ struct examples {
 /* It logs the reason for a failure. */
 enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out) MUST_CHECK;
+/* The same without a store and its content, which is enough unless a programme is to be taken. */
+enum status examples_read_shipped(const struct mechanism *const *features, day_number today,
+                                  enum lang lang, struct arena *arena,
+                                  struct examples *out) MUST_CHECK;
+/* Reads another YAML file of the folder. Returns NULL if that fails. */
+struct node *examples_read_tree(const struct examples *examples, const char *name);
 struct checker examples_make_checker(const struct examples *examples);
 
 /* Returns the next example after `after` that SECTION/ID or SECTION names, or NULL. `after` may be

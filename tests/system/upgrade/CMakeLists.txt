@@ -60,3 +60,13 @@ set_tests_properties(released_names PROPERTIES
 add_test(NAME former_ids COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py
   ${YIZHAN_JOURNEYS} ${CMAKE_CURRENT_SOURCE_DIR}/former_ids.script)
 yizhan_long_tests(released_names former_ids)
+
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
+  kept_test(kept_updates_${release} test_updates.py ${release})
+endforeach()
+kept_test(kept_updates_110ee341_postgres test_updates.py 110ee341-postgres
+  python3 -B ${PROJECT_SOURCE_DIR}/tests/support/postgres_server.py)
+kept_test(kept_update_pages test_update_pages.py 78d5200c)
+yizhan_long_tests(kept_updates_110ee341 kept_update_pages)
+yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d5200c
+  kept_updates_110ee341_postgres)

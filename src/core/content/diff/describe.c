@@ -267,3 +267,169 @@ const char *describe_edit(const struct wording *wording, const struct editable_k
     }
     return words_brief(wording, say_change(wording, slot, was, edit->now), SENTENCE_MOST);
 }
+
+/* ---- two values side by side ---- */
+
+struct contrasting {
+    const struct wording *wording;
+    struct contrast **tail;
+};
+
+static const char *extend(const struct wording *wording, const char *place, const char *step)
+{
+    return place[0] == '\0' || step[0] == '\0'
+               ? (place[0] == '\0' ? step : place)
+               : arena_printf(wording->arena, "%s · %s", place, step);
+}
+
+static void add_contrast(struct contrasting *to, const char *place, const char *was,
+                         const char *now)
+{
+    struct arena *arena = to->wording->arena;
+    *to->tail = arena_alloc(arena, sizeof **to->tail);
+    **to->tail = (struct contrast){place, arena_strdup(arena, was), arena_strdup(arena, now), NULL};
+    to->tail = &(*to->tail)->next;
+}
+
+/* Unlike say_value, this shortens no text and names every member of an entry. */
+static const char *say_in_full(const struct wording *wording, struct slot slot, const json_t *value)
+{
+    const struct shape *shape = slot.rule->shape;
+    const char *words = "";
+    if (value == NULL || slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY ||
+        slot.rule->type == VALUE_STRING) {
+        return json_text(value, wording->lang);
+    }
+    if (slot.rule->type == VALUE_LIST) {
+        slot.rule = slot.rule->item;
+        for (size_t i = 0; i < json_array_size(value); i++) {
+            words = join(wording, words, say_in_full(wording, slot, json_array_get(value, i)));
+        }
+        return words;
+    }
+    if (slot.rule->type != VALUE_OBJECT) {
+        words = say_value(wording, slot, value);
+        return words != NULL ? words : "";
+    }
+    const char *name = name_entry(wording, value);
+    for (size_t i = 0; i < shape->len; i++) {
+        struct slot inner = {shape, shape->rules[i].key, &shape->rules[i]};
+        const char *one = say_in_full(wording, inner, json_object_get(value, inner.key));
+        if (one[0] != '\0' && !str_equal(one, name)) {
+            words = join(wording, words,
+                         SAY(wording, MSG_CONTENT_UPDATE_MEMBER, label_of(wording, inner), one));
+        }
+    }
+    return name[0] != '\0' && words[0] != '\0' ? SAY(wording, MSG_CONTENT_UPDATE_ENTRY, name, words)
+                                               : join(wording, name, words);
+}
+
+/* A change of the Chinese is always shown. One of the English is shown to those who read English,
+ * or if it is the only one. */
+static void contrast_texts(struct contrasting *to, const char *place, const json_t *was,
+                           const json_t *now)
+{
+    const struct wording *wording = to->wording;
+    bool is_english = wording->lang == LANG_EN;
+    const char *zh[] = {json_text_only(was, LANG_ZH), json_text_only(now, LANG_ZH)};
+    const char *en[] = {json_text_only(was, LANG_EN), json_text_only(now, LANG_EN)};
+    if (!str_equal(en[0], en[1]) && (is_english || str_equal(zh[0], zh[1]))) {
+        add_contrast(to, is_english ? place : SAY(wording, MSG_CONTENT_UPDATE_ENGLISH, place),
+                     en[0], en[1]);
+    }
+    if (!str_equal(zh[0], zh[1])) {
+        add_contrast(to, is_english ? SAY(wording, MSG_CONTENT_UPDATE_CHINESE, place) : place,
+                     zh[0], zh[1]);
+    }
+}
+
+static void contrast_values(struct contrasting *to, const char *place, struct slot slot,
+                            const json_t *was, const json_t *now);
+
+/* An entry without an id that has been renamed is known by its position. */
+static const json_t *find_counterpart(const struct wording *wording, const json_t *list, size_t i,
+                                      const json_t *others)
+{
+    const json_t *found = find_entry(wording, others, json_array_get(list, i));
+    const json_t *beside = json_array_get(others, i);
+    return found == NULL && beside != NULL && json_object_get(beside, "id") == NULL &&
+                   find_entry(wording, list, beside) == NULL
+               ? beside
+               : found;
+}
+
+static void contrast_entries(struct contrasting *to, const char *outer, struct slot slot,
+                             const json_t *was, const json_t *now)
+{
+    const struct wording *wording = to->wording;
+    const struct slot item = {slot.shape, slot.key, slot.rule->item};
+    const char *place = extend(wording, outer, label_of(wording, slot));
+    struct contrast *const *before = to->tail;
+    for (size_t i = 0; i < json_array_size(now); i++) {
+        const json_t *old = find_counterpart(wording, now, i, was);
+        const char *name = old != NULL ? name_entry(wording, old) : "";
+        contrast_values(to, name[0] != '\0' ? extend(wording, outer, name) : place, item, old,
+                        json_array_get(now, i));
+    }
+    for (size_t i = 0; i < json_array_size(was); i++) {
+        if (find_counterpart(wording, was, i, now) == NULL) {
+            contrast_values(to, place, item, json_array_get(was, i), NULL);
+        }
+    }
+    if (before == to->tail) {
+        const char *from = say_parts(wording, slot, was), *into = say_parts(wording, slot, now);
+        add_contrast(to, extend(wording, place, text_get(wording->lang, MSG_CONTENT_UPDATE_ORDER)),
+                     from != NULL ? from : "", into != NULL ? into : "");
+    }
+}
+
+static void contrast_members(struct contrasting *to, const char *place, const struct shape *shape,
+                             const json_t *was, const json_t *now)
+{
+    for (size_t i = 0; i < shape->len; i++) {
+        struct slot slot = {shape, shape->rules[i].key, &shape->rules[i]};
+        const json_t *a = json_object_get(was, slot.key), *b = json_object_get(now, slot.key);
+        if (a == b || json_equal(a, b) || str_equal(slot.key, "id")) {
+            continue;
+        }
+        if (slot.rule->type == VALUE_LIST && slot.rule->item->shape != NULL) {
+            contrast_entries(to, place, slot, a, b);
+        } else {
+            contrast_values(to, extend(to->wording, place, label_of(to->wording, slot)), slot, a,
+                            b);
+        }
+    }
+}
+
+static void contrast_values(struct contrasting *to, const char *place, struct slot slot,
+                            const json_t *was, const json_t *now)
+{
+    if (slot.rule->type == VALUE_OBJECT && was != NULL && now != NULL) {
+        contrast_members(to, place, slot.rule->shape, was, now);
+    } else if (slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY) {
+        contrast_texts(to, place, was, now);
+    } else {
+        const char *from = say_in_full(to->wording, slot, was);
+        const char *into = say_in_full(to->wording, slot, now);
+        add_contrast(to, place, from,
+                     str_equal(from, into)
+                         ? text_get(to->wording->lang, MSG_CONTENT_UPDATE_OTHER_VALUE)
+                         : into);
+    }
+}
+
+struct contrast *describe_contrast(const struct wording *wording, const struct edit *edit)
+{
+    struct contrast *all = NULL;
+    struct contrasting to = {wording, &all};
+    const struct thing *thing = &edit->thing;
+    json_t *before = json_copy((json_t *)wording->copy), *after = json_copy(before);
+    (void)copy_set(before, thing, edit->was);
+    (void)copy_set(after, thing, edit->now);
+    contrast_members(&to, "", editable_shape(wording->features, thing_kind(thing)),
+                     copy_object(before, thing->kind, thing->id),
+                     copy_object(after, thing->kind, thing->id));
+    json_decref(before);
+    json_decref(after);
+    return all;
+}

@@ -1,5 +1,5 @@
 /* Describes the edit of an editable key (core/content/diff/editable.h) by the key's rule, with
- * labels and names and without ids. Private to words.c. */
+ * labels and names and without ids. */
 #ifndef CORE_CONTENT_DIFF_DESCRIBE_H
 #define CORE_CONTENT_DIFF_DESCRIBE_H
 
@@ -8,5 +8,13 @@
 
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
                           const struct edit *edit);
+
+/* One place at which two values differ. A value that is absent is "". */
+struct contrast {
+    const char *place, *was, *now;
+    struct contrast *next;
+};
+/* Lists all that an edit of any thing changes, with its texts in full. */
+struct contrast *describe_contrast(const struct wording *wording, const struct edit *edit);
 
 #endif

@@ -390,6 +390,12 @@ static const char *words_of_origin(const struct wording *wording, const struct e
     if (str_equal(thing->key, "stopped") || json_object_get(edit->now, "stopped") != NULL) {
         return SAY(wording, edit->now != NULL ? MSG_ORIGIN_STOPS : MSG_ORIGIN_RESTARTS, name);
     }
+    if (str_starts(json_word(record, "programme"), "update.")) {
+        bool declines = json_object_get(record, "declined") != NULL;
+        return SAY(wording,
+                   declines ? MSG_CONTENT_UPDATE_RECORD_DECLINED : MSG_CONTENT_UPDATE_RECORD_TAKEN,
+                   name);
+    }
     return SAY(wording, MSG_ORIGIN_CHANGES, name);
 }
 

@@ -36,6 +36,7 @@
 #include "hub/web/setup/setup.h"
 #include "hub/web/timetable/timetable.h"
 #include "hub/web/today/today.h"
+#include "hub/web/updates/updates.h"
 #include "hub/web/warden/warden.h"
 #include "service/setup/station.h"
 
@@ -157,6 +158,8 @@ static const struct route {
     {SETUP_PROGRAMMES, programmes_show_list, NULL, NAV_CONTENT, 0},
     {SETUP_PROGRAMMES "/*", programmes_show_one, programmes_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
+    {UPDATES_ROOT, updates_show_list, NULL, NAV_CONTENT, 0},
+    {UPDATES_ROOT "/*", updates_show_one, updates_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
 
     /* Hours */
     {HOURS_PAGE, hours_show, hours_take, NAV_CONTENT, 0},

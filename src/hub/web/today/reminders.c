@@ -11,6 +11,7 @@
 #include "hub/web/drafts/draft_forms.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/today/today.h"
+#include "hub/web/updates/updates.h"
 
 struct reminder {
     const char *kind; /* a class */
@@ -96,6 +97,7 @@ void today_put_reminders(const struct turn *turn, struct html *html, const json_
     review_put_rows(html, &turn->member);
     put_ledgers(html, overview);
     put_shelf(html, overview);
+    updates_put_reminders(turn, html);
     struct markup rows = html_cut(html, before_rows);
     if (!markup_is_empty(rows)) {
         html_write(html, "<ul class=\"rows\">\n%s</ul>", rows);

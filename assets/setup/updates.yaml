@@ -1,0 +1,36 @@
+# How the shipped content reaches stations that have an earlier edition of it (editions.json.gz).
+
+# These sections describe one station's house, people and dates. They are never updated.
+own: [station, grids, estates, roads, plans, maps, photos, staff, duties, partners, notices, changes, seasons, sounds, origins]
+
+# An update never sets these keys, because bookings, stock and figures depend on them or only the station knows them.
+facts:
+  any: [where, grid, room, photo, category, repeat, starts, ends, overnight, capacity, slot_minutes, turn_minutes, kiosk_places]
+  amenities: [places, percent, minutes]
+  broadcasts: [live, replay, programme]
+  calendar: [terms]
+  emergency: [neighbours, stock, stock_days]
+  escalation: [open]
+  figures: [measure, of]
+  gifts: [from, until, opens, closes]
+  lendables: [count, group]
+  queues: [letter]
+  supplies: [count, group, months]
+  teams: [members, works]
+
+# Each of these texts states some facts. It is updated only where the station has the example's facts.
+states:
+  when: [repeat, starts, ends]
+
+# The manager must approve a change of these keys, and may keep the old value.
+promises: [urgencies, when, cost, who, whom, not_done, follow_up_days, answer_hours, holidays]
+
+# All objects of each of these sections make one update. A service is updated with the form or event that it leads to.
+together: [vocabulary, categories, texts, figures, overviews, hardships, helps, occasions]
+
+# A station reads the last reason whose edition it lacks. Editions are counted as in record_editions.py.
+reasons:
+  - {edition: 4, of: [vocabulary], why: {zh: 居民换个说法，也搜得到。, en: The search understands more ways of saying things.}}
+  - {edition: 4, of: [requests/home-repair], why: {zh: 以前答应的日子，居民可能还不在家。新版按居民选的半天算期限。, en: A visit could be promised for a day before the resident is at home. The deadline now follows the half-days that the resident chose.}}
+  - {edition: 5, of: [requests/fire-risk, requests/flood, requests/jot, sensors], why: {zh: 新版写明了哪些情况危及生命、要马上发警报。, en: The new version says which cases are a danger to life and raise an alarm.}}
+  - {edition: 4, of: [requests/key-keep, requests/child-mind], why: {zh: 这项服务有了自己的表单，不再和别的事共用一张。, en: This service now has a form of its own.}}

@@ -1,0 +1,148 @@
+/* Finding the updates means reading all editions, so other pages use a cached summary. */
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/store/body.h"
+#include "core/store/revision.h"
+#include "features/publishing/publication.h"
+#include "hub/web/updates/table.h"
+#include "hub/web/updates/updates.h"
+
+const char *updates_make_link(struct arena *arena, const char *station, const char *key)
+{
+    return arena_printf(arena, UPDATES_ROOT "%s%s?station=%s", key[0] != '\0' ? "/" : "", key,
+                        station);
+}
+
+static json_t *summarise(const struct updates *updates)
+{
+    struct arena *arena = updates->wording.arena;
+    json_t *marks = json_object();
+    json_int_t waiting[2] = {0};
+    for (const struct descendant *one = updates->lineage.all; one != NULL; one = one->next) {
+        const struct update *update = updates_find(updates, one->update);
+        json_t *mark =
+            update == NULL || update->is_declined
+                ? json_object()
+                : json_pack("{s:s, s:[s, s]}", "href",
+                            updates_make_link(arena, updates->lineage.station, update->key), "line",
+                            update_say_line(arena, update, (enum lang)0),
+                            update_say_line(arena, update, (enum lang)1));
+        if (lineage_is_changed(&updates->lineage, one)) {
+            json_object_set_new(mark, "changed", json_true());
+        }
+        if (json_object_size(mark) > 0) {
+            json_object_set(marks, arena_printf(arena, "%s/%s", one->kind, one->id), mark);
+        }
+        json_decref(mark);
+    }
+    for (const struct update *one = updates->all; one != NULL; one = one->next) {
+        waiting[one->is_shared] += !one->is_declined;
+    }
+    json_object_set_new(marks, "own", json_integer(waiting[0]));
+    json_object_set_new(marks, "shared", json_integer(waiting[1]));
+    return marks;
+}
+
+/* If the editions cannot be read, the log and the page of updates say so, and nothing is marked. */
+static json_t *make_marks(const struct turn *turn, const char *station)
+{
+    const struct env *env = turn->counter->env;
+    struct arena arena = {0};
+    struct editions editions;
+    struct updates updates = {0};
+    struct content_row *rows = NULL;
+    size_t n = store_content(turn->store, station, &arena, &rows);
+    json_t *content = copy_of_rows(rows, n);
+    bool is_read = editions_read(store_mechanisms(turn->store), day_of_instant(env->wall(env->ctx)),
+                                 turn->lang, &arena, &editions) == OK &&
+                   updates_list(&editions, station, content, turn->lang, &updates) == OK;
+    json_t *marks = is_read ? summarise(&updates) : json_object();
+    updates_fini(&updates);
+    editions_fini(&editions);
+    json_decref(content);
+    arena_fini(&arena);
+    return marks;
+}
+
+/* Returns a copy, which may be of an earlier revision, or NULL. */
+static json_t *read_cached(const struct turn *turn, const char *station)
+{
+    pthread_mutex_lock(&turn->counter->mutex);
+    json_t *marks = json_deep_copy(json_object_get(turn->counter->update_marks, station));
+    pthread_mutex_unlock(&turn->counter->mutex);
+    return marks;
+}
+
+json_t *updates_read_marks(const struct turn *turn, const char *station)
+{
+    int64_t revision = revision_in_force(turn->store);
+    json_t *marks = read_cached(turn, station);
+    if (marks == NULL || row_int(marks, "revision") != revision) {
+        json_decref(marks);
+        marks = make_marks(turn, station);
+        json_object_set_new(marks, "revision", json_integer(revision));
+        pthread_mutex_lock(&turn->counter->mutex);
+        json_object_set_new(turn->counter->update_marks, station, json_deep_copy(marks));
+        pthread_mutex_unlock(&turn->counter->mutex);
+    }
+    json_object_set_new(marks, "lang", json_integer(turn->lang));
+    return marks;
+}
+
+struct update_mark updates_find_mark(const json_t *marks, const char *name)
+{
+    const json_t *mark = json_object_get(marks, name), *lines = json_object_get(mark, "line");
+    return (struct update_mark){
+        json_string_value(json_object_get(mark, "href")),
+        json_string_value(json_array_get(lines, (size_t)row_int(marks, "lang"))),
+        json_is_true(json_object_get(mark, "changed"))};
+}
+
+int64_t updates_count(const struct turn *turn, const json_t *marks)
+{
+    int64_t shared = row_int(marks, "shared");
+    return turn->member.role != MEMBER_HEAD
+               ? 0
+               : row_int(marks, "own") +
+                     (shared > 0 && publication_may(turn->store, &turn->member, "") ? shared : 0);
+}
+
+void updates_put_reminders(const struct turn *turn, struct html *html)
+{
+    /* On a hub with many stations, each request looks at a few more of them. */
+    enum { STATIONS_MAX = 3 };
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    if (catalogue == NULL || turn->member.role != MEMBER_HEAD) {
+        return;
+    }
+    bool names_station = turn->member.station[0] == '\0' && catalogue->stations_len > 1;
+    int64_t revision = revision_in_force(turn->store);
+    size_t made = 0, shown = 0;
+    for (size_t i = 0; i < catalogue->stations_len && made < STATIONS_MAX && shown < STATIONS_MAX;
+         i++) {
+        const struct station *station = &catalogue->stations[i];
+        if (!publication_may(turn->store, &turn->member, station->id)) {
+            continue;
+        }
+        json_t *marks = read_cached(turn, station->id);
+        if (row_int(marks, "revision") != revision) {
+            json_decref(marks);
+            marks = updates_read_marks(turn, station->id);
+            made++;
+        }
+        int64_t n = shown == 0 || row_int(marks, "own") > 0 ? updates_count(turn, marks) : 0;
+        if (n > 0) {
+            html_write(html,
+                       "<li class=\"updates\">%s<a class=\"open light grow\" href=\"" COUNTER_ROOT
+                       "%s\"><span>%s%s</span> <small>%s</small></a>%s</li>\n",
+                       markup_icon(html, "board"),
+                       ENCODED(updates_make_link(html->arena, station->id, "")),
+                       names_station ? html_some(html, "%s · ", station->name) : MARKUP(""),
+                       html_say(html, MSG_CONTENT_UPDATE_TODAY, n),
+                       html_say(html, MSG_CONTENT_UPDATE_TODAY_LINE),
+                       markup_icon_as(html, "next", "i caret"));
+            shown++;
+        }
+        json_decref(marks);
+    }
+}

@@ -1,0 +1,348 @@
+#include <stdlib.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "features/publishing/publication.h"
+#include "features/studio/object_batch.h"
+#include "hub/form/form.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+#include "hub/web/updates/table.h"
+#include "hub/web/updates/updates.h"
+#include "service/updates/new_questions.h"
+
+enum { FORBIDDEN = 403, UNAVAILABLE = 503 };
+
+struct updating {
+    struct editor_place place;
+    struct editions editions;
+    struct updates updates;
+    bool may_edit_shared, is_approved;
+    int64_t stations;
+    const struct update *only; /* NULL on the list, and on the page of all */
+    const char *stamp;         /* of what the page proposes */
+};
+
+typedef enum counter_next updating_handler(struct turn *turn, struct updating *updating);
+
+/* The updates are those that the member's draft still lacks. */
+static enum counter_next run(struct turn *turn, updating_handler *handle)
+{
+    const struct env *env = turn->counter->env;
+    struct updating updating = {0};
+    enum counter_next next = COUNTER_ANSWERS;
+    if (turn->member.role != MEMBER_HEAD) {
+        counter_refuse(turn, FORBIDDEN, MSG_CONTENT_UPDATE_MANAGERS_ONLY);
+        return next;
+    }
+    if (!place_enter(turn, &updating.place)) {
+        return next;
+    }
+    const struct sitting *sitting = updating.place.sitting;
+    json_t *content = json_copy((json_t *)objects_content(sitting->studio));
+    updating.may_edit_shared = publication_may(turn->store, &turn->member, "");
+    updating.stations = (int64_t)store_catalogue(turn->store)->stations_len;
+    if (editions_read(store_mechanisms(turn->store), day_of_instant(env->wall(env->ctx)),
+                      turn->lang, turn->arena, &updating.editions) != OK ||
+        updates_list(&updating.editions, sitting->station, content, turn->lang,
+                     &updating.updates) != OK) {
+        counter_refuse(turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
+    } else {
+        next = handle(turn, &updating);
+    }
+    updates_fini(&updating.updates);
+    editions_fini(&updating.editions);
+    json_decref(content);
+    return next;
+}
+
+static const char *make_link(const struct updating *updating, const char *key)
+{
+    return updates_make_link(updating->place.turn->arena, updating->place.sitting->station, key);
+}
+
+static void put_draft(struct html *html, const struct updating *updating)
+{
+    if (objects_has_draft(updating->place.sitting->studio)) {
+        struct markup link = html_format(html, "<a href=\"" COUNTER_ROOT "%s\">%s</a>",
+                                         ENCODED(place_review_link(&updating->place)),
+                                         html_say(html, MSG_CONTENT_UPDATE_IN_DRAFT));
+        html_notice_box(html, (struct web_notice){"warn", .content = link});
+    }
+}
+
+/* ---- the list ---- */
+
+static void put_row(struct html *html, const struct updating *updating, const struct update *update)
+{
+    html_write(html,
+               "<li>%s<a class=\"open grow\" href=\"" COUNTER_ROOT "%s\">%s%s%s%s"
+               "<small>%s</small></a>%s</li>\n",
+               markup_icon(html, update->icon[0] != '\0' ? update->icon : "list"),
+               ENCODED(make_link(updating, update->key)), update->name[html->lang],
+               html_some(html, " <span class=\"tag blue\">%s</span>",
+                         update->has_promise ? html_say(html, MSG_CONTENT_UPDATE_TAG_PROMISE) : ""),
+               html_some(html, " <span class=\"tag yellow\">%s</span>",
+                         update->has_clash ? html_say(html, MSG_CONTENT_UPDATE_TAG_CLASH) : ""),
+               html_some(html, " <span class=\"tag\">%s</span>",
+                         update->is_shared && updating->stations > 1
+                             ? html_say(html, MSG_CONTENT_UPDATE_TAG_SHARED, updating->stations)
+                             : ""),
+               update_say_line(html->arena, update, html->lang),
+               markup_icon_as(html, "next", "i caret"));
+}
+
+/* Updates with a stated reason matter most, so they come first. */
+static struct markup make_rows(struct html *html, const struct updating *updating,
+                               bool are_declined)
+{
+    size_t mark = html_mark(html);
+    for (int has_reason = 1; has_reason >= 0; has_reason--) {
+        for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
+            if (one->is_declined == are_declined &&
+                (one->reason[LANG_ZH][0] != '\0') == has_reason &&
+                (updating->may_edit_shared || !one->is_shared)) {
+                put_row(html, updating, one);
+            }
+        }
+    }
+    return html_some(html, "<ul class=\"rows\">%s</ul>", html_cut(html, mark));
+}
+
+static enum counter_next show_list(struct turn *turn, struct updating *updating)
+{
+    struct html html;
+    const char *title = text_get(turn->lang, MSG_CONTENT_UPDATE_TITLE);
+    frame_begin(turn, &html, title, "editing content-updates");
+    struct markup waiting = make_rows(&html, updating, false);
+    struct markup declined = make_rows(&html, updating, true);
+    place_begin_head(&updating->place, &html, place_start(&updating->place),
+                     text_get(turn->lang, MSG_EDITOR_TITLE), title);
+    if (!markup_is_empty(waiting)) {
+        html_button(&html, (struct web_button){
+                               html_say(&html, MSG_CONTENT_UPDATE_ALL), .classes = "primary",
+                               .href = arena_printf(turn->arena, COUNTER_ROOT "%s",
+                                                    make_link(updating, UPDATES_ALL))});
+    }
+    html_write(&html, "</div>");
+    put_draft(&html, updating);
+    if (markup_is_empty(waiting)) {
+        html_notice(&html, "good", html_say(&html, MSG_CONTENT_UPDATE_NONE_WAITING));
+    } else {
+        html_write(&html, "<p class=\"muted\">%s</p><div class=\"card\" id=\"waiting\">%s</div>",
+                   html_say(&html, MSG_CONTENT_UPDATE_ABOUT), waiting);
+    }
+    if (!markup_is_empty(declined)) {
+        html_card_begin(&html, (struct web_card){html_say(&html, MSG_CONTENT_UPDATE_DECLINED),
+                                                 .id = "declined"});
+        html_write(&html, "%s<footer><small>%s</small></footer>", declined,
+                   html_say(&html, MSG_CONTENT_UPDATE_DECLINED_ABOUT));
+        html_card_end(&html);
+    }
+    return frame_end(turn, &html);
+}
+
+enum counter_next updates_show_list(struct turn *turn)
+{
+    return run(turn, show_list);
+}
+
+/* ---- a proposal ---- */
+
+static const char *make_stamp(const struct updates *updates)
+{
+    uint64_t hash = HASH_BEGIN;
+    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        const struct update_change *change = one->step != 0 ? one->changes : NULL;
+        for (; change != NULL; change = change->next) {
+            json_t *seen = json_pack("[s, O?, O?]", change->thing.id, change->own, change->shipped);
+            char *text = json_dumps(seen, JSON_COMPACT | JSON_SORT_KEYS);
+            hash = hash_part(hash, text);
+            free(text);
+            json_decref(seen);
+        }
+    }
+    return arena_printf(updates->wording.arena, "%08x", (unsigned)(hash >> 32));
+}
+
+/* Returns false if the address names no update that the station lacks. */
+static bool propose(const struct turn *turn, struct updating *updating)
+{
+    updating->only = updates_find(&updating->updates, turn->rest);
+    bool is_there = updating->only != NULL;
+    for (const struct update *one = updating->updates.all; one != NULL; one = one->next) {
+        is_there = is_there || (str_equal(turn->rest, UPDATES_ALL) && !one->is_declined &&
+                                (updating->may_edit_shared || !one->is_shared));
+    }
+    if (is_there) {
+        proposal_choose(&updating->updates, updating->only, updating->may_edit_shared);
+        new_questions_find(&updating->updates, lineage_hold(&updating->updates.lineage,
+                                                            proposal_make(&updating->updates)));
+        updating->stamp = make_stamp(&updating->updates);
+    }
+    return is_there;
+}
+
+struct extent {
+    bool has_any, has_shared, has_promise, is_partial;
+};
+
+static struct extent measure(const struct updating *updating)
+{
+    struct extent extent = {0};
+    for (const struct update_object *one = updating->updates.objects; one; one = one->next) {
+        const struct update *update = one->update;
+        if (one->step == 0) {
+            extent.is_partial |= updating->only != NULL
+                                     ? update == updating->only
+                                     : update != NULL && !update->is_declined &&
+                                           (updating->may_edit_shared || !update->is_shared);
+            continue;
+        }
+        extent.has_any = true;
+        extent.has_shared |= one->of->is_shared;
+        for (const struct update_change *change = one->changes; change; change = change->next) {
+            extent.has_promise |= change->is_promise && change->obstacle == NULL;
+        }
+    }
+    return extent;
+}
+
+static bool is_sent(const struct turn *turn, const char *name)
+{
+    size_t len = 0;
+    return turn->request->form != NULL && form_find(turn->request->form, name, &len) != NULL;
+}
+
+static void put_footer(struct html *html, const struct updating *updating, struct extent extent)
+{
+    const struct station *station =
+        catalogue_find_station(store_catalogue(html->store), updating->place.sitting->station);
+    html_write(html, "<footer>");
+    if (extent.has_promise) {
+        html_write(
+            html,
+            "<label class=\"check\"><input type=\"checkbox\" name=\"approved\" value=\"1\"%a>"
+            "%s</label>",
+            html_flag(updating->is_approved, "checked"),
+            html_say(html, MSG_CONTENT_UPDATE_APPROVE));
+    }
+    html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_PUBLISH),
+                                          .classes = "primary"});
+    if (updating->only != NULL && !updating->only->is_declined) {
+        html_button(html, (struct web_button){html_say(html, MSG_CONTENT_UPDATE_DECLINE),
+                                              .name = "decline", .value = "1",
+                                              .more = ATTRIBUTES(" formnovalidate")});
+    }
+    html_write(
+        html, "<small class=\"end\">%s</small></footer>",
+        extent.has_shared && updating->stations > 1
+            ? html_say(html, MSG_CONTENT_UPDATE_REACH_ALL, updating->stations)
+            : html_say(html, MSG_CONTENT_UPDATE_REACH_ONE, text_in(station->name, html->lang)));
+}
+
+static enum counter_next show_proposal(struct turn *turn, const struct updating *updating,
+                                       struct object_sentences problems)
+{
+    struct html html;
+    const struct update *only = updating->only;
+    const struct extent extent = measure(updating);
+    const char *title =
+        only != NULL ? only->name[turn->lang] : text_get(turn->lang, MSG_CONTENT_UPDATE_ALL);
+    frame_begin(turn, &html, title, "editing content-updates");
+    place_begin_head(&updating->place, &html, make_link(updating, ""),
+                     text_get(turn->lang, MSG_CONTENT_UPDATE_TITLE), title);
+    html_write(&html, "</div>");
+    for (size_t i = 0; i < problems.n; i++) {
+        html_outcome(&html, "bad", problems.all[i]);
+    }
+    put_draft(&html, updating);
+    if (!extent.has_any) {
+        html_notice(&html, "warn", html_say(&html, MSG_CONTENT_UPDATE_SHARED_ONLY));
+        return frame_end(turn, &html);
+    }
+    html_notice(&html, "", extent.is_partial ? html_say(&html, MSG_CONTENT_UPDATE_PART) : NULL);
+    html_form(&html, arena_printf(turn->arena, UPDATES_ROOT "/%s", turn->rest), "card proposal");
+    html_hidden(&html, "station", updating->place.sitting->station);
+    html_hidden(&html, "seen", updating->stamp);
+    if (only != NULL && only->reason[turn->lang][0] != '\0') {
+        html_write(&html, "<p class=\"body\"><b>%s</b> %s</p>",
+                   html_say(&html, MSG_CONTENT_UPDATE_WHY), only->reason[turn->lang]);
+    }
+    update_table_put(&html, &updating->updates);
+    put_footer(&html, updating, extent);
+    html_write(&html, "</form>");
+    return frame_end(turn, &html);
+}
+
+static enum counter_next show_one(struct turn *turn, struct updating *updating)
+{
+    return propose(turn, updating) ? show_proposal(turn, updating, (struct object_sentences){0})
+                                   : turn_go(turn, make_link(updating, ""));
+}
+
+enum counter_next updates_show_one(struct turn *turn)
+{
+    return run(turn, show_one);
+}
+
+/* ---- its form ---- */
+
+static enum counter_next refuse(struct turn *turn, const struct updating *updating, enum msg why)
+{
+    const char *sentence = text_get(turn->lang, why);
+    return show_proposal(turn, updating, (struct object_sentences){&sentence, 1});
+}
+
+/* Declining changes nothing for visitors, so its record needs no review. */
+static enum counter_next publish_record(struct turn *turn, const struct updating *updating)
+{
+    struct sitting *sitting = updating->place.sitting;
+    struct studio_next next = studio_touch(sitting->studio, STUDIO_REVIEW, "publish", turn->lang);
+    if (next.body == NULL) {
+        return place_go_on(&updating->place, true);
+    }
+    sitting->steps++;
+    signed_whole(turn, next.kind, next.body);
+    return editing_go_to(turn, sitting,
+                         arena_printf(turn->arena, COUNTER_ROOT "%s", make_link(updating, "")));
+}
+
+static enum counter_next take_one(struct turn *turn, struct updating *updating)
+{
+    struct studio *studio = updating->place.sitting->studio;
+    const char *form = turn->request->form;
+    bool declines = is_sent(turn, "decline"), had_draft = objects_has_draft(studio);
+    if (had_draft && updating->place.sitting->form == hash_text(HASH_BEGIN, form)) {
+        return turn_go(turn, place_review_link(&updating->place)); /* It was a double click. */
+    }
+    if (!propose(turn, updating) ||
+        (declines && (updating->only == NULL || updating->only->is_declined))) {
+        return turn_go(turn, make_link(updating, ""));
+    }
+    if (!str_equal(form_take_pasted(form, "seen", false, turn->arena), updating->stamp)) {
+        return refuse(turn, updating, MSG_CONTENT_UPDATE_AGAIN);
+    }
+    updating->is_approved = is_sent(turn, "approved");
+    update_table_take(form, &updating->updates);
+    if (!declines && proposal_changes_promise(&updating->updates) && !updating->is_approved) {
+        return refuse(turn, updating, MSG_CONTENT_UPDATE_UNAPPROVED);
+    }
+    json_t *after = lineage_hold(&updating->updates.lineage,
+                                 declines ? proposal_decline(&updating->updates, updating->only)
+                                          : proposal_make(&updating->updates));
+    if (!declines && !new_questions_fill(&updating->updates, after)) {
+        return refuse(turn, updating, MSG_CONTENT_UPDATE_UNANSWERED);
+    }
+    if (!objects_put_batch(studio, after, turn->lang, turn->arena)) {
+        return show_proposal(turn, updating,
+                             objects_try_batch(studio, after, turn->lang, turn->arena));
+    }
+    return declines && !had_draft ? publish_record(turn, updating)
+                                  : place_go_on(&updating->place, true);
+}
+
+enum counter_next updates_take_one(struct turn *turn)
+{
+    return run(turn, take_one);
+}

@@ -1,0 +1,212 @@
+#include "hub/web/updates/table.h"
+
+#include "base/str.h"
+#include "core/content/diff/describe.h"
+#include "hub/form/form.h"
+#include "hub/web/setup/question_fields.h"
+
+const char *update_say_line(struct arena *arena, const struct update *update, enum lang lang)
+{
+    return update->reason[lang][0] != '\0' ? update->reason[lang]
+                                           : text_fmt(arena, lang, MSG_CONTENT_UPDATE_CHANGES,
+                                                      text_number(arena, (int64_t)update->changes));
+}
+
+/* ---- choices ---- */
+
+static const char *name_choice(struct arena *arena, const struct thing *thing)
+{
+    return arena_printf(arena, "%s.%s.%s.%s", thing->kind, thing->id, thing->item, thing->key);
+}
+
+static bool may_keep(const struct update_change *change)
+{
+    return change->is_promise && !change->has_clash && change->thing.key[0] != '\0';
+}
+
+void update_table_take(const char *form, struct updates *updates)
+{
+    struct arena *arena = updates->wording.arena;
+    for (struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        struct update_change *change = one->step != 0 ? one->changes : NULL;
+        for (; change != NULL; change = change->next) {
+            const char *choice =
+                form_take_pasted(form, name_choice(arena, &change->thing), false, arena);
+            change->is_kept = may_keep(change) && str_equal(choice, "own");
+            change->prevails = str_equal(choice, "new");
+        }
+        if (one->questions != NULL) {
+            (void)question_fields_read(form, one->questions);
+        }
+    }
+}
+
+static struct markup make_choice(struct html *html, const struct update_change *change,
+                                 const char *about)
+{
+    const char *name = name_choice(html->arena, &change->thing);
+    bool is_new = change->has_clash ? change->prevails : !change->is_kept;
+    return html_format(
+        html,
+        "<fieldset><legend class=\"yellow\">%s</legend>"
+        "<label class=\"check\"><input type=\"radio\" name=\"%s\" value=\"own\"%a>%s</label>"
+        "<label class=\"check\"><input type=\"radio\" name=\"%s\" value=\"new\"%a>%s</label>"
+        "</fieldset>",
+        about, name, html_flag(!is_new, "checked"), html_say(html, MSG_CONTENT_UPDATE_KEEP), name,
+        html_flag(is_new, "checked"), html_say(html, MSG_CONTENT_UPDATE_TAKE));
+}
+
+/* ---- rows ---- */
+
+static struct markup make_settled(struct html *html, enum msg outcome)
+{
+    return html_format(html, "<span class=\"green\">%s %s</span>", markup_icon(html, "check"),
+                       html_say(html, outcome));
+}
+
+static struct markup make_value(struct html *html, const char *value, bool is_new)
+{
+    if (value == NULL || value[0] == '\0') {
+        return html_format(html, "<span class=\"muted\">%s</span>",
+                           html_say(html, value == NULL ? MSG_CONTENT_UPDATE_SAME
+                                          : is_new      ? MSG_CONTENT_UPDATE_REMOVED
+                                                        : MSG_CONTENT_UPDATE_ABSENT));
+    }
+    return is_new ? html_format(html, "<ins>%s</ins>", value) : html_format(html, "%s", value);
+}
+
+/* The rows share one outcome. */
+static void put_rows(struct html *html, const struct contrast *rows, const char *classes,
+                     struct markup outcome)
+{
+    size_t n = 0;
+    for (const struct contrast *row = rows; row != NULL; row = row->next) {
+        n++;
+    }
+    for (const struct contrast *row = rows; row != NULL; row = row->next) {
+        html_write(html,
+                   "<tr class=\"%s\"><th scope=\"row\">%s</th><td data-label=\"%s\">%s</td>"
+                   "<td data-label=\"%s\">%s</td>%s</tr>\n",
+                   classes, row->place, html_say(html, MSG_CONTENT_UPDATE_NOW),
+                   make_value(html, row->was, false), html_say(html, MSG_CONTENT_UPDATE_NEW),
+                   make_value(html, row->now, true),
+                   row == rows ? html_format(html, "<td rowspan=\"%d\">%s</td>", n, outcome)
+                               : MARKUP(""));
+    }
+}
+
+static struct contrast *contrast(const struct updates *updates, const struct thing *thing,
+                                 const json_t *was, const json_t *now)
+{
+    return describe_contrast(&updates->wording, &(struct edit){*thing, was, now});
+}
+
+static void put_change(struct html *html, const struct updates *updates,
+                       const struct update_change *change)
+{
+    const json_t *merged = updates_merge(updates, change, false);
+    const struct contrast *rows = contrast(updates, &change->thing, change->own, merged);
+    const char *promise = html_say(html, MSG_CONTENT_UPDATE_TAG_PROMISE);
+    if (change->obstacle != NULL) {
+        put_rows(
+            html, rows, "left-out",
+            html_format(html, "%s", html_say(html, MSG_CONTENT_UPDATE_LEFT_OUT, change->obstacle)));
+        return;
+    }
+    if (change->is_promise) {
+        put_rows(html, rows, "promised",
+                 may_keep(change) ? make_choice(html, change, promise)
+                                  : html_format(html, "<b class=\"yellow\">%s</b>", promise));
+    } else {
+        put_rows(html, rows, "taken", make_settled(html, MSG_CONTENT_UPDATE_TAKEN));
+    }
+    if (change->has_clash) {
+        const json_t *taken = updates_merge(updates, change, true);
+        put_rows(html, contrast(updates, &change->thing, merged, taken), "clash",
+                 make_choice(html, change, html_say(html, MSG_CONTENT_UPDATE_CLASH)));
+    }
+}
+
+/* These are the station's changes that stay whatever the manager chooses. */
+static void put_kept(struct html *html, const struct updates *updates,
+                     const struct update_object *object)
+{
+    const json_t *edits = updates_list_own_edits(updates, object->of);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+            if (thing_equal(&one->thing, &edit.thing)) {
+                edit.was = one->shipped;
+                edit.now = updates_merge(updates, one, true);
+            }
+        }
+        struct contrast *rows = contrast(updates, &edit.thing, edit.now, edit.was);
+        for (struct contrast *row = rows; row != NULL; row = row->next) {
+            row->now = NULL;
+        }
+        put_rows(html, rows, "kept", make_settled(html, MSG_CONTENT_UPDATE_KEPT));
+    }
+}
+
+static void put_object(struct html *html, const struct updates *updates,
+                       const struct update_object *object)
+{
+    const struct descendant *of = object->of;
+    html_write(html, "<tr class=\"object\"><th colspan=\"4\">%s%s</th></tr>\n",
+               words_with_kind(&updates->wording, of->kind, of->own ? of->own : of->shipped),
+               html_some(html, " <span class=\"tag blue\">%s</span>",
+                         of->own == NULL ? html_say(html, MSG_CONTENT_UPDATE_ADDED) : NULL));
+    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+        put_change(html, updates, one);
+    }
+    put_kept(html, updates, object);
+    if (object->questions != NULL) {
+        html_write(html, "<tr class=\"asked\"><td colspan=\"3\">");
+        question_fields_put(html, object->questions);
+        html_write(html, "</td><td><b class=\"yellow\">%s</b></td></tr>\n",
+                   html_say(html, MSG_CONTENT_UPDATE_ASK));
+    }
+}
+
+/* Search words are long lists that promise nothing, so they are folded away unless they clash. */
+static bool is_folded(const struct update_object *object)
+{
+    bool is = object->of->example->section->kind == CONTENT_SUBJECT;
+    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+        is = is && !one->has_clash && one->obstacle == NULL;
+    }
+    return is;
+}
+
+static void put_table(struct html *html, const struct updates *updates, bool are_folded)
+{
+    static const enum msg columns[] = {MSG_CONTENT_UPDATE_PLACE, MSG_CONTENT_UPDATE_NOW,
+                                       MSG_CONTENT_UPDATE_NEW, MSG_CONTENT_UPDATE_OUTCOME};
+    html_table_begin(html, (struct web_table){"contrast", .columns = columns, .n = 4});
+    for (size_t step = 1, last = 1; step <= last; step++) {
+        for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+            last = one->step > last ? one->step : last;
+            if (one->step == step && is_folded(one) == are_folded) {
+                put_object(html, updates, one);
+            }
+        }
+    }
+    html_table_end(html);
+}
+
+void update_table_put(struct html *html, const struct updates *updates)
+{
+    int64_t chosen[2] = {0};
+    for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
+        chosen[is_folded(one)] += one->step != 0;
+    }
+    if (chosen[0] > 0) {
+        put_table(html, updates, false);
+    }
+    if (chosen[1] > 0) {
+        html_write(html, "<details><summary class=\"body\">%s</summary>",
+                   html_say(html, MSG_CONTENT_UPDATE_WORDS, chosen[1]));
+        put_table(html, updates, true);
+        html_write(html, "</details>");
+    }
+}

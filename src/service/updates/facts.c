@@ -1,0 +1,127 @@
+#include "service/updates/facts.h"
+
+#include "base/str.h"
+#include "core/content/diff/merge.h"
+#include "core/content/facts/follow.h"
+
+/* Returns a key of the entry that has this one's id in the object's list, or NULL. */
+static json_t *find_value(const json_t *object, const char *list, const json_t *entry,
+                          const char *key)
+{
+    const json_t *all = json_object_get(object, list);
+    for (size_t i = 0; i < json_array_size(all); i++) {
+        if (str_equal(json_word(json_array_get(all, i), "id"), json_word(entry, "id"))) {
+            return json_object_get(json_array_get(all, i), key);
+        }
+    }
+    return NULL;
+}
+
+static json_t *fill(const struct descendant *of, const json_t *version)
+{
+    json_t *filled = json_deep_copy(version);
+    const json_t *fields = json_object_get(filled, "fields");
+    const json_t *urgencies = json_object_get(filled, "urgencies");
+    for (size_t i = 0; i < json_array_size(fields); i++) {
+        json_t *field = json_array_get(fields, i);
+        json_object_del(field, "weekdays");
+        json_object_set(field, "weekdays", find_value(of->own, "fields", field, "weekdays"));
+    }
+    for (size_t i = 0; i < json_array_size(urgencies); i++) {
+        json_t *urgency = json_array_get(urgencies, i);
+        json_t *own = find_value(of->own, "urgencies", urgency, "within");
+        if (!merge_is_same(own,
+                           find_value(of->versions[of->edition], "urgencies", urgency, "within"))) {
+            json_object_set(urgency, "within", own);
+        }
+    }
+    return filled;
+}
+
+static void carry(struct lineage *lineage, bool is_base)
+{
+    struct arena *arena = lineage->editions->arena;
+    json_t *before = json_object(), *after = lineage_hold(lineage, json_object());
+    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        json_t *version = (json_t *)(is_base ? one->base : one->shipped);
+        const char *name = arena_printf(arena, "%s/%s", one->kind, one->id);
+        json_object_set(before, name, version);
+        json_object_set_new(after, name,
+                            one->example->section->kind == CONTENT_REQUEST ? fill(one, version)
+                                                                           : json_incref(version));
+    }
+    follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
+    for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        if (one->base != one->shipped) {
+            *(is_base ? &one->base : &one->shipped) = copy_object(after, one->kind, one->id);
+        }
+    }
+    json_decref(before);
+}
+
+/* Whether a form of the same update has days in the example that it has not at the station. */
+static bool has_other_days(const struct lineage *lineage, const struct descendant *of)
+{
+    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        const json_t *fields =
+            str_equal(one->update, of->update) ? json_object_get(one->shipped, "fields") : NULL;
+        for (size_t i = 0; i < json_array_size(fields); i++) {
+            const json_t *field = json_array_get(fields, i);
+            const json_t *days = json_object_get(field, "weekdays");
+            if (days != NULL &&
+                !json_equal(days, find_value(one->own, "fields", field, "weekdays"))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The sentences of kiosk-config may name the example's days, and the wizard's do not. */
+static void drop_days(struct lineage *lineage, struct descendant *one)
+{
+    static const char *const keys[] = {"line", "when"};
+    const struct examples *wizard = &lineage->editions->ways[EDITION_WIZARD];
+    const struct example *twin = examples_find(
+        wizard, arena_printf(wizard->arena, "%s/%s", one->example->section->key, one->example->id),
+        NULL);
+    json_t *shipped = lineage_hold(lineage, json_copy((json_t *)one->shipped));
+    for (size_t i = 0; twin != NULL && i < sizeof keys / sizeof keys[0]; i++) {
+        const struct node *text = yaml_get(twin->node, keys[i]);
+        json_object_del(shipped, keys[i]);
+        if (text != NULL) {
+            json_object_set_new(shipped, keys[i],
+                                json_make_text(node_word(text, "zh"), node_word(text, "en")));
+        }
+    }
+    one->shipped = shipped;
+}
+
+void facts_carry(struct lineage *lineage)
+{
+    for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        if (one->way == EDITION_FILES && one->base != one->shipped &&
+            has_other_days(lineage, one)) {
+            drop_days(lineage, one);
+        }
+    }
+    carry(lineage, true);
+    carry(lineage, false);
+}
+
+bool facts_contradict(const struct lineage *lineage, const struct descendant *of, const char *key)
+{
+    const struct node *facts = yaml_first(yaml_get(lineage->editions->rules, "states"), key);
+    /* A service states the facts of its event, which belongs to the same update. */
+    for (const struct descendant *one = lineage->all; facts != NULL && one != NULL;
+         one = one->next) {
+        bool is_related = one->own != NULL && str_equal(one->update, of->update);
+        for (const struct node *fact = is_related ? facts : NULL; fact != NULL; fact = fact->next) {
+            if (!merge_is_same(json_object_get(one->own, fact->text),
+                               json_object_get(one->shipped, fact->text))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}

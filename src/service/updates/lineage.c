@@ -1,0 +1,413 @@
+#include "service/updates/lineage.h"
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "service/setup/origin.h"
+
+/* Staff may choose an earlier edition's number or flag by chance, but not its sentence. */
+enum { VALUE_SCORE = 1, TEXT_SCORE = 3 };
+/* An object that has less than this part of any edition only shares its id. */
+enum { RELATED_PART = 5 };
+
+json_t *lineage_hold(const struct lineage *lineage, json_t *value)
+{
+    json_array_append_new(lineage->held, value);
+    return value;
+}
+
+/* ---- comparing ---- */
+
+static int score_value(const json_t *own, const json_t *shipped, bool is_text)
+{
+    const char *key;
+    json_t *member;
+    int score = 0;
+    if (!json_is_object(shipped) && !json_is_array(shipped)) {
+        return !json_equal(own, shipped) ? 0 : is_text ? TEXT_SCORE : VALUE_SCORE;
+    }
+    json_object_foreach((json_t *)shipped, key, member)
+    {
+        score += score_value(json_object_get(own, key), member,
+                             str_equal(key, "zh") || str_equal(key, "en"));
+    }
+    for (size_t i = 0; i < json_array_size(own); i++) {
+        const json_t *entry = json_array_get(own, i);
+        int best = 0;
+        for (size_t k = 0; k < json_array_size(shipped); k++) {
+            const json_t *other = json_array_get(shipped, k);
+            int each = str_equal(json_word(entry, "id"), json_word(other, "id"))
+                           ? score_value(entry, other, false)
+                           : 0;
+            best = each > best ? each : best;
+        }
+        score += best;
+    }
+    return score;
+}
+
+/* Returns the keys of the object that an update may change. */
+static const json_t *strip(const struct lineage *lineage, const struct descendant *one,
+                           const json_t *object)
+{
+    const struct section *section = one->example->section;
+    json_t *keys = lineage_hold(lineage, json_object()), *value;
+    const char *key;
+    json_object_foreach((json_t *)object, key, value)
+    {
+        if (!str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
+            !editions_is_fact(lineage->editions, section, key)) {
+            json_object_set(keys, key, value);
+        }
+    }
+    return keys;
+}
+
+static bool is_same(const struct lineage *lineage, const struct descendant *one,
+                    const json_t *version)
+{
+    return json_equal(strip(lineage, one, one->own), strip(lineage, one, version));
+}
+
+bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
+{
+    return one->own != NULL && !is_same(lineage, one, one->versions[one->edition]);
+}
+
+/* ---- the versions of one object ---- */
+
+/* `earlier` is the tree of an earlier edition, or NULL for the current one. */
+static json_t *make_version(const struct lineage *lineage, const struct descendant *one,
+                            struct node *earlier)
+{
+    struct adoption adoption = lineage->adoptions[one->way];
+    struct examples examples = *adoption.examples;
+    struct example example = *one->example;
+    example.own = one->id;
+    if (earlier != NULL) {
+        example.node = earlier;
+        example.has_references = false;
+    }
+    /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
+    if (earlier != NULL || one->is_shared) {
+        examples.plan = lineage->editions->ways[EDITION_FILES].plan;
+        adoption.examples = &examples;
+    }
+    json_t *object = adoption_make_object(&adoption, &example);
+    json_object_set_new(object, "station", json_string(one->is_shared ? "" : lineage->station));
+    return lineage_hold(lineage, object);
+}
+
+/* Returns whether the object is as the current edition has it. */
+static bool score_current(const struct lineage *lineage, struct descendant *one)
+{
+    int current = lineage->editions->current;
+    one->versions[current] = make_version(lineage, one, NULL);
+    one->scores[current] =
+        score_value(strip(lineage, one, one->own), one->versions[current], false);
+    return is_same(lineage, one, one->versions[current]);
+}
+
+static void score_earlier(const struct lineage *lineage, struct descendant *one)
+{
+    struct node *trees[EDITIONS_MAX];
+    const json_t *own = strip(lineage, one, one->own);
+    editions_find_earlier(lineage->editions, one->way, one->example, trees);
+    for (int n = 1; n < lineage->editions->current; n++) {
+        if (trees[n] == trees[n - 1]) {
+            one->versions[n] = one->versions[n - 1];
+            one->scores[n] = one->scores[n - 1];
+        } else if (trees[n] != NULL) {
+            one->versions[n] = make_version(lineage, one, trees[n]);
+            one->scores[n] = score_value(own, one->versions[n], false);
+        }
+    }
+}
+
+/* Returns the oldest edition from `least` on that has the highest score. */
+static int find_closest(const struct lineage *lineage, const struct descendant *one, int least)
+{
+    int best = lineage->editions->current;
+    for (int n = best - 1; n >= least; n--) {
+        best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
+    }
+    return best;
+}
+
+/* ---- recognising ---- */
+
+static const char *find_kind(const struct example *example)
+{
+    return content_kind_word(node_flag(example->node, "for_staff") ? CONTENT_JOT
+                                                                   : example->section->kind);
+}
+
+static struct example *find_twin(const struct lineage *lineage, enum edition_way way,
+                                 const struct example *example)
+{
+    struct example *one = lineage->editions->ways[way].all;
+    while (one != NULL && (one->section != example->section || !str_equal(one->id, example->id))) {
+        one = one->next;
+    }
+    return one;
+}
+
+static const char *name_update(const struct lineage *lineage, const struct descendant *one)
+{
+    const struct example *example = one->example;
+    const char *target = node_word(example->node, "target"), *ref = node_word(example->node, "ref");
+    const char *scope = one->is_shared ? "shared." : "";
+    struct arena *arena = lineage->editions->arena;
+    if (editions_lists(lineage->editions, "together", example->section->key)) {
+        return arena_printf(arena, "%s%s", scope, one->kind);
+    }
+    return example->section->kind == CONTENT_SERVICE && ref[0] != '\0'
+               ? arena_printf(arena, "%s%s.%s", scope, target, ref)
+               : arena_printf(arena, "%s%s.%s", scope, one->kind, example->id);
+}
+
+static struct descendant describe(const struct lineage *lineage, enum edition_way way,
+                                  struct example *example, const char *id)
+{
+    struct descendant one = {.kind = find_kind(example), .id = id, .example = example, .way = way};
+    one.own = copy_object(lineage->content, one.kind, id);
+    one.is_shared = one.own != NULL ? json_word(one.own, "station")[0] == '\0' : example->is_shared;
+    one.update = name_update(lineage, &one);
+    return one;
+}
+
+static void append(struct lineage *lineage, const struct descendant *one)
+{
+    struct descendant *added = arena_alloc(lineage->editions->arena, sizeof *added);
+    *added = *one;
+    *lineage->tail = added;
+    lineage->tail = &added->next;
+}
+
+/* Returns the way in which the shared content came. Both ways give it the same ids. */
+static enum edition_way find_shared_way(const struct lineage *lineage)
+{
+    int lead = 0;
+    for (struct example *one = lineage->editions->ways[EDITION_FILES].all; one; one = one->next) {
+        struct example *twin = one->is_shared && one->section->kind != CONTENT_SUBJECT
+                                   ? find_twin(lineage, EDITION_WIZARD, one)
+                                   : NULL;
+        if (twin == NULL || copy_object(lineage->content, find_kind(one), one->id) == NULL) {
+            continue;
+        }
+        struct descendant files = describe(lineage, EDITION_FILES, one, one->id);
+        struct descendant wizard = describe(lineage, EDITION_WIZARD, twin, one->id);
+        bool is_current = score_current(lineage, &files);
+        if (!score_current(lineage, &wizard) && !is_current) {
+            score_earlier(lineage, &files);
+            score_earlier(lineage, &wizard);
+        }
+        lead += files.scores[find_closest(lineage, &files, 1)] -
+                wizard.scores[find_closest(lineage, &wizard, 1)];
+    }
+    return lead > 0 ? EDITION_FILES : EDITION_WIZARD;
+}
+
+static void recognise(struct lineage *lineage, struct descendant one)
+{
+    if (one.own == NULL || editions_lists(lineage->editions, "own", one.example->section->key)) {
+        return;
+    }
+    for (const struct descendant *other = lineage->all; other != NULL; other = other->next) {
+        if (other->own == one.own) {
+            return;
+        }
+    }
+    if (!score_current(lineage, &one)) {
+        score_earlier(lineage, &one);
+    }
+    int closest = find_closest(lineage, &one, 1);
+    const json_t *whole = strip(lineage, &one, one.versions[closest]);
+    if (one.scores[closest] * RELATED_PART >= score_value(whole, whole, false)) {
+        append(lineage, &one);
+    }
+}
+
+static void recognise_all(struct lineage *lineage, enum edition_way shared_way)
+{
+    struct examples *ways = lineage->editions->ways;
+    for (struct example *one = ways[shared_way].all; one != NULL; one = one->next) {
+        if (one->is_shared) {
+            recognise(lineage, describe(lineage, shared_way, one, one->id));
+        }
+    }
+    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
+        if (!one->is_shared && one->own != NULL) {
+            recognise(lineage, describe(lineage, EDITION_FILES, one, one->id));
+        }
+    }
+    for (struct example *one = ways[EDITION_WIZARD].all; one != NULL; one = one->next) {
+        if (one->own != NULL && str_starts(one->own, lineage->station)) {
+            recognise(lineage, describe(lineage, EDITION_WIZARD, one, one->own));
+        }
+    }
+}
+
+static void begin_adoptions(struct lineage *lineage)
+{
+    struct examples *ways = lineage->editions->ways;
+    adoption_begin(&lineage->adoptions[EDITION_WIZARD], &ways[EDITION_WIZARD], lineage->station,
+                   lineage->content);
+    lineage->adoptions[EDITION_FILES] = lineage->adoptions[EDITION_WIZARD];
+    lineage->adoptions[EDITION_FILES].examples = &ways[EDITION_FILES];
+    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
+        bool is_there = copy_object(lineage->content, find_kind(one), one->id) != NULL;
+        const struct example *twin = is_there ? NULL : find_twin(lineage, EDITION_WIZARD, one);
+        one->own = is_there ? one->id : twin != NULL ? twin->own : NULL;
+    }
+}
+
+/* ---- dating ---- */
+
+/* Returns 0 if the record does not say. */
+static int read_edition(const json_t *record, const char *key)
+{
+    return (int)json_integer_value(json_object_get(record, key));
+}
+
+const json_t *lineage_find_record(const struct lineage *lineage, const struct descendant *one)
+{
+    return origin_find(lineage->content, one->is_shared ? "" : lineage->station,
+                       arena_printf(lineage->editions->arena, UPDATE_RECORD "%s", one->update));
+}
+
+static void lower(int *since, int edition)
+{
+    *since = edition > 0 && edition < *since ? edition : *since;
+}
+
+/* A programme that was added later is no older than its record says. */
+static void date_programme(struct lineage *lineage, const json_t *record)
+{
+    const json_t *first = json_object_get(lineage->content, origin_find_first(record));
+    for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        if (one->own == first) {
+            one->edition = read_edition(record, "edition");
+        }
+    }
+}
+
+static void find_ages(struct lineage *lineage)
+{
+    json_t *records = copy_list(lineage->content, content_kind_word(CONTENT_ORIGIN));
+    lineage->since[0] = lineage->since[1] = lineage->editions->current;
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        int *since = &lineage->since[json_word(record, "station")[0] == '\0'];
+        lower(since, read_edition(record, "since"));
+        lower(since, read_edition(record, "edition"));
+        date_programme(lineage, record);
+    }
+    json_decref(records);
+    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+        int best = one->scores[find_closest(lineage, one, 1)], newest = lineage->editions->current;
+        while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
+            newest--;
+        }
+        lower(&lineage->since[one->is_shared], newest);
+    }
+}
+
+/* Returns the oldest edition that the object can have. */
+static int find_least(const struct lineage *lineage, const struct descendant *one)
+{
+    int taken = read_edition(lineage_find_record(lineage, one), "edition");
+    return taken > lineage->since[one->is_shared] ? taken : lineage->since[one->is_shared];
+}
+
+/* ---- objects that are new to the station ---- */
+
+static void add_new(struct lineage *lineage, struct descendant one)
+{
+    for (int way = 0; way < EDITION_WAYS; way++) {
+        struct example *twin = find_twin(lineage, (enum edition_way)way, one.example);
+        if (twin != NULL) {
+            twin->own = one.id;
+        }
+    }
+    one.edition = find_least(lineage, &one);
+    append(lineage, &one);
+}
+
+/* What the station's edition had and the station lacks, staff have removed. But every station needs
+ * the calendars of this year and the coming ones. */
+static bool is_news(struct lineage *lineage, const struct descendant *one)
+{
+    struct editions *editions = lineage->editions;
+    int64_t year = 0;
+    if (one->example->section->kind == CONTENT_CALENDAR) {
+        return read_edition(lineage_find_record(lineage, one), "edition") < editions->current &&
+               str_to_int(one->id, date_of_day(editions->ways[one->way].today).year, INT32_MAX,
+                          &year);
+    }
+    int least = find_least(lineage, one);
+    return least < editions->current && least < editions_find_first(editions, one->example) &&
+           !editions_lists(editions, "own", one->example->section->key);
+}
+
+/* A programme brings what its outermost keys name, so its update does too. */
+static void add_targets(struct lineage *lineage, const struct descendant *one)
+{
+    struct examples *examples = &lineage->editions->ways[one->way];
+    for (const struct node *key = one->example->node->first; key != NULL; key = key->next) {
+        const struct reference *reference =
+            key->kind == NODE_SCALAR ? adoption_find_reference(examples, one->example, key) : NULL;
+        struct example *target = reference != NULL ? adoption_resolve(examples, reference) : NULL;
+        if (target == NULL || target->own != NULL || target->is_shared) {
+            continue;
+        }
+        const char *id = one->way == EDITION_FILES
+                             ? target->id
+                             : arena_printf(examples->arena, "%s-%s", lineage->station, target->id);
+        struct descendant added = describe(lineage, one->way, target, id);
+        if (added.own == NULL && is_news(lineage, &added)) {
+            add_new(lineage, added);
+        }
+    }
+}
+
+void lineage_trace(struct editions *editions, const char *station, const json_t *content,
+                   struct lineage *out)
+{
+    *out = (struct lineage){
+        .editions = editions, .station = station, .content = content, .held = json_array()};
+    out->tail = &out->all;
+    begin_adoptions(out);
+    enum edition_way shared_way = find_shared_way(out);
+    recognise_all(out, shared_way);
+    find_ages(out);
+    for (struct descendant *one = out->all; one != NULL; one = one->next) {
+        bool is_current = find_closest(out, one, 1) == editions->current;
+        int least = is_current ? editions->current : find_least(out, one);
+        one->edition = find_closest(out, one, least > one->edition ? least : one->edition);
+        one->base = one->versions[one->edition];
+    }
+    for (struct example *one = editions->ways[shared_way].all; one != NULL; one = one->next) {
+        if (one->is_shared && one->own == NULL) {
+            struct descendant added = describe(out, shared_way, one, one->id);
+            if (added.own == NULL && is_news(out, &added)) {
+                add_new(out, added);
+            }
+        }
+    }
+    for (const struct descendant *one = out->all; one != NULL; one = one->next) {
+        if (one->edition < editions->current && !one->is_shared) {
+            add_targets(out, one);
+        }
+    }
+    /* The current edition is made again, so that it has its links to the new objects. */
+    for (struct descendant *one = out->all; one != NULL; one = one->next) {
+        bool is_current = one->own != NULL && one->edition == editions->current;
+        one->shipped = is_current ? one->base : make_version(out, one, NULL);
+    }
+}
+
+void lineage_fini(struct lineage *lineage)
+{
+    json_decref(lineage->held);
+    lineage->held = NULL;
+}

@@ -1,0 +1,242 @@
+#include "service/updates/updates.h"
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
+#include "service/updates/facts.h"
+
+const json_t *updates_merge(const struct updates *updates, const struct update_change *change,
+                            bool prevails)
+{
+    struct merge merge = {.rule = prevails ? MERGE_PREVAIL : MERGE_STRICT};
+    const struct edit edit = {change->thing, change->base, change->shipped};
+    return lineage_hold(&updates->lineage, edit_merge_value(&merge, &edit, change->own));
+}
+
+/* ---- the changes of one object ---- */
+
+static const json_t *list_edits(const struct updates *updates, const struct descendant *of,
+                                const json_t *now)
+{
+    const char *name = arena_printf(updates->wording.arena, "%s/%s", of->kind, of->id);
+    json_t *before = json_pack("{s:O*}", name, of->base), *after = json_pack("{s:O*}", name, now);
+    json_t *edits = edits_between(updates->wording.features, before, after);
+    for (size_t i = json_array_size(edits); i-- > 0;) {
+        const char *key = edit_at(edits, i).thing.key;
+        if (editions_is_fact(updates->lineage.editions, of->example->section, key) ||
+            str_equal(key, KEY_ORDER)) {
+            json_array_remove(edits, i);
+        }
+    }
+    json_decref(before);
+    json_decref(after);
+    return lineage_hold(&updates->lineage, edits);
+}
+
+const json_t *updates_list_own_edits(const struct updates *updates, const struct descendant *of)
+{
+    return list_edits(updates, of, of->own);
+}
+
+/* A new object comes without the example's facts, unless it needs them. */
+static const json_t *make_new(const struct updates *updates, const struct descendant *of)
+{
+    const struct section *section = of->example->section;
+    json_t *object = lineage_hold(&updates->lineage, json_copy((json_t *)of->shipped));
+    for (size_t i = 0; i < section->shape->len; i++) {
+        const struct rule *rule = &section->shape->rules[i];
+        if (rule->presence == OPTIONAL &&
+            editions_is_fact(updates->lineage.editions, section, rule->key)) {
+            json_object_del(object, rule->key);
+        }
+    }
+    return object;
+}
+
+/* The layout of a home screen is the station's own. It gains a tile only for a new destination. */
+static bool is_layout(const struct descendant *of, const struct edit *edit)
+{
+    const json_t *tiles = json_object_get(of->own, KEY_ORDER);
+    if (edit->thing.key[0] != '\0') {
+        return str_equal(edit->thing.key, "size");
+    }
+    bool is = edit->now == NULL;
+    for (size_t i = 0; !is && i < json_array_size(tiles); i++) {
+        const json_t *tile = json_array_get(tiles, i);
+        is = str_equal(json_word(tile, "id"), edit->thing.item) ||
+             (str_equal(json_word(tile, "target"), json_word(edit->now, "target")) &&
+              str_equal(json_word(tile, "ref"), json_word(edit->now, "ref")));
+    }
+    return is;
+}
+
+static bool applies(const struct updates *updates, const struct descendant *of,
+                    const struct edit *edit)
+{
+    /* Staff have entered the official holidays already. */
+    if (json_is_true(json_object_get(of->own, "announced")) &&
+        json_is_false(json_object_get(of->base, "announced"))) {
+        return false;
+    }
+    return edit_is_daily(updates->wording.features, edit) &&
+           edit_fit(updates->lineage.content, edit) != EDIT_IS_GONE &&
+           !(edit->thing.item[0] != '\0' && is_layout(of, edit)) &&
+           !(edit->now != NULL && facts_contradict(&updates->lineage, of, edit->thing.key));
+}
+
+static bool is_promise(const struct updates *updates, const struct edit *edit)
+{
+    const struct editions *editions = updates->lineage.editions;
+    bool is = editions_lists(editions, "promises", edit->thing.key);
+    for (const struct node *key = yaml_first(editions->rules, "promises"); key; key = key->next) {
+        is = is || (edit_is_whole(edit) && json_object_get(edit->now, key->text) != NULL);
+    }
+    return is;
+}
+
+static struct update_change *list_changes(const struct updates *updates,
+                                          const struct descendant *of)
+{
+    const json_t *edits =
+        list_edits(updates, of, of->own != NULL ? of->shipped : make_new(updates, of));
+    struct update_change *changes = NULL, **tail = &changes;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        struct update_change change = {
+            .thing = edit.thing,
+            .base = edit.was,
+            .own = lineage_hold(&updates->lineage, copy_get(updates->lineage.content, &edit.thing)),
+            .shipped = edit.now,
+            .is_promise = is_promise(updates, &edit)};
+        const json_t *taken = updates_merge(updates, &change, true);
+        change.has_clash = !merge_is_same(taken, updates_merge(updates, &change, false));
+        if (applies(updates, of, &edit) && !merge_is_same(taken, change.own)) {
+            *tail = arena_alloc(updates->wording.arena, sizeof **tail);
+            **tail = change;
+            tail = &(*tail)->next;
+        }
+    }
+    return changes;
+}
+
+/* ---- updates ---- */
+
+struct update *updates_find(const struct updates *updates, const char *key)
+{
+    struct update *one = updates->all;
+    while (one != NULL && !str_equal(one->key, key)) {
+        one = one->next;
+    }
+    return one;
+}
+
+static uint64_t hash_tree(uint64_t hash, const struct node *node)
+{
+    hash = hash_part(hash_part(hash, node->key != NULL ? node->key : ""),
+                     node->kind == NODE_SCALAR ? node->text : "");
+    for (const struct node *child = node->first; child != NULL; child = child->next) {
+        hash = hash_tree(hash, child);
+    }
+    return hash;
+}
+
+/* It has the name of its service if it has just one, and otherwise that of its main object. */
+static void describe(const struct updates *updates, const struct descendant *first,
+                     struct update *update)
+{
+    const struct editions *editions = updates->lineage.editions;
+    const struct descendant *named = first, *service = NULL;
+    size_t services = 0;
+    uint64_t stamp = 0;
+    for (const struct descendant *one = updates->lineage.all; one != NULL; one = one->next) {
+        if (!str_equal(one->update, update->key)) {
+            continue;
+        }
+        bool is_service = one->example->section->kind == CONTENT_SERVICE;
+        services += is_service;
+        service = is_service ? one : service;
+        named = is_service ? named : one;
+        stamp += hash_tree(HASH_BEGIN, one->example->node);
+        for (int lang = 0; lang < LANG_COUNT; lang++) {
+            if (update->reason[lang] == NULL || update->reason[lang][0] == '\0') {
+                update->reason[lang] =
+                    editions_find_reason(editions, one->example, one->edition, (enum lang)lang);
+            }
+        }
+    }
+    named = services == 1 ? service : named;
+    const json_t *object = named->own != NULL ? named->own : named->shipped;
+    bool is_of_kind = editions_lists(editions, "together", named->example->section->key);
+    for (int lang = 0; lang < LANG_COUNT; lang++) {
+        struct wording wording = updates->wording;
+        wording.lang = (enum lang)lang;
+        update->name[lang] = is_of_kind ? text_word(wording.lang, "editor_kind", named->kind)
+                                        : words_of_object(&wording, named->kind, object);
+    }
+    update->icon = is_of_kind ? "" : json_word(object, "icon");
+    update->stamp = arena_printf(editions->arena, "s%08x", (unsigned)(stamp >> 32));
+    update->is_declined = str_equal(
+        json_word(lineage_find_record(&updates->lineage, first), "declined"), update->stamp);
+}
+
+static struct update *find_or_add(struct updates *updates, const struct descendant *of)
+{
+    struct update *update = updates_find(updates, of->update), **at = &updates->all;
+    if (update != NULL) {
+        return update;
+    }
+    while (*at != NULL && ((*at)->is_shared || !of->is_shared)) {
+        at = &(*at)->next;
+    }
+    update = arena_alloc(updates->wording.arena, sizeof *update);
+    *update = (struct update){.key = of->update, .is_shared = of->is_shared, .next = *at};
+    describe(updates, of, update);
+    *at = update;
+    return update;
+}
+
+static void join_update(struct updates *updates, struct update_object *object)
+{
+    struct update *update = find_or_add(updates, object->of);
+    object->update = update;
+    for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
+        update->changes++;
+        update->has_promise = update->has_promise || one->is_promise;
+        update->has_clash = update->has_clash || one->has_clash;
+    }
+}
+
+enum status updates_list(struct editions *editions, const char *station, const json_t *content,
+                         enum lang lang, struct updates *out)
+{
+    const struct examples *examples = &editions->ways[EDITION_WIZARD];
+    struct update_object **tail = &out->objects;
+    *out = (struct updates){0};
+    lineage_trace(editions, station, content, &out->lineage);
+    facts_carry(&out->lineage);
+    json_t *named = lineage_hold(&out->lineage, json_copy((json_t *)content));
+    out->wording =
+        (struct wording){examples->features, named, lang, examples->today, editions->arena};
+    for (const struct descendant *one = out->lineage.all; one != NULL; one = one->next) {
+        struct update_change *changes = one->base != one->shipped ? list_changes(out, one) : NULL;
+        if (changes == NULL) {
+            continue;
+        }
+        *tail = arena_alloc(editions->arena, sizeof **tail);
+        **tail = (struct update_object){.of = one, .changes = changes};
+        if (one->own == NULL) {
+            json_object_set(named, arena_printf(editions->arena, "%s/%s", one->kind, one->id),
+                            (json_t *)one->shipped);
+        }
+        if (one->own != NULL || one->is_shared) {
+            join_update(out, *tail);
+        }
+        tail = &(*tail)->next;
+    }
+    return editions->status;
+}
+
+void updates_fini(struct updates *updates)
+{
+    lineage_fini(&updates->lineage);
+}

@@ -1,0 +1,341 @@
+/* Updates for a station of the first wizard, which left no recorded data, and for today's example
+ * station when a later release comes. tests/system/upgrade has the releases' real stations. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/load/key_forms.h"
+#include "service/registry/features.h"
+#include "service/setup/question.h"
+#include "service/setup/tree.h"
+#include "service/updates/proposal.h"
+#include "support/check.h"
+#include "support/world.h"
+
+enum { FIRST_WIZARD = 3, PUBLICATIONS_MAX = 30 };
+
+static struct arena arena;
+static struct editions editions;
+static struct updates updates;
+static json_t *content;
+
+static void read_editions(void)
+{
+    editions_fini(&editions);
+    CHECK_INT(editions_read(mechanisms, day_of_instant(TEST_NOW), LANG_EN, &arena, &editions), OK);
+}
+
+static void read_demo(void)
+{
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    size_t n = 0;
+    CHECK_INT(content_read(mechanisms, "kiosk-config/demo", day_of_instant(TEST_NOW), &arena,
+                           &report, &rows, &n),
+              OK);
+    content = copy_of_rows(rows, n);
+}
+
+/* Returns the keys of the updates that are not declined, each with a space before it. */
+static const char *list(const char *station)
+{
+    const char *keys = "";
+    updates_fini(&updates);
+    CHECK_INT(updates_list(&editions, station, content, LANG_EN, &updates), OK);
+    for (const struct update *one = updates.all; one != NULL; one = one->next) {
+        keys = one->is_declined ? keys : arena_printf(&arena, "%s %s", keys, one->key);
+    }
+    return keys;
+}
+
+/* Takes `after`. */
+static void publish(json_t *after)
+{
+    json_t *edits = edits_between(mechanisms, content, after);
+    struct content_problems problems =
+        edits_check(mechanisms, after, edits, day_of_instant(TEST_NOW), LANG_EN, &arena);
+    for (size_t i = 0; i < problems.errors; i++) {
+        check_fail("%s %s: %s", problems.all[i].id, problems.all[i].path, problems.all[i].text);
+    }
+    CHECK(edits_are_daily(mechanisms, edits));
+    CHECK(edits_measure(mechanisms, edits) <= EDITS_BYTES_MAX);
+    json_decref(edits);
+    json_decref(content);
+    content = after;
+}
+
+static json_t *get(const char *name, const char *path)
+{
+    return question_find_value(json_object_get(content, name), path, &arena);
+}
+
+static const char *get_text(const char *name, const char *path)
+{
+    return json_text(get(name, path), LANG_ZH);
+}
+
+static struct node *parse(const char *yaml)
+{
+    return yaml_read(&arena, yaml, strlen(yaml), &(struct yaml_reader){0}, NULL);
+}
+
+/* ---- a later release ---- */
+
+static json_t *write_tree(const struct node *node)
+{
+    json_t *value = node->kind == NODE_SCALAR ? json_string(node->text)
+                    : node->kind == NODE_MAP  ? json_object()
+                                              : json_array();
+    for (const struct node *child = node->first; child != NULL; child = child->next) {
+        if (node->kind == NODE_MAP) {
+            json_object_set_new(value, child->key, write_tree(child));
+        } else {
+            json_array_append_new(value, write_tree(child));
+        }
+    }
+    return value;
+}
+
+/* Records the current edition, and begins the next. */
+static void release(void)
+{
+    (void)editions_find_first(&editions, editions.ways[EDITION_FILES].all);
+    json_t *objects = json_object_get(editions.earlier, "objects"), *value;
+    for (const struct example *one = editions.ways[EDITION_FILES].all; one; one = one->next) {
+        const char *name = arena_printf(&arena, "%s/%s", one->section->key, one->id), *key;
+        if (json_object_get(objects, name) == NULL) {
+            json_object_set_new(objects, name, json_array());
+        }
+        json_t *versions = json_object_get(objects, name), *keys = json_object();
+        for (size_t i = 0; i < json_array_size(versions); i++) {
+            json_object_foreach(json_object_get(json_array_get(versions, i), "keys"), key, value)
+            {
+                json_object_set_new(keys, key, json_null());
+            }
+        }
+        json_object_update_new(keys, write_tree(one->node));
+        json_array_append_new(versions,
+                              json_pack("{s:[i], s:o}", "files", editions.current, "keys", keys));
+    }
+    editions.current++;
+}
+
+static void ship(const char *name, const char *changes)
+{
+    struct example *example = examples_find(&editions.ways[EDITION_FILES], name, NULL);
+    tree_merge(&arena, example->node, parse(changes));
+    example->has_references = false;
+}
+
+static void take_all(void)
+{
+    proposal_choose(&updates, NULL, true);
+    publish(proposal_make(&updates));
+}
+
+static void test_own_changes_are_no_updates(void)
+{
+    CHECK_STR(list("demo"), "");
+    /* Earlier editions lacked this key too. */
+    CHECK_INT(json_object_del(get("request/home-repair", "urgencies.usual"), "as_chosen"), 0);
+    json_string_set(get("request/come-by", "line.zh"), "本站的说法");
+    json_object_del(content, "subject/nails");
+    CHECK_STR(list("demo"), "");
+}
+
+static void test_a_decision_lasts_until_the_next_change(void)
+{
+    release();
+    ship("requests/come-by", "{name.zh: 请来一趟, line.zh: 新的说法}");
+    CHECK_STR(list("demo"), " request.come-by");
+    CHECK(updates.all->has_clash && !updates.all->has_promise);
+    publish(proposal_decline(&updates, updates.all));
+    release();
+    CHECK_STR(list("demo"), "");
+    ship("requests/come-by", "{icon: doc}");
+    CHECK_STR(list("demo"), " request.come-by");
+    take_all();
+    CHECK_STR(get_text("request/come-by", "name"), "请来一趟");
+    CHECK_STR(get_text("request/come-by", "line"), "本站的说法");
+    CHECK_STR(list("demo"), "");
+}
+
+static void test_facts_stay(void)
+{
+    release();
+    json_string_set(get("series/choir", "starts"), "06:00");
+    json_integer_set(get("request/come-by", "urgencies.usual.within.n"), 7);
+    ship("series/choir", "{name.zh: 大家唱, capacity: 77, where: 三楼, when: 每周一下午}");
+    ship("requests/come-by", "{when: {zh: 3 个工作日内来}}");
+    json_t *choir = json_deep_copy(json_object_get(content, "series/choir"));
+    CHECK_STR(list("demo"), " request.come-by series.choir");
+    take_all();
+    json_string_set(question_find_value(choir, "name.zh", &arena), "大家唱");
+    CHECK(json_equal(json_object_get(content, "series/choir"), choir));
+    CHECK_STR(get_text("request/come-by", "when"), "7 个工作日内来");
+    json_decref(choir);
+}
+
+static void test_tiles_stay_where_staff_put_them(void)
+{
+    const char *menu = "menu/demo-resident";
+    json_t *tiles = get(menu, "items"), *moved = json_incref(get(menu, "items.report"));
+    release();
+    for (size_t i = json_array_size(tiles); i-- > 0;) {
+        if (json_array_get(tiles, i) == moved) {
+            json_array_remove(tiles, i);
+        }
+    }
+    json_array_append_new(tiles, moved);
+    json_object_set_new(moved, "hidden", json_true());
+    json_object_set_new(get(menu, "items.request"), "id", json_string("ours"));
+    json_t *wanted = json_deep_copy(json_object_get(content, menu));
+    ship("menus/demo-resident", "{items.report.name.zh: 报修, items.request.name.zh: 办事}");
+    CHECK_STR(list("demo"), " menu.demo-resident");
+    take_all();
+    json_string_set(question_find_value(wanted, "items.report.name.zh", &arena), "报修");
+    CHECK(json_equal(json_object_get(content, menu), wanted));
+    json_decref(wanted);
+}
+
+static void test_privacy_is_never_lowered(void)
+{
+    release();
+    ship("requests/legal", "{line.zh: 问律师, fields.words.class: staff}");
+    json_t *fields = json_incref(get("request/legal", "fields"));
+    CHECK_STR(list("demo"), " request.legal");
+    take_all();
+    CHECK_STR(get_text("request/legal", "line"), "问律师");
+    CHECK(json_equal(get("request/legal", "fields"), fields));
+    json_decref(fields);
+}
+
+/* The dates are made up for this test. */
+static void test_calendars(void)
+{
+    struct examples *files = &editions.ways[EDITION_FILES];
+    struct example *year = examples_find(files, "calendar/2027", NULL);
+    struct example *next = arena_alloc(&arena, sizeof *next);
+    release();
+    *next = *year;
+    next->id = "2099";
+    next->node =
+        parse("{id: 2099, announced: false, terms: [{from: 2099-03-01, until: 2099-07-01}],"
+              " holidays: [{name: 元旦, from: 2099-01-01, until: 2099-01-01}]}");
+    year->next = next;
+    ship("calendar/2027", "{announced: true, holidays.2: '', workdays: [2027-02-20]}");
+    size_t holidays = json_array_size(get("calendar/2027", "holidays"));
+    json_array_append_new(
+        get("calendar/2027", "holidays"),
+        json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2027-11-11", "until", "2027-11-11"));
+    CHECK_STR(list("demo"), " shared.calendar.2027 shared.calendar.2099");
+    proposal_choose(&updates, NULL, false);
+    CHECK_INT(proposal_count(&updates, updates.all, true), 0);
+    take_all();
+    CHECK(json_is_true(get("calendar/2027", "announced")));
+    CHECK_INT(json_array_size(get("calendar/2027", "holidays")), holidays);
+    CHECK_STR(json_word(json_array_get(get("calendar/2027", "holidays"), holidays - 1), "name"),
+              "站庆");
+    CHECK(get("calendar/2099", "holidays") != NULL && get("calendar/2099", "terms") == NULL);
+    CHECK_STR(list("demo"), "");
+}
+
+/* ---- the first wizard ---- */
+
+/* In that wizard, each object but a menu brought all that it refers to. */
+static void take_old(struct examples *old, struct example *example)
+{
+    if (example == NULL || example->own != NULL) {
+        return;
+    }
+    example->own =
+        arena_printf(&arena, "s1-%s", example->id + (str_starts(example->id, "demo-") ? 5 : 0));
+    (void)adoption_find_reference(old, example, example->node);
+    for (const struct reference *one = example->references;
+         one != NULL && example->section->kind != CONTENT_MENU; one = one->next) {
+        take_old(old, adoption_resolve(old, one));
+    }
+}
+
+static void make_old_station(const char *names)
+{
+    struct examples *old = &editions.ways[EDITION_WIZARD];
+    struct node *trees[EDITIONS_MAX];
+    struct adoption adoption;
+    json_t *station = json_deep_copy(json_object_get(content, "station/demo"));
+    json_object_set_new(station, "id", json_string("s1"));
+    json_object_del(station, "check_in");
+    json_object_clear(content);
+    json_object_set_new(content, "station/s1", station);
+    adoption_begin(&adoption, old, "s1", content);
+    old->plan = editions.ways[EDITION_FILES].plan;
+    for (struct example *one = old->all; one != NULL; one = one->next) {
+        editions_find_earlier(&editions, EDITION_WIZARD, one, trees);
+        one->node = trees[FIRST_WIZARD];
+        one->has_references = false;
+        one->own = one->is_shared && one->node != NULL ? one->id : NULL;
+    }
+    for (const char *name; (name = key_list_next(&names, &arena)) != NULL;) {
+        take_old(old, examples_find(old, name, NULL));
+    }
+    for (struct example *one = old->all; one != NULL; one = one->next) {
+        json_t *object = one->own != NULL ? adoption_make_object(&adoption, one) : NULL;
+        bool is_jot = json_is_true(json_object_get(object, "for_staff"));
+        const char *kind = content_kind_word(is_jot ? CONTENT_JOT : one->section->kind);
+        if (object != NULL) {
+            json_object_set_new(object, "station", json_string(one->is_shared ? "" : "s1"));
+            CHECK(copy_set(content, &(struct thing){kind, one->own, "", ""}, object));
+        }
+        json_decref(object);
+    }
+}
+
+static void test_a_station_of_the_first_wizard(void)
+{
+    read_editions();
+    make_old_station(
+        "menus/demo-resident menus/demo-rider pages/grids emergency escalation reports "
+        "care services/lend-a-hand services/home-repair services/key-keep "
+        "services/companion services/haircut services/law-advice services/solo-care "
+        "services/heart-station services/bp-sugar requests/appointment series/choir "
+        "rooms/meeting lendables/umbrellas");
+    read_editions();
+    CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-small-help");
+    for (int n = 0; n < PUBLICATIONS_MAX && list("s1")[0] != '\0'; n++) {
+        proposal_choose(&updates, NULL, true);
+        for (const struct update_object *one = updates.objects; one != NULL; one = one->next) {
+            for (const struct update_change *change = one->changes; change; change = change->next) {
+                if (change->has_clash || change->obstacle != NULL) {
+                    check_fail("%s %s: %s", one->of->id, change->thing.key,
+                               change->has_clash ? "a clash" : change->obstacle);
+                }
+            }
+        }
+        publish(proposal_make(&updates));
+    }
+    CHECK(updates.all == NULL);
+    CHECK(json_is_true(get("request/s1-home-repair", "urgencies.usual.as_chosen")));
+    CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-key-keep");
+    CHECK_STR(get_text("service/s1-companion", "ref"), "s1-companion");
+    char *all = json_dumps(content, 0);
+    CHECK(strstr(strstr(all, "category/"), "梧桐") == NULL);
+    free(all);
+}
+
+int main(void)
+{
+    read_editions();
+    read_demo();
+    test_own_changes_are_no_updates();
+    test_a_decision_lasts_until_the_next_change();
+    test_facts_stay();
+    test_tiles_stay_where_staff_put_them();
+    test_privacy_is_never_lowered();
+    test_calendars();
+    test_a_station_of_the_first_wizard();
+    updates_fini(&updates);
+    editions_fini(&editions);
+    json_decref(content);
+    arena_fini(&arena);
+    return check_done();
+}

@@ -1,0 +1,89 @@
+"""`test_updates.py FOLDER`: a release's stations take all updates of the shipped content, keep
+their own changes, bookings and figures, and take the updates back."""
+
+import csv
+import os
+import re
+
+from kept import FACTS, KeptTest
+
+import ending  # kept knows where these are
+from updating import Manager, read_content
+from users import expect, text
+
+RECORDS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking ORDER BY ticket",
+           "SELECT * FROM request ORDER BY ticket")
+LISTED = 20  # The staff web page lists only so many publications.
+OWN_COST = "人工免费，20 元以内的配件也免费"
+
+
+class UpdatesTest(KeptTest):
+    def check_records(self, before):
+        for name, rows in self.read_records().items():
+            self.assertEqual([row for row in rows if row not in before[name]], [], name)
+            self.assertTrue(rows == before[name], name)
+
+    def read_figures(self):
+        """Returns the numbers of the street's nine tables. The first release had no figures."""
+        if FACTS["commit"] == "6ec1134":
+            return []
+        path = os.path.join(self.stage.folder, "figures.csv")
+        self.hub.ctl("report", "--station", "demo", "overview/nine-tables", path)
+        with open(path, encoding="utf-8") as file:
+            numbers = [cell for row in csv.reader(file) for cell in row
+                       if re.fullmatch(r"[\d.%]+", cell)]
+        os.remove(path)
+        self.assertGreater(len(set(numbers)), 2)
+        return numbers
+
+    def read_records(self):
+        views = set(FACTS["reports"]) - {"op", "access"}
+        return {"figures": self.read_figures(), **{sql: self.hub.rows(sql) for sql in RECORDS},
+                **{view: sorted(map(str, self.hub.report(view))) for view in views}}
+
+    def test_all_updates_are_taken_and_taken_back(self):
+        self.hub = self.bring_hub(counter=True).start()
+        badge = self.badge_of(self.hub.ctl("staff", "add", "--id", "qin", "--name", "秦主任",
+                                           "--role", "head"))
+        manager = Manager(self.hub, badge, "demo")
+        manager.edit_form("home-repair", {"f.cost": OWN_COST})
+        before, records = read_content(self.hub), self.read_records()
+        waiting = manager.list_waiting()
+        expect(manager.client.get("/counter"), f"有 {len(waiting)} 项内容可以更新")
+
+        made = []
+        for station in [one["id"] for name, one in before.items() if name.startswith("station/")]:
+            manager.station = station
+            count = len(manager.list_waiting())
+            publications, left_out = manager.take_all()
+            print(f"{station}: {count} updates in {len(publications)} publications")
+            self.assertEqual(left_out, [])
+            self.assertEqual(manager.list_waiting(), set())
+            made += [(station, one) for one in publications]
+        self.assertNotIn("项内容可以更新", text(expect(manager.client.get("/counter"), "<h1>今天")))
+
+        after = read_content(self.hub)
+        repair = after["request/home-repair"]
+        self.assertEqual(repair["cost"]["zh"], OWN_COST)
+        self.assertTrue(repair["urgencies"][-1]["as_chosen"])
+        self.assertIn("铰头发", after["subject/haircut"]["zh"])
+        self.assertLessEqual(set(before), set(after))
+        for name in ["station/demo", *map("/".join, FACTS.get("web_made", {}).items())]:
+            self.assertEqual(after[name], before[name])
+        self.check_records(records)
+
+        for manager.station, publication in reversed(made[-LISTED:]):
+            manager.take_back(publication)
+        for _, publication in reversed(made[:-LISTED]):
+            self.hub.ctl("back", publication)
+        after = read_content(self.hub)
+        for name in before | after:
+            self.assertEqual(after.get(name), before.get(name), name)
+        self.assertEqual(manager.list_waiting(), waiting)
+        self.check_records(records)
+        self.assertEqual(self.hub.stop(), 0)
+        self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
+
+
+if __name__ == "__main__":
+    ending.main()
