@@ -119,7 +119,7 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
             call->catalogue, catalogue_find_station(call->catalogue, call->station), row,
             cell->day);
         part.label = LT(call, MSG_ROTA_DESK);
-        if (staffed.n > 0 && !opening_day_covers(&staffed, row->starts_s, row->ends_s)) {
+        if (staffed.n > 0) {
             part.line = spans_write(call->arena, &staffed, "–");
         }
         break;

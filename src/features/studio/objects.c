@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/week_json.h"
 #include "core/content/diff/shared.h"
-#include "core/content/load/week.h"
 #include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
-#include "core/content/load/week.h"
+#include "core/content/catalogue/week_json.h"
 #include "core/i18n/opening_words.h"
 #include "features/studio/pages.h"
 

@@ -1,5 +1,6 @@
 #include "core/content/catalogue/week_json.h"
 
+#include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
@@ -79,4 +80,11 @@ void week_fill_older_keys(json_t *station)
                         json_pack("{s:o, s:o}", "opens", make_clock(desk.opens_s), "closes",
                                   make_clock(desk.closes_s)));
     arena_fini(&arena);
+}
+
+bool week_replaces_key(const char *shape, const char *key)
+{
+    return str_equal(shape, "station")
+               ? str_equal(key, "hours") || str_equal(key, "desk") || str_starts(key, "desk.")
+               : str_equal(shape, "escalation") && str_equal(key, "open");
 }

@@ -13,4 +13,7 @@ json_t *week_make_json(const struct opening_week *week);
 /* Sets a station's `hours` and `desk` from its week, if it has one, for kiosks that know none. */
 void week_fill_older_keys(json_t *station);
 
+/* Whether a station's week takes the place of this key of a shape, or of a part of such a key. */
+bool week_replaces_key(const char *shape, const char *key);
+
 #endif

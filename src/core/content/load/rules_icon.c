@@ -2,6 +2,7 @@
  * what it opens. Warnings, since content of earlier releases knew no such rule. */
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/content/load/rules_shared.h"
 
 struct all {
     const struct object *const *objects;
@@ -75,7 +76,8 @@ static void check_listed(struct checker *checker, const struct all *all,
         const struct object *other = all->objects[i];
         if (are_beside(other, object) && goes_before(other, object) &&
             str_equal(icon_of(other->node), icon_of(object->node)) && is_listed(other) &&
-            !is_way(all, other) && !is_way(all, object)) {
+            !is_way(all, other) && !is_way(all, object) &&
+            !check_is_hidden(checker, other, object->station)) {
             warn_shared(checker, object->node, other->node);
             return;
         }

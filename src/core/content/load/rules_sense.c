@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 #include "core/content/load/phrases.h"
+#include "core/content/load/rules_shared.h"
 
 enum { ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F };
 
@@ -248,19 +249,13 @@ static bool is_checked(const struct object *object)
     return object->node != NULL && !object->is_in_force;
 }
 
-static bool replaces(const struct object *own, const struct object *shared)
-{
-    const char *id = json_string_value(json_object_get(object_json(own), "replaces"));
-    return id != NULL && str_equal(id, shared->id);
-}
-
 /* Items of one kind are listed together. Two activities may share a name, since their dates tell
  * them apart. Of two that are both checked, the later one gets the warning. */
 static void check_namesakes(struct checker *checker, const struct object *object)
 {
     for (const struct object *other = checker->objects; other != NULL; other = other->next) {
-        if (other->kind != object->kind || other == object || replaces(object, other) ||
-            replaces(other, object) || (is_checked(other) && other->number > object->number) ||
+        if (other->kind != object->kind || other == object ||
+            (is_checked(other) && other->number > object->number) ||
             !(other->station[0] == '\0' || object->station[0] == '\0' ||
               str_equal(other->station, object->station))) {
             continue;
@@ -270,7 +265,9 @@ static void check_namesakes(struct checker *checker, const struct object *object
             const char *theirs = json_string_value(
                 json_is_object(name) ? json_object_get(name, lang == LANG_ZH ? "zh" : "en") : name);
             const char *ours = sentence_of(object->node, "name", (enum lang)lang).text;
-            if (theirs != NULL && ours[0] != '\0' && str_equal(ours, theirs)) {
+            if (theirs != NULL && ours[0] != '\0' && str_equal(ours, theirs) &&
+                !check_is_hidden(checker, other, object->station) &&
+                !check_is_hidden(checker, object, other->station)) {
                 check_warn(checker, yaml_get(object->node, "name")->at, MSG_FILE_SAME_NAME,
                            check_quote(checker, ours));
                 return;

@@ -1,12 +1,13 @@
 #include "core/content/load/rules_shared.h"
 
 #include "base/str.h"
-#include "core/content/load/schema_rules.h"
 
-static void check_named(struct checker *checker, const struct object *const *objects, size_t len,
-                        const struct object *holder, const struct node *id)
+static void check_named(struct checker *checker, const struct object *holder, const struct node *id)
 {
-    const struct object *form = check_find(objects, len, CONTENT_REQUEST, id->text);
+    const struct object *form = checker->objects;
+    while (form != NULL && !(form->kind == CONTENT_REQUEST && str_equal(form->id, id->text))) {
+        form = form->next;
+    }
     checker->file = holder->file;
     if (form == NULL || form->station[0] != '\0') {
         check_warn(checker, id->at, MSG_SHARED_UNKNOWN, id->text);
@@ -22,16 +23,34 @@ static void check_named(struct checker *checker, const struct object *const *obj
     }
 }
 
-void check_shared_forms(struct checker *checker, const struct object *const *objects, size_t len)
+void check_shared_forms(struct checker *checker)
 {
-    for (size_t i = 0; checker->errors == 0 && i < len; i++) {
-        const struct object *object = objects[i];
+    for (const struct object *object = checker->objects; checker->errors == 0 && object != NULL;
+         object = object->next) {
         if (object->kind == CONTENT_REQUEST && object_has(object, "replaces")) {
-            check_named(checker, objects, len, object, yaml_get(object->node, "replaces"));
+            check_named(checker, object, yaml_get(object->node, "replaces"));
         }
         for (const struct node *id = yaml_first(object->node, "declines"); id != NULL;
              id = id->next) {
-            check_named(checker, objects, len, object, id);
+            check_named(checker, object, id);
         }
     }
+}
+
+bool check_is_hidden(const struct checker *checker, const struct object *form, const char *station)
+{
+    const json_t *id = json_object_get(object_json(form), "id");
+    bool is_hidden = false;
+    if (form->kind != CONTENT_REQUEST || form->station[0] != '\0') {
+        return false;
+    }
+    for (const struct object *one = checker->objects; one != NULL && !is_hidden; one = one->next) {
+        const json_t *json = str_equal(one->station, station) ? object_json(one) : NULL;
+        const json_t *declines = json_object_get(json, "declines");
+        is_hidden = json_equal(json_object_get(json, "replaces"), id);
+        for (size_t i = 0; i < json_array_size(declines); i++) {
+            is_hidden = is_hidden || json_equal(json_array_get(declines, i), id);
+        }
+    }
+    return is_hidden;
 }

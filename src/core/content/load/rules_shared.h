@@ -4,6 +4,9 @@
 
 #include "core/content/load/check.h"
 
-void check_shared_forms(struct checker *checker, const struct object *const *objects, size_t len);
+void check_shared_forms(struct checker *checker);
+
+/* Whether the object is a shared form that this station declines or replaces. */
+bool check_is_hidden(const struct checker *checker, const struct object *form, const char *station);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/load/check.h"
+#include "core/content/load/rules_shared.h"
 #include "core/parse/value.h"
 
 /* ---- one text ---- */
@@ -257,7 +258,8 @@ static void check_places(struct checker *checker, const struct object *station)
         const struct node *field = is_here ? yaml_first(object->node, "fields") : NULL;
         for (; field != NULL; field = field->next) {
             const char *place = node_word(field, "place");
-            if (place[0] != '\0' && !(has_roads && str_equal(place, "spot"))) {
+            if (place[0] != '\0' && !(has_roads && str_equal(place, "spot")) &&
+                !check_is_hidden(checker, object, station->id)) {
                 requests = check_join(checker, requests, check_name(checker, object));
             }
         }

@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/content/catalogue/week_json.h"
 #include "core/content/load/check.h"
-#include "core/content/load/week.h"
 
 static struct reference *refer(struct checker *checker, const struct node *node, uint64_t kinds)
 {

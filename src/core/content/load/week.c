@@ -1,6 +1,5 @@
 #include "core/content/load/week.h"
 
-#include "base/str.h"
 #include "core/content/load/schema_rules.h"
 #include "core/parse/spans.h"
 
@@ -78,11 +77,4 @@ struct node *week_make_node(const struct opening_week *week, struct arena *arena
     struct node *node = make_node(arena, json);
     json_decref(json);
     return node;
-}
-
-bool week_replaces_key(const char *shape, const char *key)
-{
-    return str_equal(shape, "station")
-               ? str_equal(key, "hours") || str_equal(key, "desk") || str_starts(key, "desk.")
-               : str_equal(shape, "escalation") && str_equal(key, "open");
 }

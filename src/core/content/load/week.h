@@ -12,7 +12,5 @@ extern const struct shape week_shape;
 /* Returns false if the node is missing or is no week. */
 bool week_read_node(const struct node *node, struct opening_week *out);
 struct node *week_make_node(const struct opening_week *week, struct arena *arena);
-/* Whether a station's week takes the place of this key of a shape, or of a part of such a key. */
-bool week_replaces_key(const char *shape, const char *key);
 
 #endif

@@ -457,7 +457,7 @@ const struct object **check_whole(struct checker *checker, size_t *len)
     check_changes(checker, index.objects, index.len);
     check_seasons(checker, index.objects, index.len);
     check_icons(checker, index.objects, index.len);
-    check_shared_forms(checker, index.objects, index.len);
+    check_shared_forms(checker);
     check_surprises(checker);
     check_twin_terms(checker);
     check_sense(checker);

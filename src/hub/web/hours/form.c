@@ -86,8 +86,9 @@ static void put_field(struct html *html, const struct hours_form *form, int row,
 {
     const struct hours_field *field = &form->days[row][kind];
     const char *name = name_field(html->arena, row, kind);
+    html_write(html, "<td data-label=\"%s\">", say_kind(html, kind));
     html_write(html,
-               "<td><input type=\"text\" name=\"%s\" value=\"%s\" aria-label=\"%s %s\""
+               "<input type=\"text\" name=\"%s\" value=\"%s\" aria-label=\"%s %s\""
                " placeholder=\"%s\" maxlength=\"60\" autocomplete=\"off\""
                " aria-describedby=\"%s.error\"%a%a>",
                name, field->typed, opening_say_row(html->lang, row), say_kind(html, kind),

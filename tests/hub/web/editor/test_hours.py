@@ -22,7 +22,9 @@ class HoursTest(Station):
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
         folder = str(pathlib.Path(self.stage.folder, "exported"))
         self.hub.ctl("export", folder)
-        self.assertRegex(self.hub.ctl("check", folder), "on duty in time|到期前没人值班")
+        said = self.hub.ctl("check", folder, "--lang", "en")
+        self.assertIn("nobody is on duty in time", said)
+        self.assertNotIn("in the same list", said)
 
     def look(self, name):
         for language in ("zh", "en"):
