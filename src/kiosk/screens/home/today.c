@@ -7,6 +7,7 @@
 #include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
+#include "kiosk/layout/written.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/card.h"
 
@@ -359,6 +360,21 @@ static int view_sessions(const struct canvas *canvas, const struct ui *ui, struc
     return y - box.y;
 }
 
+/* A station without any events has no later days to point to, so it says when staff are there. */
+static struct banner say_no_session(const struct canvas *canvas)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    bool has_events = false;
+    for (size_t i = 0; i < setup->catalogue->series_len; i++) {
+        has_events =
+            has_events || catalogue_is_for(setup->catalogue->series[i].station, setup->station);
+    }
+    struct banner desk = has_events ? (struct banner){0} : written_tell_desk(canvas);
+    return desk.title != NULL
+               ? desk
+               : (struct banner){TONE_BLUE, "info", T(canvas, MSG_HOME_NONE_TODAY), NULL};
+}
+
 /* One below the other; spare_px is for the rows. Returns the height used. */
 static int view_parts(const struct canvas *canvas, const struct ui *ui, struct box box,
                       const struct today *today, int spare_px)
@@ -376,7 +392,7 @@ static int view_parts(const struct canvas *canvas, const struct ui *ui, struct b
         }
         at.y += view_sessions(canvas, ui, card, today) + gap;
     } else if (today->n_cells == 0) {
-        struct banner none = {TONE_BLUE, "info", T(canvas, MSG_HOME_NONE_TODAY), NULL};
+        struct banner none = say_no_session(canvas);
         at.y += widget_banner(ui, at, &none) + gap;
     }
     if (today->strip.title) {
