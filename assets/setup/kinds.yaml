@@ -1,5 +1,6 @@
 # The kinds of station that the setup wizard offers. A kind only suggests hours, programmes and a home
 # screen, and the station does not remember it. Programmes are named by their keys in programmes.yaml.
+# Each kind also needs its pictures, which tests/system/stations/kind_pictures.py takes.
 #
 #   week    the suggested hours, as in a station's `week`
 #   always  programmes that the kind gets without a row. The first is the home screen on which it opens

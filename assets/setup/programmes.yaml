@@ -524,4 +524,4 @@ content:
   reports:
     - {id: street-monthly, line: ""}
   texts:
-    - {id: search, text: {zh: "路灯\n垃圾\n网格员\n留言", en: "street light\nlitter\ncommunity worker\nmessage"}}
+    - {id: search, text: {zh: "路灯\n垃圾\n几点开门\n留言", en: "street light\nlitter\nopening hours\nmessage"}}

@@ -195,11 +195,10 @@ static void take_chosen(struct builder *builder)
         struct questions *questions = &builder->questions[builder->questions_len];
         *questions = questions_list(examples, one, LANG_EN);
         questions_load(questions, order->facts);
-        bool is_answered = questions_check(questions);
-        if (is_answered || order->is_sample) {
+        if (questions_check(questions)) {
             take(builder, one);
+            builder->questions_len++;
         }
-        builder->questions_len += is_answered;
     }
 }
 
@@ -234,6 +233,39 @@ static enum handling choose_handling(const struct builder *builder, const struct
                                                                    : HANDLING_BY_DAY;
 }
 
+/* Whether the tile opens a category of forms, all of which the station declines. */
+static bool is_declined_away(const json_t *content, const char *station, const json_t *tile)
+{
+    const char *category = json_word(tile, "ref");
+    bool is_empty = str_equal(json_word(tile, "target"), "requests") && category[0] != '\0';
+    json_t *forms = is_empty ? copy_list(content, "request") : NULL;
+    for (size_t i = 0; is_empty && i < json_array_size(forms); i++) {
+        const json_t *form = json_array_get(forms, i);
+        is_empty = !str_equal(json_word(form, "category"), category) ||
+                   shared_is_declined(content, station, json_word(form, "id"));
+    }
+    json_decref(forms);
+    return is_empty;
+}
+
+static void remove_empty_tiles(json_t *content, const char *station)
+{
+    json_t *menus = copy_list(content, "menu");
+    for (size_t i = 0; i < json_array_size(menus); i++) {
+        const json_t *menu = json_array_get(menus, i), *tiles = json_object_get(menu, KEY_ORDER);
+        for (size_t k = 0; k < json_array_size(tiles); k++) {
+            const json_t *tile = json_array_get(tiles, k);
+            if (is_declined_away(content, station, tile)) {
+                (void)copy_set(
+                    content,
+                    &(struct thing){"menu", json_word(menu, "id"), json_word(tile, "id"), ""},
+                    NULL);
+            }
+        }
+    }
+    json_decref(menus);
+}
+
 static bool add_programmes(struct builder *builder, json_t *bare, struct addition *out)
 {
     const struct example *form = NULL;
@@ -255,6 +287,7 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
                            choose_handling(builder, form), out->content);
         }
     }
+    remove_empty_tiles(out->content, builder->adoption.station);
     return true;
 }
 
@@ -274,8 +307,7 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
         return ERR_PARSE;
     }
     adoption_begin(&builder.adoption, examples, *station, bare);
-    if (!add_programmes(&builder, bare, out) ||
-        (!order->is_sample && !is_sound(examples, bare, out->content))) {
+    if (!add_programmes(&builder, bare, out) || !is_sound(examples, bare, out->content)) {
         addition_fini(out);
         status = ERR_PARSE;
     }

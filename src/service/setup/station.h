@@ -20,9 +20,8 @@ struct setup_order {
     /* Their keys. A programme stays off if it is unknown, or if `facts` lacks an answer. */
     const char *const *programmes;
     size_t programmes_len;
-    json_t *facts;  /* the answers to their questions (service/setup/questions.h) */
-    bool is_sample; /* The station is only for a picture, so no question needs an answer. */
-    bool is_first;  /* The head began on a hub without a station. */
+    json_t *facts; /* the answers to their questions (service/setup/questions.h) */
+    bool is_first; /* The head began on a hub without a station. */
     /* The hub runs without --counter, so only the station's content can keep the staff web page on.
      */
     bool needs_counter_page;

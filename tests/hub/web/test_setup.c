@@ -135,6 +135,8 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
     arena_fini(&arena);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
+    /* No report was ticked, so the tiles are those for events, requests and tickets. */
+    CHECK_INT(store_catalogue(bench->store)->menus[0].items_len, 3);
     end(bench);
 }
 
@@ -161,6 +163,7 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     look(head, "/setup/programmes");
     CHECK(says(head, "name=\"f.take.lendables.raincoats\" checked"));
     CHECK(strstr(head->html, "value=\"any_hour\"") == NULL);
+    CHECK(says(head, "Answered within 1 working day") && strstr(head->html, "in 12 hours") == NULL);
     CHECK_INT(count_stations(bench), 0);
     end(bench);
 }

@@ -61,8 +61,8 @@ class WizardTest(PageTest):
             browser.press("Backspace", 8)
             browser.type(value)
 
-    def start_station(self, answers, promise, is_english=False):
-        """The last step must come to show the promise without being sent."""
+    def start_station(self, answers, promise, tile, is_english=False):
+        """The last step must come to show the promise and the tile without being sent."""
         self.answers, own = answers, stations.start_empty_hub(self.stage)
         self.hub = own.hub
         browser = self.browser = self.open_browser()
@@ -78,6 +78,7 @@ class WizardTest(PageTest):
                 self.answer(name, value)
             if step == "programmes":
                 browser.wait("document.body.innerText.includes(%s)" % json.dumps(promise))
+                browser.wait("document.getElementById('preview').textContent.includes('%s')" % tile)
             self.check(step)
             browser.follow("[value=next]")
         self.assertEqual(browser.value("location.pathname"), "/counter/setup/done", browser.text())
@@ -117,15 +118,15 @@ class WizardTest(PageTest):
 
 class RestStop(WizardTest):
     def test_it_opens_on_the_riders_screen(self):
-        kiosk = self.start_station(stations.REST_STOP, "1 个工作日内转告")
+        kiosk = self.start_station(stations.REST_STOP, "1 个值班日内转告", "随手报")
         self.assertIn("签到", kiosk.tree().text())
         self.assertFalse(kiosk.tree().has("menu.book"))
         self.assertNotIn("积水淹水", kiosk.tap("menu.report").text())
         for what in ("路灯坏了", "item.go"):
             kiosk.tap(what)
         kiosk.type("K12")
-        result = self.get_slip(kiosk, "request", "form.next", "field.what.out", "contact.none",
-                               "submit")
+        result = self.get_slip(kiosk, "request", "form.next", "field.agree", "field.what.out",
+                               "contact.none", "submit")
         self.assertIn("14:00", result)
 
         self.browser.go("")
@@ -141,7 +142,7 @@ class RestStop(WizardTest):
 
 class Centre(WizardTest):
     def test_a_resident_books_the_managers_own_day_and_place(self):
-        kiosk = self.start_station(stations.CENTRE, "每周五 15:00–16:00，榕树厅")
+        kiosk = self.start_station(stations.CENTRE, "每周五 15:00–16:00，榕树厅", "预约活动")
         kiosk.tap("menu.book")
         session, = kiosk.tap("day.3").ids("session.")
         self.assertIn("榕树厅", kiosk.tap(session).text())
@@ -151,12 +152,12 @@ class Centre(WizardTest):
 
 class Point(WizardTest):
     def test_a_message_is_due_when_somebody_is_there(self):
-        kiosk = self.start_station(stations.POINT, "4 will start", is_english=True)
+        kiosk = self.start_station(stations.POINT, "4 will start", "给我们留言", is_english=True)
         self.assertFalse(kiosk.tree().has("menu.lend"))
         result = self.get_slip(kiosk, "request", "menu.message", "item.go", "想问小票上的事",
-                               "form.next", "contact.none", "submit")
+                               "form.next", "field.agree", "contact.none", "submit")
         self.assertIn("12:00", result)
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(defaultTest="RestStop")  # The test counter_setup_kinds names the other two.

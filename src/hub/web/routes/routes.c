@@ -183,7 +183,6 @@ static const struct route {
 
     /* Starting a station */
     {SETUP_ROOT, setup_show_start, NULL, NAV_ADMIN, ROUTE_SETUP},
-    {SETUP_PICTURES "*", setup_show_picture, NULL, NAV_ADMIN, ROUTE_SETUP},
     {SETUP_FOLLOW, NULL, setup_take_typing, NAV_ADMIN, ROUTE_SETUP | ROUTE_NO_DRAFT},
     {SETUP_DONE, setup_show_done, NULL, NAV_NONE, 0},
     {SETUP_ROOT "/*", setup_show_step, setup_take_step, NAV_ADMIN, ROUTE_SETUP},

@@ -59,7 +59,7 @@ static void put_robots(struct html *html, const char *station)
 static void put_step(struct html *html, const struct step *step, const char *station)
 {
     html_write(html,
-               "<li>%s<div class=\"grow text\"><a class=\"open\" href=\"" COUNTER_ROOT
+               "<li>%s<div class=\"grow\"><a class=\"open\" href=\"" COUNTER_ROOT
                "%s?station=%s\">%s</a><small>%s</small></div>",
                markup_icon(html, step->icon), step->path, station, html_say(html, step->name),
                html_say(html, step->line));
@@ -69,7 +69,7 @@ static void put_step(struct html *html, const struct step *step, const char *sta
     } else if (step->is_done == has_channel) {
         put_robots(html, station);
     } else {
-        html_write(html, "%s", markup_icon_as(html, "next", "i caret pc-only"));
+        html_write(html, "%s", markup_icon_as(html, "next", "i caret"));
     }
     html_write(html, "</li>\n");
 }

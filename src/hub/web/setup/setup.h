@@ -6,7 +6,6 @@
 #include "hub/web/counter_private.h"
 
 #define SETUP_ROOT "/setup"
-#define SETUP_PICTURES SETUP_ROOT "/picture/"
 #define SETUP_FOLLOW SETUP_ROOT "/follow"
 #define SETUP_DONE SETUP_ROOT "/done"
 
@@ -14,8 +13,6 @@
 turn_handler setup_show_start;
 /* The step whose name is turn->rest. */
 turn_handler setup_show_step, setup_take_step;
-/* The home screen of the kind of station whose id is turn->rest. */
-turn_handler setup_show_picture;
 /* Answers the last step's form with that step, so that its promises and preview follow the typing.
  */
 turn_handler setup_take_typing;

@@ -1,6 +1,10 @@
 /* The wizard's last step: the programmes with their promises, beside the home screen. */
+#include <string.h>
+
+#include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/opening_words.h"
 #include "hub/form/form.h"
 #include "hub/preview/card.h"
 #include "hub/web/setup/promises.h"
@@ -66,6 +70,17 @@ static const char *say_promise(const struct trial *trial, struct html *html,
     if (!row->is_ticked || !row->is_answered || row->members != NULL || trial->station == NULL) {
         return row->line;
     }
+    /* A shared form that was fitted to the hours no longer promises what its example says. */
+    const char *own =
+        str_starts(row->key, "requests.")
+            ? shared_find_own(trial->made.content, trial->station, row->key + strlen("requests."))
+            : NULL;
+    if (own != NULL) {
+        const json_t *all =
+            json_object_get(copy_object(trial->made.content, "request", own), "urgencies");
+        return json_text(json_object_get(json_array_get(all, json_array_size(all) - 1), "promise"),
+                         html->lang);
+    }
     const char *summary = questions_summarise(&row->questions, trial->made.content);
     return summary[0] != '\0' ? summary : row->line;
 }
@@ -74,14 +89,16 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
 {
     const char *waits =
         row->is_ticked && !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED) : NULL;
-    html_write(html,
-               "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
-               "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
-               "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
-               name_tick(html, row), html_flag(row->is_ticked, "checked"),
-               html_flag(row->is_found, "autofocus"), row->key, row->name,
-               html_some(html, "<span class=\"tag yellow\">%s</span>", waits),
-               say_promise(trial, html, row), row->name);
+    html_write(
+        html,
+        "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
+        "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
+        "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
+        name_tick(html, row), html_flag(row->is_ticked, "checked"),
+        html_flag(row->is_found, "autofocus"), row->key, row->name,
+        html_some(html, "<span class=\"tag yellow\">%s</span>", waits),
+        opening_say_promise(html->arena, &trial->wizard->hours.week, say_promise(trial, html, row)),
+        row->name);
     if (row->asks_handling) {
         put_handling(trial, html, row);
     } else if (row->members != NULL) {

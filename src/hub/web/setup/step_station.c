@@ -1,31 +1,14 @@
 /* The wizard's first step: the kind of station, and its name, place and phones. */
-#include "hub/preview/card.h"
 #include "hub/web/setup/rows.h"
 
-enum {
-    ROWS_SHOWN = 7,
-    PICTURE_WIDTH = 540,
-    PICTURE_HEIGHT = 960,
-    NOT_FOUND = 404,
-    UNAVAILABLE = 503
-};
-
-/* Returns the wizard as it is for a manager who takes all that the kind suggests. */
-static struct wizard make_sample(const struct wizard *wizard, const struct station_kind *kind)
-{
-    struct wizard sample = *wizard;
-    const char *name = examples_text(yaml_get(kind->entry, "name"), wizard->turn->lang);
-    sample.kind = kind;
-    sample.fields = "";
-    sample.answers = (struct setup_answers){.texts = {name, name, name, "000-0000", ""}};
-    hours_form_fill(&sample.hours, &kind->week, "", wizard->turn->arena);
-    return sample;
-}
+enum { ROWS_SHOWN = 7 };
 
 static void put_kind(const struct wizard *wizard, struct html *html,
                      const struct station_kind *kind)
 {
-    struct wizard sample = make_sample(wizard, kind);
+    struct wizard sample = *wizard;
+    sample.kind = kind;
+    sample.fields = "";
     size_t n = 0, mark = html_mark(html);
     for (const struct setup_row *row = setup_rows_read(&sample).first; row; row = row->next) {
         if (n++ < ROWS_SHOWN) {
@@ -39,13 +22,13 @@ static void put_kind(const struct wizard *wizard, struct html *html,
                "<span class=\"muted\">%s</span></span>"
                "<span class=\"stack\"><small>%s</small>%s</span>",
                kind->id, html_flag(kind == wizard->kind, "checked"),
-               sample.answers.texts[SETUP_NAME],
+               examples_text(yaml_get(kind->entry, "name"), html->lang),
                examples_text(yaml_get(kind->entry, "line"), html->lang),
                html_say(html, MSG_SETUP_KIND_HAS, n), names);
     html_write(html,
-               "<img loading=\"lazy\" src=\"" COUNTER_ROOT SETUP_PICTURES
-               "%s\" width=\"%d\" height=\"%d\" alt=\"\"></label>\n",
-               kind->id, PICTURE_WIDTH, PICTURE_HEIGHT);
+               "<img src=\"" COUNTER_ROOT "/pictures/kind-%s-%s.webp\""
+               " width=\"324\" height=\"576\" alt=\"\"></label>\n",
+               kind->id, html->lang == LANG_ZH ? "zh" : "en");
 }
 
 static void put_fields(struct html *html, const struct setup_answers *answers, bool checks)
@@ -86,57 +69,4 @@ void step_put_station(struct wizard *wizard, struct html *html)
     html_write(html, "</div><footer>%s<small class=\"end\">%s</small></footer>",
                step_make_buttons(html, STEP_STATION), html_say(html, MSG_SETUP_PLACES_LATER));
     html_card_end(html);
-}
-
-/* ---- the picture of a kind ---- */
-
-static enum preview_outcome draw_home(struct wizard *sample, struct preview_bytes *png)
-{
-    const struct turn *turn = sample->turn;
-    const struct preview_screen screen = {PICTURE_WIDTH, PICTURE_HEIGHT, false};
-    instant now = turn->counter->env->wall(turn->counter->env->ctx);
-    struct preview_request request = {.kind = CONTENT_MENU, .at = now - now % HOUR_S};
-    struct setup_rows rows = setup_rows_read(sample);
-    struct setup_order order = setup_rows_make_order(sample, &rows);
-    struct addition made;
-    char key[PREVIEW_KEY_SIZE];
-    order.is_sample = true;
-    enum status status = setup_make_station(&sample->examples, &order, &request.station, &made);
-    json_decref(order.facts);
-    if (status != OK) {
-        return PREVIEW_FAILED;
-    }
-    request.copy = made.content;
-    request.id = setup_rows_find_home(sample);
-    const char *input = preview_request_write(&request, screen, turn->store, turn->arena);
-    addition_fini(&made);
-    enum preview_outcome outcome =
-        previews_report(turn->counter->previews, turn->member.id, input, key, turn->arena, png);
-    return outcome != PREVIEW_DONE
-               ? outcome
-               : previews_picture(turn->counter->previews, turn->member.id, key,
-                                  (struct preview_page){turn->lang, false, 1}, turn->arena, png);
-}
-
-enum counter_next setup_show_picture(struct turn *turn)
-{
-    struct wizard wizard;
-    struct preview_bytes png;
-    if (!wizard_enter(turn, STEP_STATION, &wizard) || !wizard_read_examples(&wizard)) {
-        return COUNTER_ANSWERS;
-    }
-    const struct station_kind *kind = kinds_find(&wizard.kinds, turn->rest);
-    if (kind == NULL) {
-        counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
-        return COUNTER_ANSWERS;
-    }
-    struct wizard sample = make_sample(&wizard, kind);
-    enum preview_outcome outcome = draw_home(&sample, &png);
-    if (outcome == PREVIEW_DONE) {
-        *turn->answer = (struct counter_answer){
-            .status = 200, .type = "image/png", .body = png.data, .body_len = png.len};
-    } else {
-        counter_refuse(turn, UNAVAILABLE, preview_outcome_message(outcome));
-    }
-    return COUNTER_ANSWERS;
 }
