@@ -2,7 +2,7 @@
 # WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. Every panel is walked with every language,
 # type and theme; reach mode and the 32 inches in those that differ most; an old panel of 4:3 in one.
 add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lone.c walk_lend.c walk_reach.c walk_riders.c
-  walk_ring.c walk_room.c walk_staff.c walk_studio.c walk_visit.c)
+  walk_ring.c walk_room.c walk_staff.c walk_studio.c walk_transcript.c walk_visit.c)
 target_link_libraries(walk PRIVATE flags screens_world m)
 set(walks
     tall_low:1080:1920:320:zh:normal:contrast:low low_en:1080:1920:215:en:normal:light:low

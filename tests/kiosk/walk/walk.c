@@ -1,7 +1,8 @@
 /* walk ROOT ICONS WIDTH HEIGHT TENTHS zh|en normal|large light|contrast high|low [PICTURES]:
  * through every screen of the demo station and of the second one, or through the script that
  * WALK_SCRIPT in the environment names. With WALK_PICTURES, a picture is written only if the way
- * to its screen begins with that text. */
+ * to its screen begins with that text. With WALK_CONTENT, it walks WALK_STATION of that folder at
+ * the Unix time WALK_AT, and writes a transcript. */
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>
@@ -171,6 +172,32 @@ static void walk_station(struct walk *walk, const char *station, const char *roo
     world_close(world);
 }
 
+static void walk_own_station(struct walk *walk, const char *content)
+{
+    struct world *world = walk->world;
+    const char *station = getenv("WALK_STATION"), *at = getenv("WALK_AT");
+    instant now = 0;
+    if (station == NULL || at == NULL || !str_to_int(at, WORLD_NOW, INT32_MAX, &now)) {
+        printf("WALK_CONTENT needs WALK_STATION and WALK_AT\n");
+        return;
+    }
+    world_open_at(world, station, content, render_measure(walk->render), (int)walk->how.width_px,
+                  (int)walk->how.height_px);
+    world_set_screens(world, (int32_t)walk->how.tenths);
+    world->app.setup.lang = walk->how.lang;
+    world->now = now;
+    world_event(world, (struct event){.kind = EVENT_TIME});
+    walk->has_transcript = walk->lacks_english = true;
+    walk_start(walk);
+    walk_find(walk, "#nav.call");
+    walk_look_through(walk);
+    walk_follow_tiles(walk);
+    walk_file_own_forms(walk);
+    walk_start(walk);
+    explore(walk, 0); /* It comes last, because it raises an alarm. */
+    world_close(world);
+}
+
 static void see_shot(void *ctx, const struct draw_list *list, const char *name)
 {
     struct walk *walk = ctx;
@@ -258,15 +285,17 @@ int main(int argc, char **argv)
     }
     struct render_pictures pictures = {walk->world, world_read_picture};
     render_set_pictures(walk->render, &pictures);
-    const char *script = getenv("WALK_SCRIPT");
+    const char *script = getenv("WALK_SCRIPT"), *content = getenv("WALK_CONTENT");
     if (script != NULL) {
         walk_script(walk, script, arguments[0]);
+    } else if (content != NULL) {
+        walk_own_station(walk, content);
     } else {
         walk_station(walk, "demo", arguments[0]);
         walk_station(walk, "riverside", arguments[0]);
     }
     printf("%d screens, %d problems\n", walk->looks, walk->problems);
-    int status = walk->problems > 0 || walk->looks < (script != NULL ? 1 : 150);
+    int status = walk->problems > 0 || walk->looks < (script != NULL || content != NULL ? 1 : 150);
     render_destroy(walk->render);
     free(walk->world);
     free(walk);

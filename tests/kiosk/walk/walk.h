@@ -30,6 +30,7 @@ struct walk {
     const char *written[2]; /* what the walk has put into content, in Chinese alone; or NULL */
     bool lacks_english;     /* staff may have written content without it, which is allowed */
     bool is_direct;         /* forms are filled in without side trips and mistakes */
+    bool has_transcript;    /* each screen is written to stdout */
     char way[256];          /* what was done last */
 };
 
@@ -89,5 +90,10 @@ void walk_alarm(struct walk *walk);
 /* Reports a home screen on which 紧急求助 cannot be touched, reached by keys or heard, a
  * screen that lacks an open alarm's phone numbers, and an alarm's screen without the address. */
 void walk_look_for_help(struct walk *walk, const struct draw_list *list);
+
+/* walk_transcript.c writes the screen's texts, where each tile leads, and each form's due time. */
+void walk_write_screen(struct walk *walk);
+void walk_follow_tiles(struct walk *walk);
+void walk_file_own_forms(struct walk *walk);
 
 #endif

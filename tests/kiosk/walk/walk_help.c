@@ -65,7 +65,8 @@ void walk_look_for_help(struct walk *walk, const struct draw_list *list)
     if (has_address || (is_waiting && is_visitor)) {
         const struct station *station =
             catalogue_find_station(app->setup.catalogue, app->setup.station);
-        const char *texts[] = {"119", "120", "110", desk_phone(app).number,
+        const char *texts[] = {"119", "120", "110",
+                               desk_phone(app).is_unanswered ? "110" : desk_phone(app).number,
                                text_in(station->address, app->visit.lang)};
         for (size_t i = 0; i < sizeof texts / sizeof texts[0] - !has_address; i++) {
             look_for_text(walk, list, texts[i]);

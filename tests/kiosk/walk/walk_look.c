@@ -397,6 +397,9 @@ void walk_look(struct walk *walk)
     static struct things things;
     const struct draw_list *list = app_frame(&walk->world->app);
     walk->looks++;
+    if (walk->has_transcript) {
+        walk_write_screen(walk);
+    }
     collect(list, &things);
     for (size_t i = 0; i < things.n_texts; i++) {
         inks[i] = ink_box(walk, things.texts[i]);

@@ -1,0 +1,18 @@
+foreach(part Sample All)
+  string(TOLOWER stations_walk_${part} name)
+  add_test(NAME ${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_walks.py ${part}
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+endforeach()
+yizhan_long_tests(stations_walk_sample)
+yizhan_extra_tests(stations_walk_all)
+yizhan_test_seconds(15 stations_walk_sample)
+yizhan_test_seconds(100 stations_walk_all)
+
+add_test(NAME counter_setup_kinds
+  COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/hub/web/test_setup.py Centre Point
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)
+set_tests_properties(counter_setup_kinds PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_extra_tests(counter_setup_kinds)
+yizhan_test_seconds(60 counter_setup_kinds)
