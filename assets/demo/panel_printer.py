@@ -25,15 +25,16 @@ class Printed(NamedTuple):
 
 
 class PrinterPanel(Panel):
-    def __init__(self, receipt_file: Path, desk_listener: socket.socket) -> None:
+    def __init__(self, receipt_file: Path, desk_listener: socket.socket | None) -> None:
         super().__init__("printer")
         self._receipt_file = receipt_file
         self._receipt_offset = 0  # where the last whole receipt ended
         self._lock = threading.Lock()
         self._count = 0
-        self._trays = {name: collections.deque[Printed](maxlen=SLIPS_KEPT)
-                       for name in ("receipts", "orders")}
-        loopback.serve_own_user(desk_listener, self._print_orders)
+        self._trays = {"receipts": collections.deque[Printed](maxlen=SLIPS_KEPT)}
+        if desk_listener is not None:
+            self._trays["orders"] = collections.deque(maxlen=SLIPS_KEPT)
+            loopback.serve_own_user(desk_listener, self._print_orders)
 
     def state(self) -> Json:
         with self._lock:

@@ -17,6 +17,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))  # for src.kiosk.remot
 
 import desktop  # noqa: E402
 import loopback  # noqa: E402
+from first_station import FirstStation, SetupPanel  # noqa: E402
 from panel import Panel  # noqa: E402
 from panel_network import NetworkPanel  # noqa: E402
 from panel_phone import PhonePanel  # noqa: E402
@@ -30,7 +31,7 @@ from refresh import refresh_content  # noqa: E402
 from server import Site, serve  # noqa: E402
 from src.kiosk.remote.bridge import Bridge  # noqa: E402
 from src.kiosk.remote.screen import VirtualScreen  # noqa: E402
-from station import STATION_ID, Station  # noqa: E402
+from station import Station  # noqa: E402
 from supervisor import DemoError, Process, Stopped, Supervisor, say  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -84,6 +85,33 @@ class Demo:
                                f"{origin}/#{site.secret}", self.station.folder / "browser")
         self._wait_for(kiosk)
 
+    def run_setup(self) -> None:
+        """Runs an empty hub, and adds the kiosk when the user has started a station."""
+        station = self.station = FirstStation(BUILD / "run-setup", self.station.programs,
+                                              self.supervisor, self.options.lang)
+        self._lock()
+        station.open(self.options.fresh)
+        page = loopback.listen(PAGE_PORT)
+        hub_port = self._start_hub(public_port=loopback.port_of(page))
+        env, bridge = self._start_screen()
+        panels: list[Panel] = [SetupPanel(station.samples())]
+        site = Site(self._folders(), panels, hub_port, bridge, self.options.lang)
+        serve(page, site)
+        say("a hub for your own station runs; Ctrl-C ends it (its state is in build/run-setup)")
+        print_address(loopback.port_of(page), site.secret)
+        while not station.is_started():
+            self._check_services()
+            self.supervisor.pause(0.5)
+        receipts = station.folder / "slips.bin"
+        kiosk = self._start_kiosk(env, f"http://{loopback.HOST}:{hub_port}", receipts)
+        panels += [ScreenPanel(True, kiosk, env), PrinterPanel(receipts, None),
+                   ScannerPanel(station.samples(), kiosk.pid, env)]
+        self._wait_for(kiosk)
+
+    @property
+    def _state(self) -> Path:
+        return self.station.folder.relative_to(ROOT)
+
     def _lock(self) -> None:
         lock = self.cleanup.enter_context(open(BUILD / "run.lock", "wb"))
         try:
@@ -114,6 +142,8 @@ class Demo:
     def _start_hub(self, public_port: int) -> int:
         with loopback.listen() as probe:
             port = loopback.port_of(probe)
+        if isinstance(self.station, FirstStation):
+            self.station.set_up(f"http://{loopback.HOST}:{port}")
         log = self.station.folder / "hub.log"
         with open(log, "ab") as output:
             hub = self.supervisor.start(
@@ -126,9 +156,10 @@ class Demo:
             if hub.poll() is not None or time.monotonic() > deadline:
                 last_lines = log.read_text(errors="replace").splitlines()[-5:]
                 raise DemoError("\n".join(
-                    ["the hub did not start; its log, build/run/hub.log, ends with:", *last_lines]))
+                    [f"the hub did not start; its log, {self._state}/hub.log, ends with:",
+                     *last_lines]))
             self.supervisor.pause(0.05)
-        self.services[hub] = "the hub ended by itself; see build/run/hub.log"
+        self.services[hub] = f"the hub ended by itself; see {self._state}/hub.log"
         return port
 
     def _start_screen(self) -> tuple[dict[str, str], Bridge]:
@@ -149,8 +180,9 @@ class Demo:
                                                pass_fds=[write_end])
             number = answer.readline().strip()
         if not number:
-            raise DemoError("the virtual screen did not start; its log is build/run/screen.log")
-        self.services[server] = "the virtual screen ended by itself; see build/run/screen.log"
+            raise DemoError(
+                f"the virtual screen did not start; its log is {self._state}/screen.log")
+        self.services[server] = f"the virtual screen ended by itself; see {self._state}/screen.log"
         return screen.environment(int(number)), bridge
 
     def _start_kiosk(self, env: dict[str, str], hub_url: str, receipts: Path) -> Process:
@@ -159,7 +191,7 @@ class Demo:
         is_in_page = self.options.novnc is not None
         return self.supervisor.start(
             [self.station.programs / "yizhan-kiosk", "--data", self.station.kiosk_data,
-             "--content", self.station.content, "--station", STATION_ID, "--hub", hub_url,
+             "--content", self.station.content, "--station", self.station.id, "--hub", hub_url,
              "--printer", f"file:{receipts}", "--lang", self.options.lang,
              *(["--pointer", "off"] if is_in_page else desktop.kiosk_options(self.options.lang)),
              *(["--enroll", token] if token else [])],
@@ -170,12 +202,15 @@ class Demo:
         return {**novnc, "/remote/": ROOT / "src/kiosk/remote", "/icons/": ROOT / "assets/icons",
                 "/": ROOT / "assets/demo/page"}
 
+    def _check_services(self) -> None:
+        for service, error in self.services.items():
+            if service.poll() is not None:
+                raise DemoError(error)
+
     def _wait_for(self, kiosk: Process) -> None:
         while True:
             status = kiosk.poll()
-            for service, error in self.services.items():
-                if service.poll() is not None:
-                    raise DemoError(error)
+            self._check_services()
             if status == 0:
                 return
             if status is not None:
@@ -206,13 +241,16 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--fresh", action="store_true", help="discard the state in build/run")
     parser.add_argument("--empty", action="store_true", help="give a new station no history")
+    parser.add_argument("--setup", action="store_true",
+                        help="try the wizard on an empty hub; it needs --novnc")
     parser.add_argument("--lang", choices=("zh", "en"), default="zh")
     parser.add_argument("--novnc", type=Path, metavar="DIR",
                         help="show the kiosk inside the page, with the noVNC in DIR")
     options = parser.parse_args()
     try:
         with contextlib.ExitStack() as cleanup:
-            Demo(options, cleanup).run()
+            demo = Demo(options, cleanup)
+            (demo.run_setup if options.setup else demo.run)()
     except Stopped:
         pass
     except DemoError as error:

@@ -26,6 +26,7 @@ class Samples(TypedDict):
 
 class Station:
     def __init__(self, folder: Path, programs: Path, supervisor: Supervisor, lang: str) -> None:
+        self.id = STATION_ID
         self.lang = lang
         self.folder = folder
         self.programs = programs
@@ -71,13 +72,13 @@ class Station:
     def enrolment_token(self) -> str | None:
         """One token is kept until the hub knows the kiosk. An enrolled kiosk needs none."""
         file = self.folder / "token"
-        if self.kiosk_data.is_dir() and re.search(rf"kiosk {STATION_ID}-\d+ +active",
+        if self.kiosk_data.is_dir() and re.search(rf"kiosk {self.id}-\d+ +active",
                                                   self.ctl("status")):
             file.unlink(missing_ok=True)
             return None
         if (not file.exists() or file.stat().st_size == 0
                 or time.time() - file.stat().st_mtime > TOKEN_LIFETIME_S):
-            file.write_text(self.ctl("enroll", "--station", STATION_ID))
+            file.write_text(self.ctl("enroll", "--station", self.id))
         return file.read_text().strip()
 
     def _make_history(self, database: Path, is_empty: bool) -> str:

@@ -97,10 +97,10 @@ async function loadState() {
   if (!answer?.ok) return;
   const state = await answer.json();
   demo.state = state.panels;
-  if (panels.size === 0) {
+  const names = Object.keys(state.panels);
+  if (panels.size !== names.length) { // With --setup, the kiosk's panels come later.
     demo.kioskLang = state.lang;
     demo.lang ??= state.lang;
-    const names = Object.keys(state.panels);
     const modules = await Promise.all(names.map(name => import(`./panels/${name}.js`)));
     names.forEach((name, i) => panels.set(name, { module: modules[i] }));
     createPanels();

@@ -5,3 +5,10 @@ add_test(NAME demo_page
 set_tests_properties(demo_page PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_tests(demo_page)
 yizhan_test_seconds(60 demo_page)
+
+add_test(NAME demo_setup
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(demo_setup PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_long_tests(demo_setup)
+yizhan_test_seconds(20 demo_setup)

@@ -127,6 +127,13 @@ class DemoPictures(DemoBrowserTest):
         self.wait_until(self.turn_the_sound_on, "the sound")
         self.take("staff")
 
+    def test_take_the_wizard(self):
+        self.open_wizard("--lang", "en")
+        self.browser.wait("[...document.images].every(picture => picture.naturalWidth)")
+        self.browser.click("[value=rest-stop]")
+        self.browser.run("scrollTo(0, 0)")
+        self.take("wizard")
+
 
 if __name__ == "__main__":
     ending.main()

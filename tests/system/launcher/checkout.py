@@ -93,8 +93,10 @@ class CheckoutTest(unittest.TestCase):
 
     def address(self, process):
         """The port and the secret of the address it prints."""
+        said = ""
         for line in process.stderr:
+            said += line
             found = re.search(r"http://127\.0\.0\.1:(\d+)/#(\S+)", line)
             if found:
                 return int(found[1]), found[2]
-        raise AssertionError("no address was printed")
+        raise AssertionError("no address was printed:\n" + said)

@@ -32,6 +32,18 @@ class DemoBrowserTest(RunningDemoTest):
         })()""" % self.tree.size)
         self.browser.wait_for("#glass:not(.starting)")
 
+    def open_wizard(self, *options):
+        """Starts the demo with --setup, and follows its page to the wizard's first step."""
+        self.launch("--setup", *options)
+        self.browser = self.open_browser(self.url)
+        self.demo_tab, = self.browser.tabs()
+        self.keep_picture("setup")
+        self.browser.click("#staff-page")
+        tab, = self.wait_until(lambda: set(self.browser.tabs()) - {self.demo_tab}, "the staff tab")
+        self.browser.use_tab(tab)
+        self.browser.resize(LAPTOP)
+        self.browser.wait_for("#setup-station")
+
     def at(self, what):
         """Where a node of the kiosk's screen is on the page."""
         tree = self.wait_kiosk(lambda tree: tree.has(what), what)

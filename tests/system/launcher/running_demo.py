@@ -38,11 +38,17 @@ class RunningDemoTest(CheckoutTest):
 
     def start_demo(self, *options, display="", **env):
         """Returns when the kiosk has reached the hub."""
+        self.launch(*options, display=display, **env)
+        self.connect_kiosk()
+
+    def launch(self, *options, display="", **env):
         self.socket.unlink(missing_ok=True)
         self.launcher = self.start("run", *options, display=display, INSPECT=str(self.socket),
                                    **self.clocks.env, **env)
         self.port, self.secret = self.address(self.launcher)
         self.url = "http://127.0.0.1:%d/#%s" % (self.port, self.secret)
+
+    def connect_kiosk(self):
         self.wait_until(self.socket.exists, "the kiosk")
         self.kiosk = Inspection(str(self.socket))
         self.addCleanup(self.kiosk.close)

@@ -25,7 +25,7 @@ function withLabels(sentence) {
   return sentence.split("*").map((part, i) => (i % 2 ? el("b", {}, part) : part));
 }
 
-function step([title, sentence]) {
+export function step([title, sentence]) {
   return el("li", {}, el("h3", {}, title), el("p", {}, withLabels(sentence)));
 }
 
@@ -43,18 +43,22 @@ function intro(demo) {
     el("code", {}, "./yizhan run --lang " + demo.lang));
 }
 
-export function create(demo) {
+export function brand(demo) {
   const other = demo.text("en", "zh");
   const switchLang = () => {
     demo.setLang(other);
     document.getElementById("lang").focus();
   };
+  return el("header", { class: "brand" }, icon("home"),
+    el("h1", {}, demo.text("驿站演示", "Yizhan demo"),
+       el("small", {}, demo.text("人和事都是虚构的", "Sample data only"))),
+    el("button", { id: "lang", lang: other, onclick: switchLang }, demo.text("English", "中文")));
+}
+
+export function create(demo) {
   return {
     element: el("div", {},
-      el("header", { class: "brand" }, icon("home"),
-        el("h1", {}, demo.text("驿站演示", "Yizhan demo"),
-           el("small", {}, demo.text("人和事都是虚构的", "Sample data only"))),
-        el("button", { id: "lang", lang: other, onclick: switchLang }, demo.text("English", "中文"))),
+      brand(demo),
       intro(demo),
       el("section", { class: "card" },
         el("h2", {}, icon("star"), demo.text("试试这五件事", "Five things to try")),

@@ -63,7 +63,8 @@ function createTray(demo, id, texts, select) {
 
 export function create(demo) {
   const select = id => trays.forEach(tray => tray.show(tray.id === id));
-  const trays = Object.entries(TRAYS).map(([id, texts]) => createTray(demo, id, texts, select));
+  const trays = Object.entries(TRAYS).filter(([id]) => id in demo.state.printer)
+    .map(([id, texts]) => createTray(demo, id, texts, select));
   select("receipts");
   return {
     element: card("print", demo.text("打印机", "Printer"),

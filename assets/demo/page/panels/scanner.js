@@ -35,7 +35,7 @@ export function create(demo) {
       el("div", { class: "groups" },
         group("rider-cards", demo.text("骑手卡", "Riders' cards"), "chips",
               riderCards.map(one => el("li", {}, code(one.code, "scooter", one.name))),
-              riderCards.length === 0 && demo.text(
+              riderCards.length === 0 && !demo.state.setup && demo.text(
                 "在驿站机上点“骑手”办一张，再点打印出来的卡。",
                 "Tap Rider on the kiosk to get one, then click the printed card.")),
         group("badges", demo.text("工牌", "Staff badges"), "rows", staff.map(badge),
