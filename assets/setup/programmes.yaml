@@ -26,15 +26,6 @@ first_menu: {id: first, audience: resident, items: [{id: tickets, size: bar, ico
 # Every new station gets these. Its home screen depends on its kind (kinds.yaml).
 always: [emergency, escalation, hardships, reports/street-monthly]
 
-# A programme may ask for values that no example can supply. The answer goes into the programme's
-# first object of that section. The wizard does not offer such a programme.
-questions:
-  dates: {section: series, key: repeat.dates, label: {zh: 哪天办, en: Dates}, hint: {zh: 有几天就写几天，如：5月1日、10月1日, en: "One or several, each as YYYY-MM-DD"}}
-  from: {section: series, key: repeat.from, label: {zh: 从哪天开始, en: First day}, hint: {zh: 如：7月5日, en: As YYYY-MM-DD}}
-  until: {section: series, key: repeat.until, label: {zh: 到哪天为止, en: Last day}, hint: {zh: 如：7月30日, en: As YYYY-MM-DD}}
-  served: {section: gifts, key: until, label: {zh: 供应到哪天, en: Last day}, hint: {zh: 如：2月28日, en: As YYYY-MM-DD}}
-  live: {section: broadcasts, key: live, label: {zh: 直播的网址, en: Address of the live stream}, hint: {zh: 居民扫码就打开这个网址, en: Visitors open it by scanning a code}}
-
 # A programme asks these about its first object, or about the objects that its `about` names. A service
 # stands for the event or form that it opens. A question applies to the sections in `of`, if the example
 # has the key `if` and none of the keys in `unless`. service/setup/question.h lists the types.
@@ -119,15 +110,15 @@ groups:
   - name: {zh: 孩子, en: Children}
     programmes:
       - each: {services: [half-past-four, child-mind, children-home], series: [clay-time, nature-class, clean-home]}
-      - {takes: [series/holiday-care], asks: [from, until]}
-      - {takes: [series/new-year-prints], asks: [dates]}
+      - {takes: [series/holiday-care]}
+      - {takes: [series/new-year-prints]}
       - {takes: [menus/demo-family], name: {zh: 亲子首页, en: Home screen for families}, line: {zh: 把孩子常用的放在前面, en: "Puts children's events first"}}
   - name: {zh: 课堂和文艺, en: Classes and the arts}
     programmes:
       - each: {series: [micro-class, calligraphy, choir, dance-team, opera-corner, open-rehearsal], services: [elder-univ-7, reading-room]}
-      - {each: {series: [feast-show, neighbours-day]}, asks: [dates]}
-      - {takes: [series/court-show], asks: [dates], dropped: true}
-      - {takes: [services/live-room, broadcasts/studio], about: [services/live-room, broadcasts/studio], asks: [live]}
+      - {each: {series: [feast-show, neighbours-day]}}
+      - {takes: [series/court-show], dropped: true}
+      - {takes: [services/live-room, broadcasts/studio], about: [services/live-room, broadcasts/studio]}
   - name: {zh: 邻里一起, en: Neighbours together}
     programmes:
       - {takes: [pages/wishes, walls/wish-wall, pages/together]}
@@ -161,7 +152,7 @@ groups:
         station: {check_in: {hours: 3}}
       - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
       - {takes: [series/rider-tea, requests/rider-voice]}
-      - {each: {gifts: [ginger-tea, mung-soup]}, takes: [menus/demo-rider], asks: [served]}
+      - {each: {gifts: [ginger-tea, mung-soup]}, takes: [menus/demo-rider]}
   - name: {zh: 驿站设施, en: Facilities}
     programmes:
       - each: {amenities: [water, toilet, seats, phone-charge, battery, microwave, fridge, warm, medkit, nursing, wifi, parking, lockers]}

@@ -1,10 +1,15 @@
 /* How open requests refer to the content (core/store/reference.h). */
+#include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/reference.h"
 
 static const char *find_kind(const struct reference_target *target)
 {
     const struct request_kind *found = catalogue_find_request(target->catalogue, target->id);
+    const struct station *station = catalogue_find_station(target->catalogue, target->station);
+    for (size_t i = 0; station != NULL && i < station->declines_len; i++) {
+        found = str_equal(station->declines[i], target->id) ? NULL : found;
+    }
     return found != NULL ? text_in(found->shown, target->lang) : NULL;
 }
 

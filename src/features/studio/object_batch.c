@@ -44,6 +44,25 @@ bool objects_has_draft(const struct studio *studio)
     return json_array_size(studio->edits) + json_array_size(studio->clashes) > 0;
 }
 
+const json_t *objects_published_content(const struct studio *studio)
+{
+    return studio->base;
+}
+
+struct object_sentences objects_foresee_batch(const struct studio *studio, struct store *store,
+                                              const json_t *after, enum lang lang,
+                                              struct arena *arena)
+{
+    const struct studio_world world = {store, .now = studio->now};
+    struct studio *trial = NULL;
+    studio_open(&world, &studio->member, studio->station, &trial);
+    studio_step_to(trial, edits_between(studio->features, studio->base, after));
+    studio_follow(trial, &world);
+    struct object_sentences affected = objects_affected(trial, lang, arena);
+    studio_close(trial);
+    return affected;
+}
+
 struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
                                           enum lang lang, struct arena *arena)
 {

@@ -8,6 +8,12 @@
 /* The content with the draft (core/content/diff/copy.h). It is valid until the draft changes. */
 const json_t *objects_content(const struct studio *studio);
 bool objects_has_draft(const struct studio *studio);
+/* The content without the draft. */
+const json_t *objects_published_content(const struct studio *studio);
+/* Says what objects_affected would say if this copy were the draft, and changes nothing. */
+struct object_sentences objects_foresee_batch(const struct studio *studio, struct store *store,
+                                              const json_t *after, enum lang lang,
+                                              struct arena *arena);
 /* Says why the member cannot make this copy the draft, and changes nothing. */
 struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
                                           enum lang lang, struct arena *arena);

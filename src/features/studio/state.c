@@ -490,6 +490,7 @@ static void read_references(struct studio *studio, struct store *store)
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
+        kinds |= str_equal(edit.thing.key, "declines") ? KIND(REQUEST) : 0;
     }
     replace(&studio->copies, publication_find_copies(store, studio->station, studio->edits));
     kinds &= ~KIND(STATION); /* the studio changes a station's hours, but removes none */

@@ -70,6 +70,8 @@ static const struct {
     {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
     {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit},
     {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit},
+    {NAV_CONTENT, MSG_HOURS_TITLE, "/hours", may_edit},
+    {NAV_CONTENT, MSG_PROGRAMMES_SETTINGS, "/settings", may_edit},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},
 };
 

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
+#include "core/content/diff/shared.h"
 #include "core/content/load/menu_limits.h"
 #include "service/setup/adoption.h"
 #include "service/setup/installed.h"
@@ -147,7 +148,7 @@ static void grow(json_t *own, const json_t *was, const json_t *now)
     }
 }
 
-static bool has_room(const json_t *tiles, const json_t *tile)
+bool adoption_has_room(const json_t *tiles, const json_t *tile)
 {
     const char *size = json_word(tile, "size");
     size_t n = 0;
@@ -182,10 +183,10 @@ static void add_tiles(json_t *tiles, const json_t *was, const json_t *now, json_
         while (find_entry(tiles, tile) != NULL) {
             json_object_set_new(tile, "id", json_sprintf("%s-2", json_word(tile, "id")));
         }
-        if (str_equal(json_word(tile, "size"), "large") && !has_room(tiles, tile)) {
+        if (str_equal(json_word(tile, "size"), "large") && !adoption_has_room(tiles, tile)) {
             json_object_del(tile, "size");
         }
-        json_array_append(has_room(tiles, tile) ? tiles : left_out, tile);
+        json_array_append(adoption_has_room(tiles, tile) ? tiles : left_out, tile);
     }
 }
 
@@ -336,7 +337,9 @@ struct addition adoption_finish(const struct adoption *adoption)
 {
     struct addition addition = {json_copy((json_t *)adoption->content), json_array(), json_array()};
     for (struct example *one = adoption->examples->all; one != NULL; one = one->next) {
-        if (one->is_new) {
+        if (one->is_new && adoption_is_declined(adoption, one)) {
+            shared_set_declined(addition.content, adoption->station, one->id, false);
+        } else if (one->is_new) {
             add_object(adoption, one, &addition);
         } else if (one->own != NULL && !one->is_shared) {
             grow_object(adoption, one, &addition);
@@ -353,60 +356,4 @@ void addition_fini(struct addition *addition)
     json_decref(addition->reused);
     json_decref(addition->left_out);
     *addition = (struct addition){0};
-}
-
-/* ---- questions ---- */
-
-struct adoption_question adoption_find_question(const struct examples *examples,
-                                                const struct node *name, enum lang lang)
-{
-    const struct node *question = yaml_get(yaml_get(examples->plan, "questions"), name->text);
-    return (struct adoption_question){name->text, examples_text(yaml_get(question, "label"), lang),
-                                      examples_text(yaml_get(question, "hint"), lang)};
-}
-
-static const struct rule *find_rule(const struct shape *shape, const char *path,
-                                    struct arena *arena)
-{
-    size_t len = strcspn(path, ".");
-    const struct rule *rule = rule_find(shape, arena_strndup(arena, path, len));
-    return rule != NULL && path[len] == '.' ? find_rule(rule->shape, path + len + 1, arena) : rule;
-}
-
-static bool has_past_day(const json_t *value, day_number today)
-{
-    bool has = json_day(value) != 0 && json_day(value) < today;
-    for (size_t i = 0; i < json_array_size(value); i++) {
-        has = has || has_past_day(json_array_get(value, i), today);
-    }
-    return has;
-}
-
-const char *adoption_answer(const struct adoption *adoption, struct addition *addition,
-                            const char *question, const char *typed, enum lang lang)
-{
-    const struct examples *examples = adoption->examples;
-    const struct node *asked = yaml_get(yaml_get(examples->plan, "questions"), question);
-    const struct example *example = examples_find(examples, node_word(asked, "section"), NULL);
-    while (example != NULL && !example->is_new) {
-        example = examples_find(examples, node_word(asked, "section"), example);
-    }
-    if (example == NULL) {
-        return NULL; /* The station has that object already. */
-    }
-    if (typed[0] == '\0') {
-        return text_get(lang, MSG_PROGRAMMES_UNANSWERED);
-    }
-    const struct thing thing = {content_kind_word(example->section->kind), example->own, "",
-                                node_word(asked, "key")};
-    const char *problem = NULL;
-    json_t *value = content_key_read(find_rule(example->section->shape, thing.key, examples->arena),
-                                     typed, examples->today, lang, examples->arena, &problem);
-    if (has_past_day(value, examples->today)) {
-        problem = text_get(lang, MSG_PROGRAMMES_PAST);
-    } else if (value != NULL) {
-        (void)copy_set(addition->content, &thing, value);
-    }
-    json_decref(value);
-    return problem;
 }

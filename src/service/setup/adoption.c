@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/editable.h"
+#include "core/content/diff/shared.h"
 #include "core/store/retired.h"
 #include "service/setup/origin.h"
 #include "service/setup/tree.h"
@@ -44,10 +45,16 @@ static bool is_used(const struct adoption *adoption, enum content_kind kind, con
     return false;
 }
 
+bool adoption_is_declined(const struct adoption *adoption, const struct example *example)
+{
+    return example->is_shared && example->section->kind == CONTENT_REQUEST &&
+           shared_is_declined(adoption->content, adoption->station, example->id);
+}
+
 static const char *make_id(const struct adoption *adoption, const struct example *example)
 {
     struct arena *arena = adoption->examples->arena;
-    if (example->section->scope == SCOPE_ALL) {
+    if (example->section->scope == SCOPE_ALL || adoption_is_declined(adoption, example)) {
         return example->id;
     }
     const char *first =
@@ -119,6 +126,10 @@ void adoption_begin(struct adoption *adoption, struct examples *examples, const 
         const char *id =
             json_word(roles, name_role(examples->arena, one->section,
                                        node_word(one->node, "audience"), find_stem(examples, one)));
+        if (one->is_shared && one->section->kind == CONTENT_REQUEST && str_equal(id, one->id)) {
+            const char *copy = shared_find_own(content, station, id);
+            id = copy != NULL ? copy : adoption_is_declined(adoption, one) ? "" : id;
+        }
         one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
         one->is_new = false;
     }

@@ -33,16 +33,6 @@ void addition_fini(struct addition *addition);
  * owns the result. */
 json_t *adoption_make_object(const struct adoption *adoption, struct example *example);
 
-/* A value that the programme asks for. */
-struct adoption_question {
-    const char *name, *label, *hint;
-};
-struct adoption_question adoption_find_question(const struct examples *examples,
-                                                const struct node *name, enum lang lang);
-/* Puts the typed answer into the addition. Returns what is wrong with it, or NULL. */
-const char *adoption_answer(const struct adoption *adoption, struct addition *addition,
-                            const char *question, const char *typed, enum lang lang);
-
 /* ---- for the files behind this header ---- */
 
 /* adoption.c: the example that a reference means, or NULL. */
@@ -51,6 +41,10 @@ struct example *adoption_resolve(const struct examples *examples,
 /* The reference that this scalar of the example is, or NULL. */
 const struct reference *adoption_find_reference(const struct examples *examples,
                                                 struct example *example, const struct node *node);
+/* addition.c: whether a home screen with these tiles has room for another. */
+bool adoption_has_room(const json_t *tiles, const json_t *tile);
+/* A shared form that the station has declined counts as one that it does not have. */
+bool adoption_is_declined(const struct adoption *adoption, const struct example *example);
 /* Lists the examples that these names bring, beginning with the first name's own. */
 struct need {
     struct example *example;

@@ -238,7 +238,6 @@ static void add_programme(struct examples *examples, const struct node *group,
             .is_dropped = node_flag(entry, "dropped"),
             .entry = entry,
             .takes = takes,
-            .asks = yaml_first(entry, "asks"),
             .station = yaml_get(entry, "station")};
         buf_append(all, &programme, sizeof programme);
     }

@@ -29,7 +29,6 @@ struct programme {
     bool is_dropped;            /* Stations may have it, but it is no longer offered. */
     const struct node *entry;   /* of the plan */
     const struct node *takes;   /* a list of names */
-    const struct node *asks;    /* the name of its first question, or NULL */
     const struct node *station; /* keys for the station itself, or NULL */
 };
 

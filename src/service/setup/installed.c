@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/shared.h"
 #include "core/content/diff/words.h"
 
 /* An object of these kinds that belongs to no programme is listed as a programme of its own. A
@@ -22,8 +23,9 @@ struct listing {
 
 static const char *name_example(const struct adoption *adoption, const struct example *example)
 {
-    bool is_for_staff = example->section->kind == CONTENT_REQUEST && example->own != NULL &&
-                        copy_object(adoption->content, "jot", example->own) != NULL;
+    bool is_for_staff =
+        example->section->kind == CONTENT_REQUEST && example->own != NULL &&
+        copy_object(adoption->content, content_kind_word(CONTENT_JOT), example->own) != NULL;
     return arena_printf(adoption->examples->arena, "%s/%s",
                         content_kind_word(is_for_staff ? CONTENT_JOT : example->section->kind),
                         example->own != NULL ? example->own : "");
@@ -63,6 +65,14 @@ static struct installed_object describe_object(const struct adoption *adoption, 
                                      example, json_word(json, "station")[0] == '\0'};
 }
 
+/* Whether it is a shared form of which the station has its own version. */
+static bool is_replaced(const struct adoption *adoption, const char *name)
+{
+    const json_t *form = json_object_get(adoption->content, name);
+    return copy_is_of_kind(name, "request") && json_word(form, "station")[0] == '\0' &&
+           shared_find_own(adoption->content, adoption->station, json_word(form, "id")) != NULL;
+}
+
 /* Takes `names`, and adds those in the programme's record. */
 static struct installed describe(const struct adoption *adoption, const char *key, json_t *names)
 {
@@ -77,7 +87,7 @@ static struct installed describe(const struct adoption *adoption, const char *ke
         arena_array(adoption->examples->arena, json_array_size(names), sizeof *row.objects);
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
-        if (json_object_get(adoption->content, name) != NULL) {
+        if (json_object_get(adoption->content, name) != NULL && !is_replaced(adoption, name)) {
             row.objects[row.objects_len++] = describe_object(adoption, name);
         }
     }
@@ -93,11 +103,23 @@ struct installed installed_describe(const struct adoption *adoption,
                     name_objects(adoption, programme->takes));
 }
 
+/* The first object of a programme decides whether it runs, whatever its record says. */
+static bool is_offered(const struct adoption *adoption, const char *name)
+{
+    const json_t *object = name != NULL ? json_object_get(adoption->content, name) : NULL;
+    return object != NULL && !is_replaced(adoption, name) &&
+           !(copy_is_of_kind(name, "request") &&
+             shared_is_declined(adoption->content, adoption->station, json_word(object, "id")));
+}
+
 static void add_row(struct listing *listing, struct installed row, bool is_stopped)
 {
     row.is_stopped = is_stopped;
     for (size_t i = 0; i < row.objects_len; i++) {
-        json_object_set_new(listing->listed, row.objects[i].name, json_true());
+        /* What a stopped programme has left behind is still on the screens, so it needs a row. */
+        if (!is_stopped || !is_offered(listing->adoption, row.objects[i].name)) {
+            json_object_set_new(listing->listed, row.objects[i].name, json_true());
+        }
     }
     listing->list.all[listing->list.len++] = row;
 }
@@ -114,12 +136,6 @@ static void add_always(struct listing *listing)
         }
     }
     add_row(listing, describe(adoption, ORIGIN_ALWAYS, names), false);
-}
-
-/* The first object of a programme decides whether it runs, whatever its record says. */
-static bool is_offered(const struct adoption *adoption, const char *name)
-{
-    return name != NULL && json_object_get(adoption->content, name) != NULL;
 }
 
 static void add_programme(struct listing *listing, const struct programme *programme)
@@ -158,7 +174,12 @@ static void add_unlisted(struct listing *listing, const char *kind)
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *object = json_array_get(all, i);
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
-        if (json_object_get(listing->listed, name) == NULL) {
+        /* A declined form that the product ships comes back with a programme on offer. */
+        if (json_object_get(listing->listed, name) == NULL &&
+            (is_offered(listing->adoption, name) ||
+             (!is_replaced(listing->adoption, name) &&
+              !examples_find(listing->adoption->examples, arena_printf(arena, "requests/%s", id),
+                             NULL)))) {
             const char *action =
                 arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
             add_row(listing,

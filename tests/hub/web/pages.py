@@ -98,7 +98,7 @@ class Browser(Chromium):
         """Clicks through the frame to the page at that path below /counter."""
         if path == "/hand_over":
             self.click(".own summary")
-        if path == "/studio":
+        if path in ("/studio", "/settings"):
             self.go("/content")
         self.follow(":is(.side, .sections, .pinned) a[href='/counter%s']" % path)
 

@@ -11,20 +11,19 @@
 #include "core/store/revision.h"
 #include "hub/web/browser.h"
 #include "hub/web/wizard.h"
-#include "service/setup/adoption.h"
+#include "service/setup/installed.h"
+#include "service/setup/questions.h"
 #include "support/check.h"
 
 enum { BATCH = 20 };
 
-#define LINK "href=\"/counter/programmes/"
-#define ANSWERS                                                                                    \
-    "&dates=3月1日、3月8日&from=1月18日&until=2027-01-29&served=3月31日&live=https://live.test"
 #define ADD "class=\"adopt\""
 
 static struct counter_world home = {.world.clock = {.wall = TEST_NOW, .random = 7}};
 static struct browser head;
 static struct arena arena;
 static const char *station;
+static struct examples examples;
 
 #define FORMAT(...) arena_printf(&arena, __VA_ARGS__)
 
@@ -95,6 +94,27 @@ static void open_programme(struct browser *browser, const char *key, const char 
     CHECK_INT(browser->status, 200);
 }
 
+/* Returns an answer to each required question, as fields. */
+static const char *answer(const char *key)
+{
+    static const char *const answers[][2] = {{"days", "tue"},       {"hours", "9:00-12:00"},
+                                             {"where", "东屋"},     {"dates", "3月1日、3月8日"},
+                                             {"from", "1月18日"},   {"until", "2027-01-29"},
+                                             {"served", "3月31日"}, {"live", "https://live.test"}};
+    struct questions questions =
+        questions_list(&examples, examples_find_programme(&examples, key), LANG_ZH);
+    const char *fields = "";
+    for (size_t q = 0; q < questions.n; q++) {
+        const struct question *one = &questions.all[q];
+        for (size_t i = 0; one->is_required && i < sizeof answers / sizeof answers[0]; i++) {
+            if (str_equal(strrchr(one->name, '.') + 1, answers[i][0])) {
+                fields = FORMAT("%s&%s=%s", fields, one->name, answers[i][1]);
+            }
+        }
+    }
+    return fields;
+}
+
 static void publish(void)
 {
     CHECK(strstr(head.address, "/review") != NULL);
@@ -104,8 +124,8 @@ static void publish(void)
 
 static void add(const char *key)
 {
-    open_programme(&head, key, ANSWERS);
-    press(&head, ADD, "");
+    open_programme(&head, key, answer(key));
+    press(&head, ADD, answer(key));
     publish();
 }
 
@@ -229,12 +249,8 @@ static void check_reachable(const char *key, const json_t *bare, json_t *content
 
 static void test_each_is_reachable_alone(void)
 {
-    struct examples examples;
     struct adoption adoption;
     json_t *bare = read_content();
-    CHECK_INT(
-        examples_read(home.world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &arena, &examples),
-        OK);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         adoption_begin(&adoption, &examples, station, bare);
         if (adoption_has(&adoption, &examples.programmes[i])) {
@@ -287,36 +303,35 @@ static void test_the_editor(bool is_all)
     const char *sections = "";
     json_t *bare = read_content();
     struct batch batch = {0};
-    size_t n = 0;
-    look(&head, FORMAT("/programmes?station=%s", station));
-    const char *list = arena_strdup(&arena, head.html);
-    for (const char *at = strstr(list, LINK); at != NULL; at = strstr(at, LINK), n++) {
-        at += strlen(LINK);
-        const char *key = arena_strndup(&arena, at, strcspn(at, "?"));
+    struct adoption adoption;
+    adoption_begin(&adoption, &examples, station, bare);
+    const struct installed_list had = installed_list(&adoption);
+    for (size_t i = 0; i < examples.programmes_len; i++) {
+        const char *key = examples.programmes[i].key;
         const char *section = arena_strndup(&arena, key, strcspn(key, "."));
-        if (str_starts(strstr(at, "</a>"), "</a> <span")) {
-            continue; /* Every station has it. */
+        if (examples.programmes[i].is_dropped || installed_find(had, key) != NULL) {
+            continue;
         }
         if (!is_all && key_list_has(sections, section)) {
             continue;
         }
         sections = FORMAT("%s %s", sections, section);
-        open_programme(&head, key, ANSWERS);
+        open_programme(&head, key, answer(key));
         /* The draft may be full, or another programme may have brought this one. */
         if (batch.n == (is_all ? 1 : BATCH) || (batch.n > 0 && strstr(head.html, ADD) == NULL)) {
             publish_batch(&batch, bare);
-            open_programme(&head, key, ANSWERS);
+            open_programme(&head, key, answer(key));
         }
         CHECK_STR(strstr(head.html, ADD) != NULL ? key : "no button", key);
         buf_puts(&batch.pages, head.html);
-        submit(&head, ADD, "");
+        submit(&head, ADD, answer(key));
         CHECK_STR(strstr(head.location, "/review") != NULL ? key : head.location, key);
         batch.last = key;
         batch.n++;
     }
     publish_batch(&batch, bare);
     json_t *content = read_content();
-    CHECK(n > 130 && json_equal(content, bare));
+    CHECK(json_equal(content, bare));
     json_decref(content);
     json_decref(bare);
 }
@@ -325,10 +340,6 @@ static void test_the_editor(bool is_all)
 static void test_the_wizard(void)
 {
     const char *ticks[2] = {"", ""};
-    struct examples examples;
-    CHECK_INT(
-        examples_read(home.world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &arena, &examples),
-        OK);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         ticks[i >= 60] = FORMAT("%s&f.take.%s=1", ticks[i >= 60], examples.programmes[i].key);
     }
@@ -360,8 +371,8 @@ static void test_the_wizard(void)
 static void test_a_programme_brings_only_its_own(void)
 {
     json_t *before = read_content();
-    open_programme(&head, "services.bp-sugar", "");
-    CHECK(says(&head, "每天 8:30–10:30") && says(&head, "护士") && says(&head, "免费"));
+    open_programme(&head, "services.bp-sugar", answer("services.bp-sugar"));
+    CHECK(says(&head, "东屋") && says(&head, "护士") && says(&head, "免费"));
     CHECK(strstr(head.html, "上门") == NULL);
     add("services.bp-sugar");
     json_t *after = read_content();
@@ -395,14 +406,21 @@ static void test_repeats_and_rights(void)
     publish();
 
     enter(&officer, station, "officer", MEMBER_OFFICER);
-    open_programme(&officer, "series.choir", "");
+    open_programme(&officer, "series.choir", answer("series.choir"));
     CHECK(says(&officer, ADD));
-    open_programme(&officer, "services.home-repair", "");
+    open_programme(&officer, "services.home-repair", answer("services.home-repair"));
     CHECK(says(&officer, "要站长才能添加") && strstr(officer.html, ADD) == NULL);
-    open_programme(&head, "services.home-repair", "");
+    open_programme(&head, "services.home-repair", answer("services.home-repair"));
     const char *stamp = strstr(strstr(head.html, "name=\"seen\""), "value=\"") + strlen("value=\"");
-    post(&officer, "/programmes/services.home-repair", FORMAT("seen=%.8s", stamp));
-    CHECK(strstr(officer.location, "again=1") != NULL);
+    post(&officer, "/programmes/services.home-repair",
+         FORMAT("seen=%.8s%s", stamp, answer("services.home-repair")));
+    CHECK(says(&officer, "要站长才能添加"));
+    open_programme(&officer, "pages.wishes/stop", "");
+    CHECK(says(&officer, "要站长才能") && strstr(officer.html, "class=\"stop\"") == NULL);
+    open_programme(&head, "own.request.message/stop", "");
+    CHECK(says(&head, "不能停办"));
+    look(&officer, "/programmes");
+    CHECK_STR(officer.location, "/counter/content");
     look(&officer, "/programmes/no.such");
     CHECK_INT(officer.status, 404);
     close_browser(&officer);
@@ -414,16 +432,29 @@ static void test_repeats_and_rights(void)
 
 static void test_questions(void)
 {
-    static const char *const cases[][2] = {{"", "哪天办"},
-                                           {"&dates=", "请填这一项"},
-                                           {"&dates=2020-01-01", "已经过了"},
-                                           {"&dates=soon", "aria-invalid"}};
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        open_programme(&head, "series.feast-show", cases[i][0]);
-        CHECK(says(&head, cases[i][1]) && strstr(head.html, ADD) == NULL);
+    static const char *const wrong[] = {"", "2020-01-01", "soon"};
+    open_programme(&head, "series.feast-show", "");
+    CHECK(says(&head, "哪天办") && strstr(head.html, "aria-invalid") == NULL);
+    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+        press(&head, "class=\"ask\"",
+              FORMAT("f.series.feast-show.hours=9:00-10:00&f.series.feast-show.where=东屋&"
+                     "f.series.feast-show.dates=%s",
+                     wrong[i]));
+        CHECK(says(&head, "aria-invalid") && says(&head, "东屋") && strstr(head.html, ADD) == NULL);
     }
-    open_programme(&head, "services.live-room", "&live=tomorrow");
-    CHECK(says(&head, "notice bad") && strstr(head.html, ADD) == NULL);
+}
+
+static void test_a_change_from_an_old_page(void)
+{
+    add("series.choir");
+    open_programme(&head, "series.choir", "");
+    struct browser tab = head;
+    tab.html = strdup(head.html);
+    press(&head, "class=\"change\"", "f.series.choir.where=西屋");
+    publish();
+    press(&tab, "class=\"change\"", "f.series.choir.where=南屋");
+    CHECK(says(&tab, "刚才有人改过") && says(&tab, "西屋") && says(&tab, "南屋"));
+    close_browser(&tab);
 }
 
 /* A retired object's records keep its id, so the new object gets another one. */
@@ -439,7 +470,7 @@ static void test_retired_programme(void)
     CHECK(catalogue_find_room(catalogue, id) == NULL);
     CHECK(catalogue_find_room(catalogue, FORMAT("%s-v2", id)) != NULL);
     open_programme(&head, "rooms.meeting", "");
-    CHECK(says(&head, "这个项目已经有了"));
+    CHECK(says(&head, "rooms.meeting/stop"));
 }
 
 int main(int argc, char **argv)
@@ -449,6 +480,9 @@ int main(int argc, char **argv)
     counter_init(&home.world.hub.env, &home.world.hub.keys, &counter_costs_least, &home.counter);
     enter(&head, "", "head", MEMBER_HEAD);
     (void)start_station("First", "");
+    CHECK_INT(
+        examples_read(home.world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &arena, &examples),
+        OK);
     test_each_is_reachable_alone();
     test_the_editor(argc > 1 && str_equal(argv[1], "all"));
 
@@ -459,6 +493,7 @@ int main(int argc, char **argv)
     test_repeats_and_rights();
     test_a_programme_brings_only_its_own();
     test_questions();
+    test_a_change_from_an_old_page();
     test_retired_programme();
     station = first;
     json_t *after = read_content();

@@ -16,3 +16,15 @@ add_test(NAME counter_setup_kinds
 set_tests_properties(counter_setup_kinds PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_extra_tests(counter_setup_kinds)
 yizhan_test_seconds(60 counter_setup_kinds)
+
+foreach(part RestStop Others OpenWork InBrowser)
+  string(TOLOWER stations_programmes_${part} name)
+  add_test(NAME ${name}
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_programmes.py ${part}
+    WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+  yizhan_test_seconds(20 ${name})
+endforeach()
+yizhan_long_tests(stations_programmes_reststop stations_programmes_openwork
+  stations_programmes_inbrowser)
+yizhan_extra_tests(stations_programmes_others)

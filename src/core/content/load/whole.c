@@ -281,6 +281,24 @@ static bool may_name_unheld(struct checker *checker, const struct session_ref *s
             (checker->source->allows_any_session || is_published_unheld(checker, session)));
 }
 
+/* A figure goes on counting the postings of a wall whose programme is stopped. */
+static bool is_stopped_wall(const struct checker *checker, const struct reference *reference)
+{
+    const char *name = arena_printf(checker->arena, "wall/%s", reference->id);
+    for (const struct object *one = checker->objects; one != NULL; one = one->next) {
+        if (one->kind != CONTENT_ORIGIN || !object_has(one, "stopped")) {
+            continue;
+        }
+        for (const struct node *had = yaml_first(object_node(one), "objects"); had;
+             had = had->next) {
+            if (had->kind == NODE_SCALAR && str_equal(had->text, name)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void check_reference(struct checker *checker, const struct index *index,
                             const struct reference *reference)
 {
@@ -295,6 +313,9 @@ static void check_reference(struct checker *checker, const struct index *index,
     }
     if (object == NULL && checker->is_edit && reference->kinds == KIND(STATION)) {
         return; /* an edit sees only its own station */
+    }
+    if (object == NULL && reference->kinds == KIND(WALL) && is_stopped_wall(checker, reference)) {
+        return;
     }
     if (object == NULL && checker->is_edit) {
         check_say(checker, reference->at, MSG_CHECK_GONE, kinds, id);

@@ -16,6 +16,8 @@
 
 /* The preview's script sends a form here instead of to COUNTER_CONTENT, and nothing is saved. */
 #define EDITOR_FOLLOW COUNTER_CONTENT ".follow"
+/* The page that lists all kinds. */
+#define EDITOR_SETTINGS "/settings"
 
 turn_handler editor_show_kinds, editor_show, editor_take, editor_follow;
 

@@ -1,4 +1,4 @@
-/* The editor's start page with the kinds of content, and the list of each kind. */
+/* The page of further settings with all kinds of content, and the list of each kind. */
 #include <string.h>
 
 #include "base/str.h"
@@ -10,7 +10,6 @@
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
-#include "hub/web/setup/setup.h"
 
 /* A longer list gets a search field. */
 enum { SHORT_LIST_MOST = 20, SUMMARY_MOST = 8 };
@@ -39,12 +38,13 @@ static const char *const kind_icons[CONTENT_KIND_COUNT] = {
     [CONTENT_TEXT] = "info",        [CONTENT_SOUNDS] = "speaker",
     [CONTENT_STAFF] = "users"};
 
-static const char *kind_icon(enum content_kind kind)
+const char *editor_find_icon(enum content_kind kind, const json_t *object)
 {
-    return kind_icons[kind] != NULL ? kind_icons[kind] : "list";
+    const char *own = json_word(object, "icon");
+    return own[0] != '\0' ? own : kind_icons[kind] != NULL ? kind_icons[kind] : "list";
 }
 
-static void put_unpublished(const struct editor_place *place, struct html *html)
+void editor_put_unpublished(const struct editor_place *place, struct html *html)
 {
     const struct turn *turn = place->turn;
     const char *reminder = studio_reminder(turn->store, &turn->member, place->sitting->station,
@@ -83,7 +83,7 @@ static struct markup make_add(const struct editor_place *place, struct html *htm
                                                                    : MARKUP("");
 }
 
-/* ---- the start page ---- */
+/* ---- all kinds ---- */
 
 static void put_kind(const struct editor_place *place, struct html *html)
 {
@@ -96,7 +96,7 @@ static void put_kind(const struct editor_place *place, struct html *html)
     html_write(
         html,
         "<li class=\"card\">%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s%s</span>%s</li>\n",
-        markup_icon(html, kind_icon(place->kind)),
+        markup_icon(html, editor_find_icon(place->kind, NULL)),
         is_only && all[0].may_edit ? place_address(place, EDITOR_EDIT, all[0].id)
                                    : place_address(place, EDITOR_LIST, ""),
         place_kind_title(place),
@@ -126,7 +126,7 @@ static void put_shelf(struct editor_place place, struct html *html, enum editabl
     }
 }
 
-static void put_stations(const struct editor_place *place, struct html *html)
+void editor_put_stations(const struct editor_place *place, struct html *html, const char *path)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     if (place->turn->member.station[0] != '\0' || catalogue->stations_len < 2) {
@@ -136,9 +136,8 @@ static void put_stations(const struct editor_place *place, struct html *html)
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
         bool is_current = str_equal(station->id, place->sitting->station);
-        html_write(html, "<a href=\"" COUNTER_ROOT COUNTER_CONTENT "?station=%s\"%a>%s</a>",
-                   station->id, html_attribute(html, "aria-current", is_current ? "true" : NULL),
-                   station->name);
+        html_write(html, "<a href=\"" COUNTER_ROOT "%s?station=%s\"%a>%s</a>", path, station->id,
+                   html_attribute(html, "aria-current", is_current ? "true" : NULL), station->name);
     }
     html_write(html, "</nav>\n");
 }
@@ -152,13 +151,12 @@ enum counter_next editor_show_kinds(struct turn *turn)
     }
     turn->query = strchr(place_start(&place), '?');
     frame_begin(turn, &html, NULL, "editing");
-    place_begin_head(&place, &html, NULL, NULL, text_get(turn->lang, MSG_EDITOR_TITLE));
+    place_begin_head(&place, &html, NULL, NULL, text_get(turn->lang, MSG_PROGRAMMES_SETTINGS));
     const char *records = studio_link(turn->arena, place.sitting->station, STUDIO_RECORDS);
     html_button(&html, (struct web_button){html_say(&html, MSG_STUDIO_RECORDS), .href = records});
     html_write(&html, "</div>\n");
-    put_stations(&place, &html);
-    put_unpublished(&place, &html);
-    setup_put_next_steps(turn, &html, place.sitting->station);
+    editor_put_stations(&place, &html, EDITOR_SETTINGS);
+    editor_put_unpublished(&place, &html);
     for (enum editable_shelf shelf = 0; shelf < SHELF_COUNT; shelf++) {
         put_shelf(place, &html, shelf);
     }
@@ -179,7 +177,7 @@ static const char *say_rhythm(const struct html *html, const json_t *repeat)
 }
 
 /* Says enough to tell two objects of the same name apart, such as two duties. */
-static const char *summarise(const struct html *html, const json_t *object)
+const char *editor_summarise(const struct html *html, const json_t *object)
 {
     const json_t *repeat = json_object_get(object, "repeat");
     const json_t *weekdays = json_object_get(repeat != NULL ? repeat : object, "weekdays");
@@ -241,8 +239,8 @@ static void put_row(const struct editor_place *place, struct html *html,
     bool may_copy = objects_may_create(place->sitting->studio, place->kind) &&
                     !editable_has_chosen_id(place->kind);
     html_write(html, "<li>%s<span class=\"grow\">%s%s%s%s%s%s</span>%s</li>\n",
-               markup_icon(html, icon[0] != '\0' ? icon : kind_icon(place->kind)), name,
-               make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),
+               markup_icon(html, icon[0] != '\0' ? icon : editor_find_icon(place->kind, NULL)),
+               name, make_tag(html, entry->state == OBJECT_NEW, "yellow", MSG_EDITOR_IS_NEW),
                make_tag(html, entry->state == OBJECT_CHANGED, "yellow", MSG_EDITOR_IS_CHANGED),
                make_tag(html, entry->homes != 0, "green", MSG_EDITOR_IS_ON_HOME),
                make_tag(html, entry->is_shared, "blue", name_sharing(place, entry)),
@@ -280,7 +278,7 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
             continue;
         }
         json_t *object = objects_get(studio, place->kind, entry->id);
-        const char *summary = summarise(html, object);
+        const char *summary = editor_summarise(html, object);
         if (strstr(entry->name, words) != NULL || strstr(summary, words) != NULL) {
             put_row(place, html, entry, json_word(object, "icon"), summary);
             has_foreign = has_foreign || (entry->is_shared && !entry->may_edit);
@@ -305,10 +303,12 @@ enum counter_next editor_show_list(const struct editor_place *place)
     struct html html;
     turn->query = strchr(place_start(place), '?');
     frame_begin(turn, &html, place_kind_title(place), "editing column");
-    place_begin_head(place, &html, place_start(place), text_get(turn->lang, MSG_EDITOR_TITLE),
-                     place_kind_title(place));
+    place_begin_head(
+        place, &html,
+        arena_printf(turn->arena, EDITOR_SETTINGS "?station=%s", place->sitting->station),
+        text_get(turn->lang, MSG_PROGRAMMES_SETTINGS), place_kind_title(place));
     html_write(&html, "%s</div>\n", make_add(place, &html, true));
-    put_unpublished(place, &html);
+    editor_put_unpublished(place, &html);
     html_write(&html, "<div class=\"card content-list\">");
     put_rows(place, &html, words != NULL ? words : "");
     html_write(&html, "</div>\n");

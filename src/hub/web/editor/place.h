@@ -37,6 +37,13 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review);
 
 /* ---- page_lists.c, page_form.c and page_retire.c ---- */
+/* Writes the reminder of a draft that is not published yet. */
+void editor_put_unpublished(const struct editor_place *place, struct html *html);
+/* Writes a link to this page of each station, for a member who works at several. */
+void editor_put_stations(const struct editor_place *place, struct html *html, const char *path);
+/* Returns the object's own icon, or else that of its kind. */
+const char *editor_find_icon(enum content_kind kind, const json_t *object);
+const char *editor_summarise(const struct html *html, const json_t *object);
 enum counter_next editor_show_list(const struct editor_place *place);
 enum counter_next editor_show_form(const struct editor_place *place);
 enum counter_next editor_take_form(const struct editor_place *place);

@@ -1,12 +1,19 @@
-/* The content editor's pages of ready-made programmes: the list, and the promises of each. Their
- * addresses begin with SETUP_PROGRAMMES, and the rules are in service/setup. */
+/* The pages on which staff add, change, stop and restart a station's programmes. Each change goes
+ * into the member's draft, which the review page publishes. The rules are in service/setup.
+ *
+ *     COUNTER_CONTENT             the station's programmes, beside those on offer
+ *     PROGRAMMES_ROOT             the former list, which now leads there
+ *     PROGRAMMES_ROOT/KEY         adds, changes or restarts one, depending on its state
+ *     PROGRAMMES_ROOT/KEY/stop    says what stopping it would do */
 #ifndef HUB_WEB_PROGRAMMES_PROGRAMMES_H
 #define HUB_WEB_PROGRAMMES_PROGRAMMES_H
 
-#include "hub/web/setup/setup.h"
+#include "hub/web/counter_private.h"
+
+#define PROGRAMMES_ROOT "/programmes"
 
 turn_handler programmes_show_list;
-/* The programme whose key is turn->rest. */
-turn_handler programmes_show_one, programmes_take_one;
+/* Shows the page that turn->rest names, or takes its form. */
+turn_handler programmes_handle_one;
 
 #endif

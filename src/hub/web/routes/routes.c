@@ -153,10 +153,12 @@ static const struct route {
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
 
     /* The content editor */
-    {COUNTER_CONTENT, editor_show_kinds, NULL, NAV_CONTENT, 0},
+    {COUNTER_CONTENT, programmes_show_list, NULL, NAV_CONTENT, 0},
+    {EDITOR_SETTINGS, editor_show_kinds, NULL, NAV_CONTENT, 0},
     {COUNTER_CONTENT "/*", editor_show, editor_take, NAV_CONTENT, 0},
-    {SETUP_PROGRAMMES, programmes_show_list, NULL, NAV_CONTENT, 0},
-    {SETUP_PROGRAMMES "/*", programmes_show_one, programmes_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
+    {PROGRAMMES_ROOT, programmes_handle_one, NULL, NAV_CONTENT, 0},
+    {PROGRAMMES_ROOT "/*", programmes_handle_one, programmes_handle_one, NAV_CONTENT,
+     ROUTE_NO_DRAFT},
     {EDITOR_FOLLOW "/*", NULL, editor_follow, NAV_CONTENT, ROUTE_NO_DRAFT},
     {UPDATES_ROOT, updates_show_list, NULL, NAV_CONTENT, 0},
     {UPDATES_ROOT "/*", updates_show_one, updates_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},

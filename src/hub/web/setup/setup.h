@@ -19,9 +19,6 @@ turn_handler setup_take_typing;
 /* The page on which the wizard ends. */
 turn_handler setup_show_done;
 
-/* The content editor's list of ready-made programmes (hub/web/programmes). */
-#define SETUP_PROGRAMMES "/programmes"
-
 /* Writes a card with what a new station still lacks: a kiosk, colleagues, and a channel for alarms.
  * It writes nothing if all of them exist, or if the member could not add them. A station of "" is
  * the one that the member has chosen. */

@@ -32,7 +32,7 @@ class EditorTest(PageTest):
         self.typed += 1
 
     def open_new(self, kind):
-        self.browser.go("/content")
+        self.browser.go("/settings")
         self.browser.follow("a[href='/counter/content/%s/new']" % kind)
         self.browser.wait("document.activeElement.name === 'f.name'")
 
@@ -105,7 +105,7 @@ class EditorTest(PageTest):
 
     def publish_holiday(self, series):
         browser = self.browser
-        browser.go("/content")
+        browser.go("/settings")
         self.look("kinds")
         browser.follow("a[href='/counter/content/calendar/new']")
         self.assertEqual(browser.value("editor['f.id'].value"), "2027")
@@ -178,7 +178,7 @@ class EditorTest(PageTest):
 
     def retire(self, series):
         browser = self.browser
-        browser.go("/content")
+        browser.go("/settings")
         browser.follow("a[href='/counter/content/series']")
         browser.switch_language()
         self.look("list")

@@ -1,0 +1,153 @@
+/* The card in which staff look for a ready-made programme, by words or by group. */
+#include <ctype.h>
+#include <stdio.h>
+
+#include "base/str.h"
+#include "core/content/load/key_forms.h"
+#include "hub/web/programmes/page.h"
+
+static const char *lower(struct arena *arena, const char *text)
+{
+    char *copy = arena_strdup(arena, text + strspn(text, " "));
+    for (char *at = copy; *at != '\0'; at++) {
+        *at = (unsigned char)*at < 0x80 ? (char)tolower(*at) : *at;
+    }
+    for (size_t len = strlen(copy); len > 0 && copy[len - 1] == ' '; len--) {
+        copy[len - 1] = '\0';
+    }
+    return copy;
+}
+
+/* Whether the text has one of the words, which have spaces between them. A Chinese word may be a
+ * part of a longer one. */
+static bool has_word_of(const char *text, const char *words)
+{
+    char word[64];
+    for (size_t len; *words != '\0'; words += len + (words[len] == ' ')) {
+        len = strcspn(words, " ");
+        (void)snprintf(word, sizeof word, "%.*s", (int)len, words);
+        if (len > 0 && ((unsigned char)word[0] < 0x80 ? key_list_has(text, word)
+                                                      : strstr(text, word) != NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What was typed, and what the kiosk's search vocabulary makes of it. */
+struct query_words {
+    const char *typed;
+    const char *subjects, *names; /* both with spaces between them */
+};
+
+static struct query_words read_words(const struct examples *examples, const char *typed)
+{
+    struct query_words words = {typed, "", ""};
+    const struct example *one = NULL;
+    while (typed[0] != '\0' && (one = examples_find(examples, "vocabulary", one)) != NULL) {
+        if (has_word_of(typed, node_word(one->node, "zh")) ||
+            has_word_of(typed, node_word(one->node, "en"))) {
+            words.subjects = arena_printf(examples->arena, "%s %s", words.subjects, one->id);
+            words.names = arena_printf(examples->arena, "%s %s", words.names,
+                                       node_word(one->node, "offered_as"));
+        }
+    }
+    return words;
+}
+
+static bool is_found(const struct examples *examples, const struct programme *programme,
+                     struct query_words words)
+{
+    const struct node *first = examples_find(examples, programme->takes->first->text, NULL)->node;
+    const struct node *name = yaml_get(first, "name"), *found_by = yaml_get(first, "found_by");
+    const char *chinese = examples_text(name, LANG_ZH);
+    const char *texts =
+        arena_printf(examples->arena, "%s %s %s %s %s %s", programme->name, programme->line,
+                     chinese, examples_text(name, LANG_EN), examples_text(found_by, LANG_ZH),
+                     examples_text(found_by, LANG_EN));
+    bool is = strstr(lower(examples->arena, texts), words.typed) != NULL ||
+              has_word_of(words.typed, chinese) || has_word_of(chinese, words.names);
+    for (const struct node *one = yaml_first(first, "subjects"); !is && one; one = one->next) {
+        is = key_list_has(words.subjects, one->text);
+    }
+    return is;
+}
+
+/* A publication cannot add the residents' home screen, which would change what kiosks open on. */
+static bool is_on_offer(const struct examples *examples, const struct programme *programme)
+{
+    const struct node *first = examples_find(examples, programme->takes->first->text, NULL)->node;
+    return !programme->is_dropped && !str_equal(node_word(first, "audience"), "resident");
+}
+
+static void put_offer(const struct programme_page *page, struct html *html,
+                      const struct programme *programme)
+{
+    const struct installed *row = installed_find(page->list, programme->key);
+    const struct web_button button = {
+        html_say(html, row == NULL       ? MSG_EDITOR_ADD_ONE
+                       : row->is_stopped ? MSG_PROGRAMMES_RESTART
+                                         : MSG_PROGRAMMES_CHANGE),
+        .classes = row == NULL || row->is_stopped ? "little" : "little plain",
+        .href = programme_address(page, programme->key, ""),
+        .after = html_some(html, "<span class=\"unseen\"> %s</span>", programme->name)};
+    html_write(html, "<li><span class=\"grow\"><b>%s</b>%s%s</span>%s</li>\n", programme->name,
+               html_some(html, " <span class=\"tag green\">%s</span>",
+                         row && !row->is_stopped ? html_say(html, MSG_PROGRAMMES_HAVE) : NULL),
+               html_some(html, "<small>%s</small>", programme->line), markup_button(html, button));
+}
+
+/* An address names a group by its first programme, which is the same in both languages. */
+static void put_groups(const struct programme_page *page, struct html *html,
+                       const struct programme *chosen)
+{
+    const struct programme *all = page->examples.programmes;
+    html_write(html,
+               "<div class=\"body stack close groups\"><small>%s</small><div class=\"choices\">",
+               html_say(html, MSG_PROGRAMMES_BY_GROUP));
+    for (size_t i = 0; i < page->examples.programmes_len; i++) {
+        if (i == 0 || !str_equal(all[i].group, all[i - 1].group)) {
+            const char *parameter = arena_printf(html->arena, "group=%s#offers", all[i].key);
+            html_write(html, "<a class=\"choice little\" href=\"%s\"%a>%s</a>",
+                       programme_list_address(page, parameter),
+                       html_attribute(html, "aria-current", chosen == &all[i] ? "true" : NULL),
+                       all[i].group);
+        }
+    }
+    html_write(html, "</div></div>");
+}
+
+void programme_put_offers(const struct programme_page *page, struct html *html)
+{
+    const struct examples *examples = &page->examples;
+    const char *typed = turn_query(page->turn, "words"), *group = turn_query(page->turn, "group");
+    const struct programme *chosen = examples_find_programme(examples, group != NULL ? group : "");
+    struct query_words words = read_words(examples, lower(html->arena, typed != NULL ? typed : ""));
+    html_card_begin(html, (struct web_card){html_say(html, MSG_PROGRAMMES_OPEN), .id = "offers"});
+    html_write(
+        html,
+        "<div class=\"body\"><form class=\"search\" action=\"" COUNTER_ROOT COUNTER_CONTENT
+        "#offers\">%s<input type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
+        markup_icon(html, "search"), html_say(html, MSG_PROGRAMMES_FIND),
+        html_say(html, MSG_PROGRAMMES_FIND), html_attribute(html, "value", typed));
+    html_hidden(html, "station", page->adoption.station);
+    html_write(html, "</form></div>");
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < examples->programmes_len; i++) {
+        const struct programme *one = &examples->programmes[i];
+        if (is_on_offer(examples, one) &&
+            (words.typed[0] != '\0' ? is_found(examples, one, words)
+                                    : chosen != NULL && str_equal(one->group, chosen->group))) {
+            put_offer(page, html, one);
+        }
+    }
+    struct markup rows = html_cut(html, mark);
+    if (!markup_is_empty(rows)) {
+        html_write(html, "<ul class=\"rows\">%s</ul>", rows);
+    } else if (words.typed[0] != '\0') {
+        html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_PROGRAMMES_NOT_FOUND));
+    }
+    put_groups(page, html, chosen);
+    html_write(html, "<footer><small>%s</small></footer>", html_say(html, MSG_PROGRAMMES_ABOUT));
+    html_card_end(html);
+}

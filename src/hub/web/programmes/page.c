@@ -1,0 +1,160 @@
+#include "hub/web/programmes/page.h"
+
+#include <stdlib.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/diff/words.h"
+#include "hub/form/form.h"
+#include "hub/web/page_studio.h"
+#include "hub/web/setup/question_fields.h"
+
+enum { UNAVAILABLE = 503 };
+
+bool programme_enter(struct turn *turn, struct programme_page *page)
+{
+    const struct env *env = turn->counter->env;
+    *page = (struct programme_page){.turn = turn};
+    if (!place_enter(turn, &page->place)) {
+        return false;
+    }
+    if (examples_read(turn->store, day_of_instant(env->wall(env->ctx)), turn->lang, turn->arena,
+                      &page->examples) != OK) {
+        counter_refuse(turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
+        return false;
+    }
+    const struct sitting *sitting = page->place.sitting;
+    adoption_begin(&page->adoption, &page->examples, sitting->station,
+                   objects_content(sitting->studio));
+    page->list = installed_list(&page->adoption);
+    turn->query = strchr(place_start(&page->place), '?');
+    return true;
+}
+
+const char *programme_address(const struct programme_page *page, const char *key, const char *tail)
+{
+    return arena_printf(page->turn->arena, COUNTER_ROOT PROGRAMMES_ROOT "/%s%s?station=%s", key,
+                        tail, page->adoption.station);
+}
+
+const char *programme_list_address(const struct programme_page *page, const char *parameter)
+{
+    return arena_printf(page->turn->arena, COUNTER_ROOT COUNTER_CONTENT "?station=%s&%s",
+                        page->adoption.station, parameter);
+}
+
+const char *programme_name(const struct programme_page *page, const struct installed *row)
+{
+    const struct wording wording = {page->examples.features, page->adoption.content,
+                                    page->turn->lang, page->examples.today, page->turn->arena};
+    if (row->programme != NULL && yaml_get(row->programme->entry, "name") != NULL) {
+        return row->programme->name;
+    }
+    return row->is_stopped && row->origin != NULL
+               ? words_of_object(&wording, content_kind_word(CONTENT_ORIGIN), row->origin)
+               : words_of_object(&wording, content_kind_word(row->objects[0].kind),
+                                 row->objects[0].json);
+}
+
+const char *programme_edit_address(const struct programme_page *page,
+                                   const struct installed_object *object)
+{
+    struct editor_place place = page->place;
+    const char *id = json_word(object->json, "id");
+    if (object->kind == CONTENT_MENU) {
+        return studio_link(page->turn->arena, page->adoption.station,
+                           arena_printf(page->turn->arena, "tiles/menu/%s", id));
+    }
+    place.kind = object->kind == CONTENT_JOT ? CONTENT_REQUEST : object->kind;
+    return objects_find(place.sitting->studio, place.kind, id, page->turn->lang, page->turn->arena,
+                        &place.entry) &&
+                   place.entry.may_edit
+               ? place_address(&place, EDITOR_EDIT, id)
+               : NULL;
+}
+
+void programme_begin_page(const struct programme_page *page, struct html *html, const char *title,
+                          const char *classes)
+{
+    frame_begin(page->turn, html, title,
+                arena_printf(page->turn->arena, "editing programme %s", classes));
+    place_begin_head(&page->place, html, place_start(&page->place),
+                     html_say(html, MSG_EDITOR_TITLE), title);
+    html_write(html, "</div>\n");
+}
+
+void programme_begin_form(const struct programme_page *page, struct html *html, const char *classes,
+                          const char *stamp)
+{
+    html_form(html, arena_printf(html->arena, PROGRAMMES_ROOT "/%s", page->turn->rest), classes);
+    html_hidden(html, "station", page->adoption.station);
+    html_hidden(html, "seen", stamp);
+}
+
+void programme_put_questions(struct html *html, const struct questions *questions)
+{
+    for (size_t i = 0; i < questions->n; i++) {
+        questions->all[i].is_folded = false;
+    }
+    question_fields_put(html, questions);
+}
+
+const char *programme_take_field(const struct programme_page *page, const char *name)
+{
+    const char *form = page->turn->request->form;
+    const char *value = form != NULL ? form_take_pasted(form, name, false, page->turn->arena) : "";
+    return value != NULL && value[0] != '\0' ? value : NULL;
+}
+
+bool programme_is_confirmed(const struct programme_page *page, const char *stamp)
+{
+    const char *seen = programme_take_field(page, "seen");
+    return seen != NULL && str_equal(seen, stamp);
+}
+
+const char *programme_stamp_change(const struct programme_page *page, const json_t *after)
+{
+    json_t *edits = edits_between(page->examples.features, page->adoption.content, after);
+    uint64_t hash = HASH_BEGIN;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT | JSON_SORT_KEYS);
+        hash += hash_text(HASH_BEGIN, text);
+        free(text);
+    }
+    json_decref(edits);
+    return arena_printf(page->turn->arena, "%08x", (unsigned)(hash >> 32));
+}
+
+bool programme_put_obstacles(const struct programme_page *page, struct html *html,
+                             const json_t *after)
+{
+    struct object_sentences obstacles =
+        objects_try_batch(page->place.sitting->studio, after, html->lang, html->arena);
+    for (size_t i = 0; i < obstacles.n; i++) {
+        html_notice(html, "bad", obstacles.all[i]);
+    }
+    if (obstacles.n > 0) {
+        editor_put_unpublished(&page->place, html);
+    }
+    return obstacles.n > 0;
+}
+
+bool programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
+                          enum msg message)
+{
+    const char **names = arena_array(html->arena, page->list.len, sizeof *names);
+    size_t n = 0;
+    for (size_t i = 0; i < page->list.len; i++) {
+        const struct installed *row = &page->list.all[i];
+        const json_t *record = origin_find(after, page->adoption.station, row->key);
+        if (row != page->row && record != row->origin &&
+            (json_object_get(record, "stopped") != NULL) != row->is_stopped) {
+            names[n++] = programme_name(page, row);
+        }
+    }
+    if (n > 0) {
+        html_notice(html, "warn",
+                    html_say(html, message, text_join(html->arena, html->lang, names, n)));
+    }
+    return n > 0;
+}

@@ -1,0 +1,65 @@
+/* What the files of hub/web/programmes share. */
+#ifndef HUB_WEB_PROGRAMMES_PAGE_H
+#define HUB_WEB_PROGRAMMES_PAGE_H
+
+#include "core/content/diff/edit.h"
+#include "features/studio/object_batch.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+#include "hub/web/programmes/programmes.h"
+#include "service/setup/questions.h"
+#include "service/setup/stopping/stopping.h"
+
+struct programme_page {
+    struct turn *turn;
+    struct editor_place place;
+    struct examples examples;
+    struct adoption adoption; /* has begun on the content with the member's draft */
+    struct installed_list list;
+    /* These are set on the pages of one programme. */
+    const char *key;
+    const struct programme *programme; /* NULL unless it is on offer */
+    const struct installed *row;       /* NULL unless the station has it */
+};
+
+/* ---- page.c ---- */
+
+/* Returns false if it has made a refusal the answer. */
+bool programme_enter(struct turn *turn, struct programme_page *page);
+/* `tail` is "" or "/stop". */
+const char *programme_address(const struct programme_page *page, const char *key, const char *tail);
+/* The address of the list with one more parameter, whose value needs no encoding. */
+const char *programme_list_address(const struct programme_page *page, const char *parameter);
+const char *programme_name(const struct programme_page *page, const struct installed *row);
+/* The address of the object's form, or NULL if the member cannot open one. */
+const char *programme_edit_address(const struct programme_page *page,
+                                   const struct installed_object *object);
+void programme_begin_page(const struct programme_page *page, struct html *html, const char *title,
+                          const char *classes);
+/* Begins the page's form. `stamp` stands for what the member is shown. */
+void programme_begin_form(const struct programme_page *page, struct html *html, const char *classes,
+                          const char *stamp);
+/* Writes the fields of all questions. These pages have room, so none is folded away. */
+void programme_put_questions(struct html *html, const struct questions *questions);
+/* Returns a field of the form that was sent, or NULL. */
+const char *programme_take_field(const struct programme_page *page, const char *name);
+/* Whether a form was sent from a page with this stamp. */
+bool programme_is_confirmed(const struct programme_page *page, const char *stamp);
+/* Makes a stamp of the difference between the draft and `after`. */
+const char *programme_stamp_change(const struct programme_page *page, const json_t *after);
+/* Writes why `after` cannot become the draft. Returns whether there is such a reason. */
+bool programme_put_obstacles(const struct programme_page *page, struct html *html,
+                             const json_t *after);
+/* Writes which other programmes stop or restart in `after`. The message takes their names. Returns
+ * whether there are any. */
+bool programme_put_others(const struct programme_page *page, struct html *html, const json_t *after,
+                          enum msg message);
+
+/* ---- offers.c, page_start.c, page_change.c and page_stop.c ---- */
+
+void programme_put_offers(const struct programme_page *page, struct html *html);
+enum counter_next programme_handle_start(const struct programme_page *page);
+enum counter_next programme_handle_change(const struct programme_page *page);
+enum counter_next programme_handle_stop(const struct programme_page *page);
+
+#endif

@@ -1,0 +1,319 @@
+/* The list of a station's programmes. */
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "features/booking/guest.h"
+#include "features/publishing/publication.h"
+#include "hub/web/page_studio.h"
+#include "hub/web/programmes/page.h"
+#include "hub/web/updates/updates.h"
+
+enum filter { SHOW_ALL, SHOW_RUNNING, SHOW_UPDATED, SHOW_CHANGED, SHOW_STOPPED, FILTERS };
+static const char *const filter_words[FILTERS] = {"all", "running", "updated", "changed",
+                                                  "stopped"};
+
+struct row {
+    const struct installed *installed;
+    bool is_in[FILTERS];
+    bool is_unpublished;
+    size_t untold; /* bookings that were cancelled, and whose holders do not know yet */
+    const char *update_address, *update_line;
+};
+
+/* ---- what a row says ---- */
+
+static bool is_unpublished(const struct programme_page *page, const struct installed *installed)
+{
+    const json_t *published = objects_published_content(page->place.sitting->studio);
+    const json_t *record = origin_find(published, page->adoption.station, installed->key);
+    bool is = record != installed->origin && !json_equal(record, installed->origin);
+    for (size_t i = 0; !is && !installed->is_stopped && i < installed->objects_len; i++) {
+        const struct installed_object *object = &installed->objects[i];
+        is = !json_equal(json_object_get(published, object->name), object->json);
+    }
+    return is;
+}
+
+static void count_untold(const struct programme_page *page, const struct html *html,
+                         struct row *rows, size_t n)
+{
+    struct concerned_row *all = NULL;
+    size_t len = guest_changed(html->store, page->adoption.station, html->now, &all);
+    for (size_t i = 0; i < len; i++) {
+        const char *event = arena_printf(html->arena, "series/%s", all[i].programme);
+        const char *room = arena_printf(html->arena, "room/%s", all[i].programme);
+        for (size_t r = 0; !all[i].is_told && r < n; r++) {
+            const json_t *names = json_object_get(rows[r].installed->origin, "objects");
+            rows[r].untold += rows[r].installed->is_stopped &&
+                              (json_place(names, event) >= 0 || json_place(names, room) >= 0);
+        }
+    }
+    free(all);
+}
+
+/* Many programmes have the same category or figure, so its update is not shown in their rows. */
+static void mark_updates(const struct programme_page *page, const json_t *marks, struct row *row)
+{
+    const uint64_t common = KIND(CATEGORY) | KIND(SUBJECT) | KIND(FIGURE) | KIND(HARDSHIP);
+    const struct turn *turn = page->turn;
+    for (size_t i = 0; !row->installed->is_stopped && i < row->installed->objects_len; i++) {
+        const struct installed_object *object = &row->installed->objects[i];
+        if ((common >> object->kind & 1U) != 0) {
+            continue;
+        }
+        struct update_mark mark = updates_find_mark(marks, object->name);
+        row->is_in[SHOW_CHANGED] = row->is_in[SHOW_CHANGED] || mark.is_changed_here;
+        if (mark.href != NULL && row->update_address == NULL && turn->member.role == MEMBER_HEAD &&
+            (!object->is_shared || publication_may(turn->store, &turn->member, ""))) {
+            row->is_in[SHOW_UPDATED] = true;
+            row->update_address = arena_printf(turn->arena, COUNTER_ROOT "%s", mark.href);
+            row->update_line = mark.line;
+        }
+    }
+}
+
+/* What needs attention comes first, and what has stopped comes last. */
+static int rank(const struct row *row)
+{
+    return row->is_unpublished || row->untold > 0 ? 0
+           : row->is_in[SHOW_UPDATED]             ? 1
+           : row->is_in[SHOW_RUNNING]             ? 2
+                                                  : 3;
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    const struct row *left = a, *right = b;
+    return rank(left) != rank(right) ? rank(left) - rank(right)
+                                     : (int)(left->installed - right->installed);
+}
+
+static size_t make_rows(const struct programme_page *page, const json_t *marks,
+                        const struct html *html, struct row *rows)
+{
+    size_t n = 0;
+    for (size_t i = 1; i < page->list.len; i++) {
+        const struct installed *one = &page->list.all[i];
+        rows[n++] = (struct row){one,
+                                 {[SHOW_ALL] = true,
+                                  [SHOW_RUNNING] = !one->is_stopped,
+                                  [SHOW_STOPPED] = one->is_stopped},
+                                 .is_unpublished = is_unpublished(page, one)};
+        mark_updates(page, marks, &rows[n - 1]);
+    }
+    count_untold(page, html, rows, n);
+    qsort(rows, n, sizeof *rows, compare_rows);
+    return n;
+}
+
+static const char *say_line(const struct programme_page *page, struct html *html,
+                            const struct row *row)
+{
+    const struct installed *one = row->installed;
+    day_number day = json_day(json_object_get(one->origin, "stopped"));
+    if (one->is_stopped) {
+        return day == 0 ? ""
+                        : html_say(html, MSG_PROGRAMMES_STOPPED_BY,
+                                   text_date(html->arena, html->lang, instant_of_day(day, 0)),
+                                   json_word(one->origin, "stopped_by"));
+    }
+    if (row->update_line != NULL && row->update_line[0] != '\0') {
+        return row->update_line;
+    }
+    if (one->programme == NULL) {
+        return editor_summarise(html, one->objects[0].json);
+    }
+    struct questions questions = questions_list(&page->examples, one->programme, html->lang);
+    questions_read(&questions, page->adoption.content);
+    const char *own = questions.n == 0 ? editor_summarise(html, one->objects[0].json) : "";
+    return own[0] != '\0' ? own : questions_summarise(&questions, page->adoption.content);
+}
+
+/* ---- writing ---- */
+
+static void put_tag(struct html *html, bool is_shown, const char *colour, enum msg label)
+{
+    if (is_shown) {
+        html_write(html, " <span class=\"tag %s\">%s</span>", colour, html_say(html, label));
+    }
+}
+
+static void put_action(struct html *html, enum msg label, const char *classes, const char *address,
+                       const char *name)
+{
+    html_button(html, (struct web_button){
+                          html_say(html, label), .classes = classes, .href = address,
+                          .after = html_some(html, "<span class=\"unseen\"> %s</span>", name)});
+}
+
+static void put_actions(const struct programme_page *page, struct html *html, const struct row *row,
+                        const char *name)
+{
+    const struct installed *one = row->installed;
+    const char *address = programme_address(page, one->key, "");
+    html_write(html, "<span class=\"moves\">");
+    if (one->is_stopped) {
+        put_action(html, MSG_PROGRAMMES_RESTART, "little", address, name);
+        put_action(html, MSG_PROGRAMMES_RECORDS, "little plain",
+                   studio_link(html->arena, page->adoption.station, STUDIO_RECORDS), name);
+    } else if (row->update_address != NULL) {
+        put_action(html, MSG_PROGRAMMES_SEE_UPDATE, "little", row->update_address, name);
+    } else {
+        const char *form = one->programme == NULL && one->objects_len == 1
+                               ? programme_edit_address(page, &one->objects[0])
+                               : NULL;
+        put_action(html, MSG_PROGRAMMES_CHANGE, "little plain", form ? form : address, name);
+    }
+    if (stopping_is_possible(page->adoption.content, one)) {
+        put_action(html, MSG_PROGRAMMES_STOP, "little plain",
+                   programme_address(page, one->key, "/stop"), name);
+    }
+    html_write(html, "</span>");
+}
+
+static void put_row(const struct programme_page *page, struct html *html, const struct row *row)
+{
+    const struct installed *one = row->installed;
+    const struct installed_object *first = one->is_stopped ? NULL : &one->objects[0];
+    const char *name = programme_name(page, one);
+    html_write(
+        html, "<li%a>%s<span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>",
+        html_attribute(html, "class", one->is_stopped ? "off" : NULL),
+        markup_icon(html, first != NULL ? editor_find_icon(first->kind, first->json) : "minus"),
+        programme_address(page, one->key, ""), name);
+    put_tag(html, one->is_stopped && !row->is_unpublished, "yellow", MSG_PROGRAMMES_IS_STOPPED);
+    put_tag(html, row->is_unpublished, "yellow",
+            one->is_stopped ? MSG_PROGRAMMES_WILL_STOP : MSG_PROGRAMMES_UNPUBLISHED);
+    put_tag(html, row->is_in[SHOW_UPDATED], "blue", MSG_PROGRAMMES_SHOW_UPDATED);
+    put_tag(html, row->is_in[SHOW_CHANGED], "", MSG_PROGRAMMES_SHOW_CHANGED);
+    put_tag(html, first != NULL && one->is_own, "", MSG_PROGRAMMES_IS_OWN);
+    put_tag(html, first && first->is_shared && store_catalogue(html->store)->stations_len > 1, "",
+            MSG_EDITOR_IS_SHARED);
+    html_write(html, "<small>%s", say_line(page, html, row));
+    if (row->untold > 0) {
+        html_write(
+            html, " · <a href=\"" COUNTER_ROOT "/tell?station=%s\">%s</a>", page->adoption.station,
+            html_say(html, MSG_PROGRAMMES_UNTOLD, text_number(html->arena, (int64_t)row->untold)));
+    }
+    html_write(html, "</small></span>");
+    put_actions(page, html, row, name);
+    html_write(html, "</li>\n");
+}
+
+/* Returns the filter that is chosen. */
+static enum filter put_tabs(const struct programme_page *page, struct html *html,
+                            const struct row *rows, size_t n)
+{
+    const char *word = turn_query(page->turn, "show");
+    enum filter chosen = FILTERS - 1;
+    while (chosen > SHOW_ALL && (word == NULL || !str_equal(word, filter_words[chosen]))) {
+        chosen--;
+    }
+    html_write(html, "<nav class=\"tabs\" aria-label=\"%s\">",
+               html_say(html, MSG_PROGRAMMES_FILTER));
+    for (enum filter filter = 0; filter < FILTERS; filter++) {
+        size_t count = 0;
+        for (size_t i = 0; i < n; i++) {
+            count += rows[i].is_in[filter];
+        }
+        if (count > 0 || filter == chosen) {
+            const char *parameter = arena_printf(html->arena, "show=%s", filter_words[filter]);
+            html_write(html, "<a href=\"%s\"%a>%s %d</a>", programme_list_address(page, parameter),
+                       html_attribute(html, "aria-current", filter == chosen ? "true" : NULL),
+                       html_say_word(html, "programmes_show", filter_words[filter]), count);
+        }
+    }
+    html_write(html, "</nav>");
+    return chosen;
+}
+
+static void put_rows(const struct programme_page *page, const json_t *marks, struct html *html)
+{
+    struct row *rows = arena_array(html->arena, page->list.len, sizeof *rows);
+    size_t n = make_rows(page, marks, html, rows);
+    html_write(html, "<div class=\"card\" id=\"installed\">");
+    enum filter filter = put_tabs(page, html, rows, n);
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < n; i++) {
+        if (rows[i].is_in[filter]) {
+            put_row(page, html, &rows[i]);
+        }
+    }
+    struct markup shown = html_cut(html, mark);
+    if (markup_is_empty(shown)) {
+        html_write(html, "<p class=\"empty\">%s</p>", html_say(html, MSG_PROGRAMMES_NONE));
+    } else {
+        html_write(html, "<ul class=\"rows\">\n%s</ul>", shown);
+    }
+    if (page->turn->member.role == MEMBER_HEAD) {
+        html_write(html, "<footer><a href=\"" COUNTER_ROOT "%s\">%s</a></footer>",
+                   ENCODED(updates_make_link(html->arena, page->adoption.station, "")),
+                   html_say(html, MSG_CONTENT_UPDATE_TITLE));
+    }
+    html_write(html, "</div>\n");
+}
+
+/* Some updates, such as those of search words and holidays, belong to no row. */
+static void put_updates(const struct programme_page *page, const json_t *marks, struct html *html)
+{
+    int64_t n = updates_count(page->turn, marks);
+    if (n > 0) {
+        const struct web_button open = {
+            html_say(html, MSG_PROGRAMMES_SEE_UPDATE), .classes = "little",
+            .href = arena_printf(html->arena, COUNTER_ROOT "%s",
+                                 updates_make_link(html->arena, page->adoption.station, ""))};
+        struct markup content =
+            html_format(html, "<span class=\"grow text\">%s</span>%s",
+                        html_say(html, MSG_CONTENT_UPDATE_TODAY, n), markup_button(html, open));
+        html_notice_box(html, (struct web_notice){"to-updates", .content = content});
+    }
+}
+
+static void put_tools(const struct programme_page *page, struct html *html)
+{
+    static const enum content_kind kinds[] = {CONTENT_SERIES,  CONTENT_SERVICE,  CONTENT_REQUEST,
+                                              CONTENT_ROOM,    CONTENT_LENDABLE, CONTENT_SUPPLY,
+                                              CONTENT_AMENITY, CONTENT_QUEUE,    CONTENT_PAGE};
+    struct editor_place place = page->place;
+    html_write(html, "<div class=\"line end\">");
+    html_button(html, (struct web_button){html_say(html, MSG_PROGRAMMES_OPEN), .href = "#offers",
+                                          .classes = "to-offers"});
+    html_button(html, (struct web_button){html_say(html, MSG_STUDIO_RECORDS),
+                                          .href = studio_link(html->arena, page->adoption.station,
+                                                              STUDIO_RECORDS)});
+    html_write(html,
+               "<details class=\"menu\" id=\"create\"><summary class=\"btn\">%s%s%s</summary><ul>",
+               markup_icon(html, "plus"), html_say(html, MSG_PROGRAMMES_CREATE),
+               markup_icon_as(html, "down", "i caret"));
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        place.kind = kinds[i];
+        if (objects_may_create(place.sitting->studio, place.kind)) {
+            html_write(html, "<li><a href=\"%s\">%s</a></li>",
+                       place_address(&place, EDITOR_NEW, ""), place_say_new(&place, html->lang));
+        }
+    }
+    html_write(html, "</ul></details></div>");
+}
+
+enum counter_next programmes_show_list(struct turn *turn)
+{
+    struct programme_page page;
+    struct html html;
+    if (!programme_enter(turn, &page)) {
+        return COUNTER_ANSWERS;
+    }
+    frame_begin(turn, &html, NULL, "editing programme-list");
+    place_begin_head(&page.place, &html, NULL, NULL, html_say(&html, MSG_EDITOR_TITLE));
+    put_tools(&page, &html);
+    html_write(&html, "</div>\n");
+    editor_put_stations(&page.place, &html, COUNTER_CONTENT);
+    editor_put_unpublished(&page.place, &html);
+    json_t *marks = updates_read_marks(turn, page.adoption.station);
+    put_updates(&page, marks, &html);
+    html_write(&html, "<div class=\"split narrow\">");
+    put_rows(&page, marks, &html);
+    json_decref(marks);
+    programme_put_offers(&page, &html);
+    html_write(&html, "</div>\n");
+    return frame_end(turn, &html);
+}

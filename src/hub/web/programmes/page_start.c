@@ -1,0 +1,148 @@
+/* The page that adds a programme or restarts a stopped one. It asks for the station's facts, and
+ * then shows all that the programme will promise. */
+#include "core/content/diff/shared.h"
+#include "hub/web/programmes/page.h"
+#include "hub/web/setup/promises.h"
+#include "hub/web/setup/question_fields.h"
+#include "service/setup/handling.h"
+
+enum { UNAVAILABLE = 503 };
+
+struct start {
+    struct addition addition;
+    struct questions questions; /* A programme that restarts has its facts already. */
+    bool is_answered;
+    const char *stamp; /* "" until it is answered */
+};
+
+/* A new form must not promise somebody at hours when the station cannot be reached. */
+static void fit_to_hours(const struct programme_page *page, const struct station_kinds *kinds,
+                         json_t *content)
+{
+    const struct station *station =
+        catalogue_find_station(store_catalogue(page->turn->store), page->adoption.station);
+    if (station->week == NULL || handling_is_reachable(station->week, station->night_phone)) {
+        return;
+    }
+    for (const struct example *one = page->examples.all; one != NULL; one = one->next) {
+        if (one->is_new && one->section->kind == CONTENT_REQUEST) {
+            handling_apply(&page->adoption, kinds, one, HANDLING_BY_DAY, content);
+        }
+    }
+}
+
+static struct start make_start(const struct programme_page *page, const struct station_kinds *kinds)
+{
+    struct start start = {stopping_start(&page->adoption, page->key), .is_answered = true};
+    if (page->row == NULL) {
+        start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
+        bool is_sent = question_fields_take(page->turn, &start.questions);
+        start.is_answered = questions_fill(&start.questions, start.addition.content);
+        fit_to_hours(page, kinds, start.addition.content);
+        for (size_t i = 0; !is_sent && i < start.questions.n; i++) {
+            start.questions.all[i].problem = NULL;
+        }
+    }
+    start.stamp = start.is_answered ? programme_stamp_change(page, start.addition.content) : "";
+    return start;
+}
+
+static void put_form(const struct programme_page *page, struct html *html,
+                     const struct start *start, bool can_add)
+{
+    programme_begin_form(page, html, can_add ? "adopt" : "ask", start->stamp);
+    html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p>",
+               html_say(html, !start->is_answered ? MSG_PROGRAMMES_ASK
+                              : page->row != NULL ? MSG_PROGRAMMES_RESTART_LINE
+                                                  : MSG_PROGRAMMES_READ));
+    if (start->questions.n > 0) {
+        programme_put_questions(html, &start->questions);
+    }
+    html_write(html, "</div><footer>");
+    if (can_add) {
+        enum msg label = page->row != NULL ? MSG_PROGRAMMES_RESTART_DO : MSG_PROGRAMMES_ADD;
+        html_button(html, (struct web_button){html_say(html, label), .classes = "primary"});
+    }
+    if (start->questions.n > 0) {
+        enum msg label = start->is_answered ? MSG_PROGRAMMES_REDO : MSG_PROGRAMMES_NEXT;
+        html_button(html, (struct web_button){html_say(html, label), .name = "look", .value = "1",
+                                              .classes = can_add ? NULL : "primary"});
+    }
+    html_write(html, "</footer></div></form>\n");
+}
+
+/* A shared form that the station had declined does not change, but its promises are new here. */
+static void put_promises(const struct programme_page *page, struct html *html,
+                         const struct addition *addition)
+{
+    const char *station = page->adoption.station, *name;
+    json_t *before = json_copy((json_t *)page->adoption.content), *object;
+    json_object_foreach(addition->content, name, object)
+    {
+        const char *id = json_word(object, "id");
+        if (copy_is_of_kind(name, "station")) {
+            json_object_set(before, name, object);
+        } else if (copy_is_of_kind(name, "request") &&
+                   shared_is_declined(page->adoption.content, station, id) &&
+                   !shared_is_declined(addition->content, station, id) &&
+                   shared_find_own(addition->content, station, id) == NULL) {
+            json_object_del(before, name);
+        }
+    }
+    promises_put(html, before, addition);
+    json_decref(before);
+}
+
+/* A record that was edited in a file may no longer have the programme's objects. */
+static bool is_lost(const struct programme_page *page, const json_t *after)
+{
+    const json_t *record = origin_find(after, page->adoption.station, page->key);
+    return json_object_get(record, "stopped") != NULL;
+}
+
+static enum counter_next show(const struct programme_page *page, const struct start *start)
+{
+    struct html html;
+    const json_t *after = start->addition.content;
+    const char *title =
+        text_fmt(page->turn->arena, page->turn->lang,
+                 page->row != NULL ? MSG_ORIGIN_RESTARTS : MSG_PROGRAMMES_ADD_TITLE,
+                 page->row != NULL ? programme_name(page, page->row) : page->programme->name);
+    programme_begin_page(page, &html, title, start->is_answered ? "" : "column");
+    if (is_lost(page, after)) {
+        html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_LOST));
+    } else if (!start->is_answered) {
+        put_form(page, &html, start, false);
+    } else {
+        bool can_add = !programme_put_obstacles(page, &html, after);
+        if (can_add && programme_take_field(page, "seen") && !programme_take_field(page, "look")) {
+            html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_AGAIN));
+        }
+        (void)programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
+        html_write(&html, "<div class=\"split wide\"><div class=\"stack\">");
+        put_promises(page, &html, &start->addition);
+        html_write(&html, "</div>");
+        if (can_add || start->questions.n > 0) {
+            put_form(page, &html, start, can_add);
+        }
+        html_write(&html, "</div>\n");
+    }
+    return frame_end(page->turn, &html);
+}
+
+enum counter_next programme_handle_start(const struct programme_page *page)
+{
+    struct station_kinds kinds;
+    if (kinds_read(page->turn->arena, &kinds) != OK) {
+        counter_refuse(page->turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
+        return COUNTER_ANSWERS;
+    }
+    struct start start = make_start(page, &kinds);
+    bool is_done = programme_is_confirmed(page, start.stamp) &&
+                   programme_take_field(page, "look") == NULL &&
+                   objects_put_batch(page->place.sitting->studio, start.addition.content,
+                                     page->turn->lang, page->turn->arena);
+    enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, &start);
+    addition_fini(&start.addition);
+    return next;
+}

@@ -1,0 +1,243 @@
+/* Stopping and restarting the programmes of the example station, which was loaded from files.
+ * It tries one of each section alone, or with the argument `all` every one. */
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
+#include "core/content/diff/shared.h"
+#include "core/store/revision.h"
+#include "service/registry/features.h"
+#include "service/setup/stopping/stopping.h"
+#include "support/check.h"
+#include "support/world.h"
+
+static struct world world = {.clock = {.wall = TEST_NOW, .random = 7}};
+static struct arena arena, examples_arena;
+static struct examples examples;
+static json_t *demo, *content;
+
+enum direction { STOP, START };
+
+/* Every change allocates in the examples' arena, so a long test reads them anew. */
+static void read_examples(void)
+{
+    arena_reset(&examples_arena);
+    CHECK_INT(examples_read(world.hub.store, day_of_instant(TEST_NOW), LANG_ZH, &examples_arena,
+                            &examples),
+              OK);
+}
+
+static struct adoption begin(const json_t *on)
+{
+    struct adoption adoption;
+    adoption_begin(&adoption, &examples, "demo", on);
+    return adoption;
+}
+
+static bool runs(const char *key)
+{
+    struct adoption adoption = begin(content);
+    const struct installed *row = installed_find(installed_list(&adoption), key);
+    return row != NULL && !row->is_stopped;
+}
+
+/* It goes through edits, as a publication does. Returns the number of tiles without room. */
+static size_t turn(enum direction direction, const char *key)
+{
+    struct arena scratch = {0};
+    struct adoption adoption = begin(content);
+    struct addition change =
+        direction == STOP ? stopping_stop(&adoption, key, "Li") : stopping_start(&adoption, key);
+    json_t *edits = edits_between(mechanisms, content, change.content);
+    json_decref(edits_merge(content, edits));
+    struct content_problems problems =
+        edits_check(mechanisms, content, edits, examples.today, LANG_EN, &scratch);
+    for (const struct content_problem *one = problems.all; problems.errors-- > 0; one++) {
+        check_fail("%s: %s/%s %s: %s", key, one->kind, one->id, one->path, one->text);
+    }
+    if (!edits_are_daily(mechanisms, edits) || edits_measure(mechanisms, edits) > EDITS_BYTES_MAX) {
+        check_fail("%s cannot be published, with %zu bytes", key, edits_measure(mechanisms, edits));
+    }
+    CHECK_STR(runs(key) == (direction == START) ? "" : key, "");
+    size_t left_out = json_array_size(change.left_out);
+    json_decref(edits);
+    addition_fini(&change);
+    arena_fini(&scratch);
+    return left_out;
+}
+
+static void reset(void)
+{
+    json_decref(content);
+    content = json_copy(demo);
+}
+
+static void check_all_comes_back(const char *what)
+{
+    struct adoption adoption = begin(content);
+    struct installed_list list = installed_list(&adoption);
+    for (size_t i = 0; i < list.len; i++) {
+        if (list.all[i].is_stopped && !runs(list.all[i].key)) {
+            CHECK_INT(turn(START, list.all[i].key), 0);
+        }
+    }
+    json_t *edits = edits_between(mechanisms, demo, content);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_kind(&edit.thing) != CONTENT_ORIGIN || json_object_get(edit.now, "kept")) {
+            check_fail("%s: %s/%s %s differs", what, edit.thing.kind, edit.thing.id,
+                       edit.thing.key);
+        }
+    }
+    json_decref(edits);
+    reset();
+}
+
+/* The page asks for this if one publication cannot stop them all. */
+static void stop_dependants_if_too_many(const char *key)
+{
+    struct adoption adoption = begin(content);
+    struct addition change = stopping_stop(&adoption, key, "Li");
+    json_t *edits = edits_between(mechanisms, content, change.content);
+    bool is_too_much = edits_measure(mechanisms, edits) > EDITS_BYTES_MAX;
+    for (size_t i = 0; is_too_much && i < json_array_size(edits); i++) {
+        const char *other = json_word(edit_at(edits, i).now, "programme");
+        if (!str_equal(other, key) && runs(other)) {
+            (void)turn(STOP, other);
+        }
+    }
+    json_decref(edits);
+    addition_fini(&change);
+}
+
+static void test_each_alone(bool is_all)
+{
+    struct adoption adoption = begin(demo);
+    struct installed_list list = installed_list(&adoption);
+    uint64_t tried = 0;
+    size_t n = 0;
+    for (const struct installed *row = list.all; row < list.all + list.len; row++) {
+        if (stopping_is_possible(demo, row) && (is_all || !(tried >> row->objects[0].kind & 1U))) {
+            tried |= UINT64_C(1) << row->objects[0].kind;
+            stop_dependants_if_too_many(row->key);
+            (void)turn(STOP, row->key);
+            check_all_comes_back(row->key);
+            n++;
+            read_examples();
+        }
+    }
+    CHECK(n > (is_all ? 130 : 12));
+    CHECK(!stopping_is_possible(demo, installed_find(list, "own.request.message")));
+    CHECK(!stopping_is_possible(demo, installed_find(list, "menus.demo-resident")));
+}
+
+static void test_any_order(int steps)
+{
+    static const char *const keys[] = {
+        "pages.wishes",     "pages.topics",      "series.tree-talk",
+        "series.choir",     "teams.choir-group", "teams.dance-group",
+        "menus.demo-rider", "gifts.ginger-tea",  "requests.rider-voice"};
+    for (int step = 0; step < steps; step++) {
+        const char *key =
+            keys[(hash_word(HASH_BEGIN, (uint64_t)step) >> 20) % (sizeof keys / sizeof *keys)];
+        (void)turn(runs(key) ? STOP : START, key);
+    }
+    check_all_comes_back("in any order");
+}
+
+static const json_t *find_tile(const char *id)
+{
+    return copy_holder(content, &(struct thing){"menu", "demo-resident", id, ""});
+}
+
+static void test_a_tile_of_several_programmes(void)
+{
+    const struct thing name = {"menu", "demo-resident", "rooms", "name"};
+    json_t *text = json_string("借场地"), *rooms = copy_list(content, "room");
+    CHECK(copy_set(content, &name, text));
+    for (size_t i = 0; i < json_array_size(rooms); i++) {
+        CHECK(find_tile("rooms") != NULL);
+        (void)turn(STOP,
+                   arena_printf(&arena, "rooms.%s", json_word(json_array_get(rooms, i), "id")));
+    }
+    CHECK(find_tile("rooms") == NULL);
+
+    /* Staff fill its place, and later make room again. */
+    const struct thing other = {"menu", "demo-resident", "other", ""};
+    json_t *tile = json_deep_copy(find_tile("policy"));
+    json_object_set_new(tile, "id", json_string("other"));
+    CHECK(copy_set(content, &other, tile));
+    CHECK_INT(turn(START, "rooms.meeting"), 1);
+    CHECK(find_tile("rooms") == NULL && find_tile("other") != NULL);
+    CHECK(copy_set(content, &other, NULL));
+    CHECK_INT(turn(START, "rooms.parlour"), 0);
+    CHECK_STR(json_word(find_tile("rooms"), "name"), "借场地");
+    json_decref(tile);
+    json_decref(rooms);
+    json_decref(text);
+    reset();
+}
+
+static void test_what_goes_with_a_programme(void)
+{
+    (void)turn(STOP, "menus.demo-rider");
+    CHECK(!runs("gifts.ginger-tea"));
+    (void)turn(START, "gifts.ginger-tea");
+    CHECK(runs("menus.demo-rider") && !runs("gifts.mung-soup"));
+
+    (void)turn(STOP, "pages.wishes");
+    CHECK(!copy_object(content, "wall", "wish-wall") && copy_object(content, "page", "together"));
+    CHECK(copy_object(content, "figure", "wishes") == copy_object(demo, "figure", "wishes"));
+
+    (void)turn(STOP, "requests.flood");
+    CHECK(shared_is_declined(content, "demo", "flood"));
+    CHECK(copy_object(content, "request", "flood") == copy_object(demo, "request", "flood"));
+
+    const char *own = arena_strdup(&arena, shared_make_own(mechanisms, content, "demo", "road"));
+    (void)turn(STOP, "requests.road");
+    CHECK(shared_is_declined(content, "demo", "road") && !copy_object(content, "request", own));
+    (void)turn(START, "requests.road");
+    CHECK(copy_object(content, "request", own) != NULL && !runs("requests.flood"));
+    reset();
+}
+
+static void test_a_damaged_record_loses_nothing(void)
+{
+    (void)turn(STOP, "series.clay-time");
+    origin_set(content, "demo", "series.clay-time", "kept",
+               json_pack("[s, s]", "{\"of\":", "{\"of\":\"series/clay-time\",\"value\":3}"));
+    struct adoption adoption = begin(content);
+    struct addition change = stopping_start(&adoption, "series.clay-time");
+    CHECK(json_equal(change.content, content));
+    addition_fini(&change);
+}
+
+int main(int argc, char **argv)
+{
+    struct content_report report;
+    const struct content_row *rows = NULL;
+    struct content_row *own = NULL;
+    size_t n = 0;
+    int64_t revision = 0;
+    bool is_all = argc > 1 && str_equal(argv[1], "all");
+    day_number today = day_of_instant(TEST_NOW);
+    folder_make(world.folder);
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
+    CHECK_INT(revision_publish(world.hub.store, rows, n, NULL, &revision), OK);
+    CHECK_INT(examples_read(world.hub.store, today, LANG_ZH, &arena, &examples), OK);
+    n = store_content(world.hub.store, "demo", &arena, &own);
+    demo = copy_of_rows(own, n);
+    reset();
+    test_each_alone(is_all);
+    test_any_order(is_all ? 60 : 14);
+    test_a_tile_of_several_programmes();
+    test_what_goes_with_a_programme();
+    test_a_damaged_record_loses_nothing();
+    json_decref(content);
+    json_decref(demo);
+    link_hub_stop(&world.hub);
+    fixture_remove(world.folder);
+    arena_fini(&examples_arena);
+    arena_fini(&arena);
+    return check_done();
+}

@@ -1,0 +1,225 @@
+"""A manager adds, changes, stops and restarts programmes at the three stations, beside a kiosk.
+
+With YIZHAN_SHOTS=DIR the browser's test leaves pictures there.
+"""
+
+import os
+import sys
+import unittest
+from unittest import mock
+
+import stations
+
+sys.path += [str(stations.TESTS / folder) for folder in ("system/upgrade", "service/updates")]
+
+import stage  # noqa: E402
+import test_next_release as next_release  # noqa: E402
+from members import MemberTest  # noqa: E402
+from pages import SIZES, PageTest  # noqa: E402
+from updating import Manager, read_content  # noqa: E402
+from users import expect, submit, text  # noqa: E402
+
+FACTS = {"series.choir": {"days": "wed", "hours": "10:30-11:30", "where": "东屋"}}
+
+
+class StationTest(MemberTest):
+    maxDiff = None
+
+    def begin(self, answers):
+        self.own = stations.start(self.stage, answers)
+        self.hub = self.own.hub
+        self.manager = Manager(self.hub, (self.own.badge, self.own.pin), self.own.id)
+        self.client = self.manager.client
+
+    def open(self, path):
+        return self.client.get(f"/counter/{path}?station={self.own.id}")
+
+    def publish(self, page, form, typed=()):
+        return self.manager.publish(submit(self.client, page, f'class="{form}"', typed))
+
+    def start(self, key, facts=None):
+        page = self.open("programmes/" + key)
+        self.publish(submit(self.client, page, 'class="ask"', facts) if facts else page, "adopt")
+
+    def stop(self, key, says="随时可以再开"):
+        return self.publish(expect(self.open(f"programmes/{key}/stop"), says), "stop")
+
+    def read_objects(self):
+        return {name: {key: value for key, value in body.items() if key != "order"}
+                for name, body in read_content(self.hub).items() if not name.startswith("origin/")}
+
+    def tap(self, *controls):
+        return [self.kiosk.tap(control) for control in controls][-1]
+
+    def wait_for_tiles(self, tiles):
+        self.kiosk.wait(lambda tree: tree.ids("menu.") == tiles, f"the tiles {tiles}")
+
+    def upgrade_hub(self):
+        """The next release renames one tile of every home screen."""
+        programs = next_release.NextReleaseTest.make_release(self)
+        self.hub.stop()
+        with mock.patch.object(stage, "BIN", programs):
+            self.hub.start()
+        self.kiosk.reconnect()
+        self.client.sign_in(self.own.manager)
+
+    def edit_tiles(self):
+        """Moves the tile for loans, hides that for supplies, and adds one for the choir."""
+        usual = self.kiosk.settled().ids("menu.")
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        self.tap("staff.studio", "add", "group.series", f"offer.series.{self.own.id}-choir",
+                 "tile.lend", "earlier", "tile.supplies", "hide", "always", "review", "publish")
+        self.kiosk.wait_handed_over()
+        self.kiosk.stop()
+        edited = self.kiosk.start().settled().ids("menu.")
+        self.assertEqual(edited.index("menu.lend"), usual.index("menu.lend") - 1)
+        self.assertEqual(set(edited) ^ set(usual), {"menu.supplies", f"menu.{self.own.id}-choir"})
+        return edited
+
+    def check_tiles(self, answers, added, stopped):
+        """`stopped` are all programmes behind the tiles for loans and supplies."""
+        self.begin(answers)
+        for key in (*added, "series.choir"):
+            self.start(key, {f"f.{key}.{name}": fact for name, fact in FACTS.get(key, {}).items()})
+        self.kiosk = self.own.start_kiosk()
+        edited = self.edit_tiles()
+
+        self.upgrade_hub()
+        expect(self.open("content"), "show=updated")
+        self.manager.take_all()
+        self.kiosk.wait(lambda tree: next_release.NEW in str(tree), "the renamed tile")
+        self.wait_for_tiles(edited)
+
+        before = self.read_objects()
+        for key in ("series.choir", *stopped):
+            self.stop(key)
+        gone = {"menu.lend", f"menu.{self.own.id}-choir"}
+        gone |= set() if answers is stations.CENTRE else {"menu.book"}
+        self.kiosk.wait(lambda tree: set(tree.ids("menu.")) == set(edited) - gone, "tiles to go")
+        self.assertIn("already has", self.hub.ctl("load", self.own.export()))
+        for key in ("series.choir", *stopped):
+            self.start(key)
+        self.wait_for_tiles(edited)
+        self.assertEqual(self.read_objects(), before)
+
+
+class RestStop(StationTest):
+    def test_edited_tiles_stay(self):
+        self.check_tiles(stations.REST_STOP, ["supplies.masks"],
+                         ["lendables.raincoats", "supplies.masks", "lendables.power-banks",
+                          "lendables.pumps"])
+
+
+class Others(StationTest):
+    def test_edited_tiles_stay_at_the_centre(self):
+        self.check_tiles(stations.CENTRE, ["supplies.masks"],
+                         ["lendables.umbrellas", "supplies.masks"])
+
+    def test_edited_tiles_stay_at_the_point(self):
+        both = ["lendables.umbrellas", "supplies.masks"]
+        self.check_tiles(stations.POINT, both, both)
+
+
+class OpenWork(StationTest):
+    def make_work(self):
+        self.kiosk = self.own.start_kiosk()
+        session, = self.tap("menu.book", "day.3").ids("session.")
+        self.tap(session, "session.book", "contact.none", "submit")
+        self.kiosk.end_visit()
+        tree = self.tap("menu.lend", f"item.{self.own.id}-umbrellas")
+        self.tap(*(["contact.none"] if tree.has("contact.none") else []), "submit")
+        self.kiosk.end_visit()
+        self.tap("menu.report", "路灯坏了", "item.go")
+        self.kiosk.type("K12")
+        self.tap("form.next", "field.agree", "field.what.out", "contact.none", "submit")
+        self.kiosk.end_visit()
+        self.kiosk.wait_handed_over()
+
+    def test_nothing_is_lost(self):
+        self.begin(stations.CENTRE)
+        self.make_work()
+        before = {name: self.hub.report(name) for name in ("booking", "request", "loan")}
+        self.stop("series.micro-class", "有1个预约会被取消")
+        self.stop("lendables.umbrellas", "还有 1 件借出去没还")
+        last = self.stop("requests.street-light", "还有 1 件没办完")
+        expect(self.open("content"), "还有 1 位约了的居民要通知")
+        expect(self.open("tell"), "微课堂")
+        expect(self.open("requests"), before["request"][0]["ticket"])
+        self.assertEqual(self.hub.report("request")[0]["due_at"], before["request"][0]["due_at"])
+        self.kiosk.wait(lambda tree: not tree.has("menu.lend"), "the tile to go")
+        submit(self.client, expect(self.open("shelf"), "雨伞"), before["loan"][0]["ticket"],
+               {"move": "back"})
+        self.assertEqual([row["state"] for row in self.hub.report("loan")], ["returned"])
+
+        self.manager.take_back(last)
+        self.assertEqual(text(self.open("content")).count("已停办"), 2)
+        folder = self.own.export()
+        self.start("series.micro-class")
+        self.assertEqual(self.hub.report("booking")[0]["state"], before["booking"][0]["state"])
+        self.assertNotIn("约了的居民要通知", text(expect(self.open("content"), "榕树厅")))
+
+        # Another hub restarts it from the exported files alone.
+        wanted, other = self.read_objects(), stations.start_empty_hub(self.stage)
+        other.hub.ctl("load", folder)
+        self.hub = other.hub
+        self.manager = Manager(other.hub, (other.badge, other.pin), self.own.id)
+        self.client = self.manager.client
+        self.start("series.micro-class")
+        self.assertEqual(self.read_objects(), wanted)
+
+
+class InBrowser(PageTest):
+    def look(self, name):
+        browser, folder = self.browser, os.environ.get("YIZHAN_SHOTS")
+        for width, height in ((390, 844), SIZES[0]):
+            browser.resize((width, height))
+            browser.wait(f"innerWidth === {width}")
+            if folder:
+                browser.screenshot(os.path.join(folder, f"programmes-{name}-{width}.png"))
+            self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), width, name)
+        self.check_with_axe(browser, name)
+
+    def fill(self, name, words):
+        self.browser.click(f"[name='{name}']")
+        self.browser.run("document.activeElement.select()")
+        self.browser.type(words)
+
+    def publish(self):
+        self.browser.follow("main form .primary")
+        self.browser.follow("[data-part=publish]")
+        self.browser.go("/content")
+
+    def test_the_pages(self):
+        own = stations.start(self.stage, stations.CENTRE)
+        self.hub = own.hub
+        browser = self.browser = self.open_browser()
+        self.sign_in(browser, own)
+        browser.go("/content")
+        browser.follow("#installed .btn[href*='law-advice?']")
+        self.fill("f.services.law-advice.where", "东屋")
+        self.look("change")
+        self.publish()
+        self.assertRegex(browser.text(), "每周二 9:00–12:00，东屋")
+        browser.follow("[href*='micro-class/stop']")
+        self.look("stop")
+        self.publish()
+        self.fill("words", "剪头发")
+        browser.press("Enter", 13, "\r")
+        browser.wait_for("#offers [href*='services.haircut?']")
+        self.look("list")
+        browser.follow("#offers [href*='services.haircut-home?']")
+        browser.click("[name$='days.2']")
+        browser.follow("main form .primary")
+        self.look("add")
+        browser.go("/content")
+        browser.switch_language()
+        self.look("list-en")
+        browser.follow("[href*='show=stopped']")
+        browser.follow("#installed .btn[href*='micro-class?']")
+        self.look("restart-en")
+        self.publish()
+        self.assertIn("榕树厅", browser.text())
+
+
+if __name__ == "__main__":
+    unittest.main()
