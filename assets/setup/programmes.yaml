@@ -31,7 +31,7 @@ always: [emergency, escalation, hardships, reports/street-monthly]
 # has the key `if` and none of the keys in `unless`. service/setup/question.h lists the types.
 # A `required` question starts empty, and any other starts with the example's value. `says` words the
 # answer for the programme's summary, and `unsaid` leaves it out.
-facts:
+questions:
   - {id: name, of: teams rooms, key: name, type: text, unsaid: true, label: {zh: 叫什么, en: Name}}
   - {id: days, of: series rooms queues services, key: repeat, type: rhythm, required: true, label: {zh: 哪天, en: Days}}
   - {id: dates, of: series, key: repeat.dates, required: true, label: {zh: 哪天办, en: Dates}, hint: {zh: 如 5月1日、10月1日, en: "YYYY-MM-DD, …"}}
@@ -66,16 +66,15 @@ facts:
 
 # A programme has the name and line of the first object that it `takes`, unless it has its own. `each`
 # stands for one programme for each id, which also takes the rest. The key `station` is added to the
-# station. A programme is ticked in the wizard only if it needs nobody but the station's staff, at no
-# fixed time. A confidential programme takes `appointment`, the ordinary request whose name its slips show.
+# station. A confidential programme takes `appointment`, the ordinary request whose name its slips show.
 # A `dropped` programme is recognised at stations that have it, but is not offered: it nearly repeats
 # another one, or describes the demo's own fair.
 groups:
   - name: {zh: 日常帮忙, en: Everyday help}
     programmes:
-      - {takes: [services/lend-a-hand], ticked: true}
-      - {takes: [requests/property], ticked: true}
-      - {takes: [requests/appointment], ticked: true}
+      - {takes: [services/lend-a-hand]}
+      - {takes: [requests/property]}
+      - {takes: [requests/appointment]}
       - {takes: [requests/steward-call, pages/grids], name: {zh: 找网格员, en: Community workers}}
       - {takes: [menus/demo-resident], name: {zh: 居民首页, en: Home screen for residents}, line: {zh: 把居民常用的放在前面, en: Puts their services first}}
       - each: {services: [home-repair, key-keep], requests: [come-by, biz-help]}
@@ -84,17 +83,16 @@ groups:
       - each: {requests: [fire-risk, flood, road, street-light, looks, rider-voice, praise]}
   - name: {zh: 调解、法律和政策, en: "Mediation, law and benefits"}
     programmes:
-      - {takes: [services/policy-answer], ticked: true}
-      - {takes: [services/mediation, requests/appointment], about: [services/mediation, requests/appointment], ticked: true}
+      - {takes: [services/policy-answer]}
+      - {takes: [services/mediation, requests/appointment], about: [services/mediation, requests/appointment]}
       - {each: {services: [law-advice, heart-station]}, takes: [requests/appointment]}
       - {takes: [requests/legal, requests/appointment], dropped: true}
       - each: {series: [police-hour, mind-class], pages: [policies]}
       - {each: {pages: [old-age, low-income, care-elsewhere, residence, work-injury]}, takes: [pages/policies]}
   - name: {zh: 老人, en: Seniors}
     programmes:
-      - {takes: [services/errand-paper], ticked: true}
+      - {takes: [services/errand-paper]}
       - takes: [care/demo-care]
-        ticked: true
         name: {zh: 关爱档案, en: Care files}
         line: {zh: 给工作人员记探访用, en: For staff to record their visits}
       - {each: {services: [solo-care, curtain-watch]}, takes: [care/demo-care]}

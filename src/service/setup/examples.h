@@ -24,8 +24,6 @@ struct example {
 struct programme {
     const char *key; /* names it in a form or an address */
     const char *group, *name, *line;
-    const char *when; /* the times that the kiosk will promise, or "" */
-    bool is_ticked;
     bool is_dropped;            /* Stations may have it, but it is no longer offered. */
     const struct node *entry;   /* of the plan */
     const struct node *takes;   /* a list of names */

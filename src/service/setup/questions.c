@@ -74,7 +74,7 @@ static void ask_about(struct questions *questions, const struct example *example
 {
     const struct examples *examples = questions->examples;
     json_t *object = NULL;
-    for (const struct node *entry = yaml_first(examples->plan, "facts"); entry != NULL;
+    for (const struct node *entry = yaml_first(examples->plan, "questions"); entry != NULL;
          entry = entry->next) {
         if (!key_list_has(node_word(entry, "of"), example->section->key)) {
             continue;
