@@ -45,7 +45,7 @@ unsigned objects_find_homes(const struct studio *studio, const struct object_men
     return homes;
 }
 
-static bool is_full(const json_t *menu)
+bool tiles_are_full(const json_t *menu)
 {
     size_t large = 0;
     json_t *ids = tiles_standing(menu, &large);
@@ -68,7 +68,7 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
         tiles[i] = (struct object_tile){
             id, arena_strdup(arena, json_text(json_object_get(tile, "name"), lang))};
     }
-    *out = (struct object_home){tiles, json_array_size(ids), is_full(menu)};
+    *out = (struct object_home){tiles, json_array_size(ids), tiles_are_full(menu)};
     json_decref(ids);
     return menu != NULL;
 }
@@ -93,7 +93,7 @@ static const char *refuse_place(const struct wording *wording, const json_t *men
     json_t *ids = tiles_standing(menu, &large);
     bool is_gone = place.tile != NULL && json_place(ids, place.tile) < 0;
     json_decref(ids);
-    if (!is_gone && (!is_full(menu) || (place.tile != NULL && place.replaces))) {
+    if (!is_gone && (!tiles_are_full(menu) || (place.tile != NULL && place.replaces))) {
         return NULL;
     }
     return text_fmt(wording->arena, wording->lang,

@@ -39,6 +39,8 @@ STUDIO_PAGE_LIST(X)
 /* Returns the ids of the menu's tiles in the order of the screen, without the bar. The first *large
  * of them are large. The caller owns the result. */
 json_t *tiles_standing(const json_t *menu, size_t *large);
+/* Whether the menu has no room for a new tile. */
+bool tiles_are_full(const json_t *menu);
 /* Moves the tile in this copy. Returns false if one of the two is the bar or is missing. */
 bool tiles_place(json_t *after, const struct thing *tile, const char *onto);
 /* The tile goes to where the other one stands. */

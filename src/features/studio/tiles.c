@@ -506,6 +506,12 @@ bool studio_make_add(struct maker *maker)
         return false;
     }
     maker->page.title = T(maker, MSG_STUDIO_ADD);
+    const struct thing *menu = &maker->place.thing;
+    if (tiles_are_full(copy_object(maker->studio->copy, menu->kind, menu->id))) {
+        maker_put_note(maker, OUTLINE_WRONG, T(maker, MSG_STUDIO_MENU_FULL),
+                       T(maker, MSG_STUDIO_MENU_FULL_LINE));
+        return true;
+    }
     maker->page.line = T(maker, MSG_STUDIO_ADD_LINE);
     tiles_put_offers(
         maker, NULL,

@@ -16,6 +16,7 @@ static void fill_object(const struct sheet *sheet, json_t *values, const char *p
         sheet_fill_key(sheet, values, values_path(sheet->arena, path, rule->key), rule,
                        json_object_get(object, rule->key));
     }
+    sheet_fill_implied_flag(sheet, values, path, shape, object);
     sheet_fill_danger(sheet, values, path, shape, object);
 }
 
@@ -123,7 +124,9 @@ void sheet_fill(struct sheet *sheet)
 {
     sheet_note_seen(sheet);
     if (json_object_size(sheet->seen) > 0) {
-        fill_object(sheet, sheet->values, "", sheet->shape, sheet->seen);
+        json_t *whole = sheet_add_implied(sheet, sheet->seen);
+        fill_object(sheet, sheet->values, "", sheet->shape, whole);
+        json_decref(whole);
         return;
     }
     fill_defaults(sheet, sheet_top(sheet));

@@ -79,8 +79,14 @@ void sheet_merge(struct sheet *sheet, const json_t *now)
         return;
     }
     struct sheet unread = *sheet;
-    json_t *mine = sheet_read(&unread);
-    merge_level(sheet, &unread, sheet_top(sheet), (struct versions){mine, now});
+    json_t *typed = sheet_read(&unread), *mine = sheet_add_implied(sheet, typed);
+    json_t *seen = sheet_add_implied(sheet, sheet->seen), *theirs = sheet_add_implied(sheet, now);
+    struct level top = sheet_top(sheet);
+    top.seen = seen;
+    merge_level(sheet, &unread, top, (struct versions){mine, theirs});
+    json_decref(theirs);
+    json_decref(seen);
+    json_decref(typed);
     json_decref(mine);
     json_decref(sheet->seen);
     sheet->seen = json_deep_copy(now);

@@ -250,12 +250,15 @@ static json_t *read_level(struct sheet *sheet, struct level level)
         }
     }
     keep_class(sheet, level, object);
+    sheet_read_implied_flag(level, object);
     return object;
 }
 
 json_t *sheet_read(struct sheet *sheet)
 {
-    return read_level(sheet, sheet_top(sheet));
+    json_t *object = read_level(sheet, sheet_top(sheet));
+    sheet_read_implied(sheet, object);
+    return object;
 }
 
 static void take_ids(struct sheet *sheet, const char *path, json_t *value)

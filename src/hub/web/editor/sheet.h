@@ -125,6 +125,15 @@ void sheet_fill_danger(const struct sheet *sheet, json_t *values, const char *pa
                        const struct shape *shape, const json_t *object);
 void sheet_read_danger(const struct sheet *sheet, struct level entry, json_t *object);
 
+/* ---- implied.c: keys that mean something when they are missing ---- */
+/* Returns a copy of the object that has those keys. The caller owns it. */
+json_t *sheet_add_implied(const struct sheet *sheet, const json_t *object);
+void sheet_read_implied(const struct sheet *sheet, json_t *object);
+/* The same for a box that another key of the same level switches on. */
+void sheet_fill_implied_flag(const struct sheet *sheet, json_t *values, const char *path,
+                             const struct shape *shape, const json_t *object);
+void sheet_read_implied_flag(struct level level, json_t *object);
+
 /* ---- reword.c ---- */
 /* Returns the checker's message about this path, with labels in place of the keys it quotes. */
 const char *sheet_reword(const struct sheet *sheet, const char *path, const char *text);
