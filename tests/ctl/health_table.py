@@ -13,6 +13,7 @@ from stage import wait_until
 LEVELS = {"warning": 1, "problem": 2}
 EVERYWHERE = ("status", "doctor", "metrics", "page")
 OUTSIDE = ("status", "doctor")  # for a trouble that no running hub can know
+BESIDE_PAGE = ("status", "doctor", "metrics")  # The page has a banner in other words.
 REASON = "给技术员看的原因："
 
 # `remedy` is a part of the printed remedy, and `cure` does what it says.

@@ -13,7 +13,7 @@ from pathlib import Path
 from pages import TESTS, Clerk, Form
 
 import ending
-from health_table import OUTSIDE, Case, TableTest, as_it_is
+from health_table import BESIDE_PAGE, OUTSIDE, Case, TableTest, as_it_is
 from stage import CONTENT, PATIENCE_S, ROOT, Hub
 
 sys.path += [str(TESTS / "support"), str(TESTS / "system/postgres")]
@@ -57,6 +57,9 @@ class HealthTest(TableTest):
                 "failing": 'broken" data-link="channels', "keyless": 'good" data-link="hub',
                 "writes_fail": 'broken" data-link="hub', "screen_off": 'broken" data-link="kiosks',
                 "screen_failed": 'broken" data-link="kiosks'}
+        if case.places == BESIDE_PAGE:
+            self.assertIn("unreachable" if case.check == "channel" else "chain-broken",
+                          self.read_page())
         link["broken"] = 'broken" data-link="phones'
         if case.trouble in link and case.check != "heartbeat":
             self.assertIn(link[case.trouble], self.read_page("/counter/alarm_chain"))
@@ -200,12 +203,12 @@ class HealthTest(TableTest):
             Case("recovery_code", "none", "problem", Path(self.hub.db + ".recovery").unlink,
                  "recovery --anew", self.make_code_and_back_up),
             Case("channel", "none", "warning", as_it_is, "channel add",
-                 lambda: (ctl(*add, "chat"), ctl("channel", "test", "chat"))),
+                 lambda: (ctl(*add, "chat"), ctl("channel", "test", "chat")), BESIDE_PAGE),
             Case("channel", "failing", "problem", lambda: self.let_channel_answer(Http(404)), "",
                  lambda: self.let_channel_answer(ACCEPT)),
             # With a provider for calls, the example's rota has no number that can be dialled.
             Case("alarm_chain", "broken", "problem", self.add_phones, "See Alarm check",
-                 lambda: ctl("channel", "remove", "phones")),
+                 lambda: ctl("channel", "remove", "phones"), BESIDE_PAGE),
             Case("channel", "unconfirmed", "warning",
                  lambda: (self.add_phones(), self.let_phones_ask(False)),
                  "dyvms:QueryCallDetailByCallId", lambda: self.let_phones_ask(True)),

@@ -269,7 +269,9 @@
     X(TIMELINES, "timelines")                                                                      \
     X(WARDEN_LINK, "warden_link")                                                                  \
     X(WARDEN_PASS, "warden_pass")                                                                  \
-    X(EDIT_DISMISS, "edit_dismiss")
+    X(EDIT_DISMISS, "edit_dismiss")                                                                \
+    X(WARNING_DISMISS, "warning_dismiss")                                                          \
+    X(WARNING_RESTORE, "warning_restore")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -99,6 +99,10 @@ void audit_hear(struct application *a)
     case OP_REMOTE_ASK:
         add_change(a);
         break;
+    case OP_WARNING_DISMISS:
+    case OP_WARNING_RESTORE:
+        add_look(a);
+        break;
     default:
         break;
     }
@@ -124,13 +128,10 @@ static size_t find_field(const json_t *body, const char *const *names)
 
 static void read_entry(struct query *query, struct arena *arena, struct audit_entry *out)
 {
-    static const char *const subjects[] = {[AUDIT_TICKET] = "ticket",
-                                           [AUDIT_RESIDENT] = "person",
-                                           [AUDIT_PAGE] = "path",
-                                           [AUDIT_ACCOUNT] = "member",
-                                           [AUDIT_KIOSK] = "kiosk",
-                                           [AUDIT_OFFER] = "op",
-                                           NULL};
+    static const char *const subjects[] = {[AUDIT_TICKET] = "ticket", [AUDIT_RESIDENT] = "person",
+                                           [AUDIT_PAGE] = "path",     [AUDIT_ACCOUNT] = "member",
+                                           [AUDIT_KIOSK] = "kiosk",   [AUDIT_WARNING] = "says",
+                                           [AUDIT_OFFER] = "op",      NULL};
     static const char *const notes[] = {"note", "role", "name", NULL};
     json_t *body = json_loads(query_text(query, 5), 0, NULL);
     const char *kind = query_text(query, 4), *shown = row_text(body, "shown");

@@ -15,6 +15,7 @@ enum audit_about {
     AUDIT_PAGE,
     AUDIT_ACCOUNT,
     AUDIT_KIOSK,
+    AUDIT_WARNING, /* Its subject is the sentence that was dismissed or restored. */
     AUDIT_OFFER
 };
 

@@ -18,9 +18,20 @@ static bool is_repeated(const struct health *health, const struct chain_link *li
     return false;
 }
 
-static void add_link(struct health *health, const struct station *station,
-                     const struct alarm_chain chains[LANG_COUNT], enum chain_link_kind kind)
+/* A weak link may be the station's choice, such as doing without a rota or without calls. Lost
+ * texts, silent devices and a failed drill are failures. */
+static bool is_advice(const struct chain_link *link, enum chain_link_kind kind)
 {
+    return link->state < CHAIN_WEAK ||
+           (link->state == CHAIN_WEAK &&
+            (kind == CHAIN_ROTA || (kind == CHAIN_CHANNELS && link->ref[0] == '\0')));
+}
+
+static void add_link(struct health *health, const struct station *station,
+                     const struct alarm_chain chains[LANG_COUNT], enum chain_link_kind kind,
+                     bool lacks_channels)
+{
+    const struct chain_link *own = &chains->links[kind];
     const char *name = alarm_chain_link_name(kind);
     bool is_broken = chains->links[kind].state == CHAIN_BROKEN;
     struct health_finding finding = {.check = HEALTH_ALARM_CHAIN,
@@ -28,7 +39,11 @@ static void add_link(struct health *health, const struct station *station,
                                      .trouble = is_broken ? "broken" : "doubtful",
                                      .subject =
                                          arena_printf(health->arena, "%s/%s", station->id, name),
-                                     .station = station->id};
+                                     .station = station->id,
+                                     .lacks_channels = lacks_channels};
+    finding.is_advice = !lacks_channels && is_advice(own, kind);
+    finding.variant =
+        arena_printf(health->arena, "%d.%s", (int)own->state, own->ref != NULL ? own->ref : "");
     if (kind == CHAIN_CHANNELS && is_repeated(health, &chains->links[kind], finding.level)) {
         return;
     }
@@ -61,12 +76,12 @@ static void check_station(struct health *health, const struct catalogue *catalog
     if (channel_list(health->store, station->id, health->arena, &channels) == 0) {
         /* A station may choose to do without channels, which is a warning for a whole hub too. */
         chains->links[CHAIN_CHANNELS].state = CHAIN_WEAK;
-        add_link(health, station, chains, CHAIN_CHANNELS);
+        add_link(health, station, chains, CHAIN_CHANNELS, true);
         return;
     }
     for (enum chain_link_kind kind = 0; kind < CHAIN_LINKS; kind++) {
         if (chains->links[kind].state > CHAIN_GOOD) {
-            add_link(health, station, chains, kind);
+            add_link(health, station, chains, kind, false);
         }
     }
 }

@@ -553,7 +553,8 @@ static bool show(struct ledger_call *call)
 
 static void offer(struct ledger_call *call)
 {
-    if (catalogue_find_emergency(call->catalogue, call->station) != NULL) {
+    /* A request can raise an alarm also at a station without an emergency plan. */
+    if (call->is_browser || catalogue_find_emergency(call->catalogue, call->station) != NULL) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.alarm",
                                                .icon = "whistle",

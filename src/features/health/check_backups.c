@@ -63,9 +63,12 @@ static void check_offsite(struct health *health)
         if (journal_copy_read(health->store, health->now).state == OFFSITE_FAILED) {
             return;
         }
-        finding = (struct health_finding){HEALTH_OFFSITE, HEALTH_WARNING, "none",
+        finding = (struct health_finding){HEALTH_OFFSITE,
+                                          HEALTH_WARNING,
+                                          "none",
                                           health_say(MSG_DOCTOR_OFFSITE_NONE),
-                                          .remedy = health_say(MSG_DOCTOR_OFFSITE_NONE_DO)};
+                                          .remedy = health_say(MSG_DOCTOR_OFFSITE_NONE_DO),
+                                          .is_advice = true};
         break;
     case OFFSITE_FAILED:
         finding.trouble = "failed";

@@ -30,10 +30,10 @@ static void check_reserve(struct health *health)
                                            HEALTH_FILL(health, MSG_DOCTOR_RESERVE_IN_USE, held),
                                            .remedy = health_say(MSG_DOCTOR_DISK_DO)});
     } else if (reserve.held == 0) {
-        health_add(health,
-                   (struct health_finding){HEALTH_RESERVE, HEALTH_WARNING, "none",
-                                           health_say(MSG_DOCTOR_RESERVE_NONE),
-                                           .remedy = health_say(MSG_DOCTOR_RESERVE_NONE_DO)});
+        health_add(health, (struct health_finding){HEALTH_RESERVE, HEALTH_WARNING, "none",
+                                                   health_say(MSG_DOCTOR_RESERVE_NONE),
+                                                   .remedy = health_say(MSG_DOCTOR_RESERVE_NONE_DO),
+                                                   .is_advice = true});
     } else {
         health_add_good(health, HEALTH_RESERVE, HEALTH_FILL(health, MSG_DOCTOR_RESERVE_GOOD, held));
     }
@@ -133,7 +133,8 @@ static void check_standby(struct health *health, enum health_check check, int64_
                    check, HEALTH_WARNING, "none",
                    health_say(is_hub ? MSG_HEALTH_NO_STANDBY_HUB : MSG_HEALTH_NO_STANDBY_SERVER),
                    health_say(is_hub ? MSG_HEALTH_STANDBY_HUB_DO : MSG_HEALTH_STANDBY_SERVER_DO),
-                   .audience = HEALTH_TECHNICIANS, .patience_s = STANDBY_PATIENCE_S});
+                   .audience = HEALTH_TECHNICIANS, .patience_s = STANDBY_PATIENCE_S,
+                   .is_advice = true});
 }
 
 static void check_processes(struct health *health)

@@ -27,6 +27,7 @@ static void say_unconfirmed(struct health *health, const struct channel *channel
     enum messaging_way way = channel->calls.cannot_ask ? MESSAGING_CALL : MESSAGING_TEXT;
     finding->level = HEALTH_WARNING;
     finding->trouble = "unconfirmed";
+    finding->is_advice = true;
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         struct advice advice = advice_for_queries(lang, channel->kind, way, health->arena);
         finding->says.in[lang] =
@@ -52,6 +53,7 @@ static void check_channel(struct health *health, const struct channel *channel, 
         }
     } else if (finding.level == HEALTH_WARNING) {
         finding.trouble = "untried";
+        finding.is_advice = true;
         finding.says = HEALTH_FILL(
             health, channel->sent_at == 0 ? MSG_DOCTOR_CHANNEL_UNTRIED : MSG_HEALTH_CHANNEL_IDLE,
             id);
@@ -78,15 +80,16 @@ void health_check_channels(struct health *health)
         check_channel(health, &channels[i], is_technicians);
     }
     if (n == of_technicians + of_parties) {
-        health_add(health,
-                   (struct health_finding){HEALTH_CHANNEL, HEALTH_WARNING, "none",
-                                           health_say(MSG_DOCTOR_CHANNEL_NONE),
-                                           .remedy = health_say(MSG_DOCTOR_CHANNEL_NONE_DO)});
+        health_add(health, (struct health_finding){HEALTH_CHANNEL, HEALTH_WARNING, "none",
+                                                   health_say(MSG_DOCTOR_CHANNEL_NONE),
+                                                   .remedy = health_say(MSG_DOCTOR_CHANNEL_NONE_DO),
+                                                   .lacks_channels = true});
     }
     if (of_technicians == 0) {
         health_add(health, (struct health_finding){HEALTH_TECHNICIAN, HEALTH_WARNING, "none",
                                                    health_say(MSG_HEALTH_NO_TECHNICIAN),
-                                                   .remedy = health_say(MSG_HEALTH_TECHNICIAN_DO)});
+                                                   .remedy = health_say(MSG_HEALTH_TECHNICIAN_DO),
+                                                   .is_advice = true});
     }
 }
 

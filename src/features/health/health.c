@@ -135,6 +135,7 @@ size_t health_count(const struct health *health, enum health_level level)
 
 void health_judge(struct health *health, unsigned parts)
 {
+    health->parts |= parts;
     struct store *store = health->store;
     health->db = health->db != NULL ? health->db : store_path(store);
     fill_blank(&health->station);

@@ -124,6 +124,13 @@ struct health_finding {
     instant heard_at;         /* a kiosk's last contact */
     /* The word under which staff at kiosks see a trouble of the hub (core/fleet/trouble.h). */
     const char *kiosk_word;
+    /* It is a warning that may not apply to a station, so a manager may dismiss it. A failure never
+     * is. */
+    bool is_advice;
+    const char
+        *variant; /* Advice returns when this changes. It is in no language, and may be NULL. */
+    bool lacks_channels; /* It says that alarms have no channel at all. */
+    bool is_in_banner;   /* The page that is being written has said it already. */
 };
 
 enum health_part {
@@ -146,6 +153,7 @@ struct health {
 
     struct health_finding *findings;
     size_t n, room;
+    unsigned parts; /* those that have been judged */
 };
 
 /* Adds the findings of these parts, also the good ones. */

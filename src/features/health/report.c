@@ -7,6 +7,7 @@
 #include "core/store/body.h"
 #include "core/store/internal.h"
 #include "features/health/checks.h"
+#include "features/health/dismissal.h"
 #include "features/health/post.h"
 #include "features/notifications/notification.h"
 
@@ -203,4 +204,5 @@ void health_report(struct store *store, const struct health *health, bool was_aw
     }
     health_note_alive(store, report.now);
     report_troubles(&report, health);
+    dismissal_forget_ended(store, health);
 }

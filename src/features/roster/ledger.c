@@ -94,7 +94,7 @@ static bool show_team(struct roster_view *view)
     if (grid[0] != '\0' && roster_find_grid(call->catalogue, call->station, grid) == NULL) {
         return false;
     }
-    ledger_title(call, LT(call, MSG_ROSTER_TEAMS), NULL);
+    ledger_title(call, LT(call, MSG_ROSTER_TITLE), NULL);
     struct ledger_option *options = NULL;
     size_t n = roster_list_grids(view, &options);
     grid = choose(view, "grid", MSG_MATCHING_GRID, options, n);
@@ -332,7 +332,7 @@ static void put_doors(struct roster_view *view)
         put_door(view, "offers", "raise", MSG_ROSTER_OFFERS,
                  LF(call, MSG_ROSTER_COUNT, LN(call, offers)));
     }
-    put_door(view, "team", "users", MSG_ROSTER_TEAMS,
+    put_door(view, "team", "users", MSG_ROSTER_TITLE,
              LF(call, MSG_ROSTER_COUNT, LN(call, (int64_t)view->people.n)));
     if (view->roster->courses.n > 0) {
         put_door(view, "training", "cap", MSG_ROSTER_TRAINING,

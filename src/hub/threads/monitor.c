@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/thread.h"
+#include "features/health/dismissal.h"
 #include "features/health/report.h"
 #include "features/health/signs.h"
 #include "lib/transport/probe.h"
@@ -78,7 +79,8 @@ static void judge(struct reader_job *job, struct store *reader)
     monitor->health =
         (struct health){.store = reader, .arena = &monitor->arena, .now = env->wall(env->ctx)};
     /* The alarm chain sends its own messages. */
-    health_judge(&monitor->health, HEALTH_OF_ALL & ~(unsigned)HEALTH_OF_FEATURES);
+    health_judge(&monitor->health,
+                 (HEALTH_OF_ALL & ~(unsigned)HEALTH_OF_FEATURES) | dismissal_find_parts(reader));
     monitor->health.store = NULL;
     monitor->reporting = (struct shell_job){.request = {.change = report, .change_ctx = monitor},
                                             .done = end_report};

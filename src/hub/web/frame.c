@@ -74,8 +74,8 @@ static bool chooses_station(const struct turn *turn)
 static const char *link_page(const struct turn *turn, const struct navigation *navigation,
                              const struct nav_page *page)
 {
-    bool names_station = str_starts(page->path, COUNTER_LEDGER "/") && chooses_station(turn) &&
-                         navigation->station[0] != '\0';
+    bool names_station = (page->is_overview || str_starts(page->path, COUNTER_LEDGER "/")) &&
+                         chooses_station(turn) && navigation->station[0] != '\0';
     return names_station ? html_address(turn->arena, COUNTER_ROOT "%s?station=%s",
                                         ENCODED(page->path), navigation->station)
                          : arena_printf(turn->arena, COUNTER_ROOT "%s", page->path);
@@ -83,17 +83,24 @@ static const char *link_page(const struct turn *turn, const struct navigation *n
 
 /* ---- the navigation ---- */
 
+/* Work may arrive while a page is open, so the duties that are not in use are written, but hidden.
+ */
 static void put_entry(const struct turn *turn, struct html *html,
                       const struct navigation *navigation, const struct nav_page *page)
 {
     enum nav_entry entry = page->entry;
     int64_t count = navigation->counts[entry];
+    bool may_change = entry != navigation->entry && nav_labels[entry].group == MSG_WEB_GROUP_DUTY;
+    struct attributes live = may_change
+                                 ? html_attributes(html, " id=\"entry-%d\" data-live%a", entry,
+                                                   html_flag(!page->is_used, "hidden"))
+                                 : ATTRIBUTES("");
     html_write(html,
-               "<li><a href=\"%s\"%a>%s%s "
+               "<li%a><a href=\"%s\"%a>%s%s "
                "<span id=\"count-%d\" data-live class=\"count%s\"%a>%d</span></a></li>\n",
-               link_page(turn, navigation, page), mark_current(entry == navigation->entry),
-               markup_icon(html, nav_labels[entry].icon), html_say(html, nav_labels[entry].name),
-               entry, entry == NAV_EMERGENCY || entry == NAV_ADMIN ? " due" : "",
+               live, link_page(turn, navigation, page), mark_current(entry == navigation->entry),
+               markup_icon(html, nav_labels[entry].icon), page->label, entry,
+               entry == NAV_EMERGENCY || entry == NAV_ADMIN ? " due" : "",
                html_flag(count <= 0, "hidden"), count);
 }
 
@@ -109,7 +116,8 @@ static void put_side(const struct turn *turn, struct html *html,
                html_say(html, MSG_COUNTER_TITLE));
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
         const struct nav_page *page = navigation_find_first(navigation, entry);
-        if (page == NULL) {
+        if (page == NULL || (!page->is_used && entry != navigation->entry &&
+                             nav_labels[entry].group != MSG_WEB_GROUP_DUTY)) {
             continue;
         }
         if (last == NULL || last->group != nav_labels[entry].group) {
@@ -120,7 +128,18 @@ static void put_side(const struct turn *turn, struct html *html,
         last = &nav_labels[entry];
         put_entry(turn, html, navigation, page);
     }
-    html_write(html, "</ul></nav>\n");
+    html_write(html,
+               "</ul><ul class=\"rest\"><li><a href=\"" COUNTER_ROOT
+               "/more\"%a>%s%s</a></li></ul></nav>\n",
+               mark_current(str_equal(turn->request->path, "/more")), markup_icon(html, "dial"),
+               html_say(html, MSG_WEB_ALL_PAGES));
+}
+
+/* On a page that the station does not use, the other unused pages have tabs too. */
+static bool has_tab(const struct navigation *navigation, const struct nav_page *page)
+{
+    return page->entry == navigation->entry &&
+           (page->is_used || (navigation->current != NULL && !navigation->current->is_used));
 }
 
 /* The pages of the current entry, if it has several. */
@@ -129,16 +148,16 @@ static void put_sections(const struct turn *turn, struct html *html,
 {
     size_t n = 0;
     for (size_t i = 0; i < navigation->n; i++) {
-        n += navigation->pages[i].entry == navigation->entry;
+        n += has_tab(navigation, &navigation->pages[i]);
     }
     if (n < 2) {
         return;
     }
     html_write(html, "<nav class=\"sections tabs\" aria-label=\"%s\">",
-               html_say(html, nav_labels[navigation->entry].name));
+               navigation_find_first(navigation, navigation->entry)->label);
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == navigation->entry) {
+        if (has_tab(navigation, page)) {
             html_write(html, "<a href=\"%s\"%a>%s</a>", link_page(turn, navigation, page),
                        mark_current(page == navigation->current), page->label);
         }
@@ -146,27 +165,37 @@ static void put_sections(const struct turn *turn, struct html *html,
     html_write(html, "</nav>\n");
 }
 
+/* A phone has room for one more entry after today and the requests. */
+static enum nav_entry choose_phone_tab(const struct navigation *navigation)
+{
+    static const enum nav_entry wanted[] = {NAV_CARE, NAV_ARRIVALS, NAV_LENDING};
+    for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
+        const struct nav_page *page = navigation_find_first(navigation, wanted[i]);
+        if (page != NULL && page->is_used) {
+            return wanted[i];
+        }
+    }
+    return NAV_EMERGENCY;
+}
+
 static void put_phone_tabs(const struct turn *turn, struct html *html,
                            const struct navigation *navigation, bool has_intake)
 {
-    bool has_care = navigation_find_first(navigation, NAV_CARE) != NULL;
-    const enum nav_entry entries[] = {NAV_TODAY, NAV_REQUESTS, has_care ? NAV_CARE : NAV_ARRIVALS};
-    const enum msg labels[] = {MSG_WEB_NAV_TODAY, MSG_WEB_NAV_REQUESTS,
-                               has_care ? MSG_WEB_TAB_CARE : MSG_WEB_TAB_ARRIVALS};
+    const enum nav_entry entries[] = {NAV_TODAY, NAV_REQUESTS, choose_phone_tab(navigation)};
     html_write(html, "<nav class=\"tabbar\" aria-label=\"%s\">", html_say(html, MSG_WEB_TABS));
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++) {
-        html_write(html, "<a href=\"%s\"%a>%s%s</a>",
-                   link_page(turn, navigation, navigation_find_first(navigation, entries[i])),
+        const struct nav_page *page = navigation_find_first(navigation, entries[i]);
+        html_write(html, "<a href=\"%s\"%a>%s%s</a>", link_page(turn, navigation, page),
                    mark_current(entries[i] == navigation->entry),
-                   markup_icon(html, nav_labels[entries[i]].icon), html_say(html, labels[i]));
+                   markup_icon(html, nav_labels[entries[i]].icon), page->label);
         if (entries[i] == NAV_REQUESTS && has_intake) {
             html_write(html, "<a href=\"" COUNTER_ROOT INTAKE_PAGE "\">%s%s</a>",
                        markup_icon(html, "pencil"), html_say(html, MSG_WEB_INTAKE));
         }
     }
     html_write(html, "<a%a href=\"" COUNTER_ROOT "/more\">%s%s</a></nav>\n",
-               mark_current(str_equal(turn->request->path, "/more")), markup_icon(html, "drag"),
-               html_say(html, MSG_WEB_MORE));
+               mark_current(str_equal(turn->request->path, "/more")), markup_icon(html, "dial"),
+               html_say(html, MSG_WEB_ALL_PAGES));
 }
 
 /* ---- the top bar ---- */
@@ -273,10 +302,10 @@ static void put_inside(const struct turn *turn, struct html *html)
 {
     struct navigation navigation = navigation_make(turn);
     bool has_intake = navigation.station[0] != '\0';
-    const char *entry = navigation.entry != NAV_NONE
-                            ? text_get(html->lang, nav_labels[navigation.entry].name)
-                            : NULL;
-    put_head(turn, html, turn->title != NULL ? turn->title : entry);
+    const struct nav_page *page = navigation.current != NULL
+                                      ? navigation.current
+                                      : navigation_find_first(&navigation, navigation.entry);
+    put_head(turn, html, turn->title == NULL && page != NULL ? page->label : turn->title);
     html_write(html, "<a class=\"skip\" href=\"#main\">%s</a>", html_say(html, MSG_WEB_SKIP));
     put_side(turn, html, &navigation);
     html_write(html, "<header class=\"pinned\">");
@@ -417,11 +446,11 @@ static void put_stations(struct html *html, const char *chosen)
 }
 
 static void put_pages(const struct turn *turn, struct html *html,
-                      const struct navigation *navigation, enum nav_entry entry)
+                      const struct navigation *navigation, enum nav_entry entry, bool are_used)
 {
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        if (page->entry == entry) {
+        if (page->entry == entry && page->is_used == are_used && !page->is_overview) {
             html_write(html,
                        "<li>%s<span class=\"grow\">"
                        "<a href=\"%s\" class=\"open\" data-part=\"%s\">%s</a>%s</span>%s</li>\n",
@@ -437,8 +466,8 @@ static void put_group(const struct turn *turn, struct html *html,
 {
     size_t mark = html_mark(html);
     for (enum nav_entry entry = NAV_TODAY; entry < NAV_ENTRIES; entry++) {
-        if (nav_labels[entry].group == group) {
-            put_pages(turn, html, navigation, entry);
+        if (nav_labels[entry].group == group || group == MSG_WEB_UNUSED_PAGES) {
+            put_pages(turn, html, navigation, entry, group != MSG_WEB_UNUSED_PAGES);
         }
     }
     struct markup rows = html_cut(html, mark);
@@ -453,7 +482,7 @@ enum counter_next frame_show_more(struct turn *turn)
 {
     struct html html;
     struct navigation navigation = navigation_make(turn);
-    const char *title = text_get(turn->lang, MSG_WEB_MORE);
+    const char *title = text_get(turn->lang, MSG_WEB_ALL_PAGES);
     turn->path = "/more";
     frame_begin(turn, &html, title, "column more");
     html_begin_head(&html, title);
@@ -472,6 +501,25 @@ enum counter_next frame_show_more(struct turn *turn)
             put_group(turn, &html, &navigation, nav_labels[entry].group);
         }
     }
+    put_group(turn, &html, &navigation, MSG_WEB_UNUSED_PAGES);
     html_write(&html, "</div>\n");
+    return frame_end(turn, &html);
+}
+
+enum counter_next frame_show_overview(struct turn *turn)
+{
+    struct html html;
+    struct navigation navigation = navigation_make(turn);
+    const struct nav_page *first = navigation_find_first(&navigation, turn->entry);
+    if (first == NULL || !first->is_overview) {
+        counter_redirect(turn->answer, first != NULL ? link_page(turn, &navigation, first)
+                                                     : COUNTER_ROOT "/more");
+        return COUNTER_ANSWERS;
+    }
+    frame_begin(turn, &html, NULL, "column more");
+    html_begin_head(&html, first->label);
+    html_write(&html, "</div><div class=\"card\"><ul class=\"rows\">\n");
+    put_pages(turn, &html, &navigation, turn->entry, true);
+    html_write(&html, "</ul></div>\n");
     return frame_end(turn, &html);
 }

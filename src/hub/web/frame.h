@@ -18,5 +18,7 @@ enum counter_next frame_end(struct turn *turn, struct html *html);
 
 /* The whole navigation and the member's own menu as a page, for phones. */
 enum counter_next frame_show_more(struct turn *turn);
+/* Lists the pages of the route's entry. */
+enum counter_next frame_show_overview(struct turn *turn);
 
 #endif

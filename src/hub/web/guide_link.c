@@ -41,6 +41,7 @@ static const struct {
     {"/admin/kiosk", "/kiosk#faults"},
     {COUNTER_STUDIO, "/content#home-screen"},
     {COUNTER_LEDGER "/corrections", "/arrivals#undo"},
+    {COUNTER_LEDGER "/check-ins", "/arrivals#riders"},
     {COUNTER_LEDGER "/events", "/sessions#events"},
     {COUNTER_LEDGER "/people/import", "/residents#import"},
     {COUNTER_LEDGER "/imports", "/residents#import"},

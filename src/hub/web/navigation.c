@@ -13,25 +13,26 @@
 #include "features/requests/matter.h"
 #include "features/stats/key_figures/key_figures.h"
 #include "hub/web/counter_private.h"
+#include "hub/web/usage.h"
 #include "service/staff_api/guests.h"
 
 const struct nav_label nav_labels[NAV_ENTRIES] = {
-    [NAV_NONE] = {MSG_WEB_GROUP_DUTY, MSG_COUNTER_TITLE, ""},
-    [NAV_TODAY] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_TODAY, "sun"},
-    [NAV_REQUESTS] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_REQUESTS, "list"},
-    [NAV_ARRIVALS] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_ARRIVALS, "queue"},
-    [NAV_TELL] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_TELL, "phone"},
-    [NAV_LENDING] = {MSG_WEB_GROUP_DUTY, MSG_WEB_NAV_LENDING, "umbrella"},
-    [NAV_RESIDENTS] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_RESIDENTS, "users"},
-    [NAV_CARE] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_CARE, "heart"},
-    [NAV_EMERGENCY] = {MSG_WEB_GROUP_RESIDENTS, MSG_WEB_NAV_EMERGENCY, "whistle"},
-    [NAV_ACTIVITIES] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_ACTIVITIES, "calendar"},
-    [NAV_WISHES] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_WISHES, "talk"},
-    [NAV_MATCHING] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_MATCHING, "puzzle"},
-    [NAV_TEAMS] = {MSG_WEB_GROUP_COMMUNITY, MSG_WEB_NAV_TEAMS, "hand"},
-    [NAV_FIGURES] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_FIGURES, "chart"},
-    [NAV_CONTENT] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_CONTENT, "board"},
-    [NAV_ADMIN] = {MSG_WEB_GROUP_MANAGE, MSG_WEB_NAV_ADMIN, "key"},
+    [NAV_NONE] = {MSG_WEB_GROUP_DUTY, ""},
+    [NAV_TODAY] = {MSG_WEB_GROUP_DUTY, "sun"},
+    [NAV_REQUESTS] = {MSG_WEB_GROUP_DUTY, "list"},
+    [NAV_ARRIVALS] = {MSG_WEB_GROUP_DUTY, "queue"},
+    [NAV_TELL] = {MSG_WEB_GROUP_DUTY, "phone"},
+    [NAV_LENDING] = {MSG_WEB_GROUP_DUTY, "umbrella"},
+    [NAV_EMERGENCY] = {MSG_WEB_GROUP_DUTY, "whistle"},
+    [NAV_RESIDENTS] = {MSG_WEB_GROUP_RESIDENTS, "users"},
+    [NAV_CARE] = {MSG_WEB_GROUP_RESIDENTS, "heart"},
+    [NAV_ACTIVITIES] = {MSG_WEB_GROUP_COMMUNITY, "calendar"},
+    [NAV_WISHES] = {MSG_WEB_GROUP_COMMUNITY, "talk"},
+    [NAV_MATCHING] = {MSG_WEB_GROUP_COMMUNITY, "puzzle"},
+    [NAV_TEAMS] = {MSG_WEB_GROUP_COMMUNITY, "hand"},
+    [NAV_FIGURES] = {MSG_WEB_GROUP_MANAGE, "chart"},
+    [NAV_CONTENT] = {MSG_WEB_GROUP_MANAGE, "board"},
+    [NAV_ADMIN] = {MSG_WEB_GROUP_MANAGE, "key"},
 };
 
 static bool may_see_figures(const struct turn *turn)
@@ -57,22 +58,23 @@ static const struct {
     enum msg label;
     const char *path;
     bool (*may_open)(const struct turn *turn); /* NULL: everybody may */
+    unsigned needs; /* any of these (enum usage); 0: every station uses it */
 } written_pages[] = {
-    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL},
-    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL},
-    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL},
-    {NAV_TELL, MSG_WEB_NAV_TELL, "/tell", NULL},
-    {NAV_LENDING, MSG_WEB_NAV_LENDING, "/shelf", NULL},
-    {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer},
-    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL},
-    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL},
-    {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit},
-    {NAV_FIGURES, MSG_TREND_TITLE, "/figures", may_see_figures},
-    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit},
-    {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit},
-    {NAV_CONTENT, MSG_HOURS_TITLE, "/hours", may_edit},
-    {NAV_CONTENT, MSG_PROGRAMMES_SETTINGS, "/settings", may_edit},
-    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer},
+    {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL, 0},
+    {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL, 0},
+    {NAV_ARRIVALS, MSG_WEB_NAV_ARRIVALS, "/guests", NULL, USES_BOOKINGS | USES_QUEUES},
+    {NAV_TELL, MSG_STAFF_TELL, "/tell", NULL, USES_BOOKINGS},
+    {NAV_LENDING, MSG_SHELF_TITLE, "/shelf", NULL, USES_STOCK},
+    {NAV_RESIDENTS, MSG_RIGHTS_TITLE, "/rights", may_administer, USES_ESTATES},
+    {NAV_EMERGENCY, MSG_CHAIN_TITLE, "/alarm_chain", NULL, 0},
+    {NAV_ACTIVITIES, MSG_PARTICIPANTS_TITLE, "/sessions", NULL, USES_BOOKINGS},
+    {NAV_ACTIVITIES, MSG_EDITOR_ACTIVITIES, COUNTER_CONTENT "/series", may_edit, USES_BOOKINGS},
+    {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0},
+    {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0},
+    {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0},
+    {NAV_CONTENT, MSG_HOURS_TITLE, "/hours", may_edit, 0},
+    {NAV_CONTENT, MSG_PROGRAMMES_SETTINGS, "/settings", may_edit, 0},
+    {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0},
 };
 
 /* The entry of each ledger, by the first step of its paths. Within an entry they come in this
@@ -80,38 +82,52 @@ static const struct {
 static const struct {
     const char *word;
     enum nav_entry entry;
+    unsigned needs; /* as above; most ledgers offer themselves only where they are used */
 } ledgers[] = {
-    {"corrections", NAV_ARRIVALS},
-    {"loans", NAV_LENDING},
-    {"cards", NAV_LENDING}, /* of riders */
-    {"people", NAV_RESIDENTS},
-    {"imports", NAV_RESIDENTS},
-    {"care", NAV_CARE},
-    {"alarm", NAV_EMERGENCY},
-    {"response", NAV_EMERGENCY},
-    {"messages", NAV_EMERGENCY},
-    {"rota", NAV_EMERGENCY},
-    {"events", NAV_ACTIVITIES},
-    {"phone-pages", NAV_ACTIVITIES},
-    {"walls", NAV_WISHES},
-    {"concerns", NAV_WISHES},
-    {"matching", NAV_MATCHING},
-    {"volunteers", NAV_TEAMS},
-    {"roster", NAV_TEAMS},
-    {"expiry", NAV_CONTENT},
-    {"ended", NAV_CONTENT},
-    {"posters", NAV_CONTENT},
-    {"strike", NAV_CONTENT},
-    {"sensors", NAV_CARE},
-    {"moves", NAV_CARE},
-    {"figures", NAV_FIGURES},
-    {"map", NAV_FIGURES},
-    {"reports", NAV_FIGURES},
-    {"posts", NAV_ADMIN},
-    {NULL, NAV_FIGURES},
+    {"check-ins", NAV_ARRIVALS, USES_CHECK_INS},
+    {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS},
+    {"loans", NAV_LENDING, 0},
+    {"cards", NAV_LENDING, USES_STOCK}, /* of riders */
+    {"people", NAV_RESIDENTS, 0},
+    {"imports", NAV_RESIDENTS, 0},
+    {"care", NAV_CARE, 0},
+    {"alarm", NAV_EMERGENCY, 0},
+    {"response", NAV_EMERGENCY, 0},
+    {"messages", NAV_EMERGENCY, 0},
+    {"rota", NAV_EMERGENCY, USES_ROTA},
+    {"events", NAV_ACTIVITIES, 0},
+    {"phone-pages", NAV_ACTIVITIES, USES_BOOKINGS},
+    {"walls", NAV_WISHES, 0},
+    {"concerns", NAV_WISHES, 0},
+    {"matching", NAV_MATCHING, 0},
+    {"volunteers", NAV_TEAMS, 0},
+    {"roster", NAV_TEAMS, 0},
+    {"expiry", NAV_CONTENT, 0},
+    {"ended", NAV_CONTENT, 0},
+    {"posters", NAV_CONTENT, 0},
+    {"strike", NAV_CONTENT, 0},
+    {"sensors", NAV_CARE, 0},
+    {"moves", NAV_CARE, 0},
+    {"figures", NAV_FIGURES, 0},
+    {"map", NAV_FIGURES, 0},
+    {"reports", NAV_FIGURES, 0},
+    {"posts", NAV_ADMIN, USES_GRIDS | USES_ROTA},
+    {NULL, NAV_FIGURES, 0},
+};
+
+/* No page of these entries stands for the others, so they begin with a list if they have several.
+ */
+static const struct {
+    enum nav_entry entry;
+    enum msg label;
+    const char *path;
+} overviews[] = {
+    {NAV_WISHES, MSG_WEB_NAV_WISHES, "/walls"},
+    {NAV_TEAMS, MSG_WEB_NAV_TEAMS, "/teams"},
 };
 
 enum {
+    OVERVIEWS = sizeof overviews / sizeof overviews[0],
     WRITTEN_PAGES = sizeof written_pages / sizeof written_pages[0],
     LEDGERS = sizeof ledgers / sizeof ledgers[0],
 };
@@ -159,6 +175,32 @@ static struct ledger_page list_ledgers(const struct turn *turn)
     return ledger_make_with(&asker, place, &(struct ledger_memory){0}, turn->arena);
 }
 
+static bool is_needed(const struct navigation *navigation, unsigned needs)
+{
+    return needs == 0 || (needs & navigation->uses) != 0;
+}
+
+static void add_overviews(struct navigation *navigation, const struct outline *offered,
+                          enum lang lang)
+{
+    for (size_t row = 0; row < OVERVIEWS; row++) {
+        size_t n = 0;
+        for (size_t i = 0; i < offered->n; i++) {
+            const struct outline_part *part = &offered->parts[i];
+            n += part->kind == OUTLINE_ROW &&
+                 ledgers[find_ledger(part->go)].entry == overviews[row].entry;
+        }
+        if (n > 1) {
+            navigation->pages[navigation->n++] =
+                (struct nav_page){.entry = overviews[row].entry,
+                                  .path = overviews[row].path,
+                                  .label = text_get(lang, overviews[row].label),
+                                  .is_used = true,
+                                  .is_overview = true};
+        }
+    }
+}
+
 static void add_ledgers(struct navigation *navigation, const struct outline *offered,
                         struct arena *arena)
 {
@@ -173,7 +215,8 @@ static void add_ledgers(struct navigation *navigation, const struct outline *off
                                       .id = part->id,
                                       .icon = part->icon,
                                       .label = part->label,
-                                      .line = part->line};
+                                      .line = part->line,
+                                      .is_used = is_needed(navigation, ledgers[row].needs)};
             }
         }
     }
@@ -192,7 +235,9 @@ static void add_written(struct navigation *navigation, const struct turn *turn,
                                   .path = path,
                                   .id = arena_printf(turn->arena, "page%s", path),
                                   .icon = nav_labels[written_pages[i].entry].icon,
-                                  .label = text_get(turn->lang, written_pages[i].label)};
+                                  .label = text_get(turn->lang, written_pages[i].label),
+                                  .is_used = is_needed(navigation, written_pages[i].needs) ||
+                                             navigation->counts[entry] > 0};
         }
     }
 }
@@ -243,24 +288,29 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
 struct navigation navigation_make(const struct turn *turn)
 {
     struct ledger_page offered = list_ledgers(turn);
-    struct navigation navigation = {.station = offered.station};
-    navigation.pages =
-        arena_array(turn->arena, WRITTEN_PAGES + offered.outline.n, sizeof *navigation.pages);
+    struct navigation navigation = {.station = offered.station,
+                                    .uses =
+                                        usage_find(store_catalogue(turn->store), offered.station)};
+    navigation.pages = arena_array(turn->arena, OVERVIEWS + WRITTEN_PAGES + offered.outline.n,
+                                   sizeof *navigation.pages);
+    count_work(&navigation, turn);
+    add_overviews(&navigation, &offered.outline, turn->lang);
     add_written(&navigation, turn, false);
     add_ledgers(&navigation, &offered.outline, turn->arena);
     add_written(&navigation, turn, true);
     mark_current(&navigation, turn);
-    count_work(&navigation, turn);
     return navigation;
 }
 
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry)
 {
+    const struct nav_page *first = NULL;
     for (size_t i = 0; i < navigation->n; i++) {
-        if (navigation->pages[i].entry == entry) {
-            return &navigation->pages[i];
+        const struct nav_page *page = &navigation->pages[i];
+        if (page->entry == entry && (first == NULL || (page->is_used && !first->is_used))) {
+            first = page;
         }
     }
-    return NULL;
+    return first;
 }

@@ -18,9 +18,9 @@ enum nav_entry {
     NAV_ARRIVALS,
     NAV_TELL,
     NAV_LENDING,
+    NAV_EMERGENCY,
     NAV_RESIDENTS,
     NAV_CARE,
-    NAV_EMERGENCY,
     NAV_ACTIVITIES,
     NAV_WISHES,
     NAV_MATCHING,
@@ -32,7 +32,7 @@ enum nav_entry {
 };
 
 extern const struct nav_label {
-    enum msg group, name;
+    enum msg group;
     const char *icon;
 } nav_labels[NAV_ENTRIES];
 
@@ -41,21 +41,25 @@ struct nav_page {
     const char *path; /* after COUNTER_ROOT */
     const char *id, *icon, *label;
     const char *line; /* may be NULL */
+    bool is_used;     /* The station has content or open work for it. */
+    bool is_overview; /* It only lists the other pages of its entry. */
 };
 
-/* An entry leads to the first of its pages, and is left out if it has none. */
+/* An entry leads to the first of its pages that the station uses, and has that page's title. */
 struct navigation {
     struct nav_page *pages;
     size_t n;
     enum nav_entry entry;           /* of the page that is shown */
     const struct nav_page *current; /* the one that it is or lies below; NULL: none */
     const char *station;            /* that the member works at or has chosen; "": no content */
+    unsigned uses;                  /* what that station has content for (hub/web/usage.h) */
     int64_t counts[NAV_ENTRIES];    /* of work that waits */
 };
 
 /* For the signed-in member. It lies in the turn's arena. */
 struct navigation navigation_make(const struct turn *turn);
-/* NULL: the member may open none of its pages. */
+/* Returns the entry's first page that is in use, or else its first. NULL: the member may open none.
+ */
 const struct nav_page *navigation_find_first(const struct navigation *navigation,
                                              enum nav_entry entry);
 /* The hand-written page that shows the same as the ledger's page at this path, and takes its place

@@ -120,11 +120,15 @@ void page_studio(struct html *html, const struct studio_view *view)
     bool has_cards = page->look == STUDIO_LIST && page->input.kind == STUDIO_NO_INPUT;
     html_write(html, "<main id=\"main\" class=\"studio%s%s\">\n", is_wide ? " wide" : "",
                has_cards ? " carded" : "");
-    page_put_top(html,
-                 str_equal(page->up, STUDIO_TO_DESK)
-                     ? NULL
-                     : studio_link(html->arena, view->station, page->up),
-                 page->title, page->line);
+    if (str_equal(page->up, STUDIO_TO_DESK)) {
+        page_put_top(html, NULL, html_say(html, MSG_EDITOR_STUDIO),
+                     page->line != NULL
+                         ? arena_printf(html->arena, "%s · %s", page->title, page->line)
+                         : page->title);
+    } else {
+        page_put_top(html, studio_link(html->arena, view->station, page->up), page->title,
+                     page->line);
+    }
     size_t mark = html_mark(html);
     if (view->names_station && station != NULL) {
         html_write(html, "<a class=\"chip\" href=\"" COUNTER_ROOT COUNTER_STUDIO "\">%s%s</a>",

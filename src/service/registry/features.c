@@ -76,6 +76,7 @@
     X(posts)                                                                                       \
     X(sensor_source)                                                                               \
     X(sensors)                                                                                     \
+    X(dismissal)                                                                                   \
     X(alarm_chain)                                                                                 \
     X(wall)                                                                                        \
     X(wall_references)                                                                             \
@@ -92,6 +93,7 @@
     X(amenity_references)                                                                          \
     X(response_references)                                                                         \
     X(figures_references)                                                                          \
+    X(check_ins)                                                                                   \
     X(map)                                                                                         \
     X(reports)                                                                                     \
     X(supplement)                                                                                  \

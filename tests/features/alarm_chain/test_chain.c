@@ -330,7 +330,7 @@ static void test_channels(void)
                         test.stage.world.clock.wall);
     CHECK_INT(judge(&test, CHAIN_CHANNELS), CHAIN_BROKEN);
     CHECK_STR(test.chain.links[CHAIN_CHANNELS].ref, "phones");
-    CHECK_STR(test.chain.answer, "Tonight, an alarm would send messages but ring no phone");
+    CHECK_STR(test.chain.answer, "Tonight, an alarm would send messages but call no phone");
 
     remove_channel(&test, "phones");
     CHECK_INT(judge(&test, CHAIN_CHANNELS), CHAIN_WEAK);
@@ -364,7 +364,7 @@ static void test_limits(void)
     start(&test, NULL, MESSAGING_TENCENT);
     CHECK_INT(judge(&test, CHAIN_LIMITS), CHAIN_BROKEN);
     CHECK_STR(test.chain.links[CHAIN_LIMITS].finding,
-              "At night an alarm can ring one phone only 1 time");
+              "At night an alarm can call one phone only 1 time");
     const char *remedy = test.chain.links[CHAIN_LIMITS].detail;
     CHECK(strstr(remedy, "10 minutes ≥ 5") != NULL && strstr(remedy, "8:00 ≥ 5") != NULL);
     CHECK(strstr(remedy, "24 hours") == NULL);

@@ -264,7 +264,7 @@ static void test_nobody_picks_up(void)
     world_restart_hub(&stage.world);
     stage_pass(&stage, 2 * MINUTE_S + 30);
     CHECK_SENT(&stage, CALL(HEAD_MOBILE) ", " TEXT(HEAD_MOBILE));
-    CHECK(page_shows(&stage, id, "Rung, but not answered · Today 23:00"));
+    CHECK(page_shows(&stage, id, "Called, but not answered · Today 23:00"));
     CHECK(page_shows(&stage, id, "Answered · Today 23:01"));
     stage_stop(&stage);
 }

@@ -133,6 +133,8 @@ class GuidePictures(PageTest):
         browser.wait_for(".dock")
         self.take("phone-settle")
         for name, path in (("register", "people"), ("care", "care"), ("wall", "walls/wish-wall")):
+            if name == "wall":
+                browser.go("/walls")
             browser.go("/ledger/" + path)
             self.take(name)
 

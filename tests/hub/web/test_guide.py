@@ -46,7 +46,7 @@ class GuideTest(PageTest):
         return link
 
     def staff_pages_lead_to_it(self):
-        entries = links(part(self.client.ask("/counter")[1], '<nav class="side".*?</nav>'))
+        entries = links(part(self.client.ask("/counter")[1], '<nav class="side".*?class="rest"'))
         header = pathlib.Path(ROOT, "src/hub/web/navigation.h").read_text("utf-8")
         names = set(re.findall(r"NAV_\w+", part(header, "enum nav_entry {.*?}")))
         self.assertEqual(len(entries), len(names - {"NAV_NONE", "NAV_ENTRIES"}))

@@ -17,6 +17,7 @@ class TodayTest(PageTest):
         self.sign_in(browser, self.head)
         browser.wait_for(".unreachable")
         self.news_arrives(browser)
+        self.a_warning_is_dismissed(browser)
         self.the_pulse_tells_only_of_changes()
         self.a_form_is_not_disturbed(browser)
         self.the_end_of_a_login_hides_the_page(browser)
@@ -45,6 +46,14 @@ class TodayTest(PageTest):
         browser.wait("innerWidth > 320")
         browser.follow("#pressing button")
         self.assertEqual(len(self.hub.report("request", state="taken")), 1)
+
+    def a_warning_is_dismissed(self, browser):
+        browser.go("")
+        browser.follow("#health [data-check=offsite] button")
+        self.assertNotIn("没有把备份送到别的电脑", browser.text())
+        browser.click("#health .dismissed summary")
+        self.assertIn("没有把备份送到别的电脑", browser.text())
+        self.assertIn("does not copy its backups", self.hub.ctl("doctor", check=False).stdout)
 
     def the_pulse_tells_only_of_changes(self):
         client = Form(self.page, self.hub.db + ".counter.crt")

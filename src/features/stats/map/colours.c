@@ -239,7 +239,12 @@ void map_show_colours(const struct map_view *view, void (*between)(const struct 
     if (knows_grids && !colours.is_by_building) {
         line = LP(call, "%s \xc2\xb7 %s", line, LT(call, MSG_MAP_BY_GRID));
     }
-    ledger_title(call, map_words(view, view->figure->name), line);
+    const char *figure = map_words(view, view->figure->name);
+    if (call->is_browser) {
+        ledger_title(call, LT(call, MSG_MAP_TITLE), LP(call, "%s · %s", figure, line));
+    } else {
+        ledger_title(call, figure, line);
+    }
     if (!knows_grids) {
         struct count *count =
             count_begin(call->store, call->keys, call->station, call->now, call->arena);

@@ -284,6 +284,8 @@ static void put_subject(const struct turn *turn, struct html *html, const struct
     } else if (entry->about == AUDIT_ACCOUNT) {
         html_write(html, "%s", admin_name_member(turn, entry->subject));
         note = text_word(html->lang, "counter_role", entry->note);
+    } else if (entry->about == AUDIT_WARNING) {
+        html_write(html, "%s", entry->subject);
     } else if (entry->about == AUDIT_KIOSK) {
         html_write(html, "%s",
                    entry->note[0] != '\0'

@@ -7,7 +7,8 @@
 #define ALARM_CHAIN_ROOT "/alarm_chain"
 
 turn_handler alarm_chain_show, alarm_chain_take_form;
-/* For a start page: a running drill for everybody, and a broken link for a manager. */
-void alarm_chain_put_banners(const struct turn *turn, struct html *html);
+/* For a start page: a running drill for everybody, and a broken link for a manager.
+ * Returns the broken link that a banner names, as STATION/LINK, or "". */
+const char *alarm_chain_put_banners(const struct turn *turn, struct html *html);
 
 #endif

@@ -215,8 +215,8 @@ enum counter_next alarm_chain_show(struct turn *turn)
 
 /* ---- the start page ---- */
 
-static void put_broken(const struct turn *turn, struct html *html,
-                       const struct chain_question *question)
+static const char *put_broken(const struct turn *turn, struct html *html,
+                              const struct chain_question *question)
 {
     struct alarm_chain chain = alarm_chain_judge(question);
     for (int i = 0; i < CHAIN_LINKS; i++) {
@@ -226,12 +226,14 @@ static void put_broken(const struct turn *turn, struct html *html,
                             chain_page_address(turn, ALARM_CHAIN_ROOT, question->station),
                             html_say(html, MSG_CHAIN_BANNER, chain.broken), chain.links[i].finding);
             html_notice_box(html, (struct web_notice){"warn chain-broken", .content = link});
-            return;
+            return arena_printf(html->arena, "%s/%s", question->station,
+                                alarm_chain_link_name((enum chain_link_kind)i));
         }
     }
+    return "";
 }
 
-void alarm_chain_put_banners(const struct turn *turn, struct html *html)
+const char *alarm_chain_put_banners(const struct turn *turn, struct html *html)
 {
     struct chain_question question;
     struct channel *channels = NULL;
@@ -239,7 +241,7 @@ void alarm_chain_put_banners(const struct turn *turn, struct html *html)
     /* The start page has a warning of its own for a station without channels. */
     if (!chain_page_ask(turn, &question) ||
         channel_list(turn->store, question.station, turn->arena, &channels) == 0) {
-        return;
+        return "";
     }
     if (drill_find_open(turn->store, question.station, &drill) && drill.state == DRILL_RUNNING) {
         size_t mark = html_mark(html);
@@ -251,7 +253,5 @@ void alarm_chain_put_banners(const struct turn *turn, struct html *html)
         html_notice_box(html, (struct web_notice){"drill-running", .content = html_cut(html, mark),
                                                   .has_blocks = true});
     }
-    if (drill_may_plan(&turn->member, question.station)) {
-        put_broken(turn, html, &question);
-    }
+    return drill_may_plan(&turn->member, question.station) ? put_broken(turn, html, &question) : "";
 }

@@ -302,11 +302,14 @@ enum counter_next editor_show_list(const struct editor_place *place)
     const char *words = turn_query(turn, "words");
     struct html html;
     turn->query = strchr(place_start(place), '?');
-    frame_begin(turn, &html, place_kind_title(place), "editing column");
+    /* The list of events has a tab of its own, beside that of their bookings. */
+    const char *title = place->kind == CONTENT_SERIES ? text_get(turn->lang, MSG_EDITOR_ACTIVITIES)
+                                                      : place_kind_title(place);
+    frame_begin(turn, &html, title, "editing column");
     place_begin_head(
         place, &html,
         arena_printf(turn->arena, EDITOR_SETTINGS "?station=%s", place->sitting->station),
-        text_get(turn->lang, MSG_PROGRAMMES_SETTINGS), place_kind_title(place));
+        text_get(turn->lang, MSG_PROGRAMMES_SETTINGS), title);
     html_write(&html, "%s</div>\n", make_add(place, &html, true));
     editor_put_unpublished(place, &html);
     html_write(&html, "<div class=\"card content-list\">");

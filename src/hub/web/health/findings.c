@@ -2,6 +2,14 @@
 
 #include <string.h>
 
+#include <jansson.h>
+
+#include "base/str.h"
+#include "features/health/dismissal.h"
+
+/* More warnings than this are folded away. */
+enum { WARNINGS_OPEN_MAX = 2 };
+
 struct health findings_judge(const struct turn *turn, const struct html *html, unsigned parts)
 {
     struct health health = {.store = html->store,
@@ -46,6 +54,26 @@ void findings_put_banners(struct html *html, const struct health *health)
     }
 }
 
+void findings_note_unreachable(struct health *health, const char *station)
+{
+    for (size_t i = 0; i < health->n; i++) {
+        struct health_finding *one = &health->findings[i];
+        if (one->lacks_channels && (one->station[0] == '\0' || str_equal(one->station, station))) {
+            one->is_in_banner = true;
+        }
+    }
+}
+
+void findings_note_broken_link(struct health *health, const char *link)
+{
+    for (size_t i = 0; i < health->n; i++) {
+        struct health_finding *one = &health->findings[i];
+        if (one->check == HEALTH_ALARM_CHAIN && str_equal(one->subject, link)) {
+            one->is_in_banner = true;
+        }
+    }
+}
+
 static struct markup format_reason(struct html *html, const struct health_finding *one)
 {
     return one->reason == NULL ? MARKUP("")
@@ -53,28 +81,81 @@ static struct markup format_reason(struct html *html, const struct health_findin
                                              html_say(html, MSG_HEALTH_REASON), one->reason);
 }
 
-/* Kiosks have a card of their own, and a banner has all that there is to say of its warning. */
-static struct markup format_rows(struct html *html, const struct health *health,
-                                 enum health_level level, size_t *count)
+enum pile { PILE_PROBLEMS, PILE_WARNINGS, PILE_DISMISSED, PILES };
+
+struct piles {
+    struct markup rows[PILES];
+    size_t n[PILES];
+    bool has_problem_above; /* in a banner */
+};
+
+static struct markup format_button(struct html *html, const char *key, bool is_dismissed)
 {
     size_t mark = html_mark(html);
-    bool is_problem = level == HEALTH_PROBLEM;
-    for (size_t i = 0; i < health->n; i++) {
-        const struct health_finding *one = &health->findings[i];
-        if (one->level == level && one->check != HEALTH_KIOSK &&
-            (is_problem || !one->is_for_all_staff)) {
-            html_write(html,
-                       "<li data-check=\"%s\">%s<span class=\"grow\"><span>%s</span>"
-                       "<small>%s</small>%s</span></li>\n",
+    html_form(html, FINDINGS_DISMISS, "");
+    html_hidden(html, "warning", key);
+    html_hidden(html, "move", is_dismissed ? "restore" : "dismiss");
+    html_submit(html, html_say(html, is_dismissed ? MSG_WARNING_RESTORE : MSG_WARNING_DISMISS),
+                "little");
+    return html_cut(html, mark);
+}
+
+static struct markup format_row(struct html *html, const struct health_finding *one,
+                                struct markup button)
+{
+    bool is_problem = one->level == HEALTH_PROBLEM;
+    return html_format(html,
+                       "<li data-check=\"%s\">%s<div class=\"grow\"><span>%s</span>"
+                       "<small>%s</small>%s%s</div></li>\n",
                        health_check_id(one->check),
                        markup_icon_as(html, is_problem ? "mark-red" : "mark-yellow",
                                       is_problem ? "i red" : "i yellow"),
                        (one->reason != NULL ? one->what : one->says).in[html->lang],
-                       findings_remedy(html, one), format_reason(html, one));
-            ++*count;
+                       findings_remedy(html, one), format_reason(html, one), button);
+}
+
+/* Kiosks have a card of their own, and a banner has all that there is to say of its warning. */
+static struct piles sort_findings(struct html *html, const struct health *health, bool may_dismiss)
+{
+    struct piles piles = {.has_problem_above = false};
+    json_t *dismissals = NULL;
+    for (size_t i = 0; i < health->n; i++) {
+        const struct health_finding *one = &health->findings[i];
+        bool is_problem = one->level == HEALTH_PROBLEM;
+        piles.has_problem_above = piles.has_problem_above || (is_problem && one->is_in_banner);
+        if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || one->is_in_banner ||
+            (!is_problem && one->is_for_all_staff)) {
+            continue;
         }
+        const char *key = may_dismiss ? dismissal_make_key(one, html->arena) : NULL;
+        enum pile pile = is_problem ? PILE_PROBLEMS : PILE_WARNINGS;
+        struct markup button = MARKUP("");
+        if (key != NULL) {
+            dismissals = dismissals != NULL ? dismissals : dismissal_read_all(html->store);
+            if (json_object_get(json_object_get(dismissals, key), health->station) != NULL) {
+                pile = PILE_DISMISSED;
+            }
+            button = format_button(html, key, pile == PILE_DISMISSED);
+        }
+        piles.rows[pile] =
+            html_format(html, "%s%s", piles.rows[pile], format_row(html, one, button));
+        piles.n[pile]++;
     }
-    return html_cut(html, mark);
+    json_decref(dismissals);
+    return piles;
+}
+
+/* `note` may be NULL. */
+static void put_folded(struct html *html, const char *classes, const char *summary,
+                       const char *note, struct markup rows)
+{
+    if (!markup_is_empty(rows)) {
+        html_write(html,
+                   "<details class=\"%s\"><summary>%s%s</summary>%s<ul class=\"rows\">\n%s</ul>"
+                   "</details>",
+                   classes, markup_icon_as(html, "next", "i caret"), summary,
+                   html_some(html, "<p class=\"small\">%s</p>", note), rows);
+    }
 }
 
 void findings_put_card(const struct turn *turn, struct html *html, const struct health *health,
@@ -83,23 +164,24 @@ void findings_put_card(const struct turn *turn, struct html *html, const struct 
     if (turn->member.role != MEMBER_HEAD) {
         return;
     }
-    size_t problems_len = 0, warnings_len = 0;
-    struct markup problems = format_rows(html, health, HEALTH_PROBLEM, &problems_len);
-    struct markup warnings = format_rows(html, health, HEALTH_WARNING, &warnings_len);
+    struct piles piles = sort_findings(html, health, is_live);
+    bool are_open = is_live && piles.n[PILE_WARNINGS] <= WARNINGS_OPEN_MAX;
+    enum msg verdict = piles.n[PILE_PROBLEMS] > 0 ? MSG_HEALTH_PASS_ON
+                       : piles.has_problem_above  ? MSG_WARNING_SEE_ABOVE
+                                                  : MSG_HEALTH_NO_PROBLEM;
     struct markup beside =
-        html_format(html, "<span class=\"small end\">%s</span>",
-                    html_say(html, problems_len > 0 ? MSG_HEALTH_PASS_ON : MSG_HEALTH_NO_PROBLEM));
+        html_format(html, "<span class=\"small end\">%s</span>", html_say(html, verdict));
     html_card_begin(html, (struct web_card){html_say(html, MSG_HEALTH_TITLE), "health",
                                             .beside = beside, .is_live = is_live});
-    if (problems_len > 0) {
-        html_write(html, "<ul class=\"rows\">\n%s</ul>", problems);
+    struct markup open = html_format(html, "%s%s", piles.rows[PILE_PROBLEMS],
+                                     are_open ? piles.rows[PILE_WARNINGS] : MARKUP(""));
+    html_write(html, "%s", html_some(html, "<ul class=\"rows\">\n%s</ul>", open));
+    if (!are_open) {
+        put_folded(html, "fold", html_say(html, MSG_HEALTH_WARNINGS, piles.n[PILE_WARNINGS]), NULL,
+                   piles.rows[PILE_WARNINGS]);
     }
-    if (warnings_len > 0) {
-        html_write(html,
-                   "<details class=\"fold\"><summary>%s%s</summary><ul class=\"rows\">\n%s</ul>"
-                   "</details>",
-                   markup_icon_as(html, "next", "i caret"),
-                   html_say(html, MSG_HEALTH_WARNINGS, warnings_len), warnings);
-    }
+    put_folded(html, "fold dismissed",
+               html_say(html, MSG_WARNING_DISMISSED_N, piles.n[PILE_DISMISSED]),
+               html_say(html, MSG_WARNING_RETURNS), piles.rows[PILE_DISMISSED]);
     html_card_end(html);
 }

@@ -246,7 +246,7 @@ static void put_banners(const struct officer_page *page)
     page_calls(page->html, json_object_get(overview, "calls"), "");
     struct health health = findings_judge(page->turn, page->html, HEALTH_OF_HUB);
     findings_put_banners(page->html, &health);
-    alarm_chain_put_banners(page->turn, page->html);
+    (void)alarm_chain_put_banners(page->turn, page->html);
     size_t mark = html_mark(page->html);
     review_put_rows(page->html, &page->turn->member);
     struct markup rows = html_cut(page->html, mark);

@@ -18,6 +18,7 @@
 #include "hub/web/figures/figures.h"
 #include "hub/web/frame.h"
 #include "hub/web/guide/guide.h"
+#include "hub/web/health/findings.h"
 #include "hub/web/hours/page.h"
 #include "hub/web/intake/intake.h"
 #include "hub/web/lending/lending.h"
@@ -59,6 +60,9 @@ static const struct route {
     {"", today_show, NULL, NAV_TODAY, 0},
     {"/", today_show, NULL, NAV_TODAY, 0},
     {"/more", frame_show_more, NULL, NAV_NONE, ROUTE_SETUP},
+    {"/walls", frame_show_overview, NULL, NAV_WISHES, 0},
+    {"/teams", frame_show_overview, NULL, NAV_TEAMS, 0},
+    {FINDINGS_DISMISS, NULL, findings_take_dismissal, NAV_TODAY, ROUTE_NO_DRAFT},
     {"/guide", guide_show, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/guide/*", guide_show, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/here", counter_answer_here, NULL, NAV_NONE, ROUTE_PUBLIC},

@@ -184,7 +184,7 @@ void results_put_unlent(struct html *html, const struct record_results *results)
     const char *label = arena_printf(
         html->arena, "%s %s", text_in(results->unlent_name, html->lang), results->unlent_code);
     begin_row(html, "umbrella", format_link(html, COUNTER_ROOT "/shelf", label),
-              html_format(html, "%s", html_say(html, MSG_WEB_NAV_LENDING)));
+              html_format(html, "%s", html_say(html, MSG_SHELF_TITLE)));
     html_write(html, "</li>\n");
 }
 

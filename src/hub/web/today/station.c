@@ -130,10 +130,14 @@ static struct markup format_places(struct html *html, const struct coming_sessio
     return html_some(html, "<span class=\"small trail\">%s</span>", words);
 }
 
-void today_put_sessions(const struct turn *turn, struct html *html)
+void today_put_sessions(const struct turn *turn, struct html *html, bool has_bookings)
 {
     struct coming_session *all = NULL;
     size_t n = session_off_coming(html->store, turn->member.station, html->now, html->arena, &all);
+    if (!has_bookings && (n == 0 || day_of_instant(all[0].starts_at) > day_of_instant(html->now))) {
+        html_write(html, "<div id=\"sessions\" data-live hidden></div>");
+        return;
+    }
     struct markup link = html_format(html, "<a href=\"" COUNTER_ROOT "/guests\">%s</a>",
                                      html_say(html, MSG_WEB_CHECK_IN));
     html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_SESSIONS), "sessions",

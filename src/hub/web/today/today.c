@@ -7,6 +7,7 @@
 #include "features/notifications/channel.h"
 #include "features/notifications/pages.h"
 #include "hub/web/alarm_chain/alarm_chain.h"
+#include "hub/web/alarm_chain/parts.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/health/findings.h"
@@ -14,9 +15,10 @@
 #include "hub/web/phone/phone.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/setup/setup.h"
+#include "hub/web/usage.h"
 
 /* Only those who can set up a channel are warned. */
-static void put_unreachable(const struct turn *turn, struct html *html)
+static void put_unreachable(const struct turn *turn, struct html *html, struct health *health)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
@@ -32,12 +34,13 @@ static void put_unreachable(const struct turn *turn, struct html *html)
                             "?station=%s\">%s%s</a>",
                             station->id, place, html_say(html, MSG_WEB_UNREACHABLE));
             html_notice_box(html, (struct web_notice){"warn unreachable", .content = link});
+            findings_note_unreachable(health, station->id);
         }
     }
 }
 
 static void put_head(const struct turn *turn, struct html *html, const json_t *overview,
-                     const struct health *health)
+                     struct health *health)
 {
     html_write(html,
                "<div class=\"head\"><h1>%s</h1><p class=\"muted\" id=\"date\" data-live>%s</p>",
@@ -49,8 +52,8 @@ static void put_head(const struct turn *turn, struct html *html, const json_t *o
     page_warnings(html, overview);
     page_calls(html, json_object_get(overview, "calls"), "");
     findings_put_banners(html, health);
-    put_unreachable(turn, html);
-    alarm_chain_put_banners(turn, html);
+    put_unreachable(turn, html, health);
+    findings_note_broken_link(health, alarm_chain_put_banners(turn, html));
     html_write(html, "</div>\n");
 }
 
@@ -60,6 +63,13 @@ static void put_withheld(struct html *html, enum msg title, const char *id)
     html_card_begin(html, (struct web_card){html_say(html, title), id, .is_live = true});
     html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_COUNTER_NOT_RECORDED));
     html_card_end(html);
+}
+
+/* Returns the station that the navigation names, or "" if there is none. */
+static const char *find_station(const struct turn *turn)
+{
+    struct chain_question question;
+    return chain_page_ask(turn, &question) ? question.station : "";
 }
 
 enum counter_next today_show(struct turn *turn)
@@ -74,6 +84,8 @@ enum counter_next today_show(struct turn *turn)
         return requests_show_list(turn);
     }
     json_t *overview = counter_ask_desk(turn, "overview", "", "");
+    const char *station = find_station(turn);
+    unsigned uses = usage_find(store_catalogue(turn->store), station);
     frame_begin(turn, &html, NULL, "today");
     struct health health = findings_judge(turn, &html, HEALTH_OF_ALL);
     put_head(turn, &html, overview, &health);
@@ -87,11 +99,17 @@ enum counter_next today_show(struct turn *turn)
         put_withheld(&html, MSG_WEB_REMINDERS, "reminders");
     }
     setup_put_next_steps(turn, &html, turn->member.station);
+    if ((uses & USES_CHECK_INS) != 0) {
+        today_put_check_ins(&html, station);
+    }
     html_write(&html, "</div><div class=\"stack\">\n");
     page_queues(&html, turn->member.station, true);
-    today_put_sessions(turn, &html);
+    today_put_sessions(turn, &html, (uses & USES_BOOKINGS) != 0);
     today_put_kiosks(turn, &html, &health);
     findings_put_card(turn, &html, &health, true);
+    if ((uses & (USES_AMENITIES | USES_STOCK)) != 0) {
+        today_put_things(&html, station, uses);
+    }
     html_write(&html, "</div></div>\n");
     json_decref(overview);
     return frame_end(turn, &html);

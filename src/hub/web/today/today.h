@@ -15,8 +15,11 @@ size_t today_put_pressing(struct turn *turn, struct html *html);
 void today_put_reminders(const struct turn *turn, struct html *html, const struct json_t *overview,
                          size_t to_ring);
 /* station.c: today's sessions, the kiosks, and the line that says who is on duty. */
-void today_put_sessions(const struct turn *turn, struct html *html);
+void today_put_sessions(const struct turn *turn, struct html *html, bool has_bookings);
 void today_put_kiosks(const struct turn *turn, struct html *html, const struct health *health);
 void today_put_duty(const struct turn *turn, struct html *html);
+/* check_ins.c and things.c. `uses` is a set of enum usage. */
+void today_put_check_ins(struct html *html, const char *station);
+void today_put_things(struct html *html, const char *station, unsigned uses);
 
 #endif

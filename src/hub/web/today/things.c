@@ -1,0 +1,87 @@
+/* 站里的东西 on 今天: whether the amenities work, and what is in stock. */
+#include "features/lending/content.h"
+#include "features/lending/thing.h"
+#include "features/riders/amenity.h"
+#include "hub/web/today/today.h"
+#include "hub/web/usage.h"
+
+/* Each article costs a statement. The reminders tell of those that run low. */
+enum { ARTICLES_SHOWN_MAX = 3 };
+
+static void put_row(struct html *html, const char *icon, const char *name, struct markup state)
+{
+    html_write(html, "<li>%s<span class=\"grow\">%s</span>%s</li>\n", markup_icon(html, icon), name,
+               state);
+}
+
+/* Those that work share one row. */
+static void put_amenities(struct html *html, const struct catalogue *catalogue, const char *station)
+{
+    size_t len = catalogue_len(catalogue, CONTENT_AMENITY), n = 0;
+    const struct amenity_news *news =
+        amenity_read(html->store, catalogue, station, html->now, html->arena);
+    const char **working = arena_array(html->arena, len, sizeof *working), *icon = NULL;
+    for (size_t i = 0; i < len; i++) {
+        const struct amenity *amenity = &catalogue_amenities(catalogue)[i];
+        const char *name = text_in(amenity->name, html->lang);
+        if (news[i].state.is_broken) {
+            enum msg state = news[i].state.is_out ? MSG_WEB_THING_OUT : MSG_WEB_THING_REPORTED;
+            put_row(
+                html, amenity->icon, name,
+                html_format(html, "<span class=\"tag yellow\">%s</span>", html_say(html, state)));
+        } else if (catalogue_is_for(amenity->station, station)) {
+            icon = n == 0 ? amenity->icon : icon;
+            working[n++] = name;
+        }
+    }
+    if (n > 0) {
+        put_row(html, icon, text_join(html->arena, html->lang, working, n),
+                html_format(html, "<span class=\"green whole\">%s %s</span>",
+                            markup_icon(html, "check"), html_say(html, MSG_AMENITY_WORKS)));
+    }
+}
+
+static void put_article(struct html *html, const struct article *article, bool is_lent)
+{
+    int32_t left = stock_left(html->store, article->station, article->group, article->count);
+    const char *unit = html->lang == LANG_EN      ? ""
+                       : article->unit[0] != '\0' ? article->unit
+                                                  : html_say(html, MSG_LEND_UNIT);
+    struct markup state =
+        left < 0 ? html_format(html, "<span class=\"tag yellow\">%s</span>",
+                               html_say(html, MSG_SHELF_TAG_COUNT))
+                 : html_format(html, "<span class=\"whole\"><b>%d</b> %s%s</span>", left,
+                               html_some(html, "/ %s ",
+                                         is_lent ? text_number(html->arena, article->count) : ""),
+                               unit);
+    put_row(html, article->icon, text_in(article->name, html->lang), state);
+}
+
+void today_put_things(struct html *html, const char *station, unsigned uses)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct article *article = NULL;
+    int64_t n = 0;
+    struct markup link =
+        html_some(html, "<a href=\"" COUNTER_ROOT "/shelf/count?station=%s\">%s</a>",
+                  (uses & USES_STOCK) != 0 ? station : NULL, html_say(html, MSG_LOAN_DESK_COUNT));
+    html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_THINGS), "things",
+                                            .beside = link, .is_live = true});
+    html_write(html, "<ul class=\"rows\">\n");
+    if ((uses & USES_AMENITIES) != 0) {
+        put_amenities(html, catalogue, station);
+    }
+    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
+        if (catalogue_is_for(article->station, station) && n++ < ARTICLES_SHOWN_MAX) {
+            put_article(html, article, catalogue_supply_of(catalogue, article) == NULL);
+        }
+    }
+    html_write(html, "</ul>");
+    if (n > ARTICLES_SHOWN_MAX) {
+        html_write(html,
+                   "<footer class=\"small\"><a href=\"" COUNTER_ROOT
+                   "/shelf?station=%s\">%s</a></footer>",
+                   station, html_say(html, MSG_WEB_THINGS_MORE, n - ARTICLES_SHOWN_MAX));
+    }
+    html_card_end(html);
+}

@@ -1,0 +1,5 @@
+foreach(name IN ITEMS navigation warnings check_ins)
+  yizhan_test(test_today_${name} SOURCES test_${name}.c scene.c ../editor/bench.c ../editor/filled.c
+    ../browser.c LINKS store_fixture hub)
+endforeach()
+yizhan_long_tests(test_today_navigation)

@@ -1,0 +1,104 @@
+/* A manager dismisses a warning until it ends or changes. */
+#include <string.h>
+
+#include "features/health/dismissal.h"
+#include "features/health/report.h"
+#include "hub/web/today/scene.h"
+#include "support/check.h"
+
+#define OFFSITE "中心没有把备份送到别的电脑"
+
+enum { CONFLICT = 409 };
+
+static const char *find_warning(struct browser *browser)
+{
+    go(browser, "");
+    return strstr(cut(browser->html, "fold dismissed", "</details>"), OFFSITE) != NULL ? "dismissed"
+           : strstr(browser->html, OFFSITE) != NULL                                    ? "shown"
+                                                                                       : "absent";
+}
+
+static void press(struct browser *browser)
+{
+    go(browser, "");
+    submit(browser, "value=\"offsite/none", "");
+    CHECK_INT(browser->status, REDIRECT);
+}
+
+/* As the hub's monitor does, but the warning is made out to have this level and variant. */
+static void report(enum health_level level, const char *variant)
+{
+    struct store *store = home.world.hub.store;
+    struct health health = {.store = store, .arena = &arena, .now = home.world.clock.wall};
+    health_judge(&health, HEALTH_OF_ALL);
+    CHECK(health_find(&health, HEALTH_OFFSITE, "none") != NULL);
+    for (size_t i = 0; i < health.n; i++) {
+        if (health.findings[i].check == HEALTH_OFFSITE) {
+            health.findings[i].level = level;
+            health.findings[i].variant = variant;
+        }
+    }
+    health_report(store, &health, false);
+}
+
+static void test_dismissing(struct browser *head, struct browser *far)
+{
+    CHECK_STR(find_warning(head), "shown");
+    press(head);
+    report(HEALTH_WARNING, NULL);
+    CHECK_STR(find_warning(head), "dismissed");
+    CHECK_STR(find_warning(far), "shown");
+    press(head);
+    CHECK_STR(find_warning(head), "shown");
+    go(head, "/admin/log");
+    const char *log = read_words(cut(head->html, "<tbody", "</table>"));
+    CHECK(strstr(log, "liu 关掉了提醒 " OFFSITE) != NULL);
+    CHECK(strstr(log, "liu 恢复了提醒 " OFFSITE) != NULL);
+}
+
+static void test_returning(struct browser *head)
+{
+    for (enum health_level level = HEALTH_GOOD; level <= HEALTH_PROBLEM; level++) {
+        press(head);
+        CHECK_STR(find_warning(head), "dismissed");
+        report(level, level == HEALTH_WARNING ? "changed" : NULL);
+        CHECK(world_holds(&home.world)); /* It rebuilds the tables. */
+        CHECK_STR(find_warning(head), "shown");
+    }
+}
+
+static void test_refusals(struct browser *head, struct browser *clerk)
+{
+    static const char *const forms[] = {"warning=channel/none//&move=dismiss",
+                                        "warning=backup/none//&move=dismiss",
+                                        "warning=offsite/none//&move=x", "move=dismiss"};
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        post(head, "/warning", forms[i]);
+        CHECK_INT(head->status, CONFLICT);
+    }
+    post(clerk, "/warning", "warning=offsite/none//&move=dismiss");
+    CHECK_INT(clerk->status, FORBIDDEN);
+    CHECK_STR(find_warning(head), "shown");
+    /* That alarms reach nobody is said once. */
+    CHECK(says(head, "unreachable") && strstr(head->html, "data-check=\"channel\"") == NULL);
+}
+
+int main(void)
+{
+    char badge[BADGE_CODE_SIZE];
+    struct browser head, far, clerk;
+    start(&home);
+    publish_rest_stop();
+    begin(&head, "demo", "liu", MEMBER_HEAD, badge);
+    begin(&far, "far", "zhao", MEMBER_HEAD, badge);
+    begin(&clerk, "demo", "sun", MEMBER_GREETER, badge);
+    test_dismissing(&head, &far);
+    test_returning(&head);
+    test_refusals(&head, &clerk);
+    close_browser(&head);
+    close_browser(&far);
+    close_browser(&clerk);
+    stop(&home);
+    arena_fini(&arena);
+    return check_done();
+}
