@@ -42,8 +42,7 @@ class NextReleaseTest(stage.StageTest):
         tiles = file["menus"][0]["items"]
         tiles[0], tiles[1] = tiles[1], tiles[0]
         tiles[0]["hidden"] = True
-        tiles.append({"id": "ours", "size": "bar", "icon": "doc", "name": "本站的",
-                      "target": "requests"})
+        tiles.append({"id": "ours", "icon": "doc", "name": "本站的", "target": "requests"})
         path.write_text(yaml.safe_dump(file, allow_unicode=True, sort_keys=False), "utf-8")
         own.hub.ctl("load", str(path.parents[1]))
 
