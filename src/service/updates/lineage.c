@@ -222,7 +222,8 @@ static void recognise(struct lineage *lineage, struct descendant one)
     }
     int closest = find_closest(lineage, &one, 1);
     const json_t *whole = strip(lineage, &one, one.versions[closest]);
-    if (one.scores[closest] * RELATED_PART >= score_value(whole, whole, false)) {
+    if (one.example->section->kind == CONTENT_CALENDAR ||
+        one.scores[closest] * RELATED_PART >= score_value(whole, whole, false)) {
         append(lineage, &one);
     }
 }
@@ -319,6 +320,14 @@ static int find_least(const struct lineage *lineage, const struct descendant *on
     return taken > lineage->since[one->is_shared] ? taken : lineage->since[one->is_shared];
 }
 
+/* Staff may have estimated a year that no edition had. Its official holidays are an update too. */
+static bool is_own_estimate(const struct lineage *lineage, const struct descendant *one)
+{
+    return json_is_false(json_object_get(one->own, "announced")) &&
+           json_is_true(json_object_get(one->versions[one->edition], "announced")) &&
+           read_edition(lineage_find_record(lineage, one), "edition") < lineage->editions->current;
+}
+
 /* ---- objects that are new to the station ---- */
 
 static void add_new(struct lineage *lineage, struct descendant one)
@@ -384,6 +393,10 @@ void lineage_trace(struct editions *editions, const char *station, const json_t 
         bool is_current = find_closest(out, one, 1) == editions->current;
         int least = is_current ? editions->current : find_least(out, one);
         one->edition = find_closest(out, one, least > one->edition ? least : one->edition);
+        if (is_own_estimate(out, one)) {
+            one->edition--;
+            one->versions[one->edition] = one->own;
+        }
         one->base = one->versions[one->edition];
     }
     for (struct example *one = editions->ways[shared_way].all; one != NULL; one = one->next) {

@@ -169,6 +169,9 @@ static void test_facts_stay(void)
     ship("requests/come-by", "{when: {zh: 3 个工作日内来}}");
     json_t *choir = json_deep_copy(json_object_get(content, "series/choir"));
     CHECK_STR(list("demo"), " request.come-by series.choir");
+    /* Its sentence still has the old limit, so the manager is asked. */
+    CHECK(updates.objects->changes->has_clash);
+    updates.objects->changes->prevails = true;
     take_all();
     json_string_set(question_find_value(choir, "name.zh", &arena), "大家唱");
     CHECK(json_equal(json_object_get(content, "series/choir"), choir));
@@ -238,6 +241,18 @@ static void test_calendars(void)
               "站庆");
     CHECK(get("calendar/2099", "holidays") != NULL && get("calendar/2099", "terms") == NULL);
     CHECK_STR(list("demo"), "");
+}
+
+static void test_official_holidays_replace_an_estimate(void)
+{
+    json_t *official = json_incref(get("calendar/2026", "holidays"));
+    json_object_update_new(json_object_get(content, "calendar/2026"),
+                           json_pack("{s:b, s:[]}", "announced", false, "holidays"));
+    json_object_del(json_object_get(content, "calendar/2026"), "workdays");
+    CHECK_STR(list("demo"), " shared.calendar.2026");
+    take_all();
+    CHECK(json_equal(get("calendar/2026", "holidays"), official));
+    json_decref(official);
 }
 
 /* ---- the first wizard ---- */
@@ -332,6 +347,7 @@ int main(void)
     test_tiles_stay_where_staff_put_them();
     test_privacy_is_never_lowered();
     test_calendars();
+    test_official_holidays_replace_an_estimate();
     test_a_station_of_the_first_wizard();
     updates_fini(&updates);
     editions_fini(&editions);
