@@ -77,7 +77,10 @@ static void check_dangers(struct world *world, struct db *db)
     expect_no_rows(world, db,
         "SELECT n.ref, n.key FROM notification n JOIN alarm a ON a.id = n.ref WHERE a.ticket <> ''"
         " AND (n.type LIKE 'alarm.%' OR (n.type = 'request.raised' AND n.priority <> 0 AND NOT EXISTS"
-        "  (SELECT 1 FROM alarm b WHERE b.id <> a.id AND b.kind = a.kind AND b.raised_at <= a.raised_at)))",
+        "  (SELECT 1 FROM alarm b WHERE b.id <> a.id AND b.kind = a.kind AND (b.raised_at <= a.raised_at"
+        /* Reports that a kiosk sends ahead together get their final times only with their ops. */
+        "   OR EXISTS (SELECT 1 FROM notification m WHERE m.ref = b.id AND m.type = n.type"
+        "    AND m.priority = 0 AND m.created_at = n.created_at)))))",
         "the first report of a danger is not sent as a request with an alarm's priority");
     /* clang-format on */
 }
