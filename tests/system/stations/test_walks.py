@@ -31,8 +31,8 @@ GENERAL_PAGES = re.compile(
 # Lists of choices, and the forms of other stations.
 NOT_IN_FORCE = re.compile(r'<select.*?</select>|(本站不收|本站另有一份).*?</li>', re.DOTALL)
 TEXT_PAGE_BYTES = 400  # A page without controls must have this much to read.
-# A tile's screen has these even if it offers nothing.
-FRAME = ("nav.", "day.", "kind.", "field.search")
+# A tile's screen must have one of these controls. Its tabs and its navigation do not count.
+OFFERS = ("item.", "session.", "amenity.", "ask.", "tickets.")
 
 
 def list_example_words():
@@ -71,7 +71,7 @@ class WalkTest(StageTest):
     def check_tile(self, tile, screen, *values):
         *controls, text_bytes = values
         is_read = screen == "page" and int(text_bytes) >= TEXT_PAGE_BYTES
-        if screen == "home" or (not is_read and all(one.startswith(FRAME) for one in controls)):
+        if screen == "home" or not (is_read or any(one.startswith(OFFERS) for one in controls)):
             self.faults["%s leads to nothing" % tile] = screen
 
     def walk_kiosk(self, content):
