@@ -154,7 +154,7 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     look(head, "/setup/hours");
     submit(head, WIZARD_FORM, WIZARD_WEEK "f.night=no");
     look(head, "/setup/promises");
-    CHECK(says(head, "within 1 staffed hour") && strstr(head->html, "within 30 minutes") == NULL);
+    CHECK(says(head, "within 1 working hour") && strstr(head->html, "within 30 minutes") == NULL);
 
     /* The addresses of the former steps lead to the first one. */
     look(head, "/setup/grids");
