@@ -1,7 +1,14 @@
 /* Checks whether a load would undo a publication. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/edit_merge.h"
 #include "ctl/publishing.h"
+
+/* Colleagues may have changed other entries of the same list. */
+static bool has_edit(const json_t *copy, const struct edit *edit)
+{
+    return edit_is_order(edit) ? edit_is_in(copy, edit) : edit_is_merged(copy, edit);
+}
 
 /* The wording's copy is what is in force. */
 static size_t print_lost(const struct wording *wording, const json_t *files,
@@ -15,7 +22,7 @@ static size_t print_lost(const struct wording *wording, const json_t *files,
     json_t *edits = json_loads(publication->edits, 0, NULL);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
-        if (edit_is_in(wording->copy, &edit) == stands && edit_is_in(files, &edit) != stands) {
+        if (has_edit(wording->copy, &edit) == stands && has_edit(files, &edit) != stands) {
             char day[DATE_TEXT_SIZE];
             struct edit_words words = words_of_edit(wording, &edit);
             date_write(day_of_instant(publication->at), day);

@@ -78,15 +78,12 @@ int leftovers_count(const json_t *leftovers)
 
 static bool is_done(const struct edit *edit, enum leftover_reason reason, const json_t *copy)
 {
-    struct merge merge = {.rule = MERGE_YIELD};
     json_t *current = copy_get(copy, &edit->thing);
-    json_t *merged = edit_merge_value(&merge, edit, current);
     /* A change to a list may concern another entry than the one with the old English. */
     bool is = reason == LEFTOVER_ENGLISH
                   ? !json_is_array(current) &&
                         !str_equal(json_word(current, "en"), json_word(edit->now, "en"))
-                  : edit_is_in(copy, edit) || (!merge.has_clash && merge_is_same(merged, current));
-    json_decref(merged);
+                  : edit_is_merged(copy, edit);
     json_decref(current);
     return is;
 }

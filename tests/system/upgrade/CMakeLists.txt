@@ -36,6 +36,12 @@ foreach(release 6ec1134 9652cf89 78d5200c 110ee341)
   yizhan_long_tests(kept_timetable_${release})
 endforeach()
 
+# The first release had no publications.
+foreach(release 9652cf89 78d5200c 110ee341)
+  kept_test(kept_publications_${release} test_publications.py ${release})
+  yizhan_long_tests(kept_publications_${release})
+endforeach()
+
 function(kept_tests_on_both_engines release)
   foreach(subject ${ARGN})
     set(name kept_${subject}_${release})

@@ -45,6 +45,9 @@ static bool are_partner_keys(const char *a, const char *b)
 
 static bool needs(const struct edit *a, const struct edit *b)
 {
+    if (thing_kind(&a->thing) == CONTENT_DUTY && thing_kind(&b->thing) == CONTENT_DUTY) {
+        return true; /* Half a swap would leave a shift with nobody, or with two people. */
+    }
     if (!str_equal(a->thing.kind, b->thing.kind) || !str_equal(a->thing.id, b->thing.id)) {
         return edit_is_whole(b) && !edit_is_order(a) &&
                mentions(b->now != NULL ? a->now : a->was, b->thing.id);

@@ -1,5 +1,7 @@
 #include "core/content/diff/edit_merge.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/digest.h"
@@ -12,11 +14,14 @@ bool edit_is_of_timetable(const struct edit *edit)
                : edit_may_cancel(edit) || str_equal(edit->thing.key, "sessions");
 }
 
-/* Two new sets of weekdays are two plans, and their mixture is nobody's. Single dates merge. */
+/* Two new sets of weekdays are two plans, and their mixture is nobody's. Single dates merge,
+ * except in a rota, whose duties are cut to fit each other. */
 static bool is_rhythm(const struct edit *edit)
 {
     const json_t *list = json_array_size(edit->now) > 0 ? edit->now : edit->was;
-    return str_starts(edit->thing.key, "repeat.") && json_day(json_array_get(list, 0)) == 0;
+    return thing_kind(&edit->thing) == CONTENT_DUTY ||
+           strstr(edit->thing.key, "weekdays") != NULL ||
+           (str_starts(edit->thing.key, "repeat.") && json_day(json_array_get(list, 0)) == 0);
 }
 
 bool edit_is_of_dates(const struct edit *edit)
@@ -35,6 +40,18 @@ json_t *edit_merge_value(struct merge *merge, const struct edit *edit, const jso
     return edit_is_order(edit)                             ? merge_ids(merge, of)
            : edit->thing.key[0] == '\0' || is_rhythm(edit) ? merge_whole(merge, of)
                                                            : merge_values(merge, of);
+}
+
+bool edit_is_merged(const json_t *copy, const struct edit *edit)
+{
+    struct merge merge = {.rule = MERGE_YIELD};
+    json_t *current = copy_get(copy, &edit->thing);
+    json_t *merged = edit_merge_value(&merge, edit, current);
+    bool is = edit_is_in(copy, edit) || (!merge_is_same(edit->was, edit->now) && !merge.has_clash &&
+                                         merge_is_same(merged, current));
+    json_decref(merged);
+    json_decref(current);
+    return is;
 }
 
 /* ---- the order and sizes of tiles ---- */

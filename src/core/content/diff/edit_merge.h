@@ -12,6 +12,8 @@ json_t *edit_merge_value(struct merge *merge, const struct edit *edit, const jso
 /* Merges the edit into the copy. After EDIT_CLASHES the rule has decided the parts that clash, and
  * the other parts are applied. */
 enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *edit);
+/* Returns whether the copy has all that the edit changes, whatever else has changed around it. */
+bool edit_is_merged(const json_t *copy, const struct edit *edit);
 /* Applies the edits that have no clash, and returns the others for a person to decide. */
 json_t *edits_merge(json_t *copy, const json_t *edits);
 
