@@ -212,7 +212,9 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
         "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" PUBLICATION_IS_LIVE
         " OR needs_attention <> 0 OR op IN"
         " (SELECT op FROM publication WHERE station = ?1"
-        "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2))"
+        "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2) OR op IN"
+        " (SELECT op FROM publication WHERE station = ?1"
+        "  ORDER BY changed_at DESC, own DESC, revision DESC, op LIMIT ?2))"
         " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
         "si", station, latest));
     return list_rows(rows, arena, out);

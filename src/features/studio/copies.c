@@ -8,7 +8,8 @@
 
 /* Returns the draft's content after its edits of the usual menu are also made in the season. A part
  * in which the season differs on purpose stays. The caller owns the result. */
-static json_t *carry_to_season(const struct studio *studio, const json_t *season)
+static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
+                               const json_t *season)
 {
     const char *usual = json_word(copy_menu(studio->copy, json_word(season, "audience")), "id");
     json_t *edits = json_array();
@@ -23,7 +24,7 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *season
     }
     struct edit_outcome outcome = outcome_work_out(
         (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_YIELD, true},
-        studio->copy, edits);
+        copy, edits);
     json_t *after = json_incref(outcome.copy);
     outcome_fini(&outcome);
     json_decref(edits);
@@ -33,16 +34,17 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *season
 static void carry(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    (void)studio_step(studio, carry_to_season(studio, copy_holder(studio->copy, &deed->thing)),
-                      STEP_STRICT, doing->lang);
+    (void)studio_step(
+        studio, carry_to_season(studio, studio->copy, copy_holder(studio->copy, &deed->thing)),
+        STEP_STRICT, doing->lang);
 }
 
-static void put_season(struct maker *maker, const json_t *season)
+static void put_season(struct maker *maker, const json_t *copy, const json_t *season)
 {
     const struct studio *studio = maker->studio;
     struct thing thing = {"season", json_word(season, "id"), "", ""};
-    json_t *after = carry_to_season(studio, season);
-    json_t *lacking = edits_between(studio->features, studio->copy, after);
+    json_t *after = carry_to_season(studio, copy, season);
+    json_t *lacking = edits_between(studio->features, copy, after);
     const char **parts = arena_array(maker->arena, json_array_size(lacking) + 1, sizeof *parts);
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(lacking); i++) {
@@ -51,8 +53,11 @@ static void put_season(struct maker *maker, const json_t *season)
             parts[n++] = words_of_edit(&maker->wording, &edit).what;
         }
     }
-    if (n > 0) {
-        const char *name = json_text(json_object_get(season, "name"), maker->lang);
+    const char *name = json_text(json_object_get(season, "name"), maker->lang);
+    if (n > 0 && copy_holder(studio->copy, &thing) == NULL) {
+        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_SEASON, name),
+                       T(maker, MSG_COPIES_SEASON_PLANNED));
+    } else if (n > 0) {
         maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_SEASON, name),
                        words_of_span(&maker->wording, season));
         maker_put(maker,
@@ -64,6 +69,27 @@ static void put_season(struct maker *maker, const json_t *season)
     }
     json_decref(lacking);
     json_decref(after);
+}
+
+/* Returns the draft's content with the seasons of planned publications. The caller owns it. */
+static json_t *add_planned_seasons(const struct studio *studio)
+{
+    json_t *copy = json_copy(studio->copy);
+    for (size_t r = 0; r < studio->records_n; r++) {
+        const struct publication *one = &studio->records[r].publication;
+        bool is_planned = one->state <= PUBLICATION_PLANNED && !one->is_going_back &&
+                          one->starts_at > studio->now;
+        json_t *edits = is_planned ? json_loads(one->edits, 0, NULL) : NULL;
+        for (size_t i = 0; i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            if (thing_kind(&edit.thing) == CONTENT_SEASON && edit_is_whole(&edit) &&
+                edit.was == NULL) {
+                (void)edit_apply(copy, &edit);
+            }
+        }
+        json_decref(edits);
+    }
+    return copy;
 }
 
 /* ---- other stations ---- */
@@ -128,14 +154,15 @@ void copies_put_offers(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
     day_number start = studio->first > studio_today(studio) ? studio->first : studio_today(studio);
-    json_t *seasons = copy_list(studio->copy, "season");
+    json_t *copy = add_planned_seasons(studio), *seasons = copy_list(copy, "season");
     for (size_t i = 0; i < json_array_size(seasons); i++) {
         const json_t *season = json_array_get(seasons, i);
         if (json_day(json_object_get(season, "until")) >= start &&
             (studio->last == 0 || json_day(json_object_get(season, "from")) <= studio->last)) {
-            put_season(maker, season);
+            put_season(maker, copy, season);
         }
     }
     json_decref(seasons);
+    json_decref(copy);
     put_stations(maker);
 }

@@ -44,11 +44,16 @@ static const char *summarise(const struct wording *wording, const struct publica
         what = text_fmt(wording->arena, wording->lang, MSG_STUDIO_AND_MORE, what,
                         text_number(wording->arena, (int64_t)n));
     }
+    return what;
+}
+
+static const char *say_trouble(const struct wording *wording, const struct publication *publication)
+{
     return text_fmt(wording->arena, wording->lang,
                     publication->left_out == 0 ? MSG_LEFTOVER_TO_CHECK
                     : has_ended(publication)   ? MSG_LEFTOVER_NOT_UNDONE
                                                : MSG_LEFTOVER_NOT_DONE,
-                    publication->name, what);
+                    publication->name);
 }
 
 static bool is_concerned(const struct member *member, const struct publication *publication)
@@ -61,22 +66,39 @@ static bool is_concerned(const struct member *member, const struct publication *
 const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
                              enum lang lang, struct arena *arena)
 {
-    const struct publication *list = NULL;
-    for (size_t i = 0, n = publication_list_unfinished(store, station, arena, &list); i < n; i++) {
+    const struct publication *list = NULL, *latest = NULL;
+    int64_t count = 0;
+    for (size_t i = publication_list_unfinished(store, station, arena, &list); i-- > 0;) {
         if (is_concerned(member, &list[i])) {
-            json_t *copy = publication_read_content(store, station);
-            struct wording wording = {store_mechanisms(store), copy, lang,
-                                      day_of_instant(list[i].changed_at), arena};
-            const char *said = summarise(&wording, &list[i]);
-            json_decref(copy);
-            return said;
+            latest = &list[i];
+            count++;
         }
     }
-    return NULL;
+    if (latest == NULL) {
+        return NULL;
+    }
+    json_t *copy = publication_read_content(store, station);
+    struct wording wording = {store_mechanisms(store), copy, lang,
+                              day_of_instant(latest->changed_at), arena};
+    const char *said = text_fmt(arena, lang, MSG_LEFTOVER_REMINDER, say_trouble(&wording, latest),
+                                summarise(&wording, latest));
+    json_decref(copy);
+    return count > 1 ? text_fmt(arena, lang, MSG_LEFTOVER_MORE, said, text_number(arena, count - 1))
+                     : said;
 }
 
-void leftovers_put_links(struct maker *maker)
+bool leftovers_were_made(const struct studio *studio, const struct publication *publication)
 {
+    json_t *leftovers =
+        publication->needs_attention ? NULL : read_leftovers(studio->features, publication);
+    bool were = leftovers_count(leftovers) > 0 && leftovers_are_done(leftovers, studio->base);
+    json_decref(leftovers);
+    return were;
+}
+
+bool leftovers_put_links(struct maker *maker)
+{
+    size_t before = maker->page.n;
     for (size_t i = 0; i < maker->studio->records_n; i++) {
         const struct publication *publication = &maker->studio->records[i].publication;
         if (publication->needs_attention && is_concerned(&maker->studio->member, publication)) {
@@ -84,13 +106,15 @@ void leftovers_put_links(struct maker *maker)
                       (struct outline_part){.kind = OUTLINE_ROW,
                                             .id = FORMAT(maker, "leftover.%s", publication->id),
                                             .icon = "alert",
-                                            .label = summarise(&maker->wording, publication),
+                                            .label = say_trouble(&maker->wording, publication),
+                                            .line = summarise(&maker->wording, publication),
                                             .go = FORMAT(maker, "record/_/%s", publication->id)});
         }
     }
+    return maker->page.n > before;
 }
 
-static void take(struct doing *doing, const struct studio_deed *deed)
+static void take_undoing(struct doing *doing, const struct studio_deed *deed)
 {
     studio_take(doing->studio, deed->word, NULL);
     doing->next = STUDIO_REVIEW;
@@ -110,7 +134,11 @@ static void put_choices(struct maker *maker, const struct publication *publicati
                                                .id = "leftover-take",
                                                .label = T(maker, MSG_LEFTOVER_TAKE),
                                                .line = T(maker, MSG_LEFTOVER_TAKE_LINE),
-                                               .deed = DEED(maker, .run = take, .word = text)});
+                                               .deed = DEED(maker,
+                                                            .run = has_ended(publication)
+                                                                       ? take_undoing
+                                                                       : records_take_again,
+                                                            .word = text)});
     }
     maker_put(maker,
               (struct outline_part){.kind = OUTLINE_CHOICE,
@@ -124,6 +152,9 @@ static void put_choices(struct maker *maker, const struct publication *publicati
 
 void leftovers_put(struct maker *maker, const struct publication *publication)
 {
+    if (leftovers_were_made(maker->studio, publication)) {
+        return;
+    }
     json_t *leftovers = read_leftovers(maker->studio->features, publication);
     json_t *possible = json_array();
     if (json_array_size(leftovers) > 0) {

@@ -78,13 +78,19 @@ void timetable_put_question(struct maker *maker);
 bool timetable_ends_too_soon(const struct studio *studio, const json_t *object);
 /* Leads to the page that closes a room, if the station has one. */
 void timetable_put_close_link(struct maker *maker);
+/* Names the colleague who changed it last. A change that came from files has no known author. */
+const char *records_find_editor(struct maker *maker, const struct thing *thing);
 /* Sends an op about the publication with this id. */
 void records_send(struct studio *studio, enum op_kind kind, const char *id);
 /* Lists the changes that the publication could not make, with the ways to deal with them. */
 void leftovers_put(struct maker *maker, const struct publication *publication);
-/* Leads to each publication whose leftovers wait for this member. */
-void leftovers_put_links(struct maker *maker);
-/* Returns a sentence about the newest of those, or NULL. */
+/* Leads to each publication whose leftovers wait for this member. Returns whether any does. */
+bool leftovers_put_links(struct maker *maker);
+/* Returns whether it had leftovers, and later publications have made them all. */
+bool leftovers_were_made(const struct studio *studio, const struct publication *publication);
+/* Puts the edits in the deed's word into the draft, with the days of the page's publication. */
+void records_take_again(struct doing *doing, const struct studio_deed *deed);
+/* Returns a sentence about the newest leftovers that wait for this member, or NULL. */
 const char *leftovers_remind(struct store *store, const struct member *member, const char *station,
                              enum lang lang, struct arena *arena);
 /* Warns of each planned start or end that the draft would spoil, or that would spoil the draft. */

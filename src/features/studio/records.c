@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/edit_merge.h"
 #include "core/fleet/name.h"
 #include "features/studio/pages.h"
 
@@ -24,10 +25,36 @@ static void take_back(struct doing *doing, const struct studio_deed *deed)
     records_send(doing->studio, OP_EDIT_BACK, deed->word);
 }
 
-/* word: edits. */
-static void take(struct doing *doing, const struct studio_deed *deed)
+static const struct record *find_record(const struct studio *studio, const char *id)
 {
-    studio_take(doing->studio, deed->word, NULL);
+    for (size_t i = 0; i < studio->records_n; i++) {
+        if (str_equal(studio->records[i].publication.id, id)) {
+            return &studio->records[i];
+        }
+    }
+    return NULL;
+}
+
+static void take_with_days(struct studio *studio, const char *edits, const struct publication *from)
+{
+    studio_take(studio, edits, NULL);
+    bool has_days = studio->first != 0 || studio->last != 0;
+    /* Staff who repeat a publication after its end mean other days. */
+    if (!has_days && from->state != PUBLICATION_OVER) {
+        studio_set_days(studio, from->starts_at > studio->now ? day_of_instant(from->starts_at) : 0,
+                        from->ends_at != 0 ? day_of_instant(from->ends_at - 1) : 0);
+    }
+}
+
+void records_take_again(struct doing *doing, const struct studio_deed *deed)
+{
+    take_with_days(doing->studio, deed->word,
+                   &find_record(doing->studio, doing->place.thing.id)->publication);
+    if (doing->studio->last != 0) {
+        const char *day =
+            text_day(doing->arena, doing->lang, instant_of_day(doing->studio->last, 0));
+        studio_say(doing->studio, OUTLINE_INFO, TF(doing, MSG_STUDIO_ENDS, day));
+    }
     doing->next = STUDIO_REVIEW;
 }
 
@@ -117,6 +144,42 @@ void records_put_planned(struct maker *maker, const struct thing *object)
     }
 }
 
+/* Returns the colleague from whose draft this one has its edit of the thing, or NULL. */
+static const char *find_drafter(const struct studio *studio, const struct thing *thing)
+{
+    const char *name = NULL;
+    for (size_t i = 0; i < studio->drafts_n; i++) {
+        json_t *edits = json_loads(studio->drafts[i].edits, 0, NULL);
+        size_t at = edits_find(edits, thing);
+        struct edit edit = edit_at(edits, at);
+        if (at < json_array_size(edits) &&
+            !str_equal(studio->drafts[i].member, studio->member.id) &&
+            edit_is_merged(studio->copy, &edit)) {
+            name = studio->drafts[i].name;
+        }
+        json_decref(edits);
+    }
+    return name;
+}
+
+const char *records_find_editor(struct maker *maker, const struct thing *thing)
+{
+    const char *name = find_drafter(maker->studio, thing);
+    bool is_drafted =
+        edits_find(maker->studio->edits, thing) < json_array_size(maker->studio->edits);
+    for (size_t r = is_drafted ? 0 : maker->studio->records_n; r-- > 0;) {
+        const struct publication *publication = &maker->studio->records[r].publication;
+        json_t *edits = json_loads(publication->edits, 0, NULL);
+        for (size_t i = 0; i < json_array_size(edits); i++) {
+            struct thing theirs = edit_at(edits, i).thing;
+            theirs.key = theirs.key[0] == '\0' ? thing->key : theirs.key;
+            name = thing_equal(&theirs, thing) ? publication->name : name;
+        }
+        json_decref(edits);
+    }
+    return name != NULL ? maker_keep(maker, name) : T(maker, MSG_STUDIO_SOMEBODY);
+}
+
 /* ---- how one stands ---- */
 
 static size_t count_silent(const struct record *record)
@@ -162,6 +225,9 @@ static struct outline_part standing_of(struct maker *maker, const struct record 
     } else if (publication->state == PUBLICATION_PLANNED) {
         note.tone = OUTLINE_INFO;
         note.line = TF(maker, MSG_STUDIO_BEGINS, first);
+    } else if (leftovers_were_made(maker->studio, publication)) {
+        note.tone = OUTLINE_INFO;
+        note.line = T(maker, MSG_LEFTOVER_MADE_SINCE);
     } else if (publication->left_out > 0 && !str_equal(publication->leftovers, "[]")) {
         note.line = TF(maker, MSG_LEFTOVER_COUNT, TN(maker, publication->left_out));
     } else if (silent > 0) {
@@ -199,7 +265,7 @@ static void put_terminals(struct maker *maker, const struct record *record)
             bool is_own = str_equal(one->station, maker->studio->station),
                  is_unfit = one->kiosk[0] == '\0';
             if ((one->shown_at != 0) != has_shown ||
-                (!is_unfit && record->publication.revision == 0)) {
+                (is_unfit ? is_own : record->publication.revision == 0)) {
                 continue;
             }
             if (is_unfit) {
@@ -292,16 +358,21 @@ static void put_end(struct maker *maker, const struct publication *publication, 
 {
     bool goes_back = can_go_back(publication);
     struct outline_part end =
-        goes_back
-            ? way_back(maker, publication, edits)
-            : (struct outline_part){.icon = "redo",
-                                    .deed = DEED(maker, .run = take, .word = publication->edits)};
+        goes_back ? way_back(maker, publication, edits)
+                  : (struct outline_part){
+                        .icon = "redo",
+                        .deed = DEED(maker, .run = records_take_again, .word = publication->edits)};
     end.kind = OUTLINE_MAIN;
     end.state = maker->studio->body.len > 0 ? OUTLINE_DISABLED : OUTLINE_PLAIN;
     end.id = goes_back ? "back" : "again";
     end.label = T(maker, goes_back ? MSG_STUDIO_TAKE_BACK : MSG_STUDIO_AGAIN);
     end.is_aside = true;
-    maker_put_heading(maker, T(maker, MSG_STUDIO_WHAT));
+    maker_put_heading(maker,
+                      T(maker, publication->state == PUBLICATION_UNFIT ? MSG_LEFTOVER_HEAD_MEANT
+                                                                       : MSG_STUDIO_WHAT));
+    if (str_equal(publication->edits, "[]")) {
+        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_LEFTOVER_ABSORBED), NULL);
+    }
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (edits_tell_of(edits, &edit)) {
@@ -351,20 +422,9 @@ static json_t *edits_of(const struct mechanism *const *features,
     return edits;
 }
 
-static const struct record *record_of_place(const struct maker *maker)
-{
-    const struct studio *studio = maker->studio;
-    for (size_t i = 0; i < studio->records_n; i++) {
-        if (str_equal(studio->records[i].publication.id, maker->place.thing.id)) {
-            return &studio->records[i];
-        }
-    }
-    return NULL;
-}
-
 bool studio_make_record(struct maker *maker)
 {
-    const struct record *record = record_of_place(maker);
+    const struct record *record = find_record(maker->studio, maker->place.thing.id);
     if (record == NULL) {
         maker->page.up = STUDIO_REVIEW; /* the hub has refused it */
         return false;
@@ -377,7 +437,7 @@ bool studio_make_record(struct maker *maker)
 
 bool studio_make_back(struct maker *maker)
 {
-    const struct record *record = record_of_place(maker);
+    const struct record *record = find_record(maker->studio, maker->place.thing.id);
     maker->page.up = path_make(maker->arena, "record", &maker->place.thing, "");
     if (record == NULL || !can_go_back(&record->publication)) {
         return false;
@@ -413,8 +473,9 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     }
     struct outline_part standing = standing_of(maker, record);
     size_t n = edits_count(edits);
-    const char *what =
-        n > 0 ? words_of_edit(&maker->wording, &first).what : T(maker, MSG_STUDIO_NO_EDITS);
+    const char *what = n > 0 ? words_of_edit(&maker->wording, &first).what
+                             : T(maker, str_equal(publication->edits, "[]") ? MSG_LEFTOVER_ABSORBED
+                                                                            : MSG_STUDIO_RECORD);
     const char *state = standing.tone == OUTLINE_CAUTION && count_silent(record) > 0 &&
                                 standing.line != NULL && publication->left_out == 0
                             ? standing.line

@@ -76,29 +76,12 @@ static void decide(struct doing *doing, const struct studio_deed *deed)
     json_decref(after);
 }
 
-/* Who changed it last; of what came from files nobody knows. */
-static const char *who_changed(struct maker *maker, const struct thing *thing)
-{
-    const char *name = NULL;
-    for (size_t r = maker->studio->records_n; r-- > 0;) {
-        const struct publication *publication = &maker->studio->records[r].publication;
-        json_t *edits = json_loads(publication->edits, 0, NULL);
-        for (size_t i = 0; i < json_array_size(edits); i++) {
-            struct thing theirs = edit_at(edits, i).thing;
-            theirs.key = theirs.key[0] == '\0' ? thing->key : theirs.key;
-            name = thing_equal(&theirs, thing) ? publication->name : name;
-        }
-        json_decref(edits);
-    }
-    return name != NULL ? maker_keep(maker, name) : T(maker, MSG_STUDIO_SOMEBODY);
-}
-
 static void put_clash(struct maker *maker, size_t i)
 {
     struct edit mine = edit_at(maker->studio->clashes, i);
     json_t *now = copy_get(maker->studio->copy, &mine.thing);
     bool is_gone = edit_fit(maker->studio->copy, &mine) == EDIT_IS_GONE;
-    const char *who = who_changed(maker, &mine.thing);
+    const char *who = records_find_editor(maker, &mine.thing);
     struct edit theirs = {mine.thing, mine.was, now};
     /* Of a list, only the entries that clash are named. */
     json_t *lost = edit_merge_value(&(struct merge){.rule = MERGE_STRICT}, &mine, now);
@@ -473,6 +456,10 @@ static void put_stale_sentences(struct maker *maker)
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
+    if (studio->was_published) {
+        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_DRAFTS_OF_OTHERS_PUBLISHED),
+                       T(maker, MSG_DRAFTS_OF_OTHERS_PUBLISHED_LINE));
+    }
     if (studio->was_refused) {
         maker_put_waiting(maker);
     }
@@ -534,7 +521,7 @@ bool studio_make_review(struct maker *maker)
     maker->page.title = T(maker, MSG_STUDIO_REVIEW);
     maker->page.line = T(maker, has_edits ? MSG_STUDIO_REVIEW_LINE : MSG_STUDIO_REVIEW_EMPTY);
     maker_put_news(maker);
-    leftovers_put_links(maker);
+    bool has_leftovers = leftovers_put_links(maker);
     maker_put_problems(maker, NULL);
     put_cautions(maker);
     plans_put_conflicts(maker);
@@ -542,7 +529,8 @@ bool studio_make_review(struct maker *maker)
     timetable_put_question(maker);
     put_dangling(maker);
     put_stale_sentences(maker);
-    if (timetable_is_edited(studio)) {
+    if (timetable_is_edited(studio) ||
+        (has_leftovers && has_edits && json_array_size(studio->clashes) == 0)) {
         maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));
     }
     for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
@@ -552,11 +540,14 @@ bool studio_make_review(struct maker *maker)
         struct edit edit = edit_at(studio->edits, i);
         if (edits_tell_of(studio->edits, &edit)) {
             maker_put_edit(maker, &edit);
-            maker_put(maker,
-                      (struct outline_part){.kind = OUTLINE_BUTTON,
-                                            .id = id_of(maker, "drop", &edit.thing),
-                                            .label = T(maker, MSG_STUDIO_DROP),
-                                            .deed = DEED(maker, .run = drop, .thing = edit.thing)});
+            /* A programme's record belongs with the edits of its objects. */
+            if (thing_kind(&edit.thing) != CONTENT_ORIGIN) {
+                maker_put(maker, (struct outline_part){
+                                     .kind = OUTLINE_BUTTON,
+                                     .id = id_of(maker, "drop", &edit.thing),
+                                     .label = T(maker, MSG_STUDIO_DROP),
+                                     .deed = DEED(maker, .run = drop, .thing = edit.thing)});
+            }
             seasons_put_edits(maker, &edit);
             put_own_version(maker, &edit);
         }

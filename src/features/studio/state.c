@@ -11,6 +11,7 @@
 #include "features/publishing/forecast.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/outcome.h"
+#include "features/studio/clashes.h"
 #include "features/studio/impact.h"
 
 enum { STEPS_MOST = 200 };
@@ -113,26 +114,11 @@ static void derive(struct studio *studio)
     json_decref(faces);
 }
 
-/* One for each thing, with what was wanted last; none for a thing that was edited anew,
- * unless it is a list, in which the new edit may concern another entry. */
-static json_t *open_clashes(const json_t *unfit, const json_t *edits)
-{
-    json_t *clashes = json_array();
-    for (size_t i = 0; i < json_array_size(unfit); i++) {
-        struct edit edit = edit_at(unfit, i);
-        json_array_remove(clashes, edits_find(clashes, &edit.thing));
-        if (json_is_array(edit.now) || edits_find(edits, &edit.thing) == json_array_size(edits)) {
-            edit_append(clashes, &edit);
-        }
-    }
-    return clashes;
-}
-
 static void load(struct studio *studio, const json_t *draft)
 {
     json_t *copy = json_copy(studio->base), *unfit = edits_merge(copy, draft);
     json_t *edits = edits_between(studio->features, studio->base, copy);
-    replace(&studio->clashes, open_clashes(unfit, edits));
+    replace(&studio->clashes, clashes_list(unfit, draft));
     replace(&studio->edits, edits);
     replace(&studio->copy, copy);
     json_decref(unfit);
@@ -186,6 +172,16 @@ static const char *new_error(const struct studio *studio, const struct content_p
     return NULL;
 }
 
+/* The days and stations of a dropped draft stay for an undo, but do not pass to the next draft. */
+static void forget_old_plan(struct studio *studio)
+{
+    studio->was_published = false;
+    if (json_array_size(studio->edits) + json_array_size(studio->clashes) == 0) {
+        studio->first = studio->last = 0;
+        json_array_clear(studio->to);
+    }
+}
+
 bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, enum lang lang)
 {
     struct arena arena = {0};
@@ -203,7 +199,8 @@ bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, 
         studio_say(studio, OUTLINE_WRONG, wrong);
         json_decref(edits);
     } else {
-        json_array_extend(edits, studio->clashes);
+        clashes_add_undecided(studio->clashes, studio->copy, after, edits);
+        forget_old_plan(studio);
         studio_step_to(studio, edits);
     }
     json_decref(after);
@@ -279,6 +276,7 @@ void studio_take(struct studio *studio, const char *edits, const char *id)
 {
     json_t *taken = json_array();
     add_edits(studio->features, taken, edits);
+    forget_old_plan(studio);
     take_edits(studio, taken);
     for (size_t i = 0; id != NULL && i < studio->drafts_n; i++) {
         if (str_equal(studio->drafts[i].id, id)) {
@@ -311,6 +309,7 @@ void studio_begin_anew(struct studio *studio)
     replace(&studio->to, json_array());
     studio->step = 0;
     studio->first = studio->last = 0;
+    studio->was_published = false;
     load(studio, NULL);
 }
 
@@ -386,6 +385,9 @@ static void read_drafts(struct studio *studio, struct store *store)
         bool was_taken = json_place(studio->took, draft->id) >= 0;
         bool takes = !was_taken && draft->was_refused && studio->body.len == 0 &&
                      str_equal(draft->member, studio->member.id);
+        if (takes && !has_taken) {
+            forget_old_plan(studio);
+        }
         if (takes) {
             add_edits(studio->features, refused, draft->edits);
             take_plan(studio, draft->plan);
@@ -417,6 +419,7 @@ static void follow_content(struct studio *studio, struct store *store, bool is_n
     studio->revision = revision;
     studio->edition = read_base(studio, store) ? edition : STORE_EDITION_TORN;
     json_t *before = studio_draft(studio);
+    studio->was_published |= studio->body.len == 0 && clashes_has_published(before, studio->base);
     load(studio, before);
     json_t *after = studio_draft(studio);
     /* What is on its way is in force here before it is known whether it stays. */
@@ -555,6 +558,7 @@ void studio_open(const struct studio_world *world, const struct member *member, 
             json_t *draft = studio_draft(studio);
             add_edits(studio->features, draft, studio->drafts[i].edits);
             take_plan(studio, studio->drafts[i].plan);
+            studio->was_published |= clashes_has_published(draft, studio->base);
             studio_step_to(studio, draft);
             studio->is_unkept = true;
         }

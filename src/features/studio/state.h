@@ -37,6 +37,7 @@ struct studio {
     size_t step;     /* which of them it is now */
     json_t *took;    /* ids of other drafts that went into it, while they are stored */
     bool is_unkept;
+    bool was_published; /* Some of its edits have been published from another draft. */
 
     struct arena derived; /* of copy: */
     struct content_problems problems[LANG_COUNT];

@@ -301,27 +301,34 @@ struct studio_next studio_answered(struct studio *studio, enum status status,
     return next;
 }
 
+static const char *join_reminders(const char *own, const char *left, enum lang lang,
+                                  struct arena *arena)
+{
+    return left != NULL ? text_fmt(arena, lang, MSG_LEFTOVER_AFTER_OWN, own, left) : own;
+}
+
 const char *studio_reminder(struct store *store, const struct member *member, const char *station,
                             enum lang lang, struct arena *arena)
 {
     const struct unpublished *drafts = NULL;
-    const char *said = leftovers_remind(store, member, station, lang, arena);
-    if (said != NULL) {
-        return said;
-    }
+    const char *left = leftovers_remind(store, member, station, lang, arena), *said = NULL;
     for (size_t i = unpublished_list(store, station, arena, &drafts); i-- > 0;) {
         const struct unpublished *draft = &drafts[i];
         bool is_here = draft->kiosk[0] == '\0';
         if (is_here && str_equal(draft->member, member->id)) {
-            return text_get(lang,
-                            draft->was_refused ? MSG_STUDIO_OWN_REFUSED : MSG_STUDIO_OWN_DRAFT);
+            said =
+                text_get(lang, draft->was_refused ? MSG_STUDIO_OWN_REFUSED : MSG_STUDIO_OWN_DRAFT);
+            return join_reminders(said, left, lang, arena);
         }
         said = text_fmt(arena, lang, MSG_STUDIO_DRAFT_OF, draft->name,
                         is_here ? text_get(lang, MSG_STUDIO_HERE)
                                 : kiosk_name(store, arena, lang, draft->kiosk));
     }
     const char *retired = unpublished_find_lost(store, station, member->id, arena);
-    return retired != NULL ? text_fmt(arena, lang, MSG_DRAFTS_OF_OTHERS_LOST,
-                                      kiosk_name(store, arena, lang, retired))
-                           : said;
+    if (retired != NULL) {
+        said = text_fmt(arena, lang, MSG_DRAFTS_OF_OTHERS_LOST,
+                        kiosk_name(store, arena, lang, retired));
+        return join_reminders(said, left, lang, arena);
+    }
+    return left != NULL ? left : said;
 }

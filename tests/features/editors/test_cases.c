@@ -223,6 +223,86 @@ static void test_draft_of_a_manager(struct office *office)
     CHECK(editor_reads(&office->head, "借梯子"));
 }
 
+static void test_leftover_keeps_its_last_day(struct office *office)
+{
+    struct editor *li = &office->officer;
+    editor_do(li,
+              "@tiles/menu/resident/report rename =本周停 review first tomorrow last week publish");
+    const char *record = arena_printf(&office->arena, "@%s", li->path);
+    editor_do(&office->head, "@tiles/menu/resident/report rename =报修 review publish");
+    pass_days(office, 1);
+    CHECK(editor_reads(li, "本来要改的") && !editor_reads(li, "在那里用不上"));
+    editor_do(li, "leftover-take");
+    CHECK(strstr(remind(office, li), "您的改动还没发布") && strstr(remind(office, li), "本周停"));
+    editor_do(li, "publish");
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "本周停");
+    editor_do(li, record);
+    CHECK(editor_reads(li, "后来都改好了") && !editor_reads(li, "这些没有改成"));
+    pass_days(office, 7);
+    CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "报修");
+}
+
+static void test_two_drafts_of_one_name(struct office *office)
+{
+    struct editor *li = &office->officer, *wang = &office->head;
+    editor_do(li, "@tiles/menu/resident/report rename =李写的");
+    editor_do(wang, "@tiles/menu/resident/report rename =王写的 review take.li");
+    editor_close(wang);
+    editor_open(wang, &office->world, &office->clerks[1], AT_HUB);
+    editor_do(wang, "@tiles/menu/resident/request rename =办事 review");
+    CHECK(editor_reads(wang, "王写的") && editor_reads(wang, "李写的"));
+    CHECK(editor_reads(wang, arena_printf(&office->arena, "用%s的", li->clerk->member.name)));
+    editor_do(wang, "theirs.* last week publish @review");
+    CHECK(!editor_reads(wang, "已经有人发布了"));
+    editor_do(li, "@review");
+    CHECK(editor_reads(li, "已经有人发布了"));
+    pass_days(office, 7);
+}
+
+static void test_plan_of_a_dropped_draft(struct office *office)
+{
+    struct editor *chief = &office->chief;
+    editor_do(chief,
+              "@tiles/menu/resident/report rename =甲 review where all last week drop-all undo");
+    CHECK(editor_reads(chief, "所有驿站") && !editor_reads(chief, "一直有效"));
+    editor_do(chief, "drop-all @tiles/menu/resident/report rename =乙 review");
+    CHECK(!editor_reads(chief, "所有驿站") && editor_reads(chief, "一直有效"));
+    editor_do(chief, "drop-all");
+}
+
+#define LONG_TEXT                                                                                  \
+    "请带好身份证和户口簿到一楼来办理，家里人也可以代办，不收任何费用，有不清楚的请先问一问，时间是"
+
+static void test_clash_late_in_a_text(struct office *office)
+{
+    struct editor *li = &office->officer;
+    editor_do(li, "@key/notice/water/_/body =" LONG_TEXT "周一早上");
+    (void)office_publish(office, li);
+    editor_do(li, "@key/notice/water/_/body =" LONG_TEXT "周二中午");
+    editor_do(&office->head, "@key/notice/water/_/body =" LONG_TEXT "周三晚上");
+    reword(office, li, "grids", 0, LONG_TEXT "月初");
+    reword(office, &office->head, "grids", 0, LONG_TEXT "月底");
+    (void)office_publish(office, &office->head);
+    editor_do(li, "@review");
+    CHECK(editor_reads(li, "周二中午") && editor_reads(li, "周三晚上"));
+    CHECK(editor_reads(li, "时间是月初") && editor_reads(li, "时间是月底"));
+    editor_do(li, "drop-all");
+}
+
+static void test_old_plan_of_a_season(struct office *office)
+{
+    struct editor *li = &office->officer, *wang = &office->head;
+    editor_do(wang, "@tiles/menu/elder tile.book @seasons ready.3 @review first tomorrow publish");
+    editor_do(li, "@tiles/menu/elder/fair hide always review");
+    CHECK(editor_reads(li, "还没到生效的日子") && !editor_can(li, "also-season.*"));
+    for (int i = 0; i < 21; i++) {
+        editor_do(li, arena_printf(&office->arena,
+                                   "@tiles/menu/elder/book rename =第%d review publish", i));
+    }
+    pass_days(office, 1);
+    CHECK(editor_reads(wang, "夏季") && editor_can(wang, "back"));
+}
+
 int main(void)
 {
     struct office office;
@@ -236,6 +316,11 @@ int main(void)
     test_review_knows_plans(&office);
     test_seasons(&office);
     test_correction_follows_a_notice(&office);
+    test_leftover_keeps_its_last_day(&office);
+    test_two_drafts_of_one_name(&office);
+    test_plan_of_a_dropped_draft(&office);
+    test_clash_late_in_a_text(&office);
+    test_old_plan_of_a_season(&office);
     test_draft_of_a_manager(&office);
     editor_close(&at_kiosk);
     office_close(&office);

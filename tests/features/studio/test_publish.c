@@ -208,7 +208,7 @@ static void test_planned_in_vain(void)
     station_wait(&scene.world, 1);
     station_settle(&scene.world);
     str_copy(li->path, sizeof li->path, record);
-    CHECK(editor_reads(li, "用不上") && editor_reads(li, "明天的"));
+    CHECK(editor_reads(li, "没有改成") && editor_reads(li, "明天的"));
     free(record);
     end(&scene);
 }

@@ -223,6 +223,11 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
     bool is_flag = slot.rule->type == VALUE_FLAG;
     const char *from = was != NULL && !is_flag ? say_value(&in, slot, was) : "";
     const char *to = now != NULL || is_flag ? say_value(&in, slot, now) : "";
+    if ((slot.rule->type == VALUE_TEXT || slot.rule->type == VALUE_BODY) && was != NULL &&
+        now != NULL) {
+        from = words_quote_change(&in, was, now);
+        to = words_quote_change(&in, now, was);
+    }
     if (from == NULL || to == NULL || str_equal(from, to)) {
         return SAY(wording, MSG_EDIT_OTHERWISE, label);
     }

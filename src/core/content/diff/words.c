@@ -36,6 +36,27 @@ const char *words_brief(const struct wording *wording, const char *text, size_t 
     return end == len ? line : arena_printf(wording->arena, "%s…", line);
 }
 
+const char *words_quote_change(const struct wording *wording, const json_t *text,
+                               const json_t *other)
+{
+    enum { QUOTED = 40, CONTEXT = 12 };
+    const char *words = json_text(text, wording->lang), *others = json_text(other, wording->lang);
+    size_t len = strlen(words), same = 0, start = 0, bytes = 0;
+    for (size_t at = 0; at < len; at += bytes, same++) {
+        (void)utf8_next(words + at, len - at, &bytes);
+        if (strncmp(words + at, others + at, bytes) != 0) {
+            break;
+        }
+    }
+    if (same < QUOTED - CONTEXT || str_equal(words, others)) {
+        return words_brief(wording, words, QUOTED);
+    }
+    for (; same > CONTEXT; same--, start += bytes) {
+        (void)utf8_next(words + start, len - start, &bytes);
+    }
+    return arena_printf(wording->arena, "…%s", words_brief(wording, words + start, QUOTED));
+}
+
 static const char *name_of(const struct wording *wording, const json_t *object, const char *key)
 {
     const char *name = json_text(json_object_get(object, key), wording->lang);
@@ -360,6 +381,11 @@ static const char *words_of_key(const struct wording *wording, const struct edit
     bool was_so = json_equal(edit->was, edit->now); /* by another publication */
     const char *was = words_of_value(&in, thing, edit->was);
     const char *now = words_of_value(&in, thing, edit->now);
+    if ((key.type == VALUE_TEXT || key.type == VALUE_BODY) && edit->was != NULL &&
+        edit->now != NULL) {
+        was = words_quote_change(&in, edit->was, edit->now);
+        now = words_quote_change(&in, edit->now, edit->was);
+    }
     bool is_switch = was_so || key.type == VALUE_FLAG || str_equal(key.name, "size");
     const char *set = edit->was == NULL || is_switch ? SAY(wording, MSG_EDIT_SET_NEW, label, now)
                       : edit->now == NULL            ? SAY(wording, MSG_EDIT_TAKEN, label, was)

@@ -17,6 +17,9 @@ struct wording {
 const char *words_of_day(const struct wording *wording, day_number day);
 /* The text on one line, cut to so many characters. */
 const char *words_brief(const struct wording *wording, const char *text, size_t most);
+/* Quotes a text briefly, from just before the place where it differs from the other one. */
+const char *words_quote_change(const struct wording *wording, const json_t *text,
+                               const json_t *other);
 /* From its `from` until its `until`; "" where it has neither. */
 const char *words_of_span(const struct wording *wording, const json_t *object);
 /* Of an object, whether the copy has it or not: "Home for riders", "Notice “…”". */
