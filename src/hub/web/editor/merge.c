@@ -1,6 +1,8 @@
 /* Brings a form up to date when its object has changed since the form was opened. */
 #include "base/str.h"
+#include "core/content/diff/describe.h"
 #include "core/content/diff/edit_merge.h"
+#include "features/studio/draft_content.h"
 #include "hub/web/editor/sheet.h"
 
 static void refill(struct sheet *sheet, const char *path, const struct rule *rule,
@@ -18,9 +20,18 @@ static void refill(struct sheet *sheet, const char *path, const struct rule *rul
     sheet_fill_key(sheet, sheet->values, path, rule, value);
 }
 
-static const char *say_conflict(const struct sheet *sheet, const struct rule *rule,
-                                const json_t *theirs)
+static const char *say_conflict(const struct sheet *sheet, const struct shape *shape,
+                                const struct rule *rule, const json_t *seen, const json_t *theirs)
 {
+    if (rule->type == VALUE_LIST) {
+        struct wording wording = {store_mechanisms(sheet->store),
+                                  studio_draft_content(sheet->studio).copy, sheet->lang,
+                                  sheet->today, sheet->arena};
+        return text_fmt(sheet->arena, sheet->lang, MSG_DRAFTS_OF_OTHERS_IN_FORM,
+                        describe_edit(&wording,
+                                      &(struct editable_key){.shape = shape, .rule = rule},
+                                      &(struct edit){{"", "", "", rule->key}, seen, theirs}));
+    }
     enum control control = sheet_control(rule);
     bool has_words = control == CONTROL_TEXT || control == CONTROL_TYPED;
     const char *words = has_words ? sheet_spell(sheet, rule, theirs) : "";
@@ -68,7 +79,8 @@ static void merge_level(struct sheet *sheet, const struct sheet *unread, struct 
             merge_level(sheet, unread, sheet_inner(sheet, level, rule), key);
         } else if (!is_read || !merge_key(sheet, path, rule,
                                           (struct merge_versions){seen, key.mine, key.theirs})) {
-            sheet_add_problem(sheet, path, say_conflict(sheet, rule, key.theirs));
+            sheet_add_problem(sheet, path,
+                              say_conflict(sheet, level.shape, rule, seen, key.theirs));
         }
     }
 }

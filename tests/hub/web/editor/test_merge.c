@@ -61,14 +61,20 @@ static void test_removed_entries_stay_removed(void)
     check_questions("A(yz)B()");
     check_key("request", "R", "line", "\"M\"");
 
-    /* If both have changed the list, the second is told before anything is published. */
+    /* Changes to different entries both hold. */
     open_both("request", "R");
     send_form(&first, "do=remove:fields.1");
     change(&first, "do=publish");
-    send_form(&second, "do=publish|f.fields.0.label=D");
-    CHECK(says(&second, text_get(LANG_ZH, MSG_EDITOR_CHANGED_MEANWHILE)));
-    CHECK_STR(field(&second, "f.fields.0.label"), "D");
-    check_questions("A(yz)");
+    change(&second, "do=publish|f.fields.0.label=D");
+    check_questions("D(yz)");
+
+    /* If both have changed one entry, the second reads the first one's words before she decides. */
+    open_both("request", "R");
+    change(&first, "do=publish|f.fields.0.label=E");
+    send_form(&second, "do=publish|f.fields.0.label=F");
+    CHECK(says(&second, "从“D”改为“E”"));
+    CHECK_STR(field(&second, "f.fields.0.label"), "F");
+    check_questions("E(yz)");
 }
 
 static void test_removed_ticks_and_texts_stay_removed(void)
