@@ -74,8 +74,8 @@ static enum status submit_in_batch(struct store *store, enum op_kind kind, const
     if (!store_hub_takes(store, op_kind_word(kind))) {
         return ERR_VERSION;
     }
-    if (strlen(body) > OP_BODY_MAX &&
-        (op_is_of_kiosks(store, kind) || op_is_of_staff(store, kind))) {
+    size_t most = kind == OP_EDIT && is_hub(store) ? 2 * OP_BODY_MAX : OP_BODY_MAX;
+    if (strlen(body) > most && (op_is_of_kiosks(store, kind) || op_is_of_staff(store, kind))) {
         return ERR_LIMIT;
     }
     if (envelope != NULL && envelope->box_len > ENVELOPE_BOX_MAX) {

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "features/studio/objects_private.h"
+#include "features/studio/pages.h"
 
 enum { OBSTACLES_MAX = 20 };
 
@@ -37,6 +38,11 @@ static const char *refuse_edit(const struct studio *studio, const json_t *after,
 const json_t *objects_content(const struct studio *studio)
 {
     return studio->copy;
+}
+
+json_t *objects_read_lasting_content(const struct studio *studio)
+{
+    return plans_foresee(studio, 0, 0);
 }
 
 bool objects_has_draft(const struct studio *studio)

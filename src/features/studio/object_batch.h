@@ -8,6 +8,8 @@
 /* The content with the draft (core/content/diff/copy.h). It is valid until the draft changes. */
 const json_t *objects_content(const struct studio *studio);
 bool objects_has_draft(const struct studio *studio);
+/* The same after the ends of all dated publications. The caller owns it. */
+json_t *objects_read_lasting_content(const struct studio *studio);
 /* The content without the draft. */
 const json_t *objects_published_content(const struct studio *studio);
 /* Says what objects_affected would say if this copy were the draft, and changes nothing. */

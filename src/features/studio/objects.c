@@ -213,16 +213,17 @@ const char *objects_refuse_size(const struct studio *studio, const json_t *after
 {
     enum { CHARACTER_BYTES = 3, ROUNDED_TO = 50 };
     size_t bytes = edits_measure(studio->features, edits);
-    if (bytes <= EDITS_BYTES_MAX || bytes <= edits_measure(studio->features, studio->edits)) {
+    if (bytes <= edits_limit(edits) || bytes <= edits_measure(studio->features, studio->edits)) {
         return NULL;
     }
     json_t *step = edits_between(studio->features, studio->copy, after);
     size_t own = edits_measure(studio->features, step);
     json_decref(step);
-    if (own <= EDITS_BYTES_MAX) {
+    if (own <= edits_limit(edits)) {
         return text_get(lang, MSG_OBJECTS_DRAFT_FULL);
     }
-    size_t characters = ((own - EDITS_BYTES_MAX) / CHARACTER_BYTES / ROUNDED_TO + 1) * ROUNDED_TO;
+    size_t characters =
+        ((own - edits_limit(edits)) / CHARACTER_BYTES / ROUNDED_TO + 1) * ROUNDED_TO;
     return text_fmt(arena, lang, MSG_OBJECTS_TOO_LONG, text_number(arena, (int64_t)characters));
 }
 

@@ -342,7 +342,8 @@ static void publish(struct doing *doing, const struct studio_deed *deed)
     (void)deed;
     studio_put_plan(studio, body);
     char *text = json_dumps(body, JSON_COMPACT);
-    if (strlen(text) < STUDIO_BODY_SIZE) {
+    size_t more = studio->is_at_kiosk ? 0 : edits_limit(studio->edits) - EDITS_BYTES_MAX;
+    if (strlen(text) < STUDIO_BODY_SIZE + more) {
         studio->sending = OP_EDIT;
         buf_puts(&studio->body, text);
     } else {

@@ -188,7 +188,7 @@ bool studio_step(struct studio *studio, json_t *after, enum step_manner manner, 
     json_t *edits = edits_between(studio->features, studio->base, after);
     size_t bytes = edits_measure(studio->features, edits);
     const char *wrong = NULL;
-    if (bytes > EDITS_BYTES_MAX && bytes > edits_measure(studio->features, studio->edits)) {
+    if (bytes > edits_limit(edits) && bytes > edits_measure(studio->features, studio->edits)) {
         wrong = text_get(lang, MSG_STUDIO_TOO_MUCH);
     } else if (manner == STEP_STRICT) {
         struct content_problems problems =

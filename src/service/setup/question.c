@@ -319,20 +319,6 @@ const char *question_write(const struct question *question, json_t *object)
     return types[question->type].write(find_slot(question, object), typed);
 }
 
-void question_copy(const struct question *question, const json_t *from, json_t *to)
-{
-    const struct slot source = find_slot(question, from), target = find_slot(question, to);
-    bool is_sentence =
-        question->example->section->kind == CONTENT_SERVICE && question->type == QUESTION_HOURS;
-    const char *others = is_sentence ? "when" : types[question->type].other_keys;
-    for (const char *key = source.key; key != NULL && source.holder != NULL;
-         key = key_list_next(&others, source.arena)) {
-        json_object_del(target.holder, key);
-        json_object_set_new(target.holder, key,
-                            json_deep_copy(json_object_get(source.holder, key)));
-    }
-}
-
 const char *question_say(const struct question *question, const json_t *object)
 {
     const struct slot slot = find_slot(question, object);

@@ -49,7 +49,6 @@ json_t *question_find_value(const json_t *object, const char *path, struct arena
 const char *question_read(const struct question *question, const json_t *object, enum lang lang);
 /* Changes the object in place. Returns what is wrong with the answer, or NULL. */
 const char *question_write(const struct question *question, json_t *object);
-void question_copy(const struct question *question, const json_t *from, json_t *to);
 /* The object's answer in words, or "". */
 const char *question_say(const struct question *question, const json_t *object);
 

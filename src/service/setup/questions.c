@@ -311,18 +311,6 @@ bool questions_fill(struct questions *questions, json_t *content)
     return true;
 }
 
-void questions_carry(const struct questions *questions, const json_t *from, json_t *to)
-{
-    json_t *before = json_copy(to);
-    for (size_t i = 0; i < questions->n; i++) {
-        const struct question *question = &questions->all[i];
-        json_t *object = json_deep_copy(find_object(to, question->example));
-        question_copy(question, find_object(from, question->example), object);
-        store_object(to, question->example, object);
-    }
-    spread_answers(questions, before, to);
-}
-
 /* ---- the summary ---- */
 
 static const char *say_answer(const struct question *question, const json_t *content)

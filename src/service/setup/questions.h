@@ -27,8 +27,6 @@ bool questions_check(struct questions *questions);
 /* Writes the answers, and what follows from them. After false the content is unchanged, and some
  * questions have a problem. */
 bool questions_fill(struct questions *questions, json_t *content);
-/* Copies a station's facts into another edition of the same objects. */
-void questions_carry(const struct questions *questions, const json_t *from, json_t *to);
 /* The facts on one line, or the programme's own line if it has none. If `content` is NULL, they are
  * taken from the answers given so far. */
 const char *questions_summarise(const struct questions *questions, const json_t *content);

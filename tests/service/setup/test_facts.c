@@ -255,8 +255,6 @@ static size_t try_programme(const struct programme *programme)
     if (questions.n > 0) {
         check_adopted(content, &questions, 1);
     }
-    questions_carry(&questions, content, edition);
-    CHECK_STR(json_equal(edition, content) ? "" : programme->key, "");
     json_decref(edition);
     json_decref(content);
     return questions.n;

@@ -54,7 +54,8 @@ static size_t turn(enum direction direction, const char *key)
     for (const struct content_problem *one = problems.all; problems.errors-- > 0; one++) {
         check_fail("%s: %s/%s %s: %s", key, one->kind, one->id, one->path, one->text);
     }
-    if (!edits_are_daily(mechanisms, edits) || edits_measure(mechanisms, edits) > EDITS_BYTES_MAX) {
+    if (!edits_are_daily(mechanisms, edits) ||
+        edits_measure(mechanisms, edits) > edits_limit(edits)) {
         check_fail("%s cannot be published, with %zu bytes", key, edits_measure(mechanisms, edits));
     }
     CHECK_STR(runs(key) == (direction == START) ? "" : key, "");
@@ -98,7 +99,7 @@ static void stop_dependants_if_too_many(const char *key)
     struct adoption adoption = begin(content);
     struct addition change = stopping_stop(&adoption, key, "Li");
     json_t *edits = edits_between(mechanisms, content, change.content);
-    bool is_too_much = edits_measure(mechanisms, edits) > EDITS_BYTES_MAX;
+    bool is_too_much = edits_measure(mechanisms, edits) > edits_limit(edits);
     for (size_t i = 0; is_too_much && i < json_array_size(edits); i++) {
         const char *other = json_word(edit_at(edits, i).now, "programme");
         if (!str_equal(other, key) && runs(other)) {

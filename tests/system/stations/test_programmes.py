@@ -4,7 +4,10 @@ With YIZHAN_SHOTS=DIR the browser's test leaves pictures there.
 """
 
 import os
+import pathlib
+import shutil
 import sys
+import types
 import unittest
 from unittest import mock
 
@@ -166,6 +169,26 @@ class OpenWork(StationTest):
         self.client = self.manager.client
         self.start("series.micro-class")
         self.assertEqual(self.read_objects(), wanted)
+
+    def test_the_largest_programme_returns_without_a_dated_change(self):
+        own = stations.start_empty_hub(self.stage)
+        folder = pathlib.Path(self.stage.folder, "example")
+        shutil.copytree(stations.TESTS.parent / "kiosk-config", folder)
+        self.hub, self.own = own.hub, types.SimpleNamespace(id="demo")
+        self.hub.ctl("load", str(folder))
+        self.manager = Manager(own.hub, (own.badge, own.pin), "demo")
+        self.client = self.manager.client
+        before = self.read_objects()
+        line = before["page/offers"]["line"]["zh"]
+        for path in folder.glob("demo/*.yaml"):
+            path.write_text(path.read_text().replace(line, "本周暂停"))
+        self.hub.ctl("load", str(folder), "--until", "2027-03-01")
+        self.assertEqual(self.read_objects()["page/offers"]["line"]["zh"], "本周暂停")
+        self.stop("pages.offers")
+        self.assertNotIn("page/offers", self.read_objects())
+        self.start("pages.offers")
+        self.assertEqual(self.read_objects()["page/offers"], before["page/offers"])
+        self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
 
 
 class InBrowser(PageTest):

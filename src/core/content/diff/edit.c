@@ -308,6 +308,18 @@ json_t *edits_shorten(const struct mechanism *const *features, const json_t *edi
     return shortened;
 }
 
+size_t edits_limit(const json_t *edits)
+{
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_kind(&edit.thing) == CONTENT_ORIGIN &&
+            (str_equal(edit.thing.key, "kept") || json_object_get(edit.now, "kept") != NULL)) {
+            return (size_t)2 * EDITS_BYTES_MAX;
+        }
+    }
+    return EDITS_BYTES_MAX;
+}
+
 size_t edits_measure(const struct mechanism *const *features, const json_t *edits)
 {
     json_t *shortened = edits_shorten(features, edits);

@@ -41,6 +41,9 @@ bool edit_is_order(const struct edit *edit);
  * `was` are replaced by their digests, which is enough to tell whether an edit still fits. */
 json_t *edits_shorten(const struct mechanism *const *features, const json_t *edits);
 bool edit_is_shortened(const struct edit *edit);
+/* Returns how many bytes these edits may have. Stopping or restarting a programme may take more
+ * than EDITS_BYTES_MAX, because only the hub does that, and its ops travel in no message. */
+size_t edits_limit(const json_t *edits);
 /* The number of bytes that edits_shorten leaves. */
 size_t edits_measure(const struct mechanism *const *features, const json_t *edits);
 /* Whose it is: a station's id, "" what counts for all. NULL: its object is not in the copy. */

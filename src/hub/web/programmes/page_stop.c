@@ -91,7 +91,7 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     }
     json_t *edits = edits_between(page->examples.features, page->adoption.content, after);
     enum reason reason = live_guard_judge(turn->store, edits, html.now);
-    bool is_too_much = edits_measure(page->examples.features, edits) > EDITS_BYTES_MAX &&
+    bool is_too_much = edits_measure(page->examples.features, edits) > edits_limit(edits) &&
                        programme_put_others(page, &html, after, MSG_PROGRAMMES_STOP_FIRST);
     if (reason != REASON_NONE) {
         html_notice(&html, "bad", html_say_word(&html, "reason", reason_word(reason)));
@@ -102,6 +102,33 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     return frame_end(turn, &html);
 }
 
+/* A change that was published only until some day must not return for good with a restart. So the
+ * records keep the values that will follow it. */
+static void keep_lasting_values(const struct programme_page *page, json_t *after)
+{
+    json_t *lasting = objects_read_lasting_content(page->place.sitting->studio);
+    json_t *ends = edits_between(page->examples.features, page->adoption.content, lasting);
+    json_t *content = json_copy((json_t *)page->adoption.content);
+    bool has_changed = false;
+    for (size_t i = 0; i < json_array_size(ends); i++) {
+        struct edit edit = edit_at(ends, i);
+        if (edit.thing.key[0] != '\0' && copy_holder(after, &edit.thing) == NULL) {
+            has_changed |= edit_apply(content, &edit);
+        }
+    }
+    if (has_changed) {
+        struct adoption adoption;
+        adoption_begin(&adoption, page->adoption.examples, page->adoption.station, content);
+        struct addition change = stopping_stop(&adoption, page->key, page->turn->member.name);
+        json_object_clear(after);
+        json_object_update(after, change.content);
+        addition_fini(&change);
+    }
+    json_decref(content);
+    json_decref(ends);
+    json_decref(lasting);
+}
+
 enum counter_next programme_handle_stop(const struct programme_page *page)
 {
     struct turn *turn = page->turn;
@@ -109,6 +136,7 @@ enum counter_next programme_handle_stop(const struct programme_page *page)
         return show(page, NULL);
     }
     struct addition change = stopping_stop(&page->adoption, page->key, turn->member.name);
+    keep_lasting_values(page, change.content);
     bool is_done =
         programme_is_confirmed(page, programme_stamp_change(page, change.content)) &&
         objects_put_batch(page->place.sitting->studio, change.content, turn->lang, turn->arena);
