@@ -297,7 +297,8 @@ size_t unpublished_list(struct store *store, const char *station, struct arena *
     for (size_t i = 0; i < n; i++) {
         struct member member;
         bool is_known = member_find(store, list[i].member, &member);
-        list[i].is_orphan = !is_known || !publication_may(store, &member, station);
+        list[i].is_orphan =
+            !is_known || !member.is_active || !publication_may(store, &member, station);
         list[i].name = is_known ? arena_strdup(arena, member.name) : list[i].member;
     }
     *out = list;

@@ -303,6 +303,17 @@ static void test_old_plan_of_a_season(struct office *office)
     CHECK(editor_reads(wang, "夏季") && editor_can(wang, "back"));
 }
 
+static void test_draft_of_a_leaver(struct office *office)
+{
+    editor_do(&office->officer, "@tiles/menu/resident/report rename =走之前");
+    hire_end(&office->world, "li");
+    editor_do(&office->head, "@review take.li");
+    CHECK(editor_reads(&office->head, "走之前"));
+    editor_do(&office->head, "drop-all");
+    CHECK(!editor_can(&office->head, "take.li"));
+    pass_days(office, 0);
+}
+
 int main(void)
 {
     struct office office;
@@ -322,6 +333,7 @@ int main(void)
     test_clash_late_in_a_text(&office);
     test_old_plan_of_a_season(&office);
     test_draft_of_a_manager(&office);
+    test_draft_of_a_leaver(&office);
     editor_close(&at_kiosk);
     office_close(&office);
     return check_done();
