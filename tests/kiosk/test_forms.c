@@ -160,14 +160,15 @@ static void test_times_that_do_not_count(const struct world *world)
 static void test_holidays_are_not_offered(void)
 {
     day_number tuesday = day_of_instant(WORLD_NOW), saturday = tuesday + 4, days[FIELD_DAYS_MAX];
-    const struct calendar calendar = {
-        .holidays = &saturday, .holidays_len = 1, .known_until = tuesday + 99};
+    const struct catalogue catalogue = {
+        .calendar = {.holidays = &saturday, .holidays_len = 1, .known_until = tuesday + 99}};
     struct field field = {.max = 2, .days = {.weekday_mask = 1 << 1 | 1 << 5}};
-    CHECK_INT(field_offer_halfdays(&field, &calendar, november(24, 9 * HOUR_S)), 2 | 3 << 14);
+    CHECK_INT(field_offer_halfdays(&field, &catalogue, "demo", november(24, 9 * HOUR_S)),
+              2 | 3 << 14);
     field.max = 1;
-    CHECK_INT(field_offer_halfdays(&field, &calendar, WORLD_NOW), 3 << 14);
+    CHECK_INT(field_offer_halfdays(&field, &catalogue, "demo", WORLD_NOW), 3 << 14);
     field.max = 11;
-    CHECK_INT(field_list_days(&field, &calendar, tuesday, days), 3);
+    CHECK_INT(field_list_days(&field, &catalogue, "demo", tuesday, days), 3);
     CHECK_INT(days[2], tuesday + 11);
 }
 
@@ -370,14 +371,16 @@ static void test_times_follow_the_contact(struct world *world)
 {
     static const char *const forms[] = {"small-help",  "mediation", "heart-talk",
                                         "appointment", "key-keep",  "child-mind"};
-    const struct calendar *calendar = &world->app.setup.catalogue->calendar;
+    const struct catalogue *catalogue = world->app.setup.catalogue;
     for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
         const struct field *field = kind_of(world, forms[i])->fields;
         while (field->kind != FIELD_HALFDAYS) {
             field++;
         }
-        uint64_t on_tuesday = field_offer_halfdays(field, calendar, november(24, 7 * HOUR_S));
-        uint64_t on_friday = field_offer_halfdays(field, calendar, november(27, 7 * HOUR_S));
+        uint64_t on_tuesday =
+            field_offer_halfdays(field, catalogue, "demo", november(24, 7 * HOUR_S));
+        uint64_t on_friday =
+            field_offer_halfdays(field, catalogue, "demo", november(27, 7 * HOUR_S));
         CHECK(on_tuesday != 0 && (on_tuesday & 0xF) == 0);
         CHECK(on_friday != 0 && (on_friday & 0xFF) == 0);
     }

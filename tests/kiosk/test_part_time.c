@@ -8,6 +8,8 @@
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/world.h"
+#include "service/intent/field_limits.h"
+#include "service/public/switch.h"
 #include "support/check.h"
 
 #define CONTENT "tests/support/station"
@@ -70,6 +72,13 @@ static void check_help(struct world *world, bool is_staffed)
     CHECK_INT(shows(world, "请马上打 119、120 或 110"), !is_staffed);
 }
 
+/* The last card of every page has the hours too. */
+static bool answers_with_hours(const struct phone *phone)
+{
+    const char *hours = strstr(phone->body, "6:00–22:00");
+    return hours != NULL && strstr(hours + 1, "6:00–22:00") != NULL;
+}
+
 static void check_search(struct world *world)
 {
     static const char *const questions[] = {"几点开门", "你们几点关门", "jidiankaimen",
@@ -82,6 +91,14 @@ static void check_search(struct world *world)
     }
     CHECK(world_tap(world, "#found.function.hours"));
     CHECK(shows(world, "周一、三、五 10:00–14:00"));
+    struct phone phone;
+    CHECK_INT(public_switch_set(world->store, true), OK);
+    phone_open(&phone, world->reader, NULL, NULL);
+    phone_get(&phone, "/S/demo/services?q=几点开门");
+    CHECK(answers_with_hours(&phone));
+    phone_get(&phone, "/S/demo/services?q=理发");
+    CHECK(phone_shows(&phone, "services/service/haircut") && !answers_with_hours(&phone));
+    phone_close(&phone);
 }
 
 static void visit(enum weekday weekday)
@@ -104,10 +121,57 @@ static void visit(enum weekday weekday)
     world_close(&world);
 }
 
+static void test_days_on_offer(struct world *world)
+{
+    world_publish_changed(world, CONTENT, "station", "demo",
+                          "{\"week\":{\"mon\":" KEPT
+                          ",\"thu\":{\"open\":\"6-22\",\"staffed\":\"14-17\"},"
+                          "\"sat\":{\"open\":\"6-22\",\"staffed\":\"9-12:30\"}}}");
+    const struct catalogue *catalogue = world->app.setup.catalogue;
+    day_number tuesday = day_of_instant(WORLD_NOW), days[FIELD_DAYS_MAX];
+    struct field field = {.min = 1, .max = 3, .days = {.are_working = true}};
+    CHECK_INT(field_list_days(&field, catalogue, "demo", tuesday, days), 3);
+    CHECK(days[0] == tuesday + 2 && days[1] == tuesday + 4 && days[2] == tuesday + 6);
+    CHECK_INT(field_offer_halfdays(&field, catalogue, "demo", WORLD_NOW),
+              2 << 4 | 1 << 8 | 3 << 12);
+    const struct term term = {.unit = TERM_WORKING_DAYS, .n = 2, .days = field.days};
+    CHECK_INT(day_of_instant(catalogue_due(catalogue, catalogue_find_station(catalogue, "demo"),
+                                           &term, WORLD_NOW)),
+              tuesday + 4);
+    /* The call back is due on Saturday, after the last day that the question names. */
+    field = (struct field){.max = 3, .contact_days = 2};
+    CHECK_INT(field_list_days(&field, catalogue, "demo", tuesday, days), 1);
+    CHECK_INT(days[0], tuesday + 5);
+    /* A service that comes only on an unstaffed weekday can still be asked for. */
+    field = (struct field){.max = 1, .days = {.weekday_mask = 1 << WEDNESDAY, .are_working = true}};
+    CHECK_INT(field_offer_halfdays(&field, catalogue, "demo", WORLD_NOW), 3 << 2);
+}
+
+static void test_a_service_opens_the_stations_form(struct world *world)
+{
+    world_publish_changed(world, CONTENT, "request", "rider-voice", "{\"replaces\":\"shared\"}");
+    const struct catalogue *published = world->app.setup.catalogue;
+    struct catalogue catalogue = *published;
+    struct service service = *catalogue_find_service(published, "haircut-home");
+    service.action_ref = "shared";
+    catalogue.services = &service;
+    catalogue.services_len = 1;
+    world->app.setup.catalogue = &catalogue;
+    open_screen(world, SCREEN_SERVICE, service.id);
+    CHECK(world_tap(world, "#item.go"));
+    CHECK_STR(world->app.visit.draft.ref, "rider-voice");
+    world->app.setup.catalogue = published;
+}
+
 int main(void)
 {
+    static struct world world;
     text_init();
     visit(WEDNESDAY);
     visit(THURSDAY);
+    world_open(&world, CONTENT, &world_measure, 1080, 1920);
+    test_days_on_offer(&world);
+    test_a_service_opens_the_stations_form(&world);
+    world_close(&world);
     return check_done();
 }

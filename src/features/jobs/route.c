@@ -140,13 +140,23 @@ size_t route_list_straight(struct store *store, const struct hub_keys *keys, con
     return list((struct routed){.store = store, .keys = keys, .arena = arena}, ticket, true, out);
 }
 
+static bool are_versions(const struct request_kind *a, const struct request_kind *b)
+{
+    return a != NULL && b != NULL &&
+           (str_equal(a->replaces, b->id) || str_equal(b->replaces, a->id));
+}
+
 bool route_has_straight(const struct catalogue *catalogue, const char *kind)
 {
+    const struct request_kind *form =
+        catalogue != NULL && kind != NULL ? catalogue_find_request(catalogue, kind) : NULL;
     for (size_t i = 0; catalogue != NULL && i < catalogue_len(catalogue, CONTENT_PARTNER); i++) {
         const struct partner *partner = &catalogue_partners(catalogue)[i];
         for (size_t k = 0; k < partner->routes_len; k++) {
             const struct partner_route *route = &partner->routes[k];
-            if (route->is_straight && (kind == NULL || str_equal(route->request, kind))) {
+            if (route->is_straight &&
+                (kind == NULL || str_equal(route->request, kind) ||
+                 are_versions(form, catalogue_find_request(catalogue, route->request)))) {
                 return true;
             }
         }

@@ -246,11 +246,25 @@ static instant move_to_working_day(struct application *a, const struct request_r
     return instant_of_day(day, second_of_instant(at));
 }
 
+/* At a rarely staffed station, a few staffed days can lie beyond the usual limit. */
+static bool is_within_reach(struct application *a, const struct request_row *row, instant until)
+{
+    enum { STAFFED_DAYS_MAX = 20 };
+    if (until <= a->judged_at + DELAY_MAX_S) {
+        return true;
+    }
+    const struct station *station = station_of(a, row->kiosk);
+    const struct term longest = {.unit = TERM_WORKING_DAYS, .n = STAFFED_DAYS_MAX};
+    return station != NULL && station->week != NULL &&
+           until <=
+               catalogue_due(store_catalogue_locked(a->store), station, &longest, a->judged_at);
+}
+
 /* Put off is to a day to come, and not for ever. */
 static void settle_delay(struct application *a, const struct request_row *row)
 {
     instant until = a->body.number;
-    if (until > a->judged_at && until <= a->judged_at + DELAY_MAX_S) {
+    if (until > a->judged_at && is_within_reach(a, row, until)) {
         a->verdict.due_at = move_to_working_day(a, row, until);
     } else {
         bool is_over = until > 0 && until <= a->judged_at;

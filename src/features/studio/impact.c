@@ -1,6 +1,9 @@
 #include "features/studio/impact.h"
 
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/services.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/content/diff/later_keys.h"
 #include "core/fleet/known_keys.h"
@@ -191,6 +194,70 @@ static void note_promises(struct survey *survey)
     }
 }
 
+/* ---- tiles ---- */
+
+static const struct request_kind *find_form(const struct catalogue *catalogue,
+                                            const struct menu_item *tile, const char *station)
+{
+    const struct service *service =
+        tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
+    return service != NULL                ? services_find_form(catalogue, service, station)
+           : tile->target == MENU_REQUEST ? catalogue_find_offered(catalogue, tile->ref, station)
+                                          : NULL;
+}
+
+static bool changes_promise(const struct request_kind *was, const struct request_kind *now)
+{
+    for (size_t i = 0; was != NULL && now != NULL && i < was->urgencies_len; i++) {
+        const struct urgency *old = &was->urgencies[i], *kept = request_find_urgency(now, old->id);
+        if (kept == NULL || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
+            !str_equal(kept->promise.zh, old->promise.zh)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const struct menu_item *find_tile(const struct catalogue *catalogue, const char *menu,
+                                         const char *id)
+{
+    for (size_t i = 0; i < catalogue->menus_len; i++) {
+        const struct menu *one = &catalogue->menus[i];
+        for (size_t k = 0; str_equal(one->id, menu) && k < one->items_len; k++) {
+            if (str_equal(one->items[k].id, id)) {
+                return &one->items[k];
+            }
+        }
+    }
+    return NULL;
+}
+
+/* A line in the manager's own words cannot follow a promise, so she is asked to read it again. */
+static void note_tiles(struct survey *survey)
+{
+    const char *station = survey->studio->station, *lines = NULL;
+    for (size_t i = 0; i < survey->after->menus_len; i++) {
+        const struct menu *menu = &survey->after->menus[i];
+        for (size_t k = 0; catalogue_is_for(menu->station, station) && k < menu->items_len; k++) {
+            const struct menu_item *now = &menu->items[k];
+            const struct menu_item *was = find_tile(survey->before, menu->id, now->id);
+            if (was == NULL || text_is_empty(now->line) || !str_equal(was->line.zh, now->line.zh) ||
+                !changes_promise(find_form(survey->before, was, station),
+                                 find_form(survey->after, now, station))) {
+                continue;
+            }
+            const char *line =
+                SAY(survey, MSG_SHARED_TILE_STILL_SAYS, text_in(now->name, survey->lang),
+                    text_in(now->line, survey->lang));
+            lines =
+                lines != NULL && strstr(lines, line) != NULL ? lines : join(survey, lines, line);
+        }
+    }
+    if (lines != NULL) {
+        add_note(survey, text_get(survey->lang, MSG_SHARED_CHECK_TILES), lines);
+    }
+}
+
 /* ---- older kiosks ---- */
 
 static bool lacks_key(struct store *store, const char *kiosk, const char *key)
@@ -244,6 +311,7 @@ static void note_rules(struct survey *survey)
         note_alarms(survey, &survey->before->requests[i]);
     }
     note_promises(survey);
+    note_tiles(survey);
     if (edits_station(survey->studio, "week")) {
         note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
     }

@@ -97,7 +97,7 @@ static void put_days(struct intake *intake, const struct field *field, struct in
     const struct phone_in *call = &intake->call;
     day_number days[FIELD_DAYS_MAX];
     size_t n =
-        field_list_days(field, &intake->catalogue->calendar, day_of_instant(call->now), days);
+        field_list_days(field, intake->catalogue, call->station, day_of_instant(call->now), days);
     intake_begin_select(intake, as);
     intake_put_option(intake, as.name, "", text_get(call->lang, MSG_INTAKE_CHOOSE));
     for (size_t i = 0; i < n; i++) {
@@ -110,7 +110,7 @@ static void put_days(struct intake *intake, const struct field *field, struct in
 static void put_halfdays(struct intake *intake, const struct field *field, struct intake_field as)
 {
     const struct phone_in *call = &intake->call;
-    uint64_t offered = field_offer_halfdays(field, &intake->catalogue->calendar, call->now);
+    uint64_t offered = field_offer_halfdays(field, intake->catalogue, call->station, call->now);
     intake_begin_group(intake, as);
     for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
         day_number day = day_of_instant(call->now) + half / 2;

@@ -34,7 +34,7 @@ static json_t *list_dates(const struct phone_in *form, const struct field *field
     char date[DATE_TEXT_SIZE];
     day_number days[FIELD_DAYS_MAX];
     json_t *offered = json_array();
-    size_t n = field_list_days(field, &store_catalogue(form->store)->calendar,
+    size_t n = field_list_days(field, store_catalogue(form->store), form->station,
                                day_of_instant(form->now), days);
     for (size_t i = 0; i < n; i++) {
         date_write(days[i], date);
@@ -48,7 +48,7 @@ static json_t *list_halfdays(const struct phone_in *form, const struct field *fi
     char date[DATE_TEXT_SIZE];
     json_t *offered = json_array();
     uint64_t halves =
-        field_offer_halfdays(field, &store_catalogue(form->store)->calendar, form->now);
+        field_offer_halfdays(field, store_catalogue(form->store), form->station, form->now);
     for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
         if (halves >> half & 1) {
             date_write(day_of_instant(form->now) + half / 2, date);
@@ -104,9 +104,11 @@ static json_t *make_question(const struct phone_in *form, const struct field *fi
     return question;
 }
 
-static json_t *make_kind(const struct api_call *call, const struct request_kind *kind)
+static json_t *make_kind(const struct api_call *call, const char *station,
+                         const struct request_kind *kind)
 {
-    struct phone_in form = {.store = call->store, .now = call->now, .kind = kind};
+    struct phone_in form = {
+        .store = call->store, .station = station, .now = call->now, .kind = kind};
     json_t *object = api_name(kind->id, kind->name);
     json_t *questions = json_array(), *urgencies = json_array();
     for (size_t i = 0; i < kind->fields_len; i++) {
@@ -135,7 +137,7 @@ void api_list_kinds(struct api_call *call)
     json_t *kinds = json_array(), *salutations = json_array();
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         if (api_may_file(catalogue, station->id, &catalogue->requests[i])) {
-            json_array_append_new(kinds, make_kind(call, &catalogue->requests[i]));
+            json_array_append_new(kinds, make_kind(call, station->id, &catalogue->requests[i]));
         }
     }
     for (size_t i = 0; i < catalogue->addresses_len; i++) {

@@ -1,5 +1,7 @@
 #include "service/intent/field_limits.h"
 
+#include "core/domain/halves.h"
+
 enum { TEXT_MAX_DEFAULT = 60, NUMBER_MAX_DEFAULT = 99, HALFDAYS_DAYS_MAX = 14 };
 
 int32_t field_text_most(const struct field *field)
@@ -23,53 +25,78 @@ int32_t field_number_most(const struct field *field)
     return field->max > field->min ? field->max : NUMBER_MAX_DEFAULT;
 }
 
-static int32_t days_to_contact(const struct field *field, const struct calendar *calendar,
-                               day_number today)
+static const struct opening_week *find_week(const struct catalogue *catalogue, const char *station)
 {
-    return field->contact_days > 0
-               ? calendar_add_working_days(calendar, today, field->contact_days) - today
-               : -1;
+    const struct station *found = catalogue_find_station(catalogue, station);
+    return found != NULL ? found->week : NULL;
 }
 
-int32_t field_first_day(const struct field *field, const struct calendar *calendar,
-                        day_number today)
+unsigned field_find_halves(const struct field *field, const struct catalogue *catalogue,
+                           const char *station, day_number day)
 {
-    int32_t after = days_to_contact(field, calendar, today) + 1;
+    return halves_find(find_week(catalogue, station), &catalogue->calendar, field->days, day);
+}
+
+static int32_t days_to_contact(const struct field *field, const struct catalogue *catalogue,
+                               const char *station, day_number today)
+{
+    /* An answer holds only so many half days, and two weeks of them must be left to choose from. */
+    enum { WAIT_DAYS_MAX = FIELD_HALFDAYS_MAX / 2 - HALFDAYS_DAYS_MAX - 1 };
+    if (field->contact_days <= 0) {
+        return -1;
+    }
+    const struct opening_week *week = find_week(catalogue, station);
+    if (week == NULL) {
+        return calendar_add_working_days(&catalogue->calendar, today, field->contact_days) - today;
+    }
+    int32_t days =
+        opening_add_working_days(week, &catalogue->calendar, today, field->contact_days) - today;
+    return field->kind == FIELD_HALFDAYS && days > WAIT_DAYS_MAX ? WAIT_DAYS_MAX : days;
+}
+
+int32_t field_first_day(const struct field *field, const struct catalogue *catalogue,
+                        const char *station, day_number today)
+{
+    int32_t after = days_to_contact(field, catalogue, station, today) + 1;
     return after > field->min ? after : field->min;
 }
 
-size_t field_list_days(const struct field *field, const struct calendar *calendar, day_number today,
-                       day_number out[FIELD_DAYS_MAX])
+size_t field_list_days(const struct field *field, const struct catalogue *catalogue,
+                       const char *station, day_number today, day_number out[FIELD_DAYS_MAX])
 {
     size_t n = 0;
-    int32_t ahead = 0, contact = days_to_contact(field, calendar, today);
-    for (int32_t d = 0; d < FIELD_DAYS_MAX && ahead <= field->max; d++) {
-        bool works = calendar_is_working_day(calendar, today + d);
+    int32_t ahead = 0, contact = days_to_contact(field, catalogue, station, today);
+    /* If staff return only after the last day, the first day after their contact is offered. */
+    bool must_offer = contact >= 0 && find_week(catalogue, station) != NULL;
+    for (int32_t d = 0; d < FIELD_DAYS_MAX && (ahead <= field->max || must_offer); d++) {
+        bool works = halves_find(find_week(catalogue, station), &catalogue->calendar,
+                                 (struct service_days){.are_working = true}, today + d) != 0;
         ahead = field->days.are_working ? ahead + (d > 0 && works) : d;
-        if (d > contact && ahead >= field->min && ahead <= field->max &&
-            calendar_is_service_day(calendar, field->days, today + d)) {
+        if (d > contact && ahead >= field->min && (ahead <= field->max || must_offer) &&
+            field_find_halves(field, catalogue, station, today + d) != 0) {
+            must_offer = false;
             out[n++] = today + d;
         }
     }
     return n;
 }
 
-uint64_t field_offer_halfdays(const struct field *field, const struct calendar *calendar,
-                              instant now)
+uint64_t field_offer_halfdays(const struct field *field, const struct catalogue *catalogue,
+                              const char *station, instant now)
 {
-    enum { MORNING = 1, AFTERNOON = 2 };
     int32_t second = second_of_instant(now);
     int32_t left =
         field->max > 0 && field->max < HALFDAYS_DAYS_MAX ? field->max : HALFDAYS_DAYS_MAX;
     uint64_t offered = 0;
-    for (int32_t d = field_first_day(field, calendar, day_of_instant(now));
+    for (int32_t d = field_first_day(field, catalogue, station, day_of_instant(now));
          d < FIELD_HALFDAYS_MAX / 2 && left > 0; d++) {
-        if (!calendar_is_service_day(calendar, field->days, day_of_instant(now) + d)) {
+        uint64_t halves = field_find_halves(field, catalogue, station, day_of_instant(now) + d);
+        if (halves == 0) {
             continue;
         }
-        uint64_t halves = d > 0 || second < 8 * HOUR_S ? MORNING | AFTERNOON
-                          : second < 12 * HOUR_S       ? AFTERNOON
-                                                       : 0;
+        halves &= d > 0 || second < 8 * HOUR_S ? HALF_MORNING | HALF_AFTERNOON
+                  : second < 12 * HOUR_S       ? HALF_AFTERNOON
+                                               : 0;
         offered |= halves << (2 * d);
         /* A day that is over counts among the days, unless nothing would be left. */
         left -= halves != 0 || left > 1;

@@ -12,15 +12,19 @@ int32_t field_text_most(const struct field *field);
 int32_t field_choices_least(const struct field *field);
 int32_t field_choices_most(const struct field *field);
 int32_t field_number_most(const struct field *field);
+/* The halves of a day in which the service comes: 1 for the morning, plus 2 for the afternoon. At a
+ * station with a week, `working` means the times at which staff are there. */
+unsigned field_find_halves(const struct field *field, const struct catalogue *catalogue,
+                           const char *station, day_number day);
 /* The first day whose halves can be offered, counted from today. It follows a promised contact. */
-int32_t field_first_day(const struct field *field, const struct calendar *calendar,
-                        day_number today);
+int32_t field_first_day(const struct field *field, const struct catalogue *catalogue,
+                        const char *station, day_number today);
 /* Lists the days that a date question offers, and returns how many there are. */
-size_t field_list_days(const struct field *field, const struct calendar *calendar, day_number today,
-                       day_number out[FIELD_DAYS_MAX]);
+size_t field_list_days(const struct field *field, const struct catalogue *catalogue,
+                       const char *station, day_number today, day_number out[FIELD_DAYS_MAX]);
 /* The half days that a question offers, as in draft_answer: bit 2 * day + afternoon, counted from
  * today. This morning can be asked for until 8:00, and this afternoon until noon. */
-uint64_t field_offer_halfdays(const struct field *field, const struct calendar *calendar,
-                              instant now);
+uint64_t field_offer_halfdays(const struct field *field, const struct catalogue *catalogue,
+                              const char *station, instant now);
 
 #endif

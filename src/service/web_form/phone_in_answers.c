@@ -206,7 +206,7 @@ static void read_day(struct phone_in *call, const struct field *field, struct dr
 {
     const char *name = phone_in_name(call, field, "");
     day_number days[FIELD_DAYS_MAX];
-    size_t n = field_list_days(field, &store_catalogue(call->store)->calendar,
+    size_t n = field_list_days(field, store_catalogue(call->store), call->station,
                                day_of_instant(call->now), days);
     for (size_t i = 0; i < n; i++) {
         if (str_equal(call->get(call, name), text_number(call->arena, days[i]))) {
@@ -224,7 +224,7 @@ static void read_halfdays(struct phone_in *call, const struct field *field,
 {
     day_number yesterday = day_of_instant(call->now) - 1;
     uint64_t offered =
-        field_offer_halfdays(field, &store_catalogue(call->store)->calendar, call->now);
+        field_offer_halfdays(field, store_catalogue(call->store), call->station, call->now);
     for (int half = -2; half < FIELD_HALFDAYS_MAX; half++) {
         const char *part =
             arena_printf(call->arena, "h.%d.%d", (int)yesterday + (half + 2) / 2, (half + 2) % 2);

@@ -6,14 +6,20 @@
 #include "core/fleet/known_keys.h"
 #include "core/fleet/manage.h"
 #include "features/escalation/on_duty.h"
+#include "features/jobs/route.h"
 #include "features/objects/office.h"
+#include "features/riders/concern.h"
 #include "features/rota/week.h"
 #include "features/stats/indicators/subjects.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
+#include "hub/public/ticket/phone.h"
 #include "lib/db/db.h"
 #include "service/api/filing.h"
+#include "service/public/report_code.h"
+#include "service/public/switch.h"
 #include "service/registry/features.h"
+#include "service/staff_api/times.h"
 #include "support/check.h"
 
 #define URGENCY(promise, within)                                                                   \
@@ -200,6 +206,141 @@ static void test_calls_and_rota_follow_the_week(struct office *office)
     CHECK_INT(rota.rows[0].cells[TUESDAY].state, WEEK_UNSTAFFED);
 }
 
+/* The station is staffed on Mondays only. */
+static void test_postponing(struct office *office)
+{
+    struct world *world = &office->world;
+    char ticket[TICKET_SIZE];
+    day_number monday = day_of_date((struct date){2026, 11, 30});
+    const char *id = office_create(
+        office, &office->head, CONTENT_REQUEST,
+        "{'icon':'doc','name':'换灯','line':'上门换','category':'home',"
+        "'urgencies':[{'id':'urgent','name':'一般','promise':'值班时办',"
+        "'within':{'unit':'working-days','n':1}}],'contact':{'phone':'optional'},"
+        "'fields':[{'id':'day','kind':'date','label':'哪天','max':5,'working':true}]}");
+    instant due_at = file_as(world, id, "", "", ticket).due_at;
+    CHECK_INT(due_at, instant_of_day(monday, 17 * HOUR_S));
+    CHECK_INT(times_delayed(in_force(office), "demo", due_at, 1, world->clock.wall),
+              due_at + 7 * DAY_S);
+    CHECK_INT(work(world, &office->clerks[1], OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
+    CHECK_INT(
+        work_to(world, &office->clerks[1], OP_DELAY, ticket, "缺货", "", due_at + DAY_S).due_at,
+        due_at + 7 * DAY_S);
+    /* The longest postponement that a button offers is accepted too. */
+    instant until = times_delayed(in_force(office), "demo", due_at + 7 * DAY_S,
+                                  times_delays[DELAYS - 1], world->clock.wall);
+    CHECK_INT(work_to(world, &office->clerks[1], OP_DELAY, ticket, "缺货", "", until).due_at,
+              until);
+}
+
+#define WITHIN(hours)                                                                              \
+    "'urgencies':[{'id':'urgent','name':'一般','promise':'48 小时内回话',"                  \
+    "'within':{'unit':'hours','n':" hours "}}]"
+
+static const char *share(struct office *office, enum content_kind kind, const char *object)
+{
+    struct object_result result = office_put(
+        office, &office->chief,
+        (struct object_change){.kind = kind,
+                               .object = office_json(office, object),
+                               .is_shared = true,
+                               .homes = kind == CONTENT_REQUEST ? 1U << VISITOR_RESIDENT : 0});
+    CHECK_STR(office_paths(office, result), "");
+    (void)office_publish(office, &office->chief);
+    return result.id;
+}
+
+static int32_t count_concerns(struct office *office, const char *id)
+{
+    struct concerns concerns;
+    concern_read(office->world.hub.store, "demo", id, office->world.clock.wall, &office->arena,
+                 &concerns);
+    return concerns.n;
+}
+
+static const char *print_poster(struct office *office)
+{
+    struct store *store = office->world.hub.store;
+    struct apply_context context = {.arrived_at = office->world.clock.wall, .by_staff = true};
+    struct verdict verdict;
+    struct poster poster = {0};
+    struct report_code code;
+    char text[REPORT_CODE_SIZE];
+    CHECK_INT(store_submit(store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"wang\"}", NULL,
+                           &context, NULL, &verdict),
+              OK);
+    CHECK(poster_find_at(store, "demo", "", &poster));
+    report_code_sign(&office->world.hub.keys, poster.id, &code);
+    report_code_write(&code, text);
+    return arena_printf(&office->arena, REPORT_PATH "%s", text);
+}
+
+static bool phone_reads(struct office *office, const char *path, const char *id, const char *words)
+{
+    struct phone phone;
+    phone_open(&phone, office->world.hub.store, &office->world.hub.env, &office->world.hub.keys);
+    phone_get(&phone, arena_printf(&office->arena, "%s%s%s", path, id[0] != '\0' ? "/" : "", id));
+    CHECK_INT(phone.status, 200);
+    bool is_shown = phone_shows(&phone, words);
+    phone_close(&phone);
+    return is_shown;
+}
+
+/* An older kiosk goes on filing the shared form, so both ids are routed and counted. */
+static void check_filing(struct office *office, const char *id)
+{
+    char ticket[TICKET_SIZE];
+    struct route_match *routes = NULL;
+    CHECK_INT(file_as(&office->world, id, "", "", ticket).code, VERDICT_ACCEPTED);
+    CHECK(route_has_straight(in_force(office), id));
+    CHECK_INT(route_list_straight(office->world.hub.store, NULL, ticket, &office->arena, &routes),
+              1);
+}
+
+static void test_what_follows_a_copy(struct office *office)
+{
+    struct editor *head = &office->head;
+    const char *id = share(
+        office, CONTENT_REQUEST,
+        "{'icon':'doc','name':'门禁','line':'48 小时内办','when':'48 小时内上门',"
+        "'category':'home','by_phone':true,'in_public':{'answer_hours':12},"
+        "'fields':[{'id':'what','kind':'choice','class':'open','required':true,'label':'哪里',"
+        "'options':[{'id':'gate','name':'大门'},{'id':'door','name':'楼门'}]}],"
+        "'contact':{'phone':'optional'}," WITHIN("48") "}");
+    const char *service =
+        share(office, CONTENT_SERVICE,
+              arena_printf(&office->arena, "{" SERVICE ",'target':'request','ref':'%s'}", id));
+    const char *partner = office_create(
+        office, head, CONTENT_PARTNER,
+        arena_printf(&office->arena,
+                     "{'icon':'doc','name':'物业','routes':[{'request':'%s','straight':true}]}",
+                     id));
+    CHECK_INT(public_switch_set(office->world.hub.store, true), OK);
+    const char *poster = print_poster(office);
+    check_filing(office, id);
+
+    const char *own =
+        office_change(office, head, CONTENT_REQUEST, id, "'name':'本站门禁'," WITHIN("72")).id;
+    CHECK(review_says(head, "72 小时内办") && !review_says(head, "还写着"));
+    (void)office_publish(office, head);
+    CHECK_STR(promised(office, id, "demo"), "72 小时内回话");
+    CHECK(phone_reads(office, poster, id, "本站门禁"));
+    CHECK(phone_reads(office, "/S/demo/services/service", service, "72 小时内上门"));
+    CHECK(phone_reads(office, "/S/hill/services/service", service, "48 小时内上门"));
+    CHECK_INT(count_concerns(office, own), 1);
+    check_filing(office, own);
+    check_filing(office, id);
+    CHECK_INT(count_concerns(office, own), 3);
+
+    CHECK_INT(office_change(office, head, CONTENT_REQUEST, own, SOFT).errors, 0);
+    CHECK(review_says(head, "还写着“72 小时内办”"));
+    CHECK_INT(office_retire(office, head, CONTENT_PARTNER, partner).obstacles.n, 0);
+    CHECK_INT(office_retire(office, head, CONTENT_REQUEST, own).obstacles.n, 0);
+    (void)office_publish(office, head);
+    CHECK(!phone_reads(office, "/S/demo/services", "", service));
+    CHECK(phone_reads(office, "/S/hill/services", "", service));
+}
+
 int main(void)
 {
     static struct office office;
@@ -210,6 +351,8 @@ int main(void)
     test_declining(&office, id);
     test_the_review_of_a_week(&office);
     test_calls_and_rota_follow_the_week(&office);
+    test_postponing(&office);
+    test_what_follows_a_copy(&office);
     office_close(&office);
     return check_done();
 }

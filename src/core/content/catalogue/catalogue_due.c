@@ -1,6 +1,6 @@
 /* The due time of a request, for the rule and for the screens that foretell it. */
 #include "core/content/catalogue/catalogue.h"
-#include "core/domain/opening.h"
+#include "core/domain/halves.h"
 
 enum { NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S, AHEAD_DAYS_MAX = 366 };
 
@@ -19,8 +19,11 @@ static instant move_to_service_day(const struct catalogue *catalogue, const stru
 {
     day_number first = day_of_instant(due_at);
     for (day_number day = first; day < first + AHEAD_DAYS_MAX; day++) {
-        if (calendar_is_service_day(&catalogue->calendar, term->days, day)) {
-            return day == first ? due_at : end_of(station, (struct chosen_time){day, true});
+        unsigned halves = halves_find(station->week, &catalogue->calendar, term->days, day);
+        if (halves != 0) {
+            return day == first
+                       ? due_at
+                       : end_of(station, (struct chosen_time){day, halves != HALF_MORNING});
         }
     }
     return due_at;
@@ -62,7 +65,7 @@ instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct 
         struct chosen_time time = chosen->all[i];
         instant end = end_of(station, time);
         if (end <= filed_at || time.day > day_of_instant(filed_at) + AHEAD_DAYS_MAX ||
-            !calendar_is_service_day(&catalogue->calendar, term->days, time.day)) {
+            halves_find(station->week, &catalogue->calendar, term->days, time.day) == 0) {
             continue;
         }
         if (end <= limit) {

@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "core/content/catalogue/part.h"
+#include "core/content/catalogue/services.h"
 
 const char *search_text_of(const struct search_list *items, struct text text)
 {
@@ -67,6 +68,9 @@ static void add_services(struct search_list *items)
 {
     for (size_t i = 0; i < items->catalogue->services_len; i++) {
         const struct service *service = &items->catalogue->services[i];
+        if (!services_is_offered(items->catalogue, service, items->station)) {
+            continue;
+        }
         search_add(
             items, service->station,
             &(struct search_item){.kind = CONTENT_SERVICE,

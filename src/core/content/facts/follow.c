@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/diff/shared.h"
 #include "core/content/facts/stated.h"
 #include "core/content/facts/team_choices.h"
 #include "core/content/load/phrases.h"
@@ -138,7 +139,7 @@ static json_t *follow_one(const struct change *change, const char *name, const j
     if (!is_self && !is_service && !is_target && json_object_get(object, KEY_ORDER) == NULL) {
         return NULL;
     }
-    const struct follower follower = {json_object_get(change->before, name),
+    const struct follower follower = {is_self ? change->was : json_object_get(change->before, name),
                                       json_deep_copy(object)};
     const json_t *tiles = json_object_get(follower.now, KEY_ORDER);
     if (is_self || is_service) {
@@ -205,6 +206,9 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
     json_object_foreach(edited, name, now)
     {
         const json_t *was = json_object_get(before, name);
+        if (was == NULL) { /* A station's new copy is a change of the shared form. */
+            was = shared_find(before, json_word(now, "replaces"));
+        }
         if (was != NULL && !json_equal(was, now)) {
             follow_change(&(struct change){before, arena, name, was, now}, after, scope);
         }

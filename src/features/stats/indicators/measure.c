@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/services.h"
 #include "core/domain/request_sql.h"
 #include "core/pages/page.h"
 #include "core/store/internal.h"
@@ -342,7 +343,7 @@ static void read_services(struct reading *reading)
     const struct count *count = reading->count;
     for (size_t i = 0; i < count->catalogue->services_len; i++) {
         const struct service *service = &count->catalogue->services[i];
-        if (catalogue_is_for(service->station, count->station) &&
+        if (services_is_offered(count->catalogue, service, count->station) &&
             service->is_special == (reading->measure == MEASURE_SPECIAL_SERVICES)) {
             reading_add(reading, (struct counted){.n = 1, .subject = service->id});
         }

@@ -7,6 +7,7 @@
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/search_items.h"
+#include "core/content/catalogue/services.h"
 #include "features/wall/content.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
@@ -84,7 +85,8 @@ static void put_category(struct station_visit *page, const struct category *cate
     size_t listed = 0;
     for (size_t i = 0; i < page->catalogue->services_len; i++) {
         const struct service *service = &page->catalogue->services[i];
-        if (!station_has(page, service->station) || !str_equal(service->category, category->id) ||
+        if (!services_is_offered(page->catalogue, service, page->visit.station->id) ||
+            !str_equal(service->category, category->id) ||
             catalogue_find_need(page->catalogue, service->id, false) != NULL) {
             continue;
         }
@@ -263,7 +265,7 @@ static void put_ways(struct station_visit *page, const struct service *service)
         for (size_t i = 0; i < way->series_len; i++) {
             put_series(page, way->series[i]);
         }
-        if (other != NULL) {
+        if (other != NULL && services_is_offered(page->catalogue, other, page->visit.station->id)) {
             put_link(page, station_path_of(page, CONTENT_SERVICE, other->id), other->icon,
                      SAY_TEXT(page, other->name), SAY_TEXT(page, other->line));
         }
@@ -276,7 +278,9 @@ static enum route_next show_service(struct station_visit *page, const struct ser
                                    ? catalogue_find_page(page->catalogue, service->action_ref)
                                    : NULL;
     station_begin(page, SAY_TEXT(page, service->name), SAY_TEXT(page, service->line));
-    station_put_facts(page, &service->facts);
+    const struct facts facts =
+        services_read_facts(page->catalogue, service, page->visit.station->id);
+    station_put_facts(page, &facts);
     if (service->ways_len > 0) {
         put_ways(page, service);
     } else if (service->action == SERVICE_ACTION_SERIES) {
@@ -295,7 +299,7 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
     size_t n = 0;
     const struct service *service =
         kind == CONTENT_SERVICE ? catalogue_find_service(page->catalogue, id) : NULL;
-    if (service != NULL && station_has(page, service->station)) {
+    if (service != NULL && services_is_offered(page->catalogue, service, page->visit.station->id)) {
         return show_service(page, service);
     }
     const struct search_item *items = list_items(page, &n);

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/services.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"
 
@@ -72,12 +73,10 @@ static size_t service_row(const struct canvas *canvas, const struct service_way 
     const struct app *app = canvas->app;
     const struct catalogue *catalogue = app->setup.catalogue;
     const struct service *service = catalogue_find_service(catalogue, way->service);
-    if (service == NULL) {
+    if (service == NULL || !services_is_offered(catalogue, service, app->setup.station)) {
         return 0;
     }
-    const struct request_kind *kind = service->action == SERVICE_ACTION_REQUEST
-                                          ? catalogue_find_request(catalogue, service->action_ref)
-                                          : NULL;
+    const struct request_kind *kind = services_find_form(catalogue, service, app->setup.station);
     const char *due =
         kind != NULL ? urgency_due_words(canvas, &kind->urgencies[kind->urgencies_len - 1]) : NULL;
     *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", service->id),

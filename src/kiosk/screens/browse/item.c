@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/services.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
 #include "features/teams/content.h"
@@ -106,7 +107,9 @@ static void body_service(const struct canvas *canvas, struct column *column)
 {
     const struct service *service = service_of(canvas->app);
     struct fact facts[FACTS_MAX];
-    size_t n = facts_of(canvas, &service->facts, facts);
+    const struct facts stated =
+        services_read_facts(canvas->app->setup.catalogue, service, canvas->app->setup.station);
+    size_t n = facts_of(canvas, &stated, facts);
     if (service->ways_len > 0) { /* each says its own conditions */
         need_put(canvas, column, service);
         column_facts_if_room(column, FACTS_BESIDE, facts, n);
@@ -118,9 +121,7 @@ static void body_service(const struct canvas *canvas, struct column *column)
     }
     put_next_sessions(canvas, column);
     const struct request_kind *kind =
-        service->action == SERVICE_ACTION_REQUEST
-            ? catalogue_find_request(canvas->app->setup.catalogue, service->action_ref)
-            : NULL;
+        services_find_form(canvas->app->setup.catalogue, service, canvas->app->setup.station);
     if (kind) {
         put_steps(canvas, column, kind, service->settles[0] != '\0' && kind->fields_len > 1);
     }
@@ -134,7 +135,8 @@ static const char *service_disguise(const struct canvas *canvas, const struct se
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     if (service->action == SERVICE_ACTION_REQUEST) {
-        const struct request_kind *kind = catalogue_find_request(catalogue, service->action_ref);
+        const struct request_kind *kind =
+            services_find_form(catalogue, service, canvas->app->setup.station);
         return kind != NULL && kind->is_confidential ? canvas_text(canvas, kind->shown) : NULL;
     }
     const struct series *series = service->action == SERVICE_ACTION_SERIES
@@ -155,6 +157,8 @@ static struct button service_button(const struct canvas *canvas, const struct se
         [SERVICE_ACTION_ROOMS] = {SCREEN_ROOMS, MSG_ITEM_BOOK, "room"},
         [SERVICE_ACTION_PAGE] = {SCREEN_PAGE, MSG_SESSION_LOOK, "doc"},
     };
+    const struct request_kind *form =
+        services_find_form(canvas->app->setup.catalogue, service, canvas->app->setup.station);
     const char *label =
         service->action != SERVICE_ACTION_REQUEST ? T(canvas, of[service->action].label)
         : service_disguise(canvas, service) != NULL
@@ -163,7 +167,8 @@ static struct button service_button(const struct canvas *canvas, const struct se
                            T(canvas, MSG_ITEM_APPLY_BRIEF));
     return (struct button){
         .tap = {.id = "item.go",
-                .action = {ACT_GO, (int64_t)of[service->action].screen, service->action_ref}},
+                .action = {ACT_GO, (int64_t)of[service->action].screen,
+                           form != NULL ? form->id : service->action_ref}},
         .label = label,
         .icon = of[service->action].icon,
         .kind = BUTTON_FILLED,
@@ -174,7 +179,7 @@ static void view_service(const struct app *app, struct canvas *canvas)
 {
     struct box rest = chrome_begin(canvas);
     const struct service *service = service_of(app);
-    if (!service) {
+    if (!service || !services_is_offered(app->setup.catalogue, service, app->setup.station)) {
         chrome_gone(canvas, rest);
         return;
     }

@@ -1,6 +1,7 @@
 #include "kiosk/layout/chrome.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/services.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/promise_text.h"
@@ -34,7 +35,7 @@ static void list_services(const struct app *app, struct listing *listing)
     listing->title = MSG_CATALOGUE_TITLE;
     for (size_t i = 0; i < catalogue->services_len; i++) {
         const struct service *service = &catalogue->services[i];
-        if (!catalogue_is_for(service->station, app->setup.station) ||
+        if (!services_is_offered(catalogue, service, app->setup.station) ||
             catalogue_find_need(catalogue, service->id, false) != NULL) {
             continue;
         }
@@ -45,7 +46,7 @@ static void list_services(const struct app *app, struct listing *listing)
             .visitors = service->visitors,
             .name = service->name,
             .line = service->line,
-            .side = service->facts.cost,
+            .side = services_read_facts(catalogue, service, app->setup.station).cost,
             .service = service,
         };
     }

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/services.h"
 #include "kiosk/screens/browse/found.h"
 
 /* The share of its score that is left to an activity without free places, and to an item that
@@ -51,7 +52,10 @@ static bool leads_to(const struct app *app, const struct search_hit *from,
     const struct service *service = from->kind == CONTENT_SERVICE
                                         ? catalogue_find_service(app->setup.catalogue, from->id)
                                         : NULL;
-    return service != NULL && str_equal(service->action_ref, to->id) &&
+    const struct request_kind *form =
+        service != NULL ? services_find_form(app->setup.catalogue, service, app->setup.station)
+                        : NULL;
+    return service != NULL && str_equal(form != NULL ? form->id : service->action_ref, to->id) &&
            ((service->action == SERVICE_ACTION_REQUEST && to->kind == CONTENT_REQUEST) ||
             (service->action == SERVICE_ACTION_SERIES && to->kind == CONTENT_SERIES) ||
             (service->action == SERVICE_ACTION_PAGE && to->kind == CONTENT_PAGE));

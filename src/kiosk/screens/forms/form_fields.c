@@ -159,10 +159,11 @@ static void put_number(const struct canvas *canvas, struct column *column,
 static void put_dates(const struct canvas *canvas, struct column *column, const struct field *field,
                       const struct draft_answer *answer)
 {
-    const struct calendar *calendar = &canvas->app->setup.catalogue->calendar;
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const char *station = canvas->app->setup.station;
     day_number today = day_of_instant(canvas->app->setup.now);
     day_number days[FIELD_DAYS_MAX];
-    size_t n = field_list_days(field, calendar, today, days);
+    size_t n = field_list_days(field, catalogue, station, today, days);
     struct choice *choices = arena_array(canvas->arena, FIELD_DAYS_MAX, sizeof *choices);
     for (size_t i = 0; i < n; i++) {
         int32_t d = days[i] - today;
@@ -204,11 +205,12 @@ static struct choice halfday_choice(const struct canvas *canvas, const struct fi
 static void put_halfdays(const struct canvas *canvas, struct column *column,
                          const struct field *field, const struct draft_answer *answer)
 {
-    const struct calendar *calendar = &canvas->app->setup.catalogue->calendar;
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const char *station = canvas->app->setup.station;
     instant now = canvas->app->setup.now;
-    uint64_t shown = field_offer_halfdays(field, calendar, now) | answer->chosen;
+    uint64_t shown = field_offer_halfdays(field, catalogue, station, now) | answer->chosen;
     struct choice *choices = arena_array(canvas->arena, FIELD_HALFDAYS_MAX, sizeof *choices);
-    int32_t first = field_first_day(field, calendar, day_of_instant(now));
+    int32_t first = field_first_day(field, catalogue, station, day_of_instant(now));
     size_t n = 0;
     for (int bit = 0, number = 0; bit < FIELD_HALFDAYS_MAX; bit++) {
         int day = bit / 2;
@@ -219,8 +221,8 @@ static void put_halfdays(const struct canvas *canvas, struct column *column,
                                                              : TAP_DISABLED;
             choices[n++] = halfday_choice(canvas, field, bit, number, state);
         }
-        number += has_row || (day >= first && calendar_is_service_day(calendar, field->days,
-                                                                      day_of_instant(now) + day));
+        number += has_row || (day >= first && field_find_halves(field, catalogue, station,
+                                                                day_of_instant(now) + day) != 0);
     }
     column_choices(column, choices, n, 2);
 }

@@ -1,0 +1,41 @@
+#include "core/content/catalogue/services.h"
+
+#include "base/str.h"
+
+const struct request_kind *services_find_form(const struct catalogue *catalogue,
+                                              const struct service *service, const char *station)
+{
+    return service->action == SERVICE_ACTION_REQUEST
+               ? catalogue_find_offered(catalogue, service->action_ref, station)
+               : NULL;
+}
+
+bool services_is_offered(const struct catalogue *catalogue, const struct service *service,
+                         const char *station)
+{
+    return catalogue_is_for(service->station, station) &&
+           (service->action != SERVICE_ACTION_REQUEST || service->ways_len > 0 ||
+            services_find_form(catalogue, service, station) != NULL);
+}
+
+static struct text choose(struct text stated, struct text shared, struct text own)
+{
+    return !text_is_empty(stated) && str_equal(stated.zh, shared.zh) ? own : stated;
+}
+
+struct facts services_read_facts(const struct catalogue *catalogue, const struct service *service,
+                                 const char *station)
+{
+    const struct request_kind *own = services_find_form(catalogue, service, station);
+    const struct request_kind *shared = catalogue_find_request(catalogue, service->action_ref);
+    struct facts facts = service->facts;
+    if (own != NULL && shared != NULL && own != shared) {
+        facts.whom = choose(facts.whom, shared->facts.whom, own->facts.whom);
+        facts.when = choose(facts.when, shared->facts.when, own->facts.when);
+        facts.where = choose(facts.where, shared->facts.where, own->facts.where);
+        facts.cost = choose(facts.cost, shared->facts.cost, own->facts.cost);
+        facts.who = choose(facts.who, shared->facts.who, own->facts.who);
+        facts.bring = choose(facts.bring, shared->facts.bring, own->facts.bring);
+    }
+    return facts;
+}

@@ -1,0 +1,17 @@
+/* A service at one station, which may have copied or declined the shared form that it opens. */
+#ifndef CORE_CONTENT_CATALOGUE_SERVICES_H
+#define CORE_CONTENT_CATALOGUE_SERVICES_H
+
+#include "core/content/catalogue/catalogue.h"
+
+/* Returns the form that the service opens there, or NULL. */
+const struct request_kind *services_find_form(const struct catalogue *catalogue,
+                                              const struct service *service, const char *station);
+/* A station does not offer a service that only opens a form which it has declined. */
+bool services_is_offered(const struct catalogue *catalogue, const struct service *service,
+                         const char *station);
+/* Where the service repeats a fact of the shared form, the station's copy gives that fact. */
+struct facts services_read_facts(const struct catalogue *catalogue, const struct service *service,
+                                 const char *station);
+
+#endif
