@@ -404,6 +404,8 @@ static void split(struct attempt *attempt)
         arena_strdup(attempt->wording.arena,
                      shared_make_own(studio->features, attempt->after, studio->station, shared.id));
     (void)copy_set(attempt->after, &shared, original);
+    /* The station's tiles and services follow only a form of their own station. */
+    follow_changes(studio->copy, attempt->after, FOLLOW_OUTSIDE_FORMS, attempt->wording.arena);
     struct object_sentences obstacles =
         objects_try_batch(studio, attempt->after, attempt->wording.lang, attempt->wording.arena);
     for (size_t i = 0; i < obstacles.n; i++) {

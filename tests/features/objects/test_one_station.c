@@ -297,6 +297,21 @@ static void check_filing(struct office *office, const char *id)
               1);
 }
 
+static void give_tile_a_line(struct office *office, const char *id, const char *line)
+{
+    struct studio *studio = office_studio(&office->head);
+    json_t *content = json_deep_copy(objects_content(studio));
+    json_t *tiles = json_object_get(copy_menu(content, "resident"), "items");
+    for (size_t i = 0; i < json_array_size(tiles); i++) {
+        if (strcmp(json_word(json_array_get(tiles, i), "ref"), id) == 0) {
+            json_object_set_new(json_array_get(tiles, i), "line", json_make_text(line, ""));
+        }
+    }
+    CHECK(objects_put_batch(studio, content, LANG_ZH, &office->arena));
+    json_decref(content);
+    (void)office_publish(office, &office->head);
+}
+
 static void test_what_follows_a_copy(struct office *office)
 {
     struct editor *head = &office->head;
@@ -317,11 +332,12 @@ static void test_what_follows_a_copy(struct office *office)
                      id));
     CHECK_INT(public_switch_set(office->world.hub.store, true), OK);
     const char *poster = print_poster(office);
+    give_tile_a_line(office, id, "48 小时内修");
     check_filing(office, id);
 
     const char *own =
         office_change(office, head, CONTENT_REQUEST, id, "'name':'本站门禁'," WITHIN("72")).id;
-    CHECK(review_says(head, "72 小时内办") && !review_says(head, "还写着"));
+    CHECK(review_says(head, "72 小时内修") && !review_says(head, "还写着"));
     (void)office_publish(office, head);
     CHECK_STR(promised(office, id, "demo"), "72 小时内回话");
     CHECK(phone_reads(office, poster, id, "本站门禁"));
@@ -333,7 +349,7 @@ static void test_what_follows_a_copy(struct office *office)
     CHECK_INT(count_concerns(office, own), 3);
 
     CHECK_INT(office_change(office, head, CONTENT_REQUEST, own, SOFT).errors, 0);
-    CHECK(review_says(head, "还写着“72 小时内办”"));
+    CHECK(review_says(head, "还写着“72 小时内修”"));
     CHECK_INT(office_retire(office, head, CONTENT_PARTNER, partner).obstacles.n, 0);
     CHECK_INT(office_retire(office, head, CONTENT_REQUEST, own).obstacles.n, 0);
     (void)office_publish(office, head);

@@ -139,7 +139,7 @@ static json_t *follow_one(const struct change *change, const char *name, const j
     if (!is_self && !is_service && !is_target && json_object_get(object, KEY_ORDER) == NULL) {
         return NULL;
     }
-    const struct follower follower = {is_self ? change->was : json_object_get(change->before, name),
+    const struct follower follower = {json_object_get(change->before, name),
                                       json_deep_copy(object)};
     const json_t *tiles = json_object_get(follower.now, KEY_ORDER);
     if (is_self || is_service) {
