@@ -91,7 +91,8 @@ void walk_alarm(struct walk *walk);
  * screen that lacks an open alarm's phone numbers, and an alarm's screen without the address. */
 void walk_look_for_help(struct walk *walk, const struct draw_list *list);
 
-/* walk_transcript.c writes the screen's texts, where each tile leads, and each form's due time. */
+/* These write a transcript: the screen's texts, where each tile leads, and each form's due time. */
+void walk_write_value(const char *text);
 void walk_write_screen(struct walk *walk);
 void walk_follow_tiles(struct walk *walk);
 void walk_file_own_forms(struct walk *walk);

@@ -418,3 +418,23 @@ void walk_look(struct walk *walk)
     save(walk, list);
     walk_ring(walk);
 }
+
+void walk_write_value(const char *text)
+{
+    putchar('\t');
+    for (; text != NULL && *text != '\0'; text++) {
+        putchar(*text == '\n' ? ' ' : *text);
+    }
+}
+
+void walk_write_screen(struct walk *walk)
+{
+    const struct draw_list *list = app_frame(&walk->world->app);
+    const struct draw_cmd *cmd = NULL;
+    printf("SCREEN\t%s", app_screen_name(&walk->world->app));
+    while ((cmd = draw_next_node(list, cmd)) != NULL) {
+        walk_write_value(cmd->node.name);
+        walk_write_value(cmd->node.role != ROLE_QR ? cmd->node.value : "");
+    }
+    putchar('\n');
+}

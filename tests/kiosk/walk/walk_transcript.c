@@ -9,26 +9,6 @@
 
 enum { TILES_MAX = 16, PAGES_MAX = 4 };
 
-static void write_value(const char *text)
-{
-    putchar('\t');
-    for (; text != NULL && *text != '\0'; text++) {
-        putchar(*text == '\n' ? ' ' : *text);
-    }
-}
-
-void walk_write_screen(struct walk *walk)
-{
-    const struct draw_list *list = app_frame(&walk->world->app);
-    const struct draw_cmd *cmd = NULL;
-    printf("SCREEN\t%s", app_screen_name(&walk->world->app));
-    while ((cmd = draw_next_node(list, cmd)) != NULL) {
-        write_value(cmd->node.name);
-        write_value(cmd->node.role != ROLE_QR ? cmd->node.value : "");
-    }
-    putchar('\n');
-}
-
 /* Writes the screen that a tile opens, what can be tapped there, and the bytes of its text. */
 static void follow_tile(struct walk *walk, const char *id)
 {
@@ -39,7 +19,7 @@ static void follow_tile(struct walk *walk, const char *id)
     printf("TILE\t%s\t%s", id + 1, app_screen_name(&walk->world->app));
     while ((cmd = draw_next_node(app_frame(&walk->world->app), cmd)) != NULL) {
         if (cmd->node.action.kind != 0 && cmd->node.enabled == NODE_ENABLED) {
-            write_value(cmd->node.id);
+            walk_write_value(cmd->node.id);
         } else {
             bytes += strlen(cmd->node.name);
         }
