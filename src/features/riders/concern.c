@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "core/content/diff/edit.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -65,6 +66,8 @@ void concern_moved(struct application *a, int64_t op)
 
 static json_t *make_list(struct store *store, const char *station, const struct request_kind *kind)
 {
+    char own[CONTENT_NAME_MAX + 1]; /* The station may have had a copy of a shared form. */
+    edit_make_id(kind->id, kind->id, station, own);
     json_t *list = json_array();
     struct query *query = db_query(
         store->db,
@@ -73,7 +76,8 @@ static json_t *make_list(struct store *store, const char *station, const struct 
         " FROM concern c JOIN request r ON r.op = c.op WHERE c.station = ?1"
         " AND c.kind IN (?2, ?4)"
         " AND (r.state <> 'withdrawn' OR " CLOSED_LATE ") ORDER BY c.op DESC LIMIT ?3",
-        "ssis", station, kind->id, (int64_t)CONCERNS_COUNTED, kind->replaces);
+        "ssis", station, kind->id, (int64_t)CONCERNS_COUNTED,
+        kind->replaces[0] != '\0' ? kind->replaces : own);
     while (query_next(query)) {
         /* One that was declined or referred in time has neither kept nor missed its deadline. */
         bool is_open_or_done = !request_is_given_up(request_state_of(query_text(query, 6)));
@@ -100,17 +104,17 @@ static json_t *make_list(struct store *store, const char *station, const struct 
 static json_t *make_board(struct store *store, const char *station)
 {
     json_t *board = json_object();
-    struct query *query =
-        db_query(store->db, "SELECT DISTINCT kind FROM concern WHERE station = ?1 ORDER BY kind",
-                 "s", station);
-    while (query_next(query)) {
-        const struct request_kind *kind =
-            catalogue_find_request(store_catalogue_locked(store), query_text(query, 0));
-        if (kind != NULL && kind->answer_hours > 0) {
-            json_object_set_new(board, kind->id, make_list(store, station, kind));
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
+        const struct request_kind *kind = &catalogue->requests[i];
+        json_t *list = kind->answer_hours > 0 && catalogue_is_for(kind->station, station)
+                           ? make_list(store, station, kind)
+                           : NULL;
+        if (json_array_size(list) > 0) {
+            json_object_set(board, kind->id, list);
         }
+        json_decref(list);
     }
-    query_end(query);
     return board;
 }
 

@@ -188,7 +188,7 @@ static const char *explain(enum reason reason)
     case REASON_TOO_LATE:
         return "until is in the past.";
     case REASON_BAD_BODY:
-        return "The rules do not accept a value. A delay may last at most 60 days.";
+        return "The rules do not accept a value. A delay may last at most 60 days or 20 staffed days.";
     default:
         return "The hub's rules have refused this.";
     }

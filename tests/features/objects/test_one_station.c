@@ -347,6 +347,7 @@ static void test_what_follows_a_copy(struct office *office)
     check_filing(office, own);
     check_filing(office, id);
     CHECK_INT(count_concerns(office, own), 3);
+    CHECK_INT(count_concerns(office, id), 3);
 
     CHECK_INT(office_change(office, head, CONTENT_REQUEST, own, SOFT).errors, 0);
     CHECK(review_says(head, "还写着“72 小时内修”"));
