@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "core/store/counted_changes.h"
 #include "core/store/internal.h"
+#include "features/lending/due.h"
 #include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
 
@@ -94,7 +95,8 @@ static void decide_extension(struct application *a)
         verdict_set_by_hub(a, REASON_NONE);
         a->verdict.until = loan.due_at;
         a->verdict.due_at =
-            loan_due(&lendable->term, loan.due_at > a->judged_at ? loan.due_at : a->judged_at);
+            loan_find_due(store_catalogue_locked(a->store), loan.station, &lendable->term,
+                          loan.due_at > a->judged_at ? loan.due_at : a->judged_at);
     }
 }
 

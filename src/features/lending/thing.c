@@ -12,6 +12,7 @@
 #include "core/store/query.h"
 #include "features/lending/content.h"
 #include "features/lending/desk_loan.h"
+#include "features/lending/due.h"
 #include "features/lending/loan_item.h"
 
 /* ---- what an op says ---- */
@@ -91,7 +92,8 @@ static instant due_of(struct application *a, const struct thing_said *said)
     static const struct loan_term a_day = {.hours = 24};
     const struct lendable *lendable =
         catalogue_find_group(store_catalogue_locked(a->store), said->station, said->group);
-    return loan_due(lendable != NULL ? &lendable->term : &a_day, a->judged_at);
+    return loan_find_due(store_catalogue_locked(a->store), said->station,
+                         lendable != NULL ? &lendable->term : &a_day, a->judged_at);
 }
 
 /* What else who left this phone number has kept too long: the reminder, or the pause, that they are

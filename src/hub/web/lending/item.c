@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "features/lending/due.h"
 #include "features/lending/label.h"
 #include "features/lending/loan_item.h"
 #include "hub/web/lending/parts.h"
@@ -110,7 +111,7 @@ static void put_due_choice(struct lending_place *place, const struct loan_term *
 {
     struct html *html = &place->html;
     struct web_field field = {html_say(html, MSG_LOAN_DESK_UNTIL), .name = "until"};
-    instant usual = loan_due(term, place->now);
+    instant usual = loan_find_due(place->catalogue, place->station->id, term, place->now);
     const char *label =
         term->days > 0
             ? html_say(html, MSG_LOAN_DESK_FOR_DAYS, text_day(html->arena, html->lang, usual),

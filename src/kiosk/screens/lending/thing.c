@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "features/lending/content.h"
+#include "features/lending/due.h"
 
 bool thing_shown(const struct canvas *canvas, struct thing *out)
 {
@@ -51,9 +52,11 @@ static void put_facts(const struct canvas *canvas, struct column *column,
                       const struct lendable *lendable)
 {
     const struct app *app = canvas->app;
-    const char *until = app->setup.has_lost_time
-                            ? thing_term(canvas, lendable)
-                            : thing_due(canvas, loan_due(&lendable->term, app->setup.now));
+    const char *until =
+        app->setup.has_lost_time
+            ? thing_term(canvas, lendable)
+            : thing_due(canvas, loan_find_due(app->setup.catalogue, app->setup.station,
+                                              &lendable->term, app->setup.now));
     const struct fact facts[] = {
         {.icon = "pin",
          .label = T(canvas, MSG_LEND_WHERE),
