@@ -8,6 +8,7 @@
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
+#include "core/content/facts/team_choices.h"
 #include "features/studio/impact.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
@@ -454,6 +455,27 @@ static void put_stale_sentences(struct maker *maker)
     }
 }
 
+/* Only a manager may change forms, so their choices do not follow the teams of an officer's draft.
+ */
+static void put_stale_choices(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    json_t *followed = json_copy(studio->copy), *object;
+    const char *name;
+    team_choices_follow(studio->base, followed, maker->arena);
+    json_object_foreach(studio->copy, name, object)
+    {
+        if (copy_is_of_kind(name, "request") &&
+            !json_equal(object, json_object_get(followed, name))) {
+            maker_put_note(maker, OUTLINE_CAUTION,
+                           TF(maker, MSG_FACTS_STALE_TEAMS,
+                              json_text(json_object_get(object, "name"), maker->lang)),
+                           T(maker, MSG_FACTS_STALE_TEAMS_LINE));
+        }
+    }
+    json_decref(followed);
+}
+
 static void put_cautions(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -530,6 +552,7 @@ bool studio_make_review(struct maker *maker)
     timetable_put_question(maker);
     put_dangling(maker);
     put_stale_sentences(maker);
+    put_stale_choices(maker);
     if (timetable_is_edited(studio) ||
         (has_leftovers && has_edits && json_array_size(studio->clashes) == 0)) {
         maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));

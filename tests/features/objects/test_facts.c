@@ -129,7 +129,11 @@ static void test_the_choice_of_a_team(struct office *office)
     office_change(office, head, CONTENT_TEAM, first, "'name':'晚霞合唱团'");
     (void)office_publish(office, head);
     CHECK_STR(list_choices(office, form), "[晚霞合唱团][腰鼓队]");
+    CHECK_INT(office_retire(office, &office->officer, CONTENT_TEAM, first).obstacles.n, 0);
+    CHECK(review_says(&office->officer, "“借梯子”里能选的，还是原来那些队伍"));
+    editor_do(&office->officer, "drop-all");
     CHECK_INT(office_retire(office, head, CONTENT_TEAM, first).obstacles.n, 0);
+    CHECK(!review_says(head, "还是原来那些队伍"));
     (void)office_publish(office, head);
     CHECK_STR(list_choices(office, form), "[腰鼓队]");
 }
