@@ -38,6 +38,38 @@ static bool runs_at_night(const json_t *form)
     return does;
 }
 
+bool handling_is_asked(const struct station_kinds *kinds, const struct example *form,
+                       struct arena *arena)
+{
+    const char *key = arena_printf(arena, "%s.%s", form->section->key, form->id);
+    for (const struct node *one = yaml_first(kinds->root, "bundles"); one != NULL;
+         one = one->next) {
+        if (node_flag(one, "asks_handling") && kinds_list_has(yaml_get(one, "of"), key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum handling handling_read(const struct adoption *adoption, const struct station_kinds *kinds,
+                            enum handling usual)
+{
+    const struct example *one = NULL;
+    while ((one = examples_find(adoption->examples, "requests", one)) != NULL) {
+        if (one->own == NULL || one->is_new ||
+            !handling_is_asked(kinds, one, adoption->examples->arena)) {
+            continue;
+        }
+        const json_t *form = copy_object(adoption->content, "request", one->own);
+        if (str_equal(json_text(json_object_get(form, "who"), LANG_ZH),
+                      text_get(LANG_ZH, MSG_SETUP_PROMISE_RELAY_WHO))) {
+            return HANDLING_RELAY;
+        }
+        usual = runs_at_night(form) ? usual : HANDLING_BY_DAY;
+    }
+    return usual;
+}
+
 static void set_text(json_t *object, const char *key, enum msg msg)
 {
     json_object_set_new(object, key,

@@ -15,6 +15,13 @@ enum handling {
 
 /* Whether the station has somebody at the desk or at a phone at every hour. */
 bool handling_is_reachable(const struct opening_week *week, const char *night_phone);
+/* Whether the form is one of the reports, for which the wizard asks who deals with them. */
+bool handling_is_asked(const struct station_kinds *kinds, const struct example *form,
+                       struct arena *arena);
+/* Reads the manager's answer from the reports that the station has. Returns `usual` if none of them
+ * was fitted. */
+enum handling handling_read(const struct adoption *adoption, const struct station_kinds *kinds,
+                            enum handling usual);
 /* Changes one example's form in `content`, if it has a promise in plain hours. The station gets its
  * own copy of a shared form. An answer that raises an alarm still does so. */
 void handling_apply(const struct adoption *adoption, const struct station_kinds *kinds,

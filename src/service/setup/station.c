@@ -221,13 +221,9 @@ static void decline_other_forms(const struct builder *builder, json_t *content)
 static enum handling choose_handling(const struct builder *builder, const struct example *form)
 {
     const struct setup_order *order = builder->order;
-    const char *key = arena_printf(builder->adoption.examples->arena, "requests.%s", form->id);
-    for (const struct node *one = yaml_first(builder->kinds.root, "bundles"); one != NULL;
-         one = one->next) {
-        if (node_flag(one, "asks_handling") && kinds_list_has(yaml_get(one, "of"), key) &&
-            order->handling != HANDLING_ANY_HOUR) {
-            return order->handling;
-        }
+    if (order->handling != HANDLING_ANY_HOUR &&
+        handling_is_asked(&builder->kinds, form, builder->adoption.examples->arena)) {
+        return order->handling;
     }
     return handling_is_reachable(&order->week, order->night_phone) ? HANDLING_ANY_HOUR
                                                                    : HANDLING_BY_DAY;

@@ -15,18 +15,25 @@ struct start {
     const char *stamp; /* "" until it is answered */
 };
 
-/* A new form must not promise somebody at hours when the station cannot be reached. */
+/* A new form must not promise somebody at hours when the station cannot be reached, and a new
+ * report promises no more than the station's other reports. */
 static void fit_to_hours(const struct programme_page *page, const struct station_kinds *kinds,
                          json_t *content)
 {
     const struct station *station =
         catalogue_find_station(store_catalogue(page->turn->store), page->adoption.station);
-    if (station->week == NULL || handling_is_reachable(station->week, station->night_phone)) {
+    if (station->week == NULL) {
         return;
     }
+    enum handling usual = handling_is_reachable(station->week, station->night_phone)
+                              ? HANDLING_ANY_HOUR
+                              : HANDLING_BY_DAY;
+    enum handling of_reports = handling_read(&page->adoption, kinds, usual);
     for (const struct example *one = page->examples.all; one != NULL; one = one->next) {
         if (one->is_new && one->section->kind == CONTENT_REQUEST) {
-            handling_apply(&page->adoption, kinds, one, HANDLING_BY_DAY, content);
+            handling_apply(&page->adoption, kinds, one,
+                           handling_is_asked(kinds, one, page->turn->arena) ? of_reports : usual,
+                           content);
         }
     }
 }
