@@ -68,9 +68,33 @@ static bool is_same(const struct lineage *lineage, const struct descendant *one,
     return json_equal(strip(lineage, one, one->own), strip(lineage, one, version));
 }
 
+/* Lists grow in the order in which programmes are added, so their order does not count. */
+static bool has_same_entries(const json_t *a, const json_t *b)
+{
+    const char *key;
+    json_t *member;
+    if (!json_is_object(a) && !json_is_array(a)) {
+        return json_equal(a, b);
+    }
+    bool has =
+        json_object_size(a) == json_object_size(b) && json_array_size(a) == json_array_size(b);
+    json_object_foreach((json_t *)a, key, member)
+    {
+        has = has && has_same_entries(member, json_object_get(b, key));
+    }
+    for (size_t i = 0; has && i < json_array_size(a); i++) {
+        has = false;
+        for (size_t k = 0; !has && k < json_array_size(b); k++) {
+            has = has_same_entries(json_array_get(a, i), json_array_get(b, k));
+        }
+    }
+    return has;
+}
+
 bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
 {
-    return one->own != NULL && !is_same(lineage, one, one->versions[one->edition]);
+    return one->own != NULL && !has_same_entries(strip(lineage, one, one->own),
+                                                 strip(lineage, one, one->versions[one->edition]));
 }
 
 /* ---- the versions of one object ---- */
