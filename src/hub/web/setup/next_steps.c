@@ -5,6 +5,7 @@
 #include "core/staff/member.h"
 #include "core/store/revision.h"
 #include "features/escalation/reach.h"
+#include "features/lending/content.h"
 #include "features/notifications/pages.h"
 #include "hub/web/frame.h"
 #include "hub/web/setup/setup.h"
@@ -105,6 +106,22 @@ void setup_put_next_steps(const struct turn *turn, struct html *html, const char
     }
 }
 
+/* Nobody can borrow such a thing at the kiosk until it has a label. */
+static void put_labels(struct html *html, const char *station)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *one = &catalogue_lendables(catalogue)[i];
+        if (one->lent == LENT_SCANNED && catalogue_is_for(one->article.station, station)) {
+            put_card(html, MSG_SHELF_TITLE,
+                     &(struct step){NULL, "/shelf", "umbrella", MSG_SETUP_THEN_LABELS,
+                                    MSG_SETUP_THEN_LABELS_LINE},
+                     1, station);
+            return;
+        }
+    }
+}
+
 enum counter_next setup_show_done(struct turn *turn)
 {
     static const struct step later[] = {
@@ -126,6 +143,7 @@ enum counter_next setup_show_done(struct turn *turn)
     html_begin_head(&html, html_say(&html, MSG_SETUP_DONE, station->name));
     html_write(&html, "<p class=\"muted\">%s</p></div>\n", html_say(&html, MSG_SETUP_DONE_LINE));
     put_card(&html, MSG_SETUP_THEN, steps, STEPS, station->id);
+    put_labels(&html, station->id);
     put_card(&html, MSG_SETUP_LATER, later, sizeof later / sizeof later[0], station->id);
     return frame_end(turn, &html);
 }
