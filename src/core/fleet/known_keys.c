@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/content/diff/later_keys.h"
 
 #define PREFIX "content_keys."
 
@@ -25,4 +26,14 @@ size_t known_keys_read(struct store *store, const char *kiosk)
                    str_to_int(digits, 0, INT32_MAX, &known)
                ? (size_t)known
                : 0;
+}
+
+bool known_keys_lack(struct store *store, const char *kiosk, const char *key)
+{
+    for (size_t i = known_keys_read(store, kiosk); i < later_keys_count(); i++) {
+        if (str_equal(later_key_at(i)->path, key)) {
+            return true;
+        }
+    }
+    return false;
 }

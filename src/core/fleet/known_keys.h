@@ -8,5 +8,6 @@
 enum status known_keys_keep(struct store *store, const char *kiosk, size_t known) MUST_CHECK;
 /* Returns 0 if the kiosk has never said. */
 size_t known_keys_read(struct store *store, const char *kiosk);
+bool known_keys_lack(struct store *store, const char *kiosk, const char *key);
 
 #endif

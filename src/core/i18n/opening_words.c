@@ -119,6 +119,17 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
     return say_sentence(arena, lang, week, OPENING_OPEN, MSG_HOURS_SAY_BOTH);
 }
 
+static const char *replace_word(struct arena *arena, enum lang lang, const char *text,
+                                enum msg from, enum msg to)
+{
+    const char *word = text_get(lang, from);
+    for (const char *at = strstr(text, word); at != NULL; at = strstr(text, word)) {
+        text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, text_get(lang, to),
+                            at + strlen(word));
+    }
+    return text;
+}
+
 const char *opening_say_promise(struct arena *arena, const struct opening_week *week,
                                 const char *promise)
 {
@@ -130,11 +141,9 @@ const char *opening_say_promise(struct arena *arena, const struct opening_week *
         return promise;
     }
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        const char *word = text_get(lang, MSG_HOURS_WORKING_DAY);
-        for (const char *at = strstr(promise, word); at != NULL; at = strstr(promise, word)) {
-            promise = arena_printf(arena, "%.*s%s%s", (int)(at - promise), promise,
-                                   text_get(lang, MSG_HOURS_STAFFED_DAY), at + strlen(word));
-        }
+        promise = replace_word(arena, lang, promise, MSG_HOURS_WORKING_DAY, MSG_HOURS_STAFFED_DAY);
+        promise =
+            replace_word(arena, lang, promise, MSG_HOURS_WORKING_HOUR, MSG_HOURS_STAFFED_HOUR);
     }
     return promise;
 }

@@ -1,6 +1,7 @@
 /* The checks of channels, alarms and kiosks. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/fleet/known_keys.h"
 #include "core/fleet/trouble.h"
 #include "core/store/internal.h"
 #include "core/store/vault.h"
@@ -187,6 +188,20 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     add_kiosk(check, finding);
 }
 
+/* Such a kiosk asks visitors to wait for staff who are not there. */
+static void check_week(const struct kiosk_check *check, const struct catalogue *catalogue)
+{
+    const struct kiosk_row *kiosk = &check->status->kiosk;
+    const struct station *station = catalogue_find_station(catalogue, kiosk->station);
+    if (station != NULL && station->week != NULL &&
+        known_keys_lack(check->health->store, kiosk->id, "week")) {
+        add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
+                                                 .trouble = "old_hours",
+                                                 .what = health_say(MSG_HOURS_OLDER_KIOSK),
+                                                 .remedy = health_say(MSG_HOURS_OLDER_KIOSK_DO)});
+    }
+}
+
 static void check_kiosk(void *ctx, const struct fleet_status *status)
 {
     struct kiosk_check check = {ctx, status};
@@ -224,6 +239,9 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
                                                   .trouble = "paused",
                                                   .what = health_say(MSG_HEALTH_KIOSK_PAUSED),
                                                   .remedy = health_say(MSG_HEALTH_PAUSED_DO)});
+    }
+    if (has_vitals && catalogue != NULL) {
+        check_week(&check, catalogue);
     }
     if (health->n == before) {
         add_kiosk(&check, (struct health_finding){.what = health_say(MSG_WEB_KIOSKS_WELL)});

@@ -5,7 +5,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/services.h"
 #include "core/content/catalogue/unkept.h"
-#include "core/content/diff/later_keys.h"
 #include "core/fleet/known_keys.h"
 #include "core/fleet/manage.h"
 #include "core/fleet/name.h"
@@ -194,6 +193,40 @@ static void note_promises(struct survey *survey)
     }
 }
 
+/* ---- events and rooms ---- */
+
+static instant find_shut_session(const struct survey *survey, const struct catalogue *catalogue,
+                                 const struct series *series)
+{
+    const struct station *station = catalogue_find_station(catalogue, survey->studio->station);
+    return station != NULL && series != NULL && catalogue_is_for(series->station, station->id)
+               ? unkept_find_session(station->week, &catalogue->calendar, &series->bookable,
+                                     survey->studio->now)
+               : 0;
+}
+
+static void note_shut_sessions(struct survey *survey)
+{
+    const struct catalogue *before = survey->before, *after = survey->after;
+    const char *names = NULL;
+    for (size_t i = 0; i < after->series_len + after->rooms_len; i++) {
+        const struct series *one =
+            i < after->series_len ? &after->series[i] : &after->rooms[i - after->series_len];
+        instant at = find_shut_session(survey, after, one);
+        if (at != 0 &&
+            (edits_station(survey->studio, "week") ||
+             at != find_shut_session(survey, before, catalogue_find_bookable(before, one->id)))) {
+            names = join(survey, names,
+                         SAY(survey, MSG_HOURS_SHUT_SESSION, text_in(one->name, survey->lang),
+                             text_day(survey->arena, survey->lang, at)));
+        }
+    }
+    if (names != NULL) {
+        add_note(survey, SAY(survey, MSG_HOURS_SHUT_SESSIONS, names),
+                 text_get(survey->lang, MSG_HOURS_SHUT_SESSIONS_LINE));
+    }
+}
+
 /* ---- tiles ---- */
 
 static const struct request_kind *find_form(const struct catalogue *catalogue,
@@ -260,16 +293,6 @@ static void note_tiles(struct survey *survey)
 
 /* ---- older kiosks ---- */
 
-static bool lacks_key(struct store *store, const char *kiosk, const char *key)
-{
-    for (size_t i = known_keys_read(store, kiosk); i < later_keys_count(); i++) {
-        if (str_equal(later_key_at(i)->path, key)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void note_kiosks(struct survey *survey, const char *key, enum msg line)
 {
     const struct studio *studio = survey->studio;
@@ -282,7 +305,7 @@ static void note_kiosks(struct survey *survey, const char *key, enum msg line)
     for (size_t i = 0; i < n; i++) {
         const struct kiosk_row *kiosk = &kiosks[i].status.kiosk;
         if (kiosk->is_active && kiosks[i].status.last_contact != 0 &&
-            lacks_key(survey->store, kiosk->id, key)) {
+            known_keys_lack(survey->store, kiosk->id, key)) {
             names = join(survey, names,
                          kiosk_name(survey->store, survey->arena, survey->lang, kiosk->id));
         }
@@ -345,6 +368,10 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         note_stations(&survey, impact);
         if ((kinds & rules) != 0 && studio->problems[survey.lang].errors == 0) {
             note_rules(&survey);
+        }
+        if ((kinds & (KIND(STATION) | KIND(SERIES) | KIND(ROOM))) != 0 &&
+            studio->problems[survey.lang].errors == 0) {
+            note_shut_sessions(&survey);
         }
     }
     return impact;

@@ -311,6 +311,11 @@ bool questions_fill(struct questions *questions, json_t *content)
     return true;
 }
 
+const json_t *questions_find_object(const struct question *question, const json_t *content)
+{
+    return find_object(content, question->example);
+}
+
 /* ---- the summary ---- */
 
 static const char *say_answer(const struct question *question, const json_t *content)

@@ -27,6 +27,8 @@ bool questions_check(struct questions *questions);
 /* Writes the answers, and what follows from them. After false the content is unchanged, and some
  * questions have a problem. */
 bool questions_fill(struct questions *questions, json_t *content);
+/* Returns the object that holds this question's answer, or NULL. */
+const json_t *questions_find_object(const struct question *question, const json_t *content);
 /* The facts on one line, or the programme's own line if it has none. If `content` is NULL, they are
  * taken from the answers given so far. */
 const char *questions_summarise(const struct questions *questions, const json_t *content);

@@ -28,3 +28,10 @@ endforeach()
 yizhan_long_tests(stations_programmes_reststop stations_programmes_openwork
   stations_programmes_inbrowser)
 yizhan_extra_tests(stations_programmes_others)
+
+add_test(NAME stations_first_week
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_first_week.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(stations_first_week)
+yizhan_test_seconds(20 stations_first_week)

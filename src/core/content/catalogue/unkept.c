@@ -30,3 +30,21 @@ const char *unkept_say(const struct catalogue *catalogue, const struct station *
     }
     return NULL;
 }
+
+instant unkept_find_session(const struct opening_week *week, const struct calendar *calendar,
+                            const struct bookable *times, instant now)
+{
+    enum { YEAR_DAYS = 366 };
+    int32_t ends_s =
+        times->ends_s > times->starts_s && times->ends_s < DAY_S ? times->ends_s : DAY_S;
+    day_number today = day_of_instant(now);
+    for (day_number day = today; week != NULL && day < today + YEAR_DAYS; day++) {
+        if (instant_of_day(day, times->starts_s) > now &&
+            recurrence_has_day(&times->recurrence, calendar, day) &&
+            !opening_day_covers(opening_find_day(week, calendar, day, OPENING_OPEN),
+                                times->starts_s, ends_s)) {
+            return instant_of_day(day, times->starts_s);
+        }
+    }
+    return 0;
+}

@@ -1,4 +1,5 @@
-/* Warns of promises in plain hours that a station's week cannot keep. */
+/* Warns of what a station's week cannot keep: promises in plain hours, and events behind a shut
+ * door. */
 #ifndef CORE_CONTENT_CATALOGUE_UNKEPT_H
 #define CORE_CONTENT_CATALOGUE_UNKEPT_H
 
@@ -9,5 +10,9 @@
 const char *unkept_say(const struct catalogue *catalogue, const struct station *station,
                        const struct request_kind *kind, instant now, enum lang lang,
                        struct arena *arena);
+/* Returns the start of the first session within a year during which the door is not open all the
+ * time, or 0. The week may be NULL. */
+instant unkept_find_session(const struct opening_week *week, const struct calendar *calendar,
+                            const struct bookable *times, instant now);
 
 #endif

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/opening_words.h"
 #include "features/booking/guest.h"
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"
@@ -189,7 +190,11 @@ static void put_row(const struct programme_page *page, struct html *html, const 
     put_tag(html, first != NULL && one->is_own, "", MSG_PROGRAMMES_IS_OWN);
     put_tag(html, first && first->is_shared && store_catalogue(html->store)->stations_len > 1, "",
             MSG_EDITOR_IS_SHARED);
-    html_write(html, "<small>%s", say_line(page, html, row));
+    const struct station *station =
+        catalogue_find_station(store_catalogue(html->store), page->adoption.station);
+    html_write(html, "<small>%s",
+               opening_say_promise(html->arena, station != NULL ? station->week : NULL,
+                                   say_line(page, html, row)));
     if (row->untold > 0) {
         html_write(
             html, " · <a href=\"" COUNTER_ROOT "/tell?station=%s\">%s</a>", page->adoption.station,

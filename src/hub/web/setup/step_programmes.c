@@ -2,8 +2,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/unkept.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
+#include "core/content/facts/stated.h"
 #include "core/i18n/opening_words.h"
 #include "hub/form/form.h"
 #include "hub/preview/card.h"
@@ -85,10 +87,27 @@ static const char *say_promise(const struct trial *trial, struct html *html,
     return summary[0] != '\0' ? summary : row->line;
 }
 
+static bool is_outside_hours(const struct trial *trial, struct html *html,
+                             const struct setup_row *row)
+{
+    for (size_t i = 0; trial->station != NULL && i < row->questions.n; i++) {
+        const json_t *object = questions_find_object(&row->questions.all[i], trial->made.content);
+        if (row->questions.all[i].type == QUESTION_HOURS &&
+            json_object_get(object, "repeat") != NULL) {
+            const struct bookable times = stated_read_times(object, html->arena);
+            return unkept_find_session(&trial->wizard->hours.week, &(struct calendar){0}, &times,
+                                       html->now) != 0;
+        }
+    }
+    return false;
+}
+
 static void put_row(const struct trial *trial, struct html *html, const struct setup_row *row)
 {
-    const char *waits =
-        row->is_ticked && !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED) : NULL;
+    const char *warning = !row->is_ticked     ? NULL
+                          : !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED)
+                          : is_outside_hours(trial, html, row) ? html_say(html, MSG_HOURS_SHUT_TAG)
+                                                               : NULL;
     html_write(
         html,
         "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
@@ -96,7 +115,7 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
         "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
         name_tick(html, row), html_flag(row->is_ticked, "checked"),
         html_flag(row->is_found, "autofocus"), row->key, row->name,
-        html_some(html, "<span class=\"tag yellow\">%s</span>", waits),
+        html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
         opening_say_promise(html->arena, &trial->wizard->hours.week, say_promise(trial, html, row)),
         row->name);
     if (row->asks_handling) {
