@@ -125,7 +125,14 @@ instant opening_due(const struct opening_week *week, const struct calendar *cale
 {
     bool is_staffed = opening_has_any(week, OPENING_STAFFED);
     if (is_staffed && term->unit == TERM_DESK_HOURS) {
-        return add_staffed_time(week, calendar, filed_at, (instant)term->n * HOUR_S);
+        /* Where shifts are short, a few hours must not take longer than one working day. */
+        enum { WORKING_DAY_HOURS = 8 };
+        int32_t days = (term->n + WORKING_DAY_HOURS - 1) / WORKING_DAY_HOURS;
+        instant due = add_staffed_time(week, calendar, filed_at, (instant)term->n * HOUR_S);
+        instant latest = find_end(week, calendar,
+                                  opening_add_working_days(week, calendar, day_of_instant(filed_at),
+                                                           days > 1 ? days : 1));
+        return due < latest ? due : latest;
     }
     if (is_staffed && term->unit == TERM_WORKING_DAYS) {
         day_number day = day_of_instant(filed_at);

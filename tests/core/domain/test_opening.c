@@ -95,6 +95,7 @@ static void test_time_limits(struct arena *arena)
     CHECK_STR(due(arena, &week, TERM_WORKING_DAYS, 0, "24 09:00"), "25 14:00");
     CHECK_STR(due(arena, &week, TERM_WORKING_DAYS, 2, "23 11:00"), "30 14:00");
     CHECK_STR(due(arena, &week, TERM_DESK_HOURS, 2, "23 13:30"), "25 11:30");
+    CHECK_STR(due(arena, &week, TERM_DESK_HOURS, 6, "24 09:00"), "25 14:00");
     CHECK_STR(due(arena, &week, TERM_HOURS, 2, "24 13:30"), "24 15:30");
     week.has_shifted_as_monday = true;
     CHECK_STR(due(arena, &week, TERM_WORKING_DAYS, 2, "23 11:00"), "29 14:00");
