@@ -54,7 +54,9 @@ static void print_row(const struct change_row *row)
         printf("%s %s was %s, %s%s", number, row->programme, was,
                row->is_called_off ? "called off" : "now ", row->is_called_off ? "" : now);
     }
-    if (row->is_resized && !row->is_called_off) {
+    /* Scripts read these lines, so those that the releases printed keep their form. */
+    if (row->is_resized && !row->is_called_off && !row->is_relocated &&
+        row->was_at == row->starts_at) {
         minute_write(row->ends_at, now);
         printf(", ends %s", now);
     }
