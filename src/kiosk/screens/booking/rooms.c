@@ -2,6 +2,7 @@
 #include "kiosk/screens/booking/days.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 
 /* Shared rooms, and the slots of one room by day. */
@@ -138,12 +139,27 @@ static void put_slots(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* Returns the room with the hours, place and cost of the day that is shown. */
+static const struct series *find_room_of_day(const struct app *app)
+{
+    int counts[DAYS_SHOWN];
+    count_days(app, counts);
+    day_number day = days_first(app) + days_shown(app, counts);
+    for (size_t i = app->model.agenda.n; i-- > 0;) {
+        const struct session_info *info = &app->model.agenda.items[i];
+        if (day_of_instant(info->starts_at) == day) {
+            return timetable_series_of(app->setup.catalogue, room_of(app), info->id);
+        }
+    }
+    return room_of(app);
+}
+
 static void body_room(const struct canvas *canvas, struct column *column)
 {
     bool is_wide = canvas->app->style.orientation == LANDSCAPE;
     const struct series *room = room_of(canvas->app);
     struct fact facts[FACTS_MAX];
-    size_t n = facts_of(canvas, &room->facts, facts);
+    size_t n = facts_of(canvas, &find_room_of_day(canvas->app)->facts, facts);
     if (is_wide) {
         column_title(column, canvas_text(canvas, room->name), canvas_text(canvas, room->line));
     }
