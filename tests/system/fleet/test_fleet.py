@@ -98,9 +98,9 @@ def words(tree, name):
 def open_list(terminal):
     if terminal.settled().screen == "attract":
         terminal.tap("attract.start")
-    if not terminal.settled().has("menu.book"):
+    if terminal.settled().screen != "home":
         terminal.tap("nav.home")
-    terminal.tap("menu.book")
+    terminal.tap("home.all")  # The wizard gives a station without events no tile for them.
     return terminal.tap("day.1")
 
 
