@@ -14,7 +14,7 @@ TAG = re.compile(r"<(/?)(a|form|select|option|button|input|textarea"
 ATTRIBUTE = re.compile(r'([\w-]+)(?:="([^"]*)")?')
 # Other languages, pictures, and the pages that edit the content, all of which is published.
 NOT_FOLLOWED = re.compile(r"lang=|\.(css|js|svg|png|pdf|webp)\b|/(preview|photo|screen)/"
-                          r"|^/counter/(content|studio|guide)\b")
+                          r"|^/counter/(content|settings|programmes|updates|hours|studio|guide)\b")
 EXPORT = re.compile(r"[.=](xlsx|csv|ics)\b")
 ID = re.compile(r"\b[0-9a-f]{32}\b|\b[0-9A-Z]{10}\b")
 # A page on which a ledger's record is ended.
