@@ -164,7 +164,7 @@ void page_stations(struct html *html)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
     html_write(html, "<main id=\"main\" class=\"studio\">\n");
-    page_put_top(html, NULL, text_get(html->lang, MSG_STUDIO_TITLE),
+    page_put_top(html, NULL, text_get(html->lang, MSG_EDITOR_STUDIO),
                  text_get(html->lang, MSG_COUNTER_STUDIO_WHICH));
     html_write(html, "</div><ul class=\"lines\">\n");
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
