@@ -224,7 +224,7 @@ static void test_only_who_was_named_collects(void)
     decide(&world, &book); /* somebody else fills the first date */
     str_copy(book.person.phone, sizeof book.person.phone, "13800002222");
     book.book.extras =
-        (struct booking_extras){.dates = {{today + 2, 0}, {today + 3, 0}}, .dates_n = 2};
+        (struct booking_extras){.dates = {{.day = today + 2}, {.day = today + 3}}, .dates_n = 2};
     struct intent_answer slip = decide(&world, &book);
     CHECK_INT(slip.verdict.code, VERDICT_ACCEPTED);
     CHECK_INT(slip.dates[0].code, VERDICT_REFUSED);
