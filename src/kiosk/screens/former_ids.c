@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/pages/steps.h"
 #include "kiosk/app/screen.h"
+#include "kiosk/screens/forms/form.h"
 
 /* The first row that fits counts. A final "*" in `now` matches the rest of an id, and a final "*"
  * in `former` repeats that rest. A final "#" is the control's position among the matching ones,
@@ -96,6 +97,7 @@ struct former_ids former_ids_begin(const struct app *app, struct arena *arena)
         former.field = steps_take(arena_strdup(arena, page.path)).field;
         former.outline = page.outline;
     }
+    former.place = app_location(app)->screen == SCREEN_FORM ? form_find_typed_place(app) : "";
     return former;
 }
 
@@ -121,6 +123,9 @@ static size_t find_position(const struct outline *outline, const char *pattern, 
 
 const char *former_ids_find(const struct former_ids *former, const char *id)
 {
+    if (str_starts(id, "field.") && str_equal(id + strlen("field."), former->place)) {
+        return "place.other"; /* That button used to lead to this box. */
+    }
     if (str_equal(id, "field.text") || str_equal(id, "field.number")) {
         id = arena_printf(former->arena, "input.%s", former->field);
     }

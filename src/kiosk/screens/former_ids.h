@@ -11,6 +11,7 @@ struct former_ids {
     struct arena *arena;
     const char *path;  /* of the ledger's page that is shown, or "" */
     const char *field; /* the field that this page asks for, or "" */
+    const char *place; /* the question for a place that a visitor can only type, or "" */
     struct outline outline;
 };
 

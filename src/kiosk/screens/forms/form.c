@@ -43,6 +43,18 @@ static bool types(const struct app *app)
            answer->note_s == 0;
 }
 
+const char *form_find_typed_place(const struct app *app)
+{
+    const struct request_kind *kind = kind_of(app);
+    if (kind == NULL) {
+        return "";
+    }
+    struct form_page page = form_page_shown(app, kind);
+    return page.kind == PAGE_QUESTION && place_needs_words(app, &kind->fields[page.field])
+               ? kind->fields[page.field].id
+               : "";
+}
+
 static void load(struct app *app)
 {
     const struct request_kind *kind = kind_of(app);
