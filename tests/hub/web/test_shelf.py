@@ -84,6 +84,9 @@ class ShelfTest(PageTest):
 
         kiosk.end_visit()
         kiosk.scan_until(third, lambda tree: "电动轮椅" in tree.text())
+        self.assertIn("不留也能借", kiosk.settled().text())
+        kiosk.tap("submit")
+        self.assertIn("再点一次", kiosk.tap("contact.none").text())
         kiosk.tap("submit")
         browser.wait("document.getElementById('loans').innerText.includes('电动轮椅 3 号')")
         self.scan(browser, third)

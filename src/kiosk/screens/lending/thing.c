@@ -154,11 +154,18 @@ static void put_phone(const struct canvas *canvas, struct column *column,
 {
     const struct draft *draft = &canvas->app->visit.draft;
     bool is_given = draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_GIVEN;
+    bool is_optional = lendable->contact.phone == PHONE_OPTIONAL;
+    bool is_declined =
+        is_optional && draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_NONE;
+    enum msg words = is_given      ? MSG_LEND_PHONE_GIVEN
+                     : is_declined ? MSG_LEND_PHONE_NONE
+                     : is_optional ? MSG_LEND_PHONE_OPTIONAL
+                                   : MSG_LEND_PHONE;
+    bool is_ready = is_given || is_declined;
     if (contact_is_asked(&lendable->contact)) {
-        column_banner(
-            column,
-            &(struct banner){is_given ? TONE_GOOD : TONE_BLUE, is_given ? "check" : "phone",
-                             T(canvas, is_given ? MSG_LEND_PHONE_GIVEN : MSG_LEND_PHONE), NULL});
+        column_banner(column,
+                      &(struct banner){is_ready ? TONE_GOOD : TONE_BLUE,
+                                       is_ready ? "check" : "phone", T(canvas, words), NULL});
     }
 }
 
