@@ -154,16 +154,13 @@ static void add_running(const struct agenda_source *source, const struct series 
                         struct arena *arena, struct list *list)
 {
     day_number today = day_of_instant(source->now);
-    size_t kept = list->n;
-    if (!series->is_room) {
-        add_day(source, series, today - 1, arena, list);
-    }
-    for (size_t i = kept; i < list->n; i++) {
-        if (list->items[i].day == today) {
-            list->items[kept++] = list->items[i];
+    struct session_walk walk = timetable_walk(source->catalogue, series, today - 1, today - 1);
+    while (!series->is_room && timetable_next(&walk)) {
+        if (walk.plan.ends_at > source->now) {
+            struct session_info info = describe(source, &walk.ref, walk.plan);
+            list_add(arena, list, &info);
         }
     }
-    list->n = kept;
 }
 
 static int by_start(const void *a, const void *b)

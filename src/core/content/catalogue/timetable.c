@@ -12,7 +12,8 @@ struct periods {
     size_t n;
 };
 
-static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
+/* Returns the index of the first period whose subject does not sort before this one. */
+static size_t find_first(const struct catalogue *catalogue, const char *subject)
 {
     size_t first = 0, end = catalogue->periods_len;
     while (first < end) {
@@ -23,6 +24,12 @@ static struct periods find_periods(const struct catalogue *catalogue, const char
             end = middle;
         }
     }
+    return first;
+}
+
+static struct periods find_periods(const struct catalogue *catalogue, const char *subject)
+{
+    size_t first = find_first(catalogue, subject), end = first;
     while (end < catalogue->periods_len && str_equal(catalogue->periods[end].subject, subject)) {
         end++;
     }
@@ -250,6 +257,21 @@ static void follow_boundary(const struct question *question, instant at, struct 
     }
 }
 
+/* Whether today's rhythm alone decides the programme's days. The ids of its sessions begin with its
+ * own, and the calendar's empty subject sorts first. */
+static bool has_one_rhythm(const struct catalogue *catalogue, const char *id)
+{
+    size_t first = find_first(catalogue, id);
+    bool has =
+        (first == catalogue->periods_len || !str_starts(catalogue->periods[first].subject, id)) &&
+        (catalogue->periods_len == 0 || catalogue->periods[0].subject[0] != '\0');
+    for (size_t i = 0; has && i < catalogue->changes_len; i++) {
+        has = catalogue->changes[i].session[0] != id[0] ||
+              !str_starts(catalogue->changes[i].session, id);
+    }
+    return has;
+}
+
 bool catalogue_plan_session(const struct catalogue *catalogue, const struct series *series,
                             const struct session_ref *ref, struct session_plan *out)
 {
@@ -438,7 +460,13 @@ struct session_walk timetable_walk(const struct catalogue *catalogue, const stru
 bool timetable_next(struct session_walk *walk)
 {
     const struct catalogue *catalogue = walk->catalogue;
+    const struct bookable *usual = &walk->series->bookable;
     while (walk->day <= walk->last) {
+        if (walk->next_s < 0 && has_one_rhythm(catalogue, usual->id) &&
+            !recurrence_has_day(&usual->recurrence, &catalogue->calendar, walk->day)) {
+            walk->day++;
+            continue;
+        }
         walk->ref.day = walk->day;
         walk->ref.start_s = walk->next_s;
         step(walk);
