@@ -38,12 +38,11 @@ const char *findings_remedy(const struct html *html, const struct health_finding
     return finding->remedy.in[html->lang];
 }
 
-void findings_put_banners(struct html *html, struct health *health)
+void findings_put_banners(struct html *html, const struct health *health)
 {
     for (size_t i = 0; i < health->n; i++) {
-        struct health_finding *one = &health->findings[i];
+        const struct health_finding *one = &health->findings[i];
         if (one->is_for_all_staff) {
-            one->is_in_banner = true;
             struct markup words =
                 html_format(html, "<span data-check=\"%s\"><b>%s</b> %s</span>",
                             health_check_id(one->check), one->says.in[html->lang],
@@ -123,10 +122,8 @@ static struct piles sort_findings(struct html *html, const struct health *health
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
         bool is_problem = one->level == HEALTH_PROBLEM;
-        /* The frame of every page has a banner for the disk. */
-        bool is_above = one->is_in_banner || (one->check == HEALTH_DISK && one->kiosk_word != NULL);
-        piles.has_problem_above = piles.has_problem_above || (is_problem && is_above);
-        if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || is_above ||
+        piles.has_problem_above = piles.has_problem_above || (is_problem && one->is_in_banner);
+        if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || one->is_in_banner ||
             (!is_problem && one->is_for_all_staff)) {
             continue;
         }

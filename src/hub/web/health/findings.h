@@ -10,7 +10,7 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
 /* Returns what staff can do about it. A command is for the technician, who has `yizhanctl doctor`.
  */
 const char *findings_remedy(const struct html *html, const struct health_finding *finding);
-void findings_put_banners(struct html *html, struct health *health);
+void findings_put_banners(struct html *html, const struct health *health);
 /* The card leaves out what another banner has said: that the station's alarms reach nobody, or that
  * STATION/LINK is broken. */
 void findings_note_unreachable(struct health *health, const char *station);

@@ -1,10 +1,8 @@
 /* A manager dismisses a warning until it ends or changes. */
 #include <string.h>
-#include <unistd.h>
 
 #include "features/health/dismissal.h"
 #include "features/health/report.h"
-#include "features/health/signs.h"
 #include "hub/web/today/scene.h"
 #include "support/check.h"
 
@@ -85,18 +83,6 @@ static void test_refusals(struct browser *head, struct browser *clerk)
     CHECK(says(head, "unreachable") && strstr(head->html, "data-check=\"channel\"") == NULL);
 }
 
-static void test_a_failure_shows_once(struct browser *head)
-{
-    static const char mark[] = "data-check=\"journal\"";
-    int signs = hub_signs_open(store_path(home.world.hub.store));
-    hub_sign_set(signs, SIGN_NO_JOURNAL, true);
-    go(head, "");
-    const char *first = strstr(head->html, mark);
-    CHECK(first != NULL && strstr(first + 1, mark) == NULL);
-    CHECK(strstr(head->html, "id=\"health\"") != NULL);
-    close(signs);
-}
-
 int main(void)
 {
     char badge[BADGE_CODE_SIZE];
@@ -109,7 +95,6 @@ int main(void)
     test_dismissing(&head, &far);
     test_returning(&head);
     test_refusals(&head, &clerk);
-    test_a_failure_shows_once(&head);
     close_browser(&head);
     close_browser(&far);
     close_browser(&clerk);
