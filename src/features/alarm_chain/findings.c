@@ -10,8 +10,9 @@ static bool is_repeated(const struct health *health, const struct chain_link *li
 {
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
-        if (one->check == HEALTH_CHANNEL && one->level == level && link->ref[0] != '\0' &&
-            str_equal(one->subject, link->ref) && link->state != CHAIN_WEAK) {
+        if (one->check == HEALTH_CHANNEL && one->level == level && link->ref != NULL &&
+            link->ref[0] != '\0' && str_equal(one->subject, link->ref) &&
+            link->state != CHAIN_WEAK) {
             return true;
         }
     }
@@ -24,7 +25,8 @@ static bool is_advice(const struct chain_link *link, enum chain_link_kind kind)
 {
     return link->state < CHAIN_WEAK ||
            (link->state == CHAIN_WEAK &&
-            (kind == CHAIN_ROTA || (kind == CHAIN_CHANNELS && link->ref[0] == '\0')));
+            (kind == CHAIN_ROTA ||
+             (kind == CHAIN_CHANNELS && (link->ref == NULL || link->ref[0] == '\0'))));
 }
 
 static void add_link(struct health *health, const struct station *station,

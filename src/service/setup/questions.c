@@ -114,11 +114,12 @@ static const struct example *find_home(const struct examples *examples, const ch
     const char *section = str_equal(target, "request")  ? "requests"
                           : str_equal(target, "series") ? target
                                                         : NULL;
-    return section == NULL ? example
-                           : examples_find(examples,
-                                           arena_printf(examples->arena, "%s/%s", section,
-                                                        node_word(example->node, "ref")),
-                                           NULL);
+    return example == NULL || section == NULL
+               ? example
+               : examples_find(examples,
+                               arena_printf(examples->arena, "%s/%s", section,
+                                            node_word(example->node, "ref")),
+                               NULL);
 }
 
 static bool is_installed(const struct example *example)
