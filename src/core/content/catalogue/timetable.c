@@ -33,7 +33,8 @@ static struct periods find_periods(const struct catalogue *catalogue, const char
     while (end < catalogue->periods_len && str_equal(catalogue->periods[end].subject, subject)) {
         end++;
     }
-    return (struct periods){end > first ? &catalogue->periods[first] : NULL, end - first};
+    return end > first ? (struct periods){&catalogue->periods[first], end - first}
+                       : (struct periods){NULL, 0};
 }
 
 static bool covers(const struct timetable_period *period, instant at)
