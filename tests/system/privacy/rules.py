@@ -41,7 +41,7 @@ MAY_READ = {
 # With the resident's consent, a transfer shows these to the new station, on its own pages only.
 TRANSFERRED = ("care_move f.address", "resident name", "resident f.name", "resident f.phone",
                "resident f.contact", "resident f.contact_phone")
-TRANSFER_PAGES = ("/counter/ledger/moves", "/counter/ledger/moves/in/*")
+TRANSFER_PAGES = ("/counter/ledger*/moves", "/counter/ledger*/moves/*")
 
 # Not even a manager is shown these: a provider's account, and numbers that are only compared.
 NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")

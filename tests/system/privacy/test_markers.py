@@ -260,9 +260,10 @@ class MarkerTest(StageTest):
             for text, paths in reader.saw.items():
                 marker = self.markers[text]
                 may_read = matches(marker.name, rules.MAY_READ[reader.role])
-                if reader.role == "another station's manager":
-                    may_read = matches(marker.name, rules.TRANSFERRED) and all(
-                        matches(path.partition("?")[0], rules.TRANSFER_PAGES) for path in paths)
+                if reader.role.startswith("another") and matches(marker.name, rules.TRANSFERRED):
+                    paths = [path for path in paths
+                             if not matches(path.partition("?")[0], rules.TRANSFER_PAGES)]
+                    may_read = not paths
                 if self.is_confidential(marker) or not may_read:
                     self.report("shown", marker, name_page(reader, paths))
 
