@@ -1,11 +1,11 @@
-/* Holds the requests of open staff pages that wait for news (hub/web/pulse.h). A held request costs
- * the HTTP thread nothing. One thread looks at the end of the log for all of them, a few times a
- * second, so it also sees what yizhanctl writes. It sleeps while no page is open. */
+/* Holds the requests of open staff pages that wait for news (hub/web/dispatch/pulse.h). A held
+ * request costs the HTTP thread nothing. One thread looks at the end of the log for all of them, a
+ * few times a second, so it also sees what yizhanctl writes. It sleeps while no page is open. */
 #ifndef HUB_THREADS_PULSES_H
 #define HUB_THREADS_PULSES_H
 
 #include "core/store/store.h"
-#include "hub/web/pulse.h"
+#include "hub/web/dispatch/pulse.h"
 
 enum {
     PULSES_LOOK_MS = 250,

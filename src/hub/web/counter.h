@@ -69,7 +69,8 @@ struct counter_answer {
     const char *cookie;       /* Set-Cookie */
     const char *phone_cookie; /* a second one */
     const char *disposition;  /* Content-Disposition */
-    /* Not NULL: the page would rather wait for news than have this answer (hub/web/pulse.h). */
+    /* Not NULL: the page would rather wait for news than have this answer
+     * (hub/web/dispatch/pulse.h). */
     const struct pulse *waits;
 };
 
@@ -180,7 +181,7 @@ struct counter_job {
     /* of 导入表格: the file is in `personal`, its plan's digest in `said`, the station in `origin`
      */
     bool is_import;
-    struct import_job *import; /* hub/web/import_job.c */
+    struct import_job *import; /* hub/web/import/import_job.c */
     /* of 改菜单, with an op in `said` or without */
     uint64_t sitting; /* its serial; 0: the job is none of these */
     struct buf draft; /* to be kept; empty: it is as it was */

@@ -11,7 +11,7 @@ struct ledger_address {
     const char *list;  /* the path of the whole page */
     const char *open;  /* the `go` of the part that has opened a page within it; "": none has */
     const char *inner; /* the path of that page, which may have led on since */
-    const char *find;  /* the encrypted words of the search field (hub/web/typed.h) */
+    const char *find;  /* the encrypted words of the search field (hub/web/forms/typed.h) */
     const char *ticks; /* names the draft that holds the ticked rows */
 };
 

@@ -12,7 +12,7 @@
 #include "core/store/typed.h"
 #include "features/residents/merged.h"
 #include "hub/web/administration/parts.h"
-#include "hub/web/ledger_private.h"
+#include "hub/web/ledger/ledger_private.h"
 #include "service/public/job_sheet.h"
 #include "service/staff_api/resident_history.h"
 

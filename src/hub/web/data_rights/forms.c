@@ -10,8 +10,8 @@
 #include "hub/form/form.h"
 #include "hub/web/data_rights/data_rights.h"
 #include "hub/web/data_rights/parts.h"
+#include "hub/web/forms/typed.h"
 #include "hub/web/residents/parts.h"
-#include "hub/web/typed.h"
 
 enum { FORBIDDEN = 403, NOT_FOUND = 404, UNAVAILABLE = 503, WORD_SIZE = 16 };
 

@@ -3,7 +3,7 @@
 #define HUB_WEB_EDITOR_PLACE_H
 
 #include "features/studio/objects.h"
-#include "hub/web/editing.h"
+#include "hub/web/studio/editing.h"
 
 enum editor_page { EDITOR_LIST, EDITOR_NEW, EDITOR_COPY, EDITOR_EDIT, EDITOR_RETIRE };
 

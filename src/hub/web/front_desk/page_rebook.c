@@ -3,7 +3,7 @@
 #include <jansson.h>
 
 #include "core/store/body.h"
-#include "hub/web/added_children.h"
+#include "hub/web/forms/added_children.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "service/staff_api/held.h"

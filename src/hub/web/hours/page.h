@@ -3,8 +3,8 @@
 #define HUB_WEB_HOURS_PAGE_H
 
 #include "hub/web/counter_private.h"
-#include "hub/web/editing.h"
 #include "hub/web/hours/form.h"
+#include "hub/web/studio/editing.h"
 
 enum counter_next hours_show(struct turn *turn);
 enum counter_next hours_take(struct turn *turn);

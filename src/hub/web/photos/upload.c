@@ -10,7 +10,7 @@
 #include "features/requests/notes.h"
 #include "features/requests/photos.h"
 #include "hub/form/form.h"
-#include "hub/web/multipart.h"
+#include "hub/web/forms/multipart.h"
 #include "hub/web/photos/photos.h"
 #include "lib/image/photo.h"
 #include "service/staff_api/desk.h"

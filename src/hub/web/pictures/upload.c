@@ -7,7 +7,7 @@
 #include "core/store/parts.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/uploads.h"
-#include "hub/web/multipart.h"
+#include "hub/web/forms/multipart.h"
 #include "hub/web/pictures/pictures.h"
 
 enum { BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, UNUSABLE = 422, BUSY = 503 };

@@ -6,7 +6,7 @@
 #include "core/domain/calendar.h"
 #include "features/record_search/find.h"
 #include "hub/web/counter_private.h"
-#include "hub/web/typed.h"
+#include "hub/web/forms/typed.h"
 
 enum { WEEK_DAYS = 7, QUARTER_DAYS = 92 };
 

@@ -3,7 +3,7 @@
  *   view   a word of service/staff_api/requests/request_list.h
  *   grid   kind   who      ids; also station, for a member of all stations
  *   date   today, week, month, last_month, quarter, or own with `from` and `to` as YYYY-MM-DD
- *   q      words of the search, encrypted (hub/web/typed.h)
+ *   q      words of the search, encrypted (hub/web/forms/typed.h)
  *   page   from 1 */
 #ifndef HUB_WEB_REQUESTS_CHOICE_H
 #define HUB_WEB_REQUESTS_CHOICE_H

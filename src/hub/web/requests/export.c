@@ -6,7 +6,7 @@
 #include "core/staff/member.h"
 #include "features/requests/words.h"
 #include "hub/web/counter_private.h"
-#include "hub/web/ledger_private.h"
+#include "hub/web/ledger/ledger_private.h"
 #include "hub/web/requests/choice.h"
 #include "hub/web/requests/requests.h"
 #include "hub/web/requests/rows.h"

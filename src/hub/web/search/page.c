@@ -7,10 +7,10 @@
 #include "base/utf8.h"
 #include "core/crypto/ticket.h"
 #include "core/staff/member.h"
+#include "hub/web/forms/typed.h"
 #include "hub/web/frame.h"
 #include "hub/web/search/results.h"
 #include "hub/web/search/search.h"
-#include "hub/web/typed.h"
 
 /* Residents come first, and few of them leave room for requests on the first screen. */
 enum { ROWS_OF_EACH = 6, ROWS_OF_RESIDENTS = 3, ROWS_A_PAGE = 30, PAGES_MAX = 20 };

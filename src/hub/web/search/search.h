@@ -8,7 +8,7 @@
 enum counter_next search_go(struct turn *turn, const char *words);
 /* The same for the form's field "find". */
 turn_handler search_take;
-/* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/typed.h). */
+/* /search[?q=WORDS[&kind=KIND[&page=N]]], where WORDS is encrypted (hub/web/forms/typed.h). */
 turn_handler search_show;
 
 #endif

@@ -8,8 +8,8 @@
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
-#include "hub/web/editing.h"
 #include "hub/web/health/findings.h"
+#include "hub/web/studio/editing.h"
 #include "hub/web/today/today.h"
 
 enum { SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12 };

@@ -5,7 +5,7 @@
 #include "core/i18n/text.h"
 #include "features/publishing/uploads.h"
 #include "hub/web/browser.h"
-#include "hub/web/multipart.h"
+#include "hub/web/forms/multipart.h"
 #include "hub/web/pictures/pictures.h"
 #include "lib/image/internal.h"
 #include "support/check.h"

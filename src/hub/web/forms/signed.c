@@ -1,0 +1,276 @@
+/* What a form says becomes an op, or a question, that its sender has signed. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/request.h"
+#include "core/i18n/door.h"
+#include "core/i18n/ready.h"
+#include "core/staff/stead.h"
+#include "core/store/body.h"
+#include "core/store/submit.h"
+#include "core/store/typed.h"
+#include "features/booking/party.h"
+#include "features/requests/words.h"
+#include "hub/form/form.h"
+#include "hub/web/counter_private.h"
+#include "hub/web/forms/added_children.h"
+#include "hub/web/outbox.h"
+#include "hub/web/shell/html.h"
+#include "service/staff_api/desk.h"
+#include "service/staff_api/there.h"
+#include "service/staff_api/times.h"
+
+enum { DAYS_MAX = 1000000 };
+
+static void add_member(struct buf *body, const char *name, const char *value)
+{
+    if (value[0] != '\0') {
+        buf_printf(body, ",\"%s\":", name);
+        buf_put_json(body, value);
+    }
+}
+
+static int64_t take_number(const struct turn *turn, const char *name, int64_t max)
+{
+    char text[24];
+    int64_t number = 0;
+    bool is_number = form_take(turn->request->form, name, text, sizeof text) &&
+                     str_to_int(text, 0, max, &number);
+    return is_number ? number : 0;
+}
+
+/* Until when it is put off, or when somebody comes. What nobody can have chosen the rule refuses.
+ */
+static void add_times(const struct turn *turn, struct buf *body)
+{
+    if (turn->job->kind == OP_DELAY) {
+        put_int(body, "number", take_number(turn, "number", INT64_MAX));
+    } else if (turn->job->kind == OP_TELL && take_number(turn, "seen_at", INT64_MAX) != 0) {
+        put_int(body, "seen_at", take_number(turn, "seen_at", INT64_MAX));
+    } else if (turn->job->kind == OP_AGREE) {
+        struct coming coming = times_coming((day_number)take_number(turn, "day", DAYS_MAX),
+                                            (int)take_number(turn, "time", COMING_TIMES - 1));
+        put_int(body, "number", coming.from);
+        put_int(body, "until", coming.until);
+    }
+}
+
+/* Which children came: the value of a party_answer. */
+static void add_party(const struct turn *turn, struct buf *body)
+{
+    char text[24];
+    int64_t value = 0;
+    if (turn->job->kind == OP_CHECK_IN &&
+        form_take(turn->request->form, "party", text, sizeof text) &&
+        str_to_int(text, -PARTY_BOOKED_MAX, INT64_MAX, &value)) {
+        party_put_answer(value, body);
+    }
+}
+
+/* The same of the same form, however often it is sent; so is what is said at the door. */
+static void make_id(const struct turn *turn, const char *form_turn, struct counter_job *job)
+{
+    uint32_t random;
+    char word[DOOR_WORD_SIZE];
+    unsigned char hash[HASH_SIZE];
+    struct buf text = {0};
+    buf_printf(&text, "yizhan counter op 1 %s %s %s ", turn->cookie, form_turn,
+               op_kind_word(job->kind));
+    buf_append(&text, job->said.data, job->said.len);
+    if (job->personal.len > 0) {
+        buf_append(&text, job->personal.data, job->personal.len);
+    }
+    turn->counter->env->hash(turn->counter->env->ctx, text.data, text.len, hash);
+    memcpy(job->op.bytes, hash, sizeof job->op.bytes);
+    memcpy(&random, hash + sizeof job->op.bytes, sizeof random);
+    if (job->kind == OP_AGREE) {
+        door_word_make(random, word, sizeof word);
+        put_text(&job->said, "word", word);
+    }
+    keys_wipe(text.data, text.len);
+    buf_fini(&text);
+}
+
+/* Ends the body in job->said. */
+static void end_op(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char form_turn[24];
+    form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
+    make_id(turn, form_turn, job);
+    outbox_name_op(turn, &job->op);
+    buf_putc(&job->said, '}');
+    if (typed_move(turn->store, job->kind, &job->said, &job->personal)) {
+        job->erase_days = TYPED_KEPT_DAYS;
+    }
+    if (!submit_origin(turn->store, job->kind, job->origin)) {
+        str_copy(job->origin, sizeof job->origin, COUNTER_ASKS_AS);
+    }
+}
+
+static void sign_op(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    end_op(turn);
+    member_sign(&turn->session->keys, &job->op, job->origin, op_kind_word(job->kind), &job->said);
+}
+
+void signed_hand_over(struct turn *turn)
+{
+    struct buf *said = &turn->job->said;
+    turn->job->kind = OP_HAND_OVER;
+    buf_printf(said, "{\"by\":\"%s\"", turn->member.id);
+    add_member(said, "to", turn->session->receiver);
+    end_op(turn);
+}
+
+void signed_move(struct turn *turn, const struct draft *draft, const char *call)
+{
+    struct buf *said = &turn->job->said;
+    buf_printf(said, "{\"by\":\"%s\"", turn->member.id);
+    add_member(said, "ticket", draft->ticket);
+    add_member(said, "op", call);
+    add_member(said, "note", draft->note);
+    add_member(said, "to", draft->to);
+    /* A page that an earlier release made has neither the notice nor this field. */
+    if (take_number(turn, "system_notice", 1) == 1) {
+        request_words_address(turn->job->kind, draft->to, said);
+    }
+    add_times(turn, said);
+    add_party(turn, said);
+    if (ready_is_referral(turn->job->kind, draft->note) ||
+        (turn->job->kind == OP_REFUSE && take_number(turn, "referred", 1) == 1)) {
+        put_int(said, "referred", 1);
+    }
+    sign_op(turn);
+}
+
+void signed_whole(struct turn *turn, enum op_kind kind, const char *body)
+{
+    turn->job->kind = kind;
+    buf_append(&turn->job->said, body, strlen(body) - 1); /* its end is put there again */
+    sign_op(turn);
+}
+
+void signed_question(struct turn *turn, const struct draft *draft)
+{
+    struct counter_job *job = turn->job;
+    buf_printf(&job->said, "{\"ask\":\"desk\",\"what\":\"open\",\"by\":\"%s\",\"at\":%lld",
+               turn->member.id, (long long)turn->counter->env->wall(turn->counter->env->ctx));
+    add_member(&job->said, "ticket", draft->ticket);
+    add_member(&job->said, "note", draft->note);
+    buf_putc(&job->said, '}');
+    desk_sign(&turn->session->keys, COUNTER_ASKS_AS, &job->said);
+}
+
+bool signed_there(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char session[CONTENT_ID_SIZE], form_turn[24];
+    size_t i;
+    json_t *one, *answer = counter_ask_desk(turn, "there", "", "");
+    int64_t seats = take_number(turn, "seats", INT32_MAX);
+    form_take(turn->request->form, "session", session, sizeof session);
+    form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
+    json_array_foreach(json_object_get(answer, "there"), i, one)
+    {
+        if (!str_equal(row_text(one, "session"), session)) {
+            continue;
+        }
+        job->kind = OP_BOOK;
+        stead_make_ids(turn->store, turn->counter->env, job->kind,
+                       arena_printf(turn->arena, "yizhan counter there 1 %s %s %s %d", turn->cookie,
+                                    form_turn, session, (int)seats),
+                       &job->op, job->ticket);
+        there_put_body(job->ticket, session, row_int(one, "starts_at"), (int32_t)seats,
+                       turn->member.id, &job->said);
+    }
+    json_decref(answer);
+    return job->said.len > 0;
+}
+
+bool signed_cancel(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char form_turn[24];
+    json_t *guest = counter_ask_desk(turn, "guest", job->ticket, "");
+    json_t *slip = counter_ask_desk(turn, "slip", job->ticket, "");
+    bool may = json_object_get(slip, "slip") != NULL;
+    bool is_request = row_int(json_object_get(guest, "guest"), "is_request") != 0;
+    json_decref(guest);
+    json_decref(slip);
+    if (may) {
+        form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
+        job->kind = is_request ? OP_WITHDRAW : OP_CANCEL;
+        stead_make_ids(turn->store, turn->counter->env, job->kind,
+                       arena_printf(turn->arena, "yizhan counter cancel 1 %s %s %s", turn->cookie,
+                                    form_turn, job->ticket),
+                       &job->op, NULL);
+        buf_printf(&job->said, "{\"ticket\":\"%s\"", job->ticket);
+        add_member(&job->said, "helper", turn->member.id);
+        buf_putc(&job->said, '}');
+    }
+    return may;
+}
+
+bool signed_rebook(struct turn *turn)
+{
+    struct counter_job *job = turn->job;
+    char session[CONTENT_ID_SIZE], form_turn[24];
+    int64_t seats = take_number(turn, "seats", INT32_MAX);
+    int64_t ends_at = take_number(turn, "ends_at", INT64_MAX);
+    json_t *answer = counter_ask_desk(turn, "held", job->ticket, "");
+    const json_t *held = json_object_get(answer, "held");
+    bool may = json_is_object(held) &&
+               form_take(turn->request->form, "session", session, sizeof session) &&
+               (session[0] != '\0' || seats > 0);
+    if (may) {
+        form_take(turn->request->form, "turn", form_turn, sizeof form_turn);
+        job->kind = OP_REBOOK;
+        stead_make_ids(turn->store, turn->counter->env, job->kind,
+                       arena_printf(turn->arena, "yizhan counter rebook 1 %s %s %s %s %d %lld",
+                                    turn->cookie, form_turn, job->ticket, session, (int)seats,
+                                    (long long)ends_at),
+                       &job->op, NULL);
+        may = added_children_take(turn, seats);
+    }
+    if (may) {
+        buf_printf(&job->said, "{\"ticket\":\"%s\"", job->ticket);
+        add_member(&job->said, "session", session[0] != '\0' ? session : row_text(held, "session"));
+        put_int(&job->said, "seats", seats > 0 ? seats : row_int(held, "seats"));
+        if (ends_at > 0) {
+            put_int(&job->said, "ends_at", ends_at);
+        }
+        add_member(&job->said, "helper", turn->member.id);
+        buf_putc(&job->said, '}');
+    }
+    json_decref(answer);
+    return may;
+}
+
+bool signed_session(struct turn *turn)
+{
+    const char *form = turn->request->form;
+    char session[CONTENT_ID_SIZE], move[OP_KIND_SIZE], why[4], own[OFF_OWN_SIZE];
+    int64_t ready = 0;
+    if (!form_take(form, "session", session, sizeof session) ||
+        !form_take(form, "move", move, sizeof move) || !form_take(form, "why", why, sizeof why) ||
+        !form_take(form, "note", own, sizeof own)) {
+        return false;
+    }
+    struct buf *said = &turn->job->said;
+    bool is_on = str_equal(move, op_kind_word(OP_SESSION_ON));
+    turn->job->kind = is_on ? OP_SESSION_ON : OP_SESSION_OFF;
+    buf_printf(said, "{\"by\":\"%s\"", turn->member.id);
+    add_member(said, "session", session);
+    if (!is_on) {
+        bool is_ready = str_to_int(why, 1, OFF_WHYS, &ready);
+        enum msg msg = (enum msg)(MSG_STAFF_OFF_WHY_1 + (int)ready - 1);
+        add_member(said, "note", is_ready ? text_get(LANG_ZH, msg) : own);
+        add_member(said, "en", is_ready ? text_get(LANG_EN, msg) : "");
+    }
+    sign_op(turn);
+    return true;
+}

@@ -1,0 +1,187 @@
+/* A ledger's deed as a job: it is signed, stored, and told on the next page. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/staff/envelope.h"
+#include "hub/web/ledger/ledger_private.h"
+#include "hub/web/outline/ledger_answers.h"
+#include "hub/web/page_studio.h"
+#include "service/staff_api/desk.h"
+
+/* The ops that follow the job's own, if several deeds were joined. */
+struct more_ops {
+    struct job_addition addition;
+    struct signed_op {
+        enum op_kind kind;
+        struct op_id id;
+        struct buf said, personal;
+        int32_t erase_days;
+    } * ops;
+    size_t n;
+    int64_t done, refused;
+};
+
+/* ledger_change stores them, whether or not the first op is accepted. */
+static void store_nothing(struct counter_job *job, struct store *store)
+{
+    (void)job;
+    (void)store;
+}
+
+static void destroy_more(struct job_addition *addition)
+{
+    struct more_ops *more = (struct more_ops *)addition;
+    for (size_t i = 0; i < more->n; i++) {
+        buf_wipe(&more->ops[i].said);
+        buf_wipe(&more->ops[i].personal);
+    }
+    free(more->ops);
+    free(more);
+}
+
+static struct more_ops *find_more(const struct counter_job *job)
+{
+    return job->is_deed ? (struct more_ops *)job->addition : NULL;
+}
+
+static void sign(struct turn *turn, const struct ledger_deed *deed)
+{
+    struct counter_job *job = turn->job;
+    job->erase_days = deed->erase_days;
+    buf_puts(&job->personal, deed->personal != NULL ? deed->personal : "");
+    signed_whole(turn, deed->kind, deed->body);
+}
+
+/* Each is signed in the job, and then moved out of it. */
+static void sign_more(struct turn *turn, const struct ledger_deed *first)
+{
+    struct counter_job *job = turn->job;
+    struct more_ops *more = xalloc(sizeof *more);
+    size_t n = 0;
+    for (const struct ledger_deed *deed = first; deed != NULL; deed = deed->next) {
+        n++;
+    }
+    more->addition = (struct job_addition){.store = store_nothing, .destroy = destroy_more};
+    more->ops = xalloc(n * sizeof *more->ops);
+    job->addition = &more->addition;
+    for (const struct ledger_deed *deed = first; deed != NULL; deed = deed->next) {
+        sign(turn, deed);
+        more->ops[more->n++] =
+            (struct signed_op){job->kind, job->op, job->said, job->personal, job->erase_days};
+        job->said = job->personal = (struct buf){0};
+    }
+}
+
+/* A deed within a list returns to that, and so does one that leads to its own page. */
+static void set_then(struct turn *turn, const struct ledger_sent *sent, const char *then)
+{
+    struct counter_job *job = turn->job;
+    const struct ledger_page *page = &sent->page;
+    bool is_amid = str_starts(then, LEDGER_AMID);
+    const char *query = ledger_query(turn, page, is_amid);
+    if (sent->is_inner || str_equal(then, page->path)) {
+        struct ledger_address list = ledger_address_closed(&sent->address);
+        if (sent->is_inner && is_amid && strstr(then, LEDGER_OP) == NULL) {
+            list.open = sent->address.open;
+            list.inner = then + strlen(LEDGER_AMID);
+        }
+        then = list.list;
+        query = ledger_address_query(turn->arena, &list, query);
+    }
+    (void)str_copy(job->then, sizeof job->then, then);
+    (void)str_copy(job->then_query, sizeof job->then_query, query);
+}
+
+void ledger_begin_deed(struct turn *turn, const struct ledger_sent *sent,
+                       const struct ledger_deed *deed)
+{
+    struct counter_job *job = turn->job;
+    const struct ledger_page *page = &sent->page;
+    const char *then = deed->then != NULL ? deed->then : page->path;
+    if (page->keeps_typed && !answers_have_secret(&page->outline)) {
+        struct web_draft draft = ledger_draft(turn, page);
+        counter_keep_draft(turn, &draft);
+    }
+    /* A form with a subject of its own is finished even in the middle of another. */
+    job->uses_kept = !str_starts(then, LEDGER_AMID) || page->form_subject != NULL;
+    job->is_deed = true;
+    set_then(turn, sent, then);
+    (void)str_copy(job->onward, sizeof job->onward, ledger_lead_on(turn, sent, page->path, ""));
+    (void)str_copy(turn->session->deed.said, sizeof turn->session->deed.said, deed->said);
+    if (deed->next != NULL) {
+        sign_more(turn, deed->next);
+    }
+    sign(turn, deed);
+}
+
+static enum status submit_op(const struct counter *counter, struct store *store,
+                             const struct signed_op *op, struct verdict *verdict)
+{
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    enum status status = OK;
+    bool has_envelope = op->personal.len > 0;
+    if (has_envelope) {
+        status = envelope_seal(store, counter->env, counter->costs->phone, &op->personal, "", &box,
+                               &envelope);
+        envelope.erase_days = op->erase_days;
+    }
+    if (status == OK) {
+        status = desk_submit(store, counter->env, op->kind, &op->id, op->said.data,
+                             has_envelope ? &envelope : NULL, verdict);
+    }
+    free(box);
+    return status;
+}
+
+/* Of several ops, the job has the verdict of the last one that was accepted, if any was. */
+void ledger_change(struct counter_job *job, struct store *store)
+{
+    struct more_ops *more = find_more(job);
+    struct signed_op first = {job->kind, job->op, job->said, job->personal, job->erase_days};
+    job->status = submit_op(job->counter, store, &first, &job->verdict);
+    if (more == NULL || job->status != OK) {
+        return;
+    }
+    more->done = job->verdict.code == VERDICT_ACCEPTED;
+    for (size_t i = 0; i < more->n; i++) {
+        struct verdict verdict;
+        if (submit_op(job->counter, store, &more->ops[i], &verdict) == OK &&
+            verdict.code == VERDICT_ACCEPTED) {
+            more->done++;
+            job->verdict = verdict;
+        }
+    }
+    more->refused = (int64_t)more->n + 1 - more->done;
+}
+
+void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
+                   struct counter_answer *answer)
+{
+    const struct more_ops *more = find_more(job);
+    struct session *session = NULL;
+    if (session_find(&job->counter->sessions, job->cookie, &session) != SESSION_IN) {
+        counter_go_to(arena, answer, "", "");
+        return;
+    }
+    session->deed.is_there = true;
+    session->deed.status = is_stored ? job->status : ERR_BUSY;
+    session->deed.verdict = job->verdict;
+    session->deed.is_partial = more != NULL && more->refused > 0;
+    if (session->deed.is_partial) {
+        (void)str_copy(session->deed.said, sizeof session->deed.said,
+                       text_fmt(arena, job->lang, MSG_TABLE_SOME_REFUSED,
+                                text_number(arena, more->done), text_number(arena, more->refused)));
+    }
+    const char *link = arena_strdup(arena, job->onward);
+    if (session->deed.status == OK && job->verdict.code == VERDICT_ACCEPTED) {
+        char path[LEDGER_PATH_SIZE];
+        ledger_path_after(job->then, &job->op, path);
+        link = ledger_link_with(arena, path, job->then_query);
+        session->deed.form = job->form;
+        (void)str_copy(session->deed.link, sizeof session->deed.link, link);
+    }
+    counter_redirect(answer, link);
+}
