@@ -1,5 +1,5 @@
 """Makes the editors' page of icons, editors/icons.md and its picture editors/icons.svg, of
-assets/icons/*.svg and their Chinese names in assets/lang/zh.po. Run it when either has changed.
+assets/icons/*.svg and their Chinese names in assets/lang/content_keys. Run it when either has changed.
 Usage: python3 assets/manual/icon_page.py"""
 
 import html
@@ -27,7 +27,7 @@ PAGE = """\
 
 
 def chinese_names():
-    catalogue = (MANUAL.parent / "lang/zh.po").read_text(encoding="utf-8")
+    catalogue = (MANUAL.parent / "lang/content_keys/zh.po").read_text(encoding="utf-8")
     return dict(re.findall(r'^msgid "icon\.(.+)"\nmsgstr "(.+)"$', catalogue, re.M))
 
 

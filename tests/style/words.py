@@ -128,7 +128,7 @@ def notes(tree):
                      for line, m in source.find(UNFINISHED, source.text)]
         problems += [source.says(line, "a banner") for line, m in source.find(BANNER, source.text)]
     for file in tree.files("*.md", "yizhan", ".ci/*", "CMakeLists.txt", "src/**/*", "tests/**/*",
-                           "kiosk-config/**/*.yaml", "assets/lang/*"):
+                           "kiosk-config/**/*.yaml", "assets/lang/**/*"):
         if file.suffix in (".png", ".ppm", ".bin", ".pyc") or file.parent.name == "style":
             continue
         text = file.read_text(encoding="utf-8", errors="replace")

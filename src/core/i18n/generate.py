@@ -4,7 +4,8 @@
 Usage: generate.py OUT_DIR FOLDER …   (each folder has a zh.po and an en.po)
        generate.py --sentences OUT.c FILE.po   (the table of src/ctl/say.h)
 Every catalogue must have the same identifiers, no empty text, and the same placeholders {1} … {9}
-in each; anything else stops the build with the file and the line.
+in each, and all keys that begin with the same word must be in one folder. Anything else
+stops the build with the file and the line.
 """
 import os
 import re
@@ -92,13 +93,15 @@ def write(path, text):
 def read_folders(folders):
     """One catalogue for each language, with the messages of all folders."""
     merged = [{} for _ in LANGUAGES]
+    homes = {}
     for folder in folders:
         paths = [os.path.join(folder, f'{language}.po') for language in LANGUAGES]
         catalogues = [read_po(path) for path in paths]
         check(paths, catalogues)
         for key, (_, line) in catalogues[0].items():
-            if key in merged[0]:
-                fail(paths[0], line, f'{key} is also defined in another folder')
+            group = key.split('.')[0]
+            if homes.setdefault(group, folder) != folder:
+                fail(paths[0], line, f'{key}: the keys of {group} belong in {homes[group]}')
         for whole, part in zip(merged, catalogues):
             whole.update(part)
     return merged

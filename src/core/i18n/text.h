@@ -1,5 +1,5 @@
-/* What the programs say to people, in each language. The messages stand in assets/lang/zh.po and
- * en.po under identifiers ("home.greeting" is MSG_HOME_GREETING); the tables are made at build
+/* What the programs say to people, in each language. The messages are in assets/lang
+ * under identifiers ("home.greeting" is MSG_HOME_GREETING); the tables are made at build
  * time, which fails when a language lacks a message or has other placeholders. Static and
  * read-only, so any thread may use it. Content has texts of its own
  * (core/content/catalogue/catalogue.h). */

@@ -44,10 +44,7 @@ class TemplatesTest(unittest.TestCase):
                          WORDINGS[name])
 
     def test_the_staff_page_has_the_same_wording(self):
-        texts = "".join((ROOT / "assets/lang" / name).read_text("utf-8")
-                        for name in ("people/zh.po", "zh.po", "outbox/zh.po", "follow_up/zh.po",
-                                     "door_texts/zh.po", "routing/zh.po", "sessions/zh.po",
-                                     "wording/zh.po", "phone_station/zh.po"))
+        texts = (ROOT / "assets/lang/messages/zh.po").read_text("utf-8")
         shown = dict(re.findall(r'"template_(?:wording|parted)\.(\w+)"\nmsgstr "(.+)"', texts))
         del shown["staff_alarm_call"]  # The page lists it only for a channel that has it.
         self.assertEqual(shown, {name: re.sub(VARIABLE, "$", wording)

@@ -1,5 +1,5 @@
 /* Finds numbers, weekdays and set phrases in the sentences of content. The phrases of each language
- * are messages (assets/lang/words). */
+ * are messages (assets/lang/content_checks). */
 #ifndef CORE_CONTENT_LOAD_PHRASES_H
 #define CORE_CONTENT_LOAD_PHRASES_H
 
