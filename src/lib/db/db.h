@@ -14,6 +14,7 @@
 #include <stdint.h>
 
 #include "base/status.h"
+#include "lib/db/parameter_check.h"
 
 struct db;
 struct query;
@@ -52,6 +53,13 @@ bool query_is_null(struct query *query, int column);
 
 /* The first column of the first row, or the default when there is no row. */
 int64_t db_int(struct db *db, int64_t otherwise, const char *sql, const char *types, ...);
+
+/* The compiler refuses a parameter that no letter stands for, such as an int or a bool. */
+#define db_run(db, sql, ...) (DB_CHECK(__VA_ARGS__), db_run(db, sql, __VA_ARGS__))
+#define db_query(db, sql, ...) (DB_CHECK(__VA_ARGS__), db_query(db, sql, __VA_ARGS__))
+#define db_scan(db, sql, ...) (DB_CHECK(__VA_ARGS__), db_scan(db, sql, __VA_ARGS__))
+#define db_int(db, otherwise, sql, ...)                                                            \
+    (DB_CHECK(__VA_ARGS__), db_int(db, otherwise, sql, __VA_ARGS__))
 
 enum { DB_VALUES_MAX = 48 };
 struct db_value {
