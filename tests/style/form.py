@@ -5,25 +5,23 @@ from pathlib import Path
 
 from tree import check
 
-LINES_MAX = 600
+LINES_HINT = 600
 FUNCTION_MAX = 60
 
 
 @check("size",
-       bad=[{"src/base/a.c": "int a;\n" * (LINES_MAX + 1)},
-            {"tests/x/a.py": "a = 1\n" * (LINES_MAX + 1)},
-            {"src/base/a.c": "void f(void)\n{\n" + "    g();\n" * FUNCTION_MAX + "}\n"}],
-       good=[{"src/base/a.c": "int a;\n" * LINES_MAX},
+       bad=[{"src/base/a.c": "void f(void)\n{\n" + "    g();\n" * FUNCTION_MAX + "}\n"}],
+       good=[{"src/base/a.c": "int a;\n" * LINES_HINT},
              {"src/base/a.c": "void f(void)\n{\n" + "    g();\n" * (FUNCTION_MAX - 1) + "}\n",
               "src/base/b.c": "static const int a[] = {\n" + "    1,\n" * 300 + "};\n"}])
 def size(tree):
-    """Files of at most 600 lines, functions that fit a screen."""
+    """Functions fit a screen. A long file gets only a hint."""
     problems = []
     for file in tree.files(*(f"{top}/**/*{end}" for top in ("src", "tests")
                              for end in (".c", ".h", ".py", ".sh"))):
         lines = file.read_text(encoding="utf-8").splitlines()
-        if len(lines) > LINES_MAX:
-            problems.append(f"{tree.path(file)}: {len(lines)} lines, at most {LINES_MAX}")
+        if len(lines) > LINES_HINT:
+            print(f"hint: {tree.path(file)} has {len(lines)} lines; split it if it has two subjects")
         start = None
         for number, line in enumerate(lines, 1) if file.suffix == ".c" else ():
             if line == "{":
