@@ -98,6 +98,22 @@ static void test_offline_moves(struct office *office, struct editor *li)
     CHECK_STR(remind(office, li), "");
 }
 
+static void test_swap_outlasts_an_end(struct office *office)
+{
+    editor_do(&office->officer,
+              "@tiles/menu/resident tile.about>tile.report review last week publish");
+    editor_do(&office->head, "@tiles/menu/resident tile.about>tile.services review publish");
+    pass_days(office, 7);
+    CHECK_STR(station_tiles(&office->world, 1, "demo"),
+              "book about services report request rooms policy community tickets");
+    CHECK(remind(office, &office->officer)[0] != '\0');
+    editor_do(&office->officer, "@review leftover.* leftover-take publish");
+    pass_days(office, 0);
+    CHECK_STR(station_tiles(&office->world, 1, "demo"),
+              "book services report request rooms policy community about tickets");
+    CHECK_STR(remind(office, &office->officer), "");
+}
+
 static void test_return_of_a_tile(struct office *office)
 {
     editor_do(&office->officer, "@tiles/menu/resident/rooms rename =装修中");
@@ -322,6 +338,7 @@ int main(void)
     editor_open(&at_kiosk, &office.world, &office.clerks[0], 0);
     test_paragraphs(&office);
     test_offline_moves(&office, &at_kiosk);
+    test_swap_outlasts_an_end(&office);
     test_return_of_a_tile(&office);
     test_page_stays_with_its_tile(&office, &at_kiosk);
     test_review_knows_plans(&office);

@@ -32,6 +32,15 @@ static json_t *entries_of(const struct list *list, const json_t *copy)
     return json_object_get(json_object_get(copy, list->name), list->key);
 }
 
+static json_t *make_base(const struct list *list)
+{
+    json_t *base = json_pack("{s:{s:s, s:[]}}", list->name, "id", "x", list->key);
+    for (size_t i = 0; i < ENTRIES; i++) {
+        json_array_append_new(entries_of(list, base), make_entry(list, i));
+    }
+    return base;
+}
+
 static json_t *change(const struct list *list, const json_t *base, enum action action, size_t at,
                       size_t to)
 {
@@ -72,16 +81,13 @@ static void check_sizes(const struct list *list, const json_t *copy)
 static bool try_pair(struct rng *rng)
 {
     const struct list *list = &lists[rng_range(rng, 0, 3)];
-    json_t *base = json_pack("{s:{s:s, s:[]}}", list->name, "id", "x", list->key);
+    json_t *base = make_base(list);
     json_t *alone[2], *edits[2], *both[2];
     enum action actions[2];
     size_t at[2] = {(size_t)rng_range(rng, 0, ENTRIES - 1)};
     unsigned moved[2] = {0};
     bool fits = true;
     at[1] = (at[0] + (size_t)rng_range(rng, 1, ENTRIES - 1)) % ENTRIES;
-    for (size_t i = 0; i < ENTRIES; i++) {
-        json_array_append_new(entries_of(list, base), make_entry(list, i));
-    }
     for (int i = 0; i < 2; i++) {
         size_t to = (size_t)rng_range(rng, 0, ENTRIES - 1);
         actions[i] = (enum action)rng_range(rng, REWORD, MOVE);
@@ -98,6 +104,9 @@ static bool try_pair(struct rng *rng)
         fits = apply(both[i], edits[1 - i]) && fits;
     }
     CHECK(fits || (moved[0] & moved[1]) != 0);
+    /* Without a clash, neither move is lost. */
+    CHECK(!fits || moved[0] == 0 || moved[1] == 0 || json_equal(alone[0], alone[1]) ||
+          json_equal(alone[0], base) || !json_equal(both[0], alone[1]));
     /* The editor that removes a large tile leaves one fewer. */
     bool is_resized = str_equal(list->key, "items") && actions[0] + actions[1] == MOVE + REMOVE;
     for (size_t i = 0; fits && i < json_array_size(entries_of(list, both[0])); i++) {
@@ -121,12 +130,47 @@ static bool try_pair(struct rng *rng)
     return fits;
 }
 
+/* A colleague moves a tile that was moved before. Undoing the first move changes nothing, and
+ * reports a clash unless the tile is back already. */
+static void try_undo_under_a_move(size_t from, size_t via, size_t to)
+{
+    const struct list *list = &lists[0];
+    struct merge merge = {.rule = MERGE_UNDO};
+    json_t *base = make_base(list), *first = change(list, base, MOVE, from, via);
+    json_t *second = change(list, first, MOVE, via, to), *undone = json_copy(second);
+    json_t *undo = edits_between(mechanisms, first, base);
+    for (size_t i = 0; i < json_array_size(undo); i++) {
+        struct edit edit = edit_at(undo, i);
+        if (!edit_is_stale_size(second, undo, &edit)) {
+            (void)edit_merge(&merge, undone, &edit);
+        }
+    }
+    if (!json_equal(undone, second) || merge.has_clash != (to != from)) {
+        check_fail("the move from %zu to %zu was undone under one to %zu", from, via, to);
+    }
+    json_decref(json_pack("[ooooo]", base, first, second, undone, undo));
+}
+
+static void test_undo_under_moves(void)
+{
+    for (size_t from = 0; from < ENTRIES; from++) {
+        for (size_t via = 0; via < ENTRIES; via++) {
+            for (size_t to = 0; from != via && to < ENTRIES; to++) {
+                if (to != via) {
+                    try_undo_under_a_move(from, via, to);
+                }
+            }
+        }
+    }
+}
+
 int main(int argc, char **argv)
 {
     int64_t seed = 1, count = 1000, independent = 0;
     struct rng rng;
     CHECK(argc < 2 || str_to_int(argv[1], 0, INT32_MAX, &seed));
     CHECK(argc < 3 || str_to_int(argv[2], 1, INT32_MAX, &count));
+    test_undo_under_moves();
     rng_init(&rng, (uint64_t)seed);
     for (int64_t i = 0; i < count && check_failures == 0; i++) {
         independent += try_pair(&rng);

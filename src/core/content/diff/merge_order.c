@@ -166,9 +166,9 @@ static void find_anchors(const struct lists *lists, struct side *side)
 }
 
 /* The longest sequence of entries that have kept their order counts as unmoved. If two neighbours
- * have swapped, either may have been moved: a bias of 1 then prefers the one that the other side
- * has left alone, and -1 the one that it has moved. */
-static void find_moves(const struct lists *lists, struct side *side, int bias)
+ * have swapped, either may have been moved. The one that the other side has moved is chosen then,
+ * so that the two moves clash and neither is lost unnoticed. */
+static void find_moves(const struct lists *lists, struct side *side)
 {
     const struct side *other = side == &lists->mine ? &lists->current : &lists->mine;
     int *previous = make_numbers(lists), best = NONE;
@@ -185,7 +185,7 @@ static void find_moves(const struct lists *lists, struct side *side, int bias)
                 previous[place] = k;
             }
         }
-        weight[place] += lists->room + (other->is_moved[entry] ? bias : 0);
+        weight[place] += lists->room - other->is_moved[entry];
         best = best == NONE || weight[place] > weight[best] ? place : best;
     }
     for (; best != NONE; best = previous[best]) {
@@ -267,16 +267,13 @@ static int *merge_places(struct merge *merge, struct lists *lists)
 {
     struct side *sides[] = {&lists->mine, &lists->current};
     int first = strcmp(dump(lists->arena, sides[0]->list), dump(lists->arena, sides[1]->list)) > 0;
-    find_moves(lists, sides[0], 0);
-    find_moves(lists, sides[1], 0);
-    for (int i = 0; i < 2 && is_moved_twice(lists); i++) {
-        find_moves(lists, sides[first ^ i], 1);
-    }
+    find_moves(lists, sides[first]);
+    find_moves(lists, sides[!first]);
+    find_moves(lists, sides[first]);
     int *places = sort_entries(lists, &lists->current);
     if (is_moved_twice(lists) || is_move_lost(lists, places)) {
         merge->has_clash = true;
         if (merge->rule == MERGE_PREVAIL) {
-            find_moves(lists, &lists->mine, -1);
             return sort_entries(lists, &lists->mine);
         }
     }
