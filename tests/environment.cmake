@@ -1,6 +1,7 @@
 # What ctest gives to every test. It reads this file itself, each time it starts.
 set(ENV{TZ} UTC)
 set(ENV{LC_ALL} C.UTF-8)
+set(ENV{PYTHONPATH} "${CMAKE_CURRENT_LIST_DIR}/support/harness:${CMAKE_CURRENT_LIST_DIR}")
 
 # Databases are synced at every commit, for which a disk takes most of a test's time: their folders
 # are in memory where there is plenty. TMPDIR set by whoever starts the tests counts.

@@ -6,16 +6,13 @@
 
 import contextlib
 import os
-import pathlib
 import shutil
 import sqlite3
 import subprocess
 import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "hub/web"))
-
-from plain_client import PATIENCE_S, Client, register, widen_content  # noqa: E402
+from plain_client import PATIENCE_S, Client, register, widen_content
 
 ROWS = int(os.environ.get("YIZHAN_BENCH_ROWS", "60000"))
 PHASE_S = 5

@@ -12,12 +12,10 @@ import platform
 import re
 import sys
 
+from clocks import MORNING
+from stage import Stage, wait_until
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "system", "e2e"))
-
-from clocks import MORNING  # noqa: E402
-from stage import Stage, wait_until  # noqa: E402
-
 BUDGET = os.path.join(HERE, "instructions.json")
 MARGIN = 0.15
 SKIPPED = 77

@@ -25,9 +25,7 @@ import urllib.parse
 
 import yaml
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "hub/web"))
-
-from plain_client import widen_content  # noqa: E402
+from plain_client import widen_content
 
 # To time another page, add a row: its address after /counter, and the members who open it (see
 # `probes` in office.c). A name in braces is one of SAMPLES, and changes with every request.

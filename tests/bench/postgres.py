@@ -11,12 +11,9 @@ import re
 import subprocess
 import sys
 import time
-from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
-
-from postgres_relay import Relay  # noqa: E402
-from postgres_server import Server, create_database, program  # noqa: E402
+from postgres_relay import Relay
+from support.postgres_server import Server, create_database, program
 
 
 def run_pgbench(url):

@@ -19,14 +19,11 @@ import sys
 import tempfile
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-ROOT = os.path.dirname(os.path.dirname(HERE))
-sys.path.insert(0, os.path.join(ROOT, "tests", "system", "e2e"))
-
-from members import MemberTest  # noqa: E402
+from members import MemberTest
 from stage import BIN, CONTENT, Stage, wait_until  # noqa: E402  after the path is set
-from uibench import peers  # noqa: E402
+from uibench import peers
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 SIZE = (1080, 1920)
 TAPS = 200
 CPU_TAPS = 40

@@ -9,11 +9,10 @@ add_test(NAME ctl_help COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_D
 set_tests_properties(ctl_help PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(ctl_help)
 
-set(helpers ${PROJECT_SOURCE_DIR}/tests/system/e2e:${PROJECT_SOURCE_DIR}/tests/hub/web)
 foreach(name setup doctor offsite kept published health health_messages alert_rules chinese)
   add_test(NAME ctl_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(ctl_${name} PROPERTIES
-    ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${helpers}")
+    ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
   yizhan_long_tests(ctl_${name})
 endforeach()
 

@@ -10,15 +10,14 @@ import subprocess
 import sys
 from pathlib import Path
 
-from pages import TESTS, Clerk, Form
+from pages import Clerk, Form
 
 import ending
 from health_table import BESIDE_PAGE, OUTSIDE, Case, TableTest, as_it_is
 from stage import CONTENT, PATIENCE_S, ROOT, Hub
 
-sys.path += [str(TESTS / "support"), str(TESTS / "system/postgres")]
-import test_standbys  # noqa: E402
-from messaging_server import ACCEPT, Http, MessagingServer  # noqa: E402
+from system.postgres import test_standbys
+from messaging_server import ACCEPT, Http, MessagingServer
 
 DAY_S = 86400
 UNSHARE = ["unshare", "--user", "--map-root-user", "--mount"]

@@ -1,16 +1,14 @@
 """A real hub tells of its troubles once, of their end and of an outage, and sends a heartbeat."""
 
 import http.server
-import sys
 import threading
 
-from pages import TESTS, Clerk, Form
+from pages import Clerk, Form
 
 import ending
 from stage import PATIENCE_S, StageTest, wait_until
 
-sys.path.append(str(TESTS / "support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
 MANAGER_PHONE = "13800000002"
 

@@ -8,18 +8,15 @@ import re
 import shutil
 import sqlite3
 import subprocess
-import sys
 import urllib.parse
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "hub/public/station"))
+from station_scene import ROOT, TOMORROW, StationTest
 
-from station_scene import ROOT, TOMORROW, StationTest  # noqa: E402
-
-import ending  # noqa: E402
-from database import on_sqlite, rows  # noqa: E402
-from postgres_server import SWITCH, create_database  # noqa: E402
-from stage import BIN, PATIENCE_S, Hub, wait_until  # noqa: E402
+import ending
+from database import on_sqlite, rows
+from support.postgres_server import SWITCH, create_database
+from stage import BIN, PATIENCE_S, Hub, wait_until
 
 BACKUP = "hub-2027-01-12.db"
 

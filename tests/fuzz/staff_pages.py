@@ -17,11 +17,9 @@ import sys
 import time
 import urllib.parse
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "system/demo/history"))
-
-import sample  # noqa: E402
-from plain_client import Client, register, widen_content  # noqa: E402
-from stage import Hub, Stage, StageTest  # noqa: E402
+import sample
+from plain_client import Client, register, widen_content
+from stage import Hub, Stage, StageTest
 
 ROLES = {"greeter": ["--role", "greeter", "--station", "demo"],
          "officer": ["--role", "officer", "--station", "demo", "--grids", "g1"],

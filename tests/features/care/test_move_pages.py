@@ -3,18 +3,15 @@
 import pathlib
 import re
 import shutil
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+from ledger_forms import fill
+from pages import PATIENCE_S, ROOT
+from plain_client import Client, widen_content
+from hub.web.test_intake import Station, text
 
-from ledger_forms import fill  # noqa: E402
-from pages import PATIENCE_S, ROOT  # noqa: E402
-from plain_client import Client, widen_content  # noqa: E402
-from test_intake import Station, text  # noqa: E402
-
-import ending  # noqa: E402
-from messaging_server import MessagingServer  # noqa: E402
-from sealed import find_in_clear  # noqa: E402
+import ending
+from messaging_server import MessagingServer
+from sealed import find_in_clear
 
 REGISTER = """姓名,现住址,手机号码,性别,出生日期,困难类别,紧急联系人,联系人电话
 王秀兰,纺机新村3栋2单元501室,13800000021,女,1940-01-10,独居 低保,李建华,13800000022

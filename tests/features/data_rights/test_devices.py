@@ -1,16 +1,12 @@
 """After an erasure, a resident's devices do what the manager chose and was told."""
 
-import pathlib
 import re
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/sensors"))
+from test_pages import Clerk, press, text, ticks
 
-from test_pages import Clerk, press, text, ticks  # noqa: E402
+from hub.sensors import test_reach
 
-import test_reach  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 
 class Devices(test_reach.ReachTest):

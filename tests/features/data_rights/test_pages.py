@@ -6,15 +6,12 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+from pages import Clerk
+from plain_client import Client, Form
+from hub.web.test_intake import DOOR, PHONE, Station, send, text
 
-from pages import Clerk  # noqa: E402
-from plain_client import Client, Form  # noqa: E402
-from test_intake import DOOR, PHONE, Station, send, text  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 REGISTER = """姓名,现住址,手机号码,性别,紧急联系人,联系人电话
 王秀兰,纺机新村3栋2单元501室,13800000021,女,王小芳,13800000022

@@ -9,17 +9,14 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 import threading
 import urllib.parse
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+from pages import Clerk, Form, PageTest
+from hub.web.test_drafts import Tab
 
-from pages import Clerk, Form, PageTest  # noqa: E402
-from test_drafts import Tab  # noqa: E402
-
-import ending  # noqa: E402
-from stage import BIN, PATIENCE_S, ROOT, wait_until  # noqa: E402
+import ending
+from stage import BIN, PATIENCE_S, ROOT, wait_until
 
 SECRET = "hush-7c1f9e"
 

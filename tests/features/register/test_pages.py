@@ -5,17 +5,14 @@ import io
 import os
 import pathlib
 import re
-import sys
 import zipfile
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
+from ledger_forms import fill, names, tick
+from pages import Clerk
+from hub.web.test_intake import DOOR, Station, send, text
 
-from ledger_forms import fill, names, tick  # noqa: E402
-from pages import Clerk  # noqa: E402
-from test_intake import DOOR, Station, send, text  # noqa: E402
-
-import ending  # noqa: E402
-from sealed import find_in_clear  # noqa: E402
+import ending
+from sealed import find_in_clear
 
 REGISTER = """姓名,现住址,手机号码,性别,出生日期,困难类别,紧急联系人,联系人电话
 王秀兰,纺机新村3栋2单元501室,13800000021,女,1950-01-10,独居,,

@@ -2,13 +2,11 @@
 
 import pathlib
 import re
-import sys
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "tests/support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 HEADERS = "".join((ROOT / "src/features/notifications" / name).read_text("utf-8")
                   for name in ("staff_templates.h", "resident_templates.h", "templates.h"))
 MANUAL = (ROOT / "assets/manual/technicians/messages.md").read_text("utf-8")

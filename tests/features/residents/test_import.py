@@ -3,20 +3,17 @@
 import io
 import pathlib
 import re
-import sys
 import urllib.error
 import urllib.parse
 import urllib.request
 import zipfile
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "hub/web"))
-
-from pages import Clerk, Form  # noqa: E402
+from pages import Clerk, Form
 
 import ending  # noqa: E402  pages knows where these are
-from stage import ROOT, StageTest  # noqa: E402
+from stage import ROOT, StageTest
 
+HERE = pathlib.Path(__file__).resolve().parent
 HEADER = "姓名,住址,电话,出生日期,身份证号\n"
 
 

@@ -5,6 +5,6 @@ add_test(NAME counter_certificate
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_certificate.py
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)
 set_tests_properties(counter_certificate PROPERTIES ENVIRONMENT
-  "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
+  "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_certificate)
 yizhan_test_seconds(30 counter_certificate)

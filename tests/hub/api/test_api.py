@@ -12,17 +12,15 @@ import time
 import urllib.parse
 import uuid
 
+import ending
+from paths import BIN
+from stage import PATIENCE_S, StageTest, end, free_port, spawn, wait_until
+from database import on_sqlite
+from plain_client import Client
+from sealed import find_in_clear
+
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-sys.path += [str(ROOT / "tests/system/e2e"), str(ROOT / "tests/hub/web")]
-
-import ending  # noqa: E402
-from paths import BIN  # noqa: E402
-from stage import PATIENCE_S, StageTest, end, free_port, spawn, wait_until  # noqa: E402
-from database import on_sqlite  # noqa: E402
-from plain_client import Client  # noqa: E402
-from sealed import find_in_clear  # noqa: E402
-
 EXAMPLE = str(ROOT / "assets/examples/city_platform.py")
 ALL_RIGHTS = "read,personal,file,move,sessions,figures"
 A_LAMP = {"station": "demo", "kind": "street-light",

@@ -4,19 +4,15 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 
-TESTS = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / "system/e2e"), str(TESTS / "support")]
-
-import ending  # noqa: E402
-from idle import wait_quiet  # noqa: E402
-from messaging_server import (  # noqa: E402
+import ending
+from idle import wait_quiet
+from messaging_server import (
     ACCEPT, CUT_OFF, DROP, GARBAGE, HANG, KINDS, NOT_PICKED_UP, UNDELIVERED, Http, MessagingServer,
     Refuse)
-from paths import BIN  # noqa: E402
-from stage import PATIENCE_S, StageTest, wait_until  # noqa: E402
+from paths import BIN
+from stage import PATIENCE_S, StageTest, wait_until
 
 # The options of yizhanctl channel add, which are named like the attributes of a test account.
 OPTIONS = {"wecom": "url", "aliyun": "url secret key-id sign-name",

@@ -6,17 +6,14 @@ import os
 import pathlib
 import re
 import shutil
-import sys
 import urllib.request
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "web"))
+from pages import PATIENCE_S, ROOT, wait_until
+from plain_client import Client, widen_content
+from hub.web.test_intake import MessagingServer, Station, text
+from hub.web.test_residents import open_files
 
-from pages import PATIENCE_S, ROOT, wait_until  # noqa: E402
-from plain_client import Client, widen_content  # noqa: E402
-from test_intake import MessagingServer, Station, text  # noqa: E402
-from test_residents import open_files  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 REGISTER = "姓名,现住址,联系电话\n王秀兰,纺机新村3栋2单元501室,13900000002\n"
 MOBILE = "13900000001"

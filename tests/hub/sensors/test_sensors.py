@@ -11,7 +11,7 @@ import unittest.mock
 import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / "tests/system/e2e"), str(ROOT / "assets/demo")]
+sys.path.append(str(ROOT / "assets/demo"))
 
 import ending  # noqa: E402
 from panel_smoke import SmokePanel  # noqa: E402

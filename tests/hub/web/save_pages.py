@@ -21,11 +21,9 @@ import urllib.parse
 
 from plain_client import Client
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "system/demo/history"))
-
-import sample  # noqa: E402
-from clocks import MORNING  # noqa: E402
-from stage import Hub, Stage  # noqa: E402
+import sample
+from clocks import MORNING
+from stage import Hub, Stage
 
 ALIKE_MAX = {"zh": 2, "en": 1}
 PAGES_MAX = 700

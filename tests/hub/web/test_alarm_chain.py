@@ -3,15 +3,13 @@
 import pathlib
 import re
 import shutil
-import sys
 
-from pages import TESTS, Form, PageTest
+from pages import Form, PageTest
 
 import ending
 from stage import PATIENCE_S, ROOT, wait_until
 
-sys.path.append(str(TESTS / "support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
 PUBLIC = "https://hub.invalid"
 DUTY_PHONE, MANAGER_PHONE = "13800000001", "13800000002"

@@ -5,17 +5,14 @@ import json
 import pathlib
 import re
 import shutil
-import sys
 
-from pages import PATIENCE_S, ROOT, TESTS, PageTest
+from pages import PATIENCE_S, ROOT, PageTest
 from plain_client import Client, widen_content
 
 import ending
 from sealed import find_in_clear
 
-sys.path.append(str(TESTS / "support"))
-
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
 PHONE = "13800000021"
 MARKUP = '"><b>x</b>'

@@ -4,7 +4,7 @@ import base64
 import os
 import pathlib
 
-from test_intake import Station
+from hub.web.test_intake import Station
 
 import ending
 

@@ -10,7 +10,7 @@ import shutil
 import threading
 
 from pages import PageTest
-from test_officer import make_photo
+from hub.web.test_officer import make_photo
 
 import ending  # pages knows where these are
 from stage import CONTENT, PATIENCE_S, wait_until

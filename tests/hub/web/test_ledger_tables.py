@@ -5,7 +5,7 @@ import os
 import re
 
 from pages import Clerk, Form, PageTest
-from test_drafts import Tab
+from hub.web.test_drafts import Tab
 
 import ending
 from stage import ROOT

@@ -6,7 +6,7 @@ import re
 import shutil
 
 from pages import Form, PageTest
-from test_drafts import Tab
+from hub.web.test_drafts import Tab
 
 import ending  # pages knows where these are
 from stage import ROOT

@@ -9,8 +9,8 @@ import subprocess
 import unittest
 
 from pages import Form, PageTest
-from test_drafts import Tab
-from test_intake import CALLER, DOOR
+from hub.web.test_drafts import Tab
+from hub.web.test_intake import CALLER, DOOR
 
 from stage import ROOT
 

@@ -6,7 +6,7 @@ import re
 import types
 
 from pages import Clerk, Form, PageTest
-from test_drafts import Tab
+from hub.web.test_drafts import Tab
 from test_ledger_tables import LEDGER, Page
 
 import ending

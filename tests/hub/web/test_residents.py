@@ -4,7 +4,7 @@ import re
 
 from ledger_forms import fill, tick
 from pages import wait_until
-from test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
+from hub.web.test_intake import CALLER, DOOR, PHONE, Station, offered, send, text
 
 import ending
 

@@ -5,8 +5,8 @@ import re
 import unittest
 
 from pages import Form, PageTest
-from test_drafts import Tab
-from test_intake import CALLER, DOOR
+from hub.web.test_drafts import Tab
+from hub.web.test_intake import CALLER, DOOR
 
 from stage import ROOT, wait_until
 

@@ -6,7 +6,7 @@ import re
 import urllib.parse
 
 from pages import wait_until
-from test_intake import Station, offered, send, text
+from hub.web.test_intake import Station, offered, send, text
 
 import ending
 

@@ -3,18 +3,15 @@ prints a slip."""
 
 import json
 import os
-import sys
 import types
 import unittest
 
-from pages import TESTS, PageTest
+from pages import PageTest
 
 import stage  # pages has put its folder on the path
 from escpos import read_codes
 
-sys.path.append(str(TESTS / "system/stations"))
-
-import stations  # noqa: E402
+import stations
 
 PC, NARROW = (1366, 768), (320, 1100)
 CLICKS_MAX, TYPED_MAX = 25, 15

@@ -6,8 +6,8 @@ import re
 import unittest
 
 from pages import Clerk, Form, PageTest
-from test_drafts import Tab
-from test_officer import Officer
+from hub.web.test_drafts import Tab
+from hub.web.test_officer import Officer
 
 from stage import ROOT
 

@@ -3,7 +3,7 @@ foreach(name IN ITEMS program pixels installed)
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
   set_tests_properties(preview_${name} PROPERTIES ENVIRONMENT
-    "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};CMAKE=${CMAKE_COMMAND};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/system/e2e:${PROJECT_SOURCE_DIR}/tests/hub/web")
+    "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};CMAKE=${CMAKE_COMMAND}")
   yizhan_test_seconds(20 preview_${name})
 endforeach()
 yizhan_long_tests(preview_program preview_pixels preview_installed)

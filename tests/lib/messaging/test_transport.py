@@ -4,13 +4,10 @@ import os
 import socket
 import ssl
 import subprocess
-import sys
 import tempfile
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[2] / "support"))
-from messaging_server import (  # noqa: E402
+from messaging_server import (
     DROP, GARBAGE, HANG, HUGE, KINDS, NOT_HTTP, Http, MessagingServer, Refuse)
 
 POST, TEXT, CALL = range(3)

@@ -10,16 +10,15 @@ from unittest import mock
 import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / folder) for folder in
-             ("assets/setup", "tests/system/stations", "tests/system/upgrade")]
+sys.path.append(str(ROOT / "assets/setup"))
 
 import stations  # noqa: E402
 
 import ending  # noqa: E402
 import stage  # noqa: E402
 from record_editions import RELEASES, record  # noqa: E402
-from updating import Manager, read_content  # noqa: E402
-from users import expect, text  # noqa: E402
+from system.upgrade.updating import Manager, read_content  # noqa: E402
+from system.upgrade.users import expect, text  # noqa: E402
 
 OLD, NEW = "查进度", "查一查"
 

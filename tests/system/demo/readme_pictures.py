@@ -7,15 +7,12 @@ same day whenever they are taken.
 import datetime
 import pathlib
 import subprocess
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "launcher"))
+from demo_browser import LAPTOP, DemoBrowserTest
 
-from demo_browser import LAPTOP, DemoBrowserTest  # noqa: E402
-
-import ending  # noqa: E402
-from clocks import BEIJING  # noqa: E402
-from stage import PATIENCE_S, ROOT, StageTest  # noqa: E402
+import ending
+from clocks import BEIJING
+from stage import PATIENCE_S, ROOT, StageTest
 
 PICTURES = pathlib.Path(ROOT, "assets/pictures")
 EXAMPLE = str(pathlib.Path(ROOT, "kiosk-config"))

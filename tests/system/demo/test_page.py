@@ -8,17 +8,13 @@ find buttons and to check results. With YIZHAN_SHOTS=DIR the test leaves picture
 import base64
 import datetime
 import json
-import pathlib
 import subprocess
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "launcher"))
+from checkout import PATIENCE_S
+from demo_browser import LAPTOP, DemoBrowserTest
 
-from checkout import PATIENCE_S  # noqa: E402
-from demo_browser import LAPTOP, DemoBrowserTest  # noqa: E402
-
-import ending  # noqa: E402
-from clocks import BEIJING  # noqa: E402
+import ending
+from clocks import BEIJING
 
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 # The English test begins on a Saturday night that is the first day of the Spring Festival.

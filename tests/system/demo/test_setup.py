@@ -1,13 +1,8 @@
 """`./yizhan run --setup`: a newcomer opens the wizard from the demo page, and gets a kiosk."""
 
-import pathlib
-import sys
+from demo_browser import DemoBrowserTest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "launcher"))
-
-from demo_browser import DemoBrowserTest  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 DETAILS = {"name": "桥头驿站", "area": "惠民街道", "address": "武江北路 20 号", "phone": "13800138000"}
 

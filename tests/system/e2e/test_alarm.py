@@ -7,18 +7,16 @@ import os
 import re
 import shutil
 import signal
-import sys
 import time
 import urllib.parse
 import urllib.request
 
 import ending
 from clocks import MORNING
-from paths import CONTENT, ROOT
+from paths import CONTENT
 from stage import PATIENCE_S, StageTest
 
-sys.path.append(os.path.join(ROOT, "tests", "support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
 DUTY_PHONE, MANAGER_PHONE = "13800000001", "13800000002"
 PUBLIC_URL = "https://hub.example"

@@ -9,11 +9,9 @@ import threading
 
 import database
 import ending
-from paths import ROOT
 from stage import PATIENCE_S, Hub, StageTest, wait_until
 
-sys.path.append(os.path.join(ROOT, "tests", "support"))
-from messaging_server import MessagingServer  # noqa: E402
+from messaging_server import MessagingServer
 
 UNSHARE = ["unshare", "--user", "--map-root-user", "--mount"]
 

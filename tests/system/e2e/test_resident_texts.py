@@ -1,17 +1,12 @@
 """A resident leaves a number at the kiosk, and a real hub texts it through a local Aliyun."""
 
-import os
-import sys
-
 import ending
 from forms import PHONE, FormTest
 from members import MemberTest
-from paths import ROOT
 from sealed import find_in_clear
 from stage import PATIENCE_S, wait_until
 
-sys.path.append(os.path.join(ROOT, "tests", "support"))
-from messaging_server import UNDELIVERED, MessagingServer  # noqa: E402
+from messaging_server import UNDELIVERED, MessagingServer
 
 TEMPLATES = ("request_taken", "request_done", "session_off")
 

@@ -8,7 +8,7 @@ from members import MemberTest
 from notes import NoteStage
 from sealed import find_in_clear
 from stage import ROOT, wait_until
-from test_riders import Rider
+from system.e2e.test_riders import Rider
 
 PHONES = ("13900001111", "13900002222", "13900003333")
 

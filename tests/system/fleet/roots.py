@@ -57,7 +57,8 @@ def enter():
     if os.geteuid() != 0:
         if not shutil.which("sudo"):
             sys.exit("the fleet's machines take root: run it as root, or install sudo")
-        os.execvp("sudo", ["sudo", "--preserve-env=http_proxy,https_proxy,YIZHAN_FLEET_LIMIT_S", *again])
+        os.execvp("sudo", ["sudo", "--preserve-env=http_proxy,https_proxy,YIZHAN_FLEET_LIMIT_S",
+                           "env", "PYTHONPATH=" + os.environ.get("PYTHONPATH", ""), *again])
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended by a signal"))
     with tempfile.TemporaryDirectory(prefix="yz-fleet-") as folder:
         cgroup = _own_cgroup() / os.path.basename(folder)

@@ -1,15 +1,11 @@
 """A manager at a PC that trusts only the certificate of the hub's staff web page."""
 
 import http.cookiejar
-import pathlib
 import re
 import ssl
-import sys
 import urllib.request
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
-
-from plain_client import PATIENCE_S, Client, Page  # noqa: E402
+from plain_client import PATIENCE_S, Client, Page
 
 WIZARD = (
     {"kind": "point", "name": "幸福社区驿站", "area": "幸福社区", "address": "幸福路 1 号",

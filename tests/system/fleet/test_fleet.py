@@ -15,8 +15,6 @@ import sys
 import time
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
-
 # pylint: disable=wrong-import-position
 import boxes
 import ending

@@ -6,15 +6,13 @@ import sys
 import time
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
-
-import boxes  # noqa: E402
-import roots  # noqa: E402
-import sign_update  # noqa: E402
-import stage  # noqa: E402
-from machines import HubMachine, Terminal  # noqa: E402
-from make_images import newest_package  # noqa: E402
-from roots import run  # noqa: E402
+import boxes
+import roots
+import sign_update
+import stage
+from machines import HubMachine, Terminal
+from make_images import newest_package
+from roots import run
 
 stage.PATIENCE_S = 240
 DATA, STATE = "/var/lib/yizhan-kiosk", "/var/lib/yizhan-kiosk-update"

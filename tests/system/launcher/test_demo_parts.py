@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / "assets/demo"), str(ROOT / "tests/system/e2e")]
+sys.path.append(str(ROOT / "assets/demo"))
 
 import ending  # noqa: E402
 from merge import merge_folders, merge_text  # noqa: E402

@@ -10,15 +10,12 @@ import pathlib
 import shutil
 import signal
 import socket
-import sys
 import tempfile
 import time
 import unittest
 
-sys.path.append(os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "e2e"))
-
-import ending  # noqa: E402
-from checkout import CMAKE, PATIENCE_S, CheckoutTest  # noqa: E402
+import ending
+from checkout import CMAKE, PATIENCE_S, CheckoutTest
 
 HUB = """#!/usr/bin/env python3
 import http.server, os, signal, sys, time

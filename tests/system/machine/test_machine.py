@@ -51,6 +51,7 @@ def main():
         parser.error("there is no case " + unknown.pop())
     if os.geteuid() != 0:
         os.execvp("sudo", ["sudo", "--preserve-env=http_proxy,https_proxy,YIZHAN_BIN,YIZHAN_SHOTS",
+                           "env", "PYTHONPATH=" + os.environ.get("PYTHONPATH", ""),
                            sys.executable, "-B", *sys.argv])
     with tempfile.TemporaryDirectory(prefix="yz-machine-", dir="/var/tmp") as scratch:
         folder = (arguments.keep or pathlib.Path(scratch)).resolve()

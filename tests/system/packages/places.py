@@ -1,11 +1,11 @@
-"""Makes the helpers of the fleet test and of the end-to-end tests importable in this folder."""
+"""Makes the helpers of the fleet test and of the packages importable in this folder."""
 
 import pathlib
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PACKAGE_SOURCES = ROOT / "assets/package"
-sys.path += [str(ROOT / "tests/system/fleet"), str(ROOT / "tests/system/e2e"), str(PACKAGE_SOURCES)]
+sys.path += [str(ROOT / "tests/system/fleet"), str(PACKAGE_SOURCES)]
 
 
 def packages_in(folder):

@@ -23,7 +23,7 @@ import roots
 import stage
 import visit
 from make_images import newest_package
-from test_writing import BIG
+from system.e2e.test_writing import BIG
 
 HOME = "/usr/lib/yizhan-kiosk"
 # The system's settings for ALSA lead its default device into a pipe.

@@ -1,12 +1,8 @@
 """yizhan-kiosk-network: its answers, its profiles, and the requests that it refuses."""
 
-import pathlib
-import sys
 import unittest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
-
-from wifi import Wifi  # noqa: E402
+from wifi import Wifi
 
 GBK = "驿站".encode("gbk")
 ROUTERS = ((b"home", 40, "WPA1 WPA2", "psk=first-secret"),

@@ -6,7 +6,7 @@ set(with_server ${python} ${tests}/support/postgres_server.py)
 function(add_postgres_test name seconds)
   add_test(NAME postgres_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(postgres_${name} PROPERTIES ENVIRONMENT
-    "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${tests}/support:${tests}/system/e2e:${tests}/hub/web")
+    "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
   yizhan_long_tests(postgres_${name})
   yizhan_test_seconds(${seconds} postgres_${name})
 endfunction()

@@ -13,7 +13,7 @@ from pathlib import Path
 import ending
 from plain_client import Client
 from postgres_relay import Relay
-from postgres_server import Server, psql
+from support.postgres_server import Server, psql
 from stage import Hub, StageTest, wait_until
 
 PLACES = 7

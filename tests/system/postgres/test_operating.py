@@ -9,7 +9,7 @@ import threading
 from pathlib import Path
 
 import ending
-from postgres_server import SWITCH, create_database, psql
+from support.postgres_server import SWITCH, create_database, psql
 from stage import BIN, CONTENT, PATIENCE_S, ROOT, Hub, StageTest, free_port
 
 SERVER = os.environ.pop(SWITCH)  # Each test chooses its engines.

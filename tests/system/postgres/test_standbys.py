@@ -1,16 +1,12 @@
 """The troubles that only a hub on PostgreSQL can have. tests/ctl/test_health.py has the others."""
 import shutil
-import sys
 from pathlib import Path
 
-from pages import TESTS
-
 import ending
-from postgres_server import Server, psql
+from support.postgres_server import Server, psql
 from stage import Hub, wait_until
 
-sys.path.append(str(TESTS / "ctl"))
-from health_table import OUTSIDE, Case, TableTest, as_it_is  # noqa: E402
+from health_table import OUTSIDE, Case, TableTest, as_it_is
 
 
 class StandbysTest(TableTest):

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 
 import statements
-from postgres_server import SWITCH, create_database
+from support.postgres_server import SWITCH, create_database
 
 ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ["YIZHAN_BIN"])

@@ -26,21 +26,17 @@ import re
 import sys
 import unittest
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "hub/web"))
-sys.path.append(str(HERE.parent / "e2e"))
-
-import ending  # noqa: E402
-import markers  # noqa: E402
-import rules  # noqa: E402
-from api_forms import System  # noqa: E402
-from kiosk_forms import Typist, list_text_boxes, type_at_kiosk  # noqa: E402
-from op_log import list_kinds, read_examples  # noqa: E402
-from others import Others  # noqa: E402
-from reader import Reader  # noqa: E402
-from stage import StageTest, wait_until  # noqa: E402
-from station import Station  # noqa: E402
-from writer import Writer  # noqa: E402
+import ending
+import markers
+import rules
+from api_forms import System
+from kiosk_forms import Typist, list_text_boxes, type_at_kiosk
+from op_log import list_kinds, read_examples
+from others import Others
+from reader import Reader
+from stage import StageTest, wait_until
+from station import Station
+from writer import Writer
 
 DAY_S = 86400
 PC_LOAN = "/counter/shelf?code=POWR0020"

@@ -26,9 +26,7 @@ from books import DAY, day_of, midnight, month_after
 from jobs import JobBooks
 from printed import Cell
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
-
-from clocks import preloading  # noqa: E402
+from clocks import preloading
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]

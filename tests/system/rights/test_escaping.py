@@ -11,18 +11,15 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 import types
 import urllib.request
 
+from pages import Form
+
+import ending
+from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until
+
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "hub/web"))
-
-from pages import Form  # noqa: E402
-
-import ending  # noqa: E402
-from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
-
 # An unescaped bracket, an unescaped quote, or a mark that was escaped twice.
 BROKEN = re.compile(r'<z:|"&lt;z:|&amp;lt;z:')
 # Links to the same page in another language, to files and to the pictures of a preview.

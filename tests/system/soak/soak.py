@@ -14,17 +14,13 @@ import contextlib
 import os
 import random
 import re
-import sys
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "e2e"))
-
-import stage  # noqa: E402  pylint: disable=wrong-import-position
-from clocks import MORNING  # noqa: E402  pylint: disable=wrong-import-position
-from line import Line  # noqa: E402  pylint: disable=wrong-import-position
-from notes import add_microphone, microphone  # noqa: E402  pylint: disable=wrong-import-position
-from printer import STATES, Printer  # noqa: E402  pylint: disable=wrong-import-position
+import stage
+from clocks import MORNING
+from line import Line
+from notes import add_microphone, microphone
+from printer import STATES, Printer
 
 DAY_S = 86400
 HOUR_S = 3600

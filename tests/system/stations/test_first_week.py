@@ -9,7 +9,7 @@ from test_programmes import StationTest
 
 from clocks import BEIJING  # the modules above have put these folders on the path
 from stage import wait_until
-from users import expect, submit, text
+from system.upgrade.users import expect, submit, text
 
 SHUT = "超出了开门时间"
 

@@ -6,21 +6,18 @@ With YIZHAN_SHOTS=DIR the browser's test leaves pictures there.
 import os
 import pathlib
 import shutil
-import sys
 import types
 import unittest
 from unittest import mock
 
 import stations
 
-sys.path += [str(stations.TESTS / folder) for folder in ("system/upgrade", "service/updates")]
-
-import stage  # noqa: E402
-import test_next_release as next_release  # noqa: E402
-from members import MemberTest  # noqa: E402
-from pages import SIZES, PageTest  # noqa: E402
-from updating import Manager, read_content  # noqa: E402
-from users import expect, submit, text  # noqa: E402
+import stage
+from service.updates import test_next_release as next_release
+from members import MemberTest
+from pages import SIZES, PageTest
+from system.upgrade.updating import Manager, read_content
+from system.upgrade.users import expect, submit, text
 
 FACTS = {"series.choir": {"days": "wed", "hours": "10:30-11:30", "where": "东屋"}}
 

@@ -13,13 +13,10 @@ import subprocess
 import sys
 import uuid
 
-TESTS = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path += [os.path.join(TESTS, "system", "e2e"), os.path.join(TESTS, "hub", "web")]
-
-import stage  # noqa: E402
-from clocks import BEIJING  # noqa: E402
-from members import MemberTest  # noqa: E402
-from postgres_server import SWITCH, create_database, program, psql  # noqa: E402
+import stage
+from clocks import BEIJING
+from members import MemberTest
+from support.postgres_server import SWITCH, create_database, program, psql
 
 KEPT = sys.argv.pop(1)
 with open(os.path.join(KEPT, "facts.json"), encoding="utf-8") as facts_file:

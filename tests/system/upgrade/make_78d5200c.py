@@ -23,7 +23,7 @@ from unittest import mock
 
 sys.dont_write_bytecode = True
 CHECKOUT = os.path.abspath(sys.argv[1])
-sys.path += [os.path.join(CHECKOUT, folder) for folder in (
+sys.path[1:1] = [os.path.join(CHECKOUT, folder) for folder in (
     "tests/system/e2e", "tests/hub/web", "tests/hub/public/report", "tests/support",
     "assets/package")]
 

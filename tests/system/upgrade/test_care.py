@@ -13,7 +13,7 @@ import re
 from kept import KEPT, KeptTest
 
 import ending  # kept knows where these are
-from users import expect, sign_in, text
+from system.upgrade.users import expect, sign_in, text
 
 RECORDED = pathlib.Path(__file__).with_name("care.json")
 STATIONS = ("demo", "riverside")

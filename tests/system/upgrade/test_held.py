@@ -15,8 +15,9 @@ import ending  # kept knows where these are
 from messaging_server import sign_webhook
 from plain_client import Client
 from stage import PATIENCE_S, wait_until
-from users import (HUB_OPTIONS, call_api, digest, expect, make_report, publish, push, read_form,
-                   report_by_poster, serve_channels, submit, text)
+from system.upgrade.users import (
+    HUB_OPTIONS, call_api, digest, expect, make_report, publish, push, read_form,
+    report_by_poster, serve_channels, submit, text)
 
 WEB_MADE = FACTS["web_made"]
 

@@ -8,7 +8,7 @@ from test_held import HeldTest
 
 import ending  # kept knows where these are
 from plain_client import Client
-from users import call_api, expect, sign_in, submit, text
+from system.upgrade.users import call_api, expect, sign_in, submit, text
 
 
 class LaterTest(HeldTest):

@@ -12,7 +12,7 @@ from kept import DUMP, FACTS, HAS_PLAIN_TEXTS, IS_ON_POSTGRES, KEPT, KeptTest
 
 import ending  # kept knows where these are
 import stage
-from users import expect, sign_in
+from system.upgrade.users import expect, sign_in
 
 KIOSK = FACTS.get("kiosk", "demo-1")  # the one whose folder is kept
 ENVELOPES = "SELECT op, key_id, box, contact, erase_days, erase_at FROM envelope ORDER BY op"

@@ -7,8 +7,8 @@ from kept import KeptTest
 
 import ending  # kept knows where these are
 from pages import Clerk, PageTest
-from updating import FORM, Manager, read_content
-from users import expect, sign_in, text
+from system.upgrade.updating import FORM, Manager, read_content
+from system.upgrade.users import expect, sign_in, text
 
 KEY = "request.home-repair"
 OWN = {"f.cost": "人工免费，20 元以内的配件也免费", "f.who": "老党员维修队"}

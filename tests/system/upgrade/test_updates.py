@@ -8,8 +8,8 @@ import re
 from kept import FACTS, KeptTest
 
 import ending  # kept knows where these are
-from updating import Manager, read_content
-from users import expect, text
+from system.upgrade.updating import Manager, read_content
+from system.upgrade.users import expect, text
 
 RECORDS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking ORDER BY ticket",
            "SELECT * FROM request ORDER BY ticket")

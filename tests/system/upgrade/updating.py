@@ -3,7 +3,7 @@
 import json
 import re
 
-from users import expect, read_form, sign_in, submit, text
+from system.upgrade.users import expect, read_form, sign_in, submit, text
 
 FORM = 'name="seen"'
 PUBLICATIONS_MAX = 60

@@ -6,21 +6,18 @@ import os
 import pathlib
 import re
 import subprocess
-import sys
 import tempfile
 import unittest
 import zipfile
 from dataclasses import dataclass, field
 from xml.sax.saxutils import escape
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parents[2] / "hub/web"), str(HERE.parents[1] / "residents")]
-
-import test_import as people  # noqa: E402
+from features.residents import test_import as people
 
 import ending  # noqa: E402  test_import knows where these are
-from stage import ROOT, StageTest  # noqa: E402
+from stage import ROOT, StageTest
 
+HERE = pathlib.Path(__file__).resolve().parent
 BIN = pathlib.Path(os.environ["YIZHAN_BIN"])
 WIDE = str.maketrans("0123456789,.()", "０１２３４５６７８９，．（）")
 

@@ -4,6 +4,6 @@ yizhan_test(test_map SOURCES test_map.c LINKS store_fixture)
 add_test(NAME counter_map COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_clicks.py
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)
 set_tests_properties(counter_map PROPERTIES ENVIRONMENT
-  "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
+  "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_map)
 yizhan_test_seconds(20 counter_map)

@@ -5,7 +5,7 @@ add_test(NAME counter_papers COMMAND ${Python3_EXECUTABLE} -B ${here}/test_brows
 yizhan_long_tests(paper_files counter_papers)
 yizhan_test_seconds(15 paper_files counter_papers)
 set_tests_properties(paper_files counter_papers PROPERTIES ENVIRONMENT
-  "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
+  "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 add_test(NAME paper_pages COMMAND ${Python3_EXECUTABLE} -B
   ${PROJECT_SOURCE_DIR}/tests/system/programme/play.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${here}/papers.script)
 yizhan_long_tests(paper_pages)

@@ -3,14 +3,10 @@
 import os
 import pathlib
 import shutil
-import sys
 
-TESTS = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(TESTS / name) for name in ("hub/web", "support", "hub/public/report")]
-
-from pages import PageTest  # noqa: E402
-from stage import CONTENT, free_port  # noqa: E402
-from test_officer import make_photo  # noqa: E402
+from pages import PageTest
+from stage import CONTENT, free_port
+from hub.web.test_officer import make_photo
 
 PHONE, ROOM = "13812345678", "501"
 PLUMBER, OWNERS = "郑师傅维修", "学府物业"

@@ -10,8 +10,8 @@ import urllib.parse
 from job_scene import PHONE, PLUMBER, ROOM, JobTest
 
 from plain_client import Client
-from test_intake import DOOR, send
-from test_report import scan
+from hub.web.test_intake import DOOR, send
+from hub.public.report.test_report import scan
 
 WORDS = "三楼东户的软管<b>"
 

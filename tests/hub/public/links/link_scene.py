@@ -6,20 +6,16 @@ import pathlib
 import re
 import shutil
 import ssl
-import sys
 import urllib.parse
 
+from nginx import start_nginx
+from pages import X509_V_FLAG_NO_CHECK_TIME, Form, PageTest
+from plain_client import Page, widen_content
+from stage import PATIENCE_S, SMALL_SERIES, free_port
+from hub.web.test_drafts import Tab
+from hub.public.report.test_report import HOLE, POSTERS, scan
+
 ROOT = pathlib.Path(__file__).resolve().parents[4]
-sys.path += [str(ROOT / "tests" / name)
-             for name in ("system/e2e", "hub/web", "support", "hub/public/report")]
-
-from nginx import start_nginx  # noqa: E402
-from pages import X509_V_FLAG_NO_CHECK_TIME, Form, PageTest  # noqa: E402
-from plain_client import Page, widen_content  # noqa: E402
-from stage import PATIENCE_S, SMALL_SERIES, free_port  # noqa: E402
-from test_drafts import Tab  # noqa: E402
-from test_report import HOLE, POSTERS, scan  # noqa: E402
-
 ANSWERS = {**HOLE, "join": "own"}
 BROWSER = {"Accept": "text/html"}
 

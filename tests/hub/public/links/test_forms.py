@@ -13,7 +13,7 @@ from link_scene import ANSWERS, BROWSER, LinkTest
 import ending
 from pages import Browser
 from stage import PATIENCE_S
-from test_officer import magick
+from hub.web.test_officer import magick
 
 WORDS = "井盖旁边"
 PART = b'--edge\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n'

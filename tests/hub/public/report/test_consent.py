@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from test_report import HOLE, ReportTest, Tab
+from hub.public.report.test_report import HOLE, ReportTest, Tab
 
 PHONE = "13800005678"
 

@@ -7,19 +7,15 @@ import os
 import pathlib
 import re
 import shutil
-import sys
 import unittest
 
-sys.path += [str(pathlib.Path(__file__).resolve().parents[3] / name)
-             for name in ("hub/web", "support")]
-
-from messaging_server import MessagingServer, Refuse  # noqa: E402
-from pages import Form, PageTest  # noqa: E402
-from plain_client import Page  # noqa: E402
-from stage import PATIENCE_S, ROOT, free_port, wait_until  # noqa: E402
-from test_drafts import Tab  # noqa: E402
-from test_officer import magick, make_photo  # noqa: E402
-from test_riders import Rider  # noqa: E402
+from messaging_server import MessagingServer, Refuse
+from pages import Form, PageTest
+from plain_client import Page
+from stage import PATIENCE_S, ROOT, free_port, wait_until
+from hub.web.test_drafts import Tab
+from hub.web.test_officer import magick, make_photo
+from system.e2e.test_riders import Rider
 
 MARKUP = '"><img src=x onerror=a=1>'
 HOLE = {"f.a.place.at": "road/river-road/swap", "f.a.what": "hole", "f.a.passable": "yes"}

@@ -4,17 +4,15 @@ import dataclasses
 import html
 import http.client
 import re
-import sys
 import urllib.parse
 
-from station_scene import MARKUP, ROOT, TOMORROW, StationTest
+from station_scene import MARKUP, TOMORROW, StationTest
 
 import ending
 from sealed import find_in_clear
 from stage import PATIENCE_S, wait_until
 
-sys.path.append(str(ROOT / "tests/hub/public/report"))
-from test_report import HOLE, POSTERS, scan  # noqa: E402
+from hub.public.report.test_report import HOLE, POSTERS, scan
 
 PHONE = "13812345678"
 

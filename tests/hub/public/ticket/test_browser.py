@@ -8,16 +8,13 @@ import http.client
 import os
 import pathlib
 import subprocess
-import sys
 import time
 import unittest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "web"))
+from pages import Browser, PageTest
+from hub.web.test_officer import magick, make_photo
 
-from pages import Browser, PageTest  # noqa: E402
-from test_officer import magick, make_photo  # noqa: E402
-
-from forms import PHONE, SURNAME, FormTest  # noqa: E402
+from forms import PHONE, SURNAME, FormTest
 
 PAGE_BYTES_MAX = 40_000
 WORDS = "换了整根软管，放水试了十分钟，不漏了。<img src=x>"

@@ -3,14 +3,11 @@
 import json
 import os
 import pathlib
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from pages import SIZES, PageTest
 
-from pages import SIZES, PageTest  # noqa: E402
-
-import ending  # noqa: E402
-from stage import ROOT, wait_until  # noqa: E402
+import ending
+from stage import ROOT, wait_until
 
 PICTURE = os.path.join(ROOT, "kiosk-config", "demo", "lane-lamp.png")
 NARROW = (320, 640)

@@ -2,13 +2,10 @@
 
 import json
 import pathlib
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from hub.web.test_intake import Station
 
-from test_intake import Station  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 
 class HoursTest(Station):

@@ -1,16 +1,12 @@
 """Clerks and parents book dates whose timetable is not today's. Today is 12 January."""
 
-import pathlib
 import re
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from hub.web.test_intake import Station, errors, offered, send
+from hub.web.test_sessions import words
 
-from test_intake import Station, errors, offered, send  # noqa: E402
-from test_sessions import words  # noqa: E402
-
-import ending  # noqa: E402
-from afternoon import AfternoonTest  # noqa: E402
+import ending
+from afternoon import AfternoonTest
 
 FEE = "{zh: 每次 10 元, en: 10 yuan}"
 

@@ -2,14 +2,10 @@
 days. Last Saturday's class stays as it happened."""
 
 import datetime
-import pathlib
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from hub.web.test_intake import Station
 
-from test_intake import Station  # noqa: E402
-
-import ending  # noqa: E402
+import ending
 
 SATURDAY = "calligraphy.2027-01-16"
 

@@ -3,6 +3,6 @@ yizhan_test(test_counter_figures SOURCES test_figures.c ../browser.c LINKS store
 add_test(NAME counter_figures
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_browser.py)
 set_tests_properties(counter_figures PROPERTIES ENVIRONMENT
-  "YIZHAN_BIN=${YIZHAN_JOURNEYS};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/hub/web")
+  "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_figures)
 yizhan_test_seconds(20 counter_figures)

@@ -1,16 +1,12 @@
 """A greeter finds her own telephone note again, and her colleague does not."""
 
 import os
-import pathlib
 import re
-import sys
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from hub.web.test_intake import Station, errors, send, text
 
-from test_intake import Station, errors, send, text  # noqa: E402
-
-import ending  # noqa: E402
-from sealed import find_in_clear  # noqa: E402
+import ending
+from sealed import find_in_clear
 
 WORDS = ("赵松柏", "装修", "zhaosongbai", "zsb", "zhuangxiu", "孙桂芳", "sgf 半夜")
 

@@ -2,15 +2,12 @@
 
 import os
 import pathlib
-import sys
 import urllib.parse
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1]))
+from pages import PageTest
 
-from pages import PageTest  # noqa: E402
-
-import ending  # noqa: E402
-from stage import ROOT  # noqa: E402
+import ending
+from stage import ROOT
 
 MARKUP = "<img src=x id=planted>"
 

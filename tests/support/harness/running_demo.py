@@ -7,19 +7,15 @@ import contextlib
 import http.client
 import json
 import os
-import pathlib
 import shlex
 import signal
 import sqlite3
-import sys
 import time
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "e2e"))
-
-from checkout import PATIENCE_S, CheckoutTest  # noqa: E402
-from clocks import MORNING, Clocks  # noqa: E402
-from inspection import Inspection  # noqa: E402
-from paths import BIN  # noqa: E402
+from checkout import PATIENCE_S, CheckoutTest
+from clocks import MORNING, Clocks
+from inspection import Inspection
+from paths import BIN
 
 
 def program(name, more=""):

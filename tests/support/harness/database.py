@@ -5,17 +5,14 @@ import os
 import re
 import sqlite3
 import subprocess
-import sys
 from pathlib import Path
 from unittest import mock
 
 from paths import BIN, ROOT
 
+from support.postgres_server import PATIENCE_S, SWITCH, psql
+
 SUPPORT = Path(ROOT, "tests", "support")
-sys.path.append(str(SUPPORT))
-
-from postgres_server import PATIENCE_S, SWITCH, psql  # noqa: E402
-
 # A decorator for a test about SQLite's file or the journal.
 on_sqlite = mock.patch.dict(os.environ, {SWITCH: ""})
 

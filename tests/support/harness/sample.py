@@ -6,8 +6,8 @@ import pathlib
 import subprocess
 import sys
 
-TESTS = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(TESTS / "system/e2e"), str(TESTS / "hub/web"), str(TESTS.parent / "assets/demo")]
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path.append(str(TESTS.parent / "assets/demo"))
 
 from paths import BIN, ROOT  # noqa: E402
 from stage import Hub  # noqa: E402

@@ -15,13 +15,11 @@ import pathlib
 import re
 import sys
 
+from clocks import BEIJING, MORNING
+from plain_client import Client
+from stage import Hub, Stage
+
 TESTS = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / "system/e2e"), str(TESTS / "hub/web")]
-
-from clocks import BEIJING, MORNING  # noqa: E402
-from plain_client import Client  # noqa: E402
-from stage import Hub, Stage  # noqa: E402
-
 WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 

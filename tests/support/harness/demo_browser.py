@@ -1,14 +1,10 @@
 """The demo page in a real browser. The kiosk is touched through its picture on that page."""
 
 import os
-import pathlib
-import sys
 
 from running_demo import RunningDemoTest
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "hub/web"))
-
-from pages import Browser  # noqa: E402
+from pages import Browser
 
 LAPTOP = (1366, 768)
 

@@ -12,18 +12,15 @@ import pathlib
 import re
 import ssl
 import subprocess
-import sys
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 
+from chromium import Chromium
+from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until
+
 TESTS = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / "system/e2e"), str(TESTS / "system/launcher")]
-
-from chromium import Chromium  # noqa: E402
-from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until  # noqa: E402
-
 SIZES = ((1366, 768), (1920, 1080))
 X509_V_FLAG_NO_CHECK_TIME = 0x200000  # OpenSSL has it, but the ssl module has no name for it
 AXE = pathlib.Path(ROOT, "build", "axe", "node_modules", "axe-core", "axe.min.js")

@@ -2,15 +2,12 @@
 
 import pathlib
 import shutil
-import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[4]
-sys.path += [str(ROOT / "tests" / name) for name in ("system/e2e", "hub/web", "support")]
+import plain_client
+from messaging_server import MessagingServer
+from stage import SMALL_SERIES, StageTest
 
-import plain_client  # noqa: E402
-from messaging_server import MessagingServer  # noqa: E402
-from stage import SMALL_SERIES, StageTest  # noqa: E402
-
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 MARKUP = '"><x-mark>'
 # The stage's clock begins on 12 January.
 TOMORROW = "/S/demo/activities/small.2027-01-13"
