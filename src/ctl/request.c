@@ -92,14 +92,13 @@ static bool read_request(struct ctl *ctl, struct arena *arena, const char *numbe
 }
 
 /* “; possible now: take, refuse”, or nothing when staff cannot move it any more. */
-static void put_possible(const char *state_word, struct buf *out)
+static void put_possible(const struct request_status *status, struct buf *out)
 {
-    int state = request_state_parse(state_word);
     const char *before = "; possible now: ";
-    for (int i = 0; state >= 0 && i < OP_KIND_COUNT; i++) {
+    for (int i = 0; i < OP_KIND_COUNT; i++) {
         enum op_kind kind;
         if (move_parse(op_kind_word((enum op_kind)i), &kind) &&
-            request_allows((enum request_state)state, false, kind, MOVER_STAFF)) {
+            request_offers(status, kind, MOVER_STAFF)) {
             buf_printf(out, "%s%s", before, op_kind_word(kind));
             before = ", ";
         }
@@ -108,10 +107,9 @@ static void put_possible(const char *state_word, struct buf *out)
 
 /* “; take comes first”: the steps after which the move is possible; nothing where there are none.
  */
-static const char *missing_steps(const char *state_word, const char *word)
+static const char *missing_steps(enum request_state state, const char *word)
 {
     enum op_kind kind;
-    enum request_state state = request_state_of(state_word);
     if (!move_parse(word, &kind)) {
         return "";
     }
@@ -128,26 +126,27 @@ static const char *missing_steps(const char *state_word, const char *word)
                : "";
 }
 
-static int explain_state(const char *shown, const char *word, const char *state)
+static int explain_state(const char *shown, const char *word, const struct request_status *status)
 {
     struct buf possible = {0};
     buf_puts(&possible, "");
-    put_possible(state, &possible);
+    put_possible(status, &possible);
     int exit_status = ctl_fail(&program, "%s: %s is not possible, the request is %s%s%s", shown,
-                               word, state, missing_steps(state, word), possible.data);
+                               word, request_state_word(status->state),
+                               missing_steps(status->state, word), possible.data);
     buf_fini(&possible);
     return exit_status;
 }
 
 static int explain(const struct verdict *verdict, const char *shown, const char *word,
-                   const char *state)
+                   const struct request_status *status)
 {
     switch (verdict->reason) {
     case REASON_NEEDS_NOTE:
         return ctl_fail(&program, "%s: %s needs a reason; expected --note TEXT", shown, word);
     case REASON_NOT_ALLOWED_NOW:
     case REASON_TAKEN:
-        return explain_state(shown, word, state);
+        return explain_state(shown, word, status);
     case REASON_TOO_LATE:
         return ctl_fail(&program, "%s: --until is in the past", shown);
     case REASON_BAD_BODY:
@@ -176,7 +175,7 @@ static int move(struct ctl *ctl, struct arena *arena, const char *number, enum o
         return ctl_fail(&program, "%s is a booking, not a request", shown);
     }
     if (!fill(number, kind, values, &intent)) {
-        return explain(&verdict, shown, op_kind_word(kind), before.state);
+        return explain(&verdict, shown, op_kind_word(kind), &before.status);
     }
     ctl_warn_of_stranger(ctl, &program, intent.work.by, ctl_lang_of_locale());
     enum status status = ctl_submit(ctl, &intent, &verdict);
@@ -184,7 +183,7 @@ static int move(struct ctl *ctl, struct arena *arena, const char *number, enum o
         return ctl_fail(&program, "%s cannot be changed: %s", shown, status_text(status));
     }
     if (verdict.code != VERDICT_ACCEPTED) {
-        return explain(&verdict, shown, op_kind_word(kind), before.state);
+        return explain(&verdict, shown, op_kind_word(kind), &before.status);
     }
     bool is_read = read_request(ctl, arena, number, &after);
     printf("%s is %s\n", shown, is_read ? after.state : "changed");

@@ -1,9 +1,9 @@
-"""Only core/domain/request.h and request_sql.h define the terms for a request's status."""
+"""Only core/domain defines the terms for a request's status, and only request_say words it."""
 import re
 
 from tree import check
 
-EXEMPT = r"src/core/(domain/request(_sql)?\.[ch]|migrations/)"
+EXEMPT = r"src/core/(domain/request(_sql)?\.[ch]|i18n/passed_words\.c|migrations/)"
 STATE = "(?:filed|taken|working|done|confirmed|refused|withdrawn)"
 ONLY_OF_REQUESTS = "(?:filed|taken|working|done|confirmed|withdrawn)"
 CONSTANT = r"REQUEST_(?:FILED|TAKEN|WORKING|DONE|CONFIRMED|REFUSED|WITHDRAWN|PROVISIONAL)\b"
@@ -26,6 +26,7 @@ RULES = [
      rf"|{FIELD}due_at [<>]=? |[<>]=? {FIELD}due_at\b",
      "whether a request is late"),
 ]
+WORDS = r"""["'](?:request|counter|concern)_state["'.]|\bMSG_(?:REQUEST|COUNTER|CONCERN)_STATE_"""
 
 
 def code(statement):
@@ -43,6 +44,8 @@ def code(statement):
             code("run(\"SELECT max(v.at) FROM ticket_event v WHERE v.kind = 'reopen'\")"),
             code('run("SELECT 1 FROM request r WHERE r.due_at < ?1")'),
             code('run("SELECT 1 FROM request WHERE due_at <= ?1")'),
+            code('text_word(lang, "counter_state", state)'),
+            code("text_get(lang, MSG_REQUEST_STATE_DONE)"),
             code("is_late = now >= ticket->due_at")],
        good=[code('run("SELECT 1 FROM request r WHERE " REQUEST_IS_OPEN " ORDER BY r.due_at")'),
              code('run("SELECT 1 FROM request"); run("DELETE FROM call WHERE closed_at IS NULL")'),
@@ -50,7 +53,8 @@ def code(statement):
              code("is_late = request_is_late(ticket->due_at, now) || now > alarm->due_at")])
 def request_terms(tree):
     """No file decides by itself whether a request is open, when it is due or whether it is late."""
-    return [source.says(source.line_of(match.end()),
-                        f"core/domain/request.h and request_sql.h define {what}")
+    rules = [(pattern, f"core/domain/request.h and request_sql.h define {what}")
+             for pattern, what in RULES] + [(WORDS, "request_say words a request's state")]
+    return [source.says(source.line_of(match.end()), what)
             for source in tree.c("src") if not re.match(EXEMPT, source.path)
-            for pattern, what in RULES for _, match in source.find(pattern, source.code)]
+            for pattern, what in rules for _, match in source.find(pattern, source.code)]

@@ -27,16 +27,30 @@ size_t passed_measure_system(const char *owner)
     return len > ending && str_equal(owner + len - ending, PASSED_SYSTEM_ENDING) ? len - ending : 0;
 }
 
-enum request_state passed_state_for(enum request_state state, enum passed passed, enum op_kind kind)
+enum request_state request_state_for(const struct request_status *status, enum op_kind kind)
 {
-    bool is_answer = kind == OP_CONFIRM || kind == OP_REOPEN || kind == OP_REDO;
-    return is_answer && passed == PASSED_FINISHED && request_is_open(state) ? REQUEST_DONE : state;
+    enum request_state state = status->state;
+    if (request_is_open(state)) {
+        bool is_answer = kind == OP_CONFIRM || kind == OP_REOPEN || kind == OP_REDO;
+        return is_answer && status->passed == PASSED_FINISHED ? REQUEST_DONE : state;
+    }
+    bool is_unfollowing = kind == OP_WITHDRAW && state == REQUEST_DONE;
+    return !status->is_following ? state : is_unfollowing ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
 }
 
-const char *passed_told_state(const char *state, enum passed passed, bool is_referred)
+bool request_offers(const struct request_status *status, enum op_kind kind, enum request_mover by)
 {
-    enum request_state parsed = request_state_of(state);
-    return parsed == REQUEST_REFUSED && is_referred         ? "referred"
-           : request_is_open(parsed) && passed != PASSED_NO ? passed_word(passed)
-                                                            : state;
+    bool is_barred = kind == OP_WITHDRAW ? status->is_joined || status->passed == PASSED_FINISHED
+                                         : by == MOVER_VISITOR && status->is_unrated;
+    return !is_barred && !(kind == OP_REOPEN && status->is_claim_over) &&
+           request_allows(request_state_for(status, kind), status->is_rated, kind, by);
+}
+
+const char *request_told_word(const struct request_status *status)
+{
+    enum request_state state = status->state;
+    return state == REQUEST_REFUSED && status->is_referred         ? "referred"
+           : request_is_open(state) && status->passed != PASSED_NO ? passed_word(status->passed)
+           : state < REQUEST_STATE_COUNT                           ? request_state_word(state)
+                                                                   : "";
 }

@@ -1,5 +1,5 @@
-/* What a request's own row and history say while an outside party has it. The job behind that is in
- * features/jobs/job.h. Pure. */
+/* The status of a request, from which every screen and page takes its words and its buttons. It
+ * includes how far an outside party is with its job (features/jobs/job.h). Pure. */
 #ifndef CORE_DOMAIN_PASSED_H
 #define CORE_DOMAIN_PASSED_H
 
@@ -22,16 +22,31 @@
 
 enum passed { PASSED_NO, PASSED_ON, PASSED_ACCEPTED, PASSED_FINISHED };
 
+/* core/store/request_status.h reads it, and core/i18n/passed_words.h words it. */
+struct request_status {
+    enum request_state state; /* REQUEST_STATE_COUNT: a newer hub has sent an unknown one */
+    enum passed passed;
+    bool has_system;    /* The party is another system, which has no job. */
+    bool is_referred;   /* It was refused because another office is responsible. */
+    bool is_following;  /* It only gives the follower of a posting a ticket (REQUEST_IS_WORK). */
+    bool is_unrated;    /* Its kind asks for no confirmation, rating or reopening. */
+    bool is_joined;     /* Others have reported the same, and wait for it. */
+    bool is_claim_over; /* It claimed a posting, and no longer holds it. */
+    bool is_rated;
+};
+
 /* "", "passed", "accepted" or "finished", as in request.passed. */
 const char *passed_word(enum passed passed);
 enum passed passed_of(const char *word);
 /* The length of the system's name in `owner`, or 0 if the owner is no system. */
 size_t passed_measure_system(const char *owner);
 /* The state by which a move is judged. The party's word that it has finished lets the resident
- * confirm, and lets her or staff say that it is not mended, as if the request were done. */
-enum request_state passed_state_for(enum request_state state, enum passed passed,
-                                    enum op_kind kind);
-/* The word for the messages request_state.WORD, which says more than the stored state. */
-const char *passed_told_state(const char *state, enum passed passed, bool is_referred);
+ * confirm, and lets her or staff say that it is not mended, as if the request were done. A
+ * following can only be withdrawn. */
+enum request_state request_state_for(const struct request_status *status, enum op_kind kind);
+/* Whether the move gets a button. Staff also need the right to it. */
+bool request_offers(const struct request_status *status, enum op_kind kind, enum request_mover by);
+/* The key of its messages, which says more than the stored state. It is "" for an unknown state. */
+const char *request_told_word(const struct request_status *status);
 
 #endif

@@ -82,16 +82,6 @@ bool request_is_overdue(enum request_state state, instant due_at, instant now)
     return request_is_open(state) && request_is_late(due_at, now);
 }
 
-bool request_is_following(instant filed_at, instant due_at, instant closed_at)
-{
-    return due_at == 0 && closed_at != 0 && closed_at == filed_at;
-}
-
-enum request_state request_following_state_for(enum request_state state, enum op_kind kind)
-{
-    return kind == OP_WITHDRAW && state == REQUEST_DONE ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
-}
-
 void request_limit_follow(struct request_limit *limit, const char *event_kind, instant at)
 {
     int kind = op_kind_parse(event_kind);
@@ -165,13 +155,18 @@ bool request_is_move_of(enum op_kind kind, enum request_mover by)
     return move != NULL && move->mover == by;
 }
 
+enum request_state request_state_after(enum request_state state, enum op_kind kind)
+{
+    const struct move *move = find_move(kind);
+    bool is_allowed = move != NULL && (move->from & (1u << state)) != 0;
+    return !is_allowed ? REQUEST_STATE_COUNT : move->after == AFTER_STAYS ? state : move->to;
+}
+
 bool request_allows(enum request_state state, bool is_rated, enum op_kind kind,
                     enum request_mover by)
 {
-    const struct move *move = find_move(kind);
-    bool is_rated_twice = kind == OP_RATE && is_rated;
-    return move != NULL && move->mover == by && (move->from & (1u << state)) != 0 &&
-           !is_rated_twice;
+    return request_is_move_of(kind, by) && !(kind == OP_RATE && is_rated) &&
+           request_state_after(state, kind) != REQUEST_STATE_COUNT;
 }
 
 static struct verdict answer(enum verdict_code code, enum reason reason, instant judged_at)
@@ -218,7 +213,7 @@ struct verdict request_judge_move(const struct request_facts *facts, enum op_kin
     if (!is_rating_fit(facts, kind)) {
         return answer(VERDICT_REFUSED, REASON_BAD_BODY, judged_at);
     }
-    *to = move->after == AFTER_STAYS ? facts->state : move->to;
+    *to = request_state_after(facts->state, kind);
     return answer(VERDICT_ACCEPTED, REASON_NONE, judged_at);
 }
 

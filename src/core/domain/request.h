@@ -60,18 +60,13 @@ struct request_limit {
 #define EVENT_POSTED "posted"
 void request_limit_follow(struct request_limit *limit, const char *event_kind, instant at);
 
-/* Following a posting on a wall files a request that is closed at once and has no due time. It
- * gives the follower a ticket, and is nobody's work. */
-bool request_is_following(instant filed_at, instant due_at, instant closed_at);
-/* The state by which a move of such a request is judged: it can only be withdrawn. */
-enum request_state request_following_state_for(enum request_state state, enum op_kind kind);
-
 /* Who wants to move it: the visitor who holds its slip, or staff. */
 enum request_mover { MOVER_STAFF, MOVER_VISITOR };
 /* Whether this kind is a move of a request that is theirs to make at all. */
 bool request_is_move_of(enum op_kind kind, enum request_mover by);
-/* Whether the rule below accepts the move now, given with what it needs (a note, a rating). Who
- * offers moves asks this, so that nothing is offered to be refused. */
+/* Returns REQUEST_STATE_COUNT if the state does not allow the move. */
+enum request_state request_state_after(enum request_state state, enum op_kind kind);
+/* Whether the rule below accepts the move now, given with what it needs (a note, a rating). */
 bool request_allows(enum request_state state, bool is_rated, enum op_kind kind,
                     enum request_mover by);
 
@@ -106,9 +101,9 @@ struct request_facts {
  *                                                                caller sets the verdict's due_at
  *            rate      done confirmed               stays        1 … 5, once
  * Staff's moves need by_staff, visitors' is_proven, else NOT_PROVEN. A rating out of range is
- * BAD_BODY; confirm may bring one along. A visitor's proven move on a ticket not known here is
- * PROVISIONAL UNKNOWN_TICKET, any other REFUSED. Taking what somebody has taken is TAKEN, what the
- * member may not do NO_RIGHT. Kinds that are no moves are UNKNOWN_OP. */
+ * BAD_BODY; confirm and reopen may bring one along. A visitor's proven move on a ticket not known
+ * here is PROVISIONAL UNKNOWN_TICKET, any other REFUSED. Taking what somebody has taken is TAKEN,
+ * what the member may not do NO_RIGHT. Kinds that are no moves are UNKNOWN_OP. */
 struct verdict request_judge_move(const struct request_facts *facts, enum op_kind kind,
                                   instant judged_at, enum request_state *to);
 

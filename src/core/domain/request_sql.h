@@ -13,7 +13,7 @@
     "SELECT " MERGED_LEAD " FROM request r WHERE r.ticket = ?1 UNION ALL SELECT g.ticket"          \
     " FROM request r JOIN request g ON g.merged_into = " MERGED_LEAD                               \
     " WHERE r.ticket = ?1 AND g.merged_into <> ''"
-/* It is not just the ticket of somebody who follows a posting (request_is_following). */
+/* Following a posting files a request that is closed at once and has no due time. It is no work. */
 #define REQUEST_IS_WORK "(r.due_at <> 0 OR r.closed_at IS NULL OR r.closed_at <> r.filed_at)"
 #define REQUEST_IS_COUNTED "(" REQUEST_IS_UNMERGED " AND " REQUEST_IS_WORK ")"
 /* The kind whose form the resident filled in, and to whose terms she agreed. */

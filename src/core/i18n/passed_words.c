@@ -19,13 +19,31 @@ struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed 
     return words;
 }
 
-const char *passed_say_state(enum lang lang, const char *group, const char *state, bool is_referred)
+const char *request_say(enum lang lang, const struct request_status *status,
+                        enum request_audience to)
 {
-    return text_word(lang, group, passed_told_state(state, PASSED_NO, is_referred));
+    enum request_state state = status->state;
+    if (status->is_following && !request_is_open(state) && state != REQUEST_REFUSED) {
+        return text_get(lang,
+                        state == REQUEST_WITHDRAWN ? MSG_WALL_UNFOLLOWED : MSG_WALL_FOLLOWING);
+    }
+    if (status->is_claim_over && state == REQUEST_REFUSED) {
+        return text_get(lang, MSG_PHONES_CLAIM_ENDED);
+    }
+    if (state == REQUEST_DONE && (status->is_unrated || to == TOLD_LIST)) {
+        return text_get(lang, to == TOLD_LIST ? MSG_CONCERN_STATE_DONE : MSG_PHONES_STEP_DONE);
+    }
+    /* A colleague must still take a request that a rule has passed to a party. */
+    bool is_to_take = to == TOLD_STAFF && state == REQUEST_FILED && !status->has_system;
+    const char *words =
+        text_word(lang, to == TOLD_STAFF ? "counter_state" : "request_state",
+                  is_to_take ? request_state_word(state) : request_told_word(status));
+    return words != NULL ? words : "";
 }
 
-const char *passed_say_report_state(enum lang lang, const char *state, bool is_referred)
+const char *request_say_move(enum lang lang, const struct request_status *status, enum op_kind kind)
 {
-    const char *words = passed_say_state(lang, "concern_state", state, is_referred);
-    return words != NULL ? words : passed_say_state(lang, "request_state", state, is_referred);
+    return status->passed == PASSED_FINISHED && (kind == OP_DONE || kind == OP_REDO)
+               ? text_get(lang, kind == OP_DONE ? MSG_PASSED_CONFIRM : MSG_PASSED_NOT_MENDED)
+               : text_word(lang, "staff_move", op_kind_word(kind));
 }

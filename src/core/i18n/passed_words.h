@@ -1,4 +1,4 @@
-/* The words for a request that an outside party has, or that was referred. */
+/* The words for a request's status. No other file uses the states' message groups. */
 #ifndef CORE_I18N_PASSED_WORDS_H
 #define CORE_I18N_PASSED_WORDS_H
 
@@ -13,10 +13,13 @@ struct passed_words {
 struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
                                const char *party, instant comes_at, instant now);
 
-/* A stored state in the words of a group of messages, or NULL if the group has none for it. */
-const char *passed_say_state(enum lang lang, const char *group, const char *state,
-                             bool is_referred);
-/* The same for the lists of reports and concerns. */
-const char *passed_say_report_state(enum lang lang, const char *state, bool is_referred);
+/* A list of reports or concerns has no button, so it asks for no confirmation. */
+enum request_audience { TOLD_RESIDENT, TOLD_STAFF, TOLD_LIST };
+/* Never NULL. On a slip, the kind's own words (core/content/catalogue/wording.h) come first. */
+const char *request_say(enum lang lang, const struct request_status *status,
+                        enum request_audience to);
+/* The label of the button for a move of staff. */
+const char *request_say_move(enum lang lang, const struct request_status *status,
+                             enum op_kind kind);
 
 #endif

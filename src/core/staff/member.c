@@ -254,10 +254,10 @@ bool member_matter(struct store *store, const struct member *member, const char 
     out->is_waiting = str_equal(query_text(query, 5), request_state_word(REQUEST_FILED));
     if (!out->is_booking && !is_hub(store)) {
         /* What they took a moment ago is theirs, though the hub has not heard. */
-        request_stands(store, ticket, query_text(query, 5), query_text(query, 2), &standing);
+        request_stands(store, ticket, &standing);
         out->is_own = str_equal(standing.owner, member->id);
         out->is_anothers = !out->is_own && standing.owner[0] != '\0';
-        out->is_waiting = standing.state == REQUEST_FILED;
+        out->is_waiting = standing.status.state == REQUEST_FILED;
     }
     query_end(query);
     if (out->is_booking) {

@@ -6,63 +6,55 @@
 #include "core/store/internal.h"
 
 /* Whose it is by a move of staff's. */
-static void follow_owner(enum op_kind kind, const char *text, struct request_standing *out)
+static void follow_owner(enum op_kind kind, const json_t *body, struct request_standing *out)
 {
-    json_t *body = json_loads(text, 0, NULL);
     const char *by = row_text(body, "by"), *to = row_text(body, "to");
     if (kind != OP_HAND_OVER || str_equal(out->owner, by)) {
         out->is_pending = true;
         str_copy(out->owner, sizeof out->owner, kind == OP_TAKE ? by : to);
     }
-    json_decref(body);
 }
 
-static bool says_referred(const char *text)
+static void follow_state(enum op_kind kind, const json_t *body, struct request_standing *out)
 {
-    json_t *body = json_loads(text, 0, NULL);
-    bool is_referred = row_int(body, "referred") == 1;
-    json_decref(body);
-    return is_referred;
+    struct request_status *status = &out->status;
+    enum request_state to = request_state_after(request_state_for(status, kind), kind);
+    if (to == REQUEST_STATE_COUNT) {
+        return;
+    }
+    bool is_disputed = status->passed == PASSED_FINISHED && (kind == OP_REOPEN || kind == OP_REDO);
+    bool is_back =
+        !request_is_open(to) || (status->has_system && passed_measure_system(out->owner) == 0);
+    status->state = is_disputed ? status->state : to;
+    status->passed = is_disputed ? PASSED_ON : is_back ? PASSED_NO : status->passed;
+    status->is_referred = kind == OP_REFUSE && row_int(body, "referred") == 1;
+    out->is_pending = true;
 }
 
-void request_stands(struct store *store, const char *ticket, const char *state, const char *owner,
-                    struct request_standing *out)
+void request_stands(struct store *store, const char *ticket, struct request_standing *out)
 {
-    int parsed = request_state_parse(state);
-    *out = (struct request_standing){.state =
-                                         parsed >= 0 ? (enum request_state)parsed : REQUEST_FILED};
-    str_copy(out->owner, sizeof out->owner, owner);
-    out->is_referred =
-        out->state == REQUEST_REFUSED &&
-        db_int(store->db, 0, "SELECT is_referred FROM request WHERE ticket = ?1", "s", ticket) != 0;
-    struct query *query =
+    struct query *query = db_query(
+        store->db, "SELECT r.owner, " REQUEST_STATUS_COLUMNS " FROM request r WHERE r.ticket = ?1",
+        "s", ticket);
+    while (query_next(query)) {
+        *out = (struct request_standing){.status = request_status_read(store, query, 1)};
+        str_copy(out->owner, sizeof out->owner, query_text(query, 0));
+    }
+    if (is_hub(store)) {
+        return;
+    }
+    query =
         db_query(store->db,
                  "SELECT kind, body FROM op WHERE (ticket = ?1 OR kind = 'hand_over') AND acked = 0"
                  " AND code = 'provisional' AND n NOT IN (SELECT op FROM ticket) ORDER BY n",
                  "s", ticket);
     while (query_next(query)) {
         int kind = op_kind_parse(query_text(query, 0));
+        json_t *body = json_loads(query_text(query, 1), 0, NULL);
         if (kind == OP_TAKE || kind == OP_TRANSFER || kind == OP_HAND_OVER) {
-            follow_owner((enum op_kind)kind, query_text(query, 1), out);
+            follow_owner((enum op_kind)kind, body, out);
         }
-        if (kind == OP_HAND_OVER) {
-            continue; /* it is about no one matter */
-        }
-        struct request_facts facts = {.is_known = true,
-                                      .is_proven = true,
-                                      .by_staff = true,
-                                      .has_right = true,
-                                      .has_note = true,
-                                      .rating = 1,
-                                      .state = out->state};
-        enum request_state to = out->state;
-        if (kind >= 0 &&
-            request_judge_move(&facts, (enum op_kind)kind, 0, &to).code == VERDICT_ACCEPTED) {
-            out->is_referred = kind == OP_REFUSE ? says_referred(query_text(query, 1))
-                                                 : out->is_referred && to == REQUEST_REFUSED;
-            out->state = to;
-            out->is_pending = true;
-        }
+        follow_state((enum op_kind)kind, body, out);
+        json_decref(body);
     }
-    query_end(query);
 }

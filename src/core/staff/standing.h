@@ -2,20 +2,16 @@
 #ifndef CORE_STAFF_STANDING_H
 #define CORE_STAFF_STANDING_H
 
-#include <stdbool.h>
-
-#include "core/domain/request.h"
+#include "core/store/request_status.h"
 #include "core/store/store.h"
 
 /* How a request stands with what was done at this terminal and the hub has not heard. */
 struct request_standing {
-    enum request_state state;
+    struct request_status status;
     char owner[CONTENT_ID_SIZE];
     bool is_pending; /* it differs from what the hub has told */
-    bool is_referred;
 };
-/* state, owner: as the table has them. */
-void request_stands(struct store *store, const char *ticket, const char *state, const char *owner,
-                    struct request_standing *out);
+/* If this store does not have the request, the waiting moves are applied to `*out` as it is. */
+void request_stands(struct store *store, const char *ticket, struct request_standing *out);
 
 #endif

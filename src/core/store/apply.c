@@ -251,6 +251,31 @@ static void redirect(struct application *a)
     }
 }
 
+static void vet(struct application *a)
+{
+    for (size_t k = 0; a->store->mechanisms[k] != NULL && has_effect(&a->verdict); k++) {
+        if (a->store->mechanisms[k]->vet != NULL) {
+            a->store->mechanisms[k]->vet(a);
+        }
+    }
+}
+
+enum reason apply_find_veto(struct store *store, enum op_kind kind, const char *ticket)
+{
+    const struct op op = {.kiosk = "hub", .body = "{}"};
+    const struct apply_context context = {.by_staff = true, .proof = PROOF_GENUINE};
+    struct application a = {store,
+                            &op,
+                            kind,
+                            {.note = ""},
+                            .context = &context,
+                            .judged_at = store->env->wall(store->env->ctx)};
+    str_copy(a.body.ticket, sizeof a.body.ticket, ticket);
+    verdict_set(&a, VERDICT_ACCEPTED, REASON_NONE);
+    vet(&a);
+    return a.verdict.reason;
+}
+
 static void judge_anew(struct application *a)
 {
     redirect(a);
@@ -259,11 +284,7 @@ static void judge_anew(struct application *a)
     } else {
         op_row_of(a->store, a->kind)->judge(a);
     }
-    for (size_t m = 0; a->store->mechanisms[m] != NULL && has_effect(&a->verdict); m++) {
-        if (a->store->mechanisms[m]->vet != NULL) {
-            a->store->mechanisms[m]->vet(a);
-        }
-    }
+    vet(a);
 }
 
 static void judge(struct application *a)

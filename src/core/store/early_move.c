@@ -1,6 +1,6 @@
 #include "core/store/early_move.h"
 
-#include "core/domain/passed.h"
+#include "core/store/request_status.h"
 
 /* Of table op as o, for the ticket ?1. */
 #define IS_WAITING "o.ticket = ?1 AND o.waits = 2"
@@ -12,17 +12,16 @@ bool early_move_is_step(enum op_kind kind)
 
 static bool is_forbidden(struct store *store, const char *ticket, enum op_kind kind)
 {
-    struct query *query = db_query(
-        store->db, "SELECT state, rating, passed FROM request WHERE ticket = ?1", "s", ticket);
+    struct query *query =
+        db_query(store->db, "SELECT " REQUEST_STATUS_COLUMNS " FROM request r WHERE ticket = ?1",
+                 "s", ticket);
     if (!query_next(query)) {
         return false;
     }
-    enum request_state state = passed_state_for(request_state_of(query_text(query, 0)),
-                                                passed_of(query_text(query, 2)), kind);
-    bool is_rated = !query_is_null(query, 1);
+    struct request_status status = request_status_read(store, query, 0);
     query_end(query);
-    return !request_allows(state, is_rated, kind, MOVER_STAFF) &&
-           !request_allows(state, is_rated, kind, MOVER_VISITOR);
+    return (kind == OP_RATE && status.is_rated) ||
+           request_state_after(request_state_for(&status, kind), kind) == REQUEST_STATE_COUNT;
 }
 
 /* A request that was reopened goes through its states twice, so a step of the first time can be

@@ -92,6 +92,8 @@ void staff_tell(struct store *store, instant at, const char *kind, const char *r
 /* From an effect: on the hub, and not when it is rebuilt. */
 void staff_add(struct application *application, const char *kind, const char *ref,
                const char *detail);
+/* Why a feature would veto this move now, although its own rule allows it; or REASON_NONE. */
+enum reason apply_find_veto(struct store *store, enum op_kind kind, const char *ticket);
 /* Its own mechanism's, and what others add to it. */
 void apply_effect(struct application *application);
 /* Ops that waited for this ticket, right after it. */

@@ -84,11 +84,10 @@ static void take_events(const json_t *object, struct arena *arena, struct ticket
 
 static void take_party(const json_t *object, struct arena *arena, struct ticket_view *view)
 {
-    view->passed = passed_of(member_text(object, "passed"));
+    view->status = request_status_parse(object);
     view->party = arena_strdup(arena, member_text(object, "party"));
     view->party_en = arena_strdup(arena, member_text(object, "party_en"));
     view->party_comes_at = member_int(object, "party_comes_at");
-    view->is_referred = member_int(object, "is_referred") != 0;
 }
 
 /* What its history says of its session: the last word on whether it takes place, the first time on
@@ -108,7 +107,7 @@ static void follow_events(struct ticket_view *view)
         }
     }
     /* Until a colleague takes the request, nobody is going to come at the agreed time. */
-    if (is_passed_on && request_is_untaken(request_state_of(view->state))) {
+    if (is_passed_on && request_is_untaken(view->status.state)) {
         view->agreed_at = view->agreed_until = 0;
     }
     if ((is_called_off || has_lapsed) && str_equal(view->state, "cancelled")) {

@@ -11,7 +11,7 @@
 #include "base/buf.h"
 #include "base/status.h"
 #include "core/domain/booking.h"
-#include "core/domain/passed.h"
+#include "core/store/request_status.h"
 #include "core/store/store.h"
 
 /* How full a session is, as this node knows. A session nobody touched yet is all free. */
@@ -92,10 +92,9 @@ struct ticket_view {
     const char *door_word;           /* what they say then, for who holds the slip; or "" */
     bool is_word_sealed;             /* door_word only says that there is one. */
     int32_t rating;
-    enum passed passed;
+    struct request_status status;
     const char *party, *party_en; /* who has it; "": an office whose name is not told */
     instant party_comes_at;
-    bool is_referred;
     struct ticket_event {
         instant at;
         const char *kind; /* an op kind, or "promoted" */

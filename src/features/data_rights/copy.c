@@ -7,8 +7,10 @@
 #include "base/base64.h"
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/passed_words.h"
 #include "core/staff/access.h"
 #include "core/staff/member.h"
+#include "core/staff/standing.h"
 #include "core/store/early_move.h"
 #include "core/store/event_kind.h"
 #include "core/store/internal.h"
@@ -268,16 +270,19 @@ static void add_ticket(struct copying *copying)
     add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
     struct query *query = db_query(
         store_db(call->store),
-        "SELECT 'request_state', CASE WHEN r.is_referred <> 0 THEN 'referred' ELSE r.state END,"
-        " o.body FROM request r JOIN op o ON o.n = r.op"
+        "SELECT '', '', o.body FROM request r JOIN op o ON o.n = r.op"
         " WHERE r.op = ?1 UNION ALL SELECT 'booking_state', state, '' FROM booking"
         " WHERE op = ?1 UNION ALL SELECT 'resident_loan', CASE WHEN is_lost <> 0 THEN 'lost'"
         " WHEN returned_at IS NULL THEN 'out' ELSE 'back' END, '' FROM loan WHERE op = ?1",
         "i", record->op);
     while (query_next(query)) {
         json_t *body = json_loads(query_text(query, 2), 0, NULL);
+        struct request_standing standing = {0};
+        request_stands(call->store, record->ticket, &standing);
         add(copying, LT(call, MSG_RIGHTS_STATE),
-            say_word(copying, query_text(query, 0), query_text(query, 1)));
+            query_text(query, 0)[0] == '\0'
+                ? request_say(call->lang, &standing.status, TOLD_RESIDENT)
+                : say_word(copying, query_text(query, 0), query_text(query, 1)));
         add_answers(copying, body);
         add_consents(copying, body);
         json_decref(body);

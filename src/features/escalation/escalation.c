@@ -113,7 +113,7 @@ static void hear_other(struct application *a, instant now)
     if (a->kind == OP_JOB_PASS && a->body.to[0] != '\0') {
         news_add_request(a->store, NEWS_PASSED, a->body.ticket, a->turn, a->judged_at, now);
     }
-    if ((a->kind == OP_RATE || a->kind == OP_CONFIRM) && a->body.rating > 0 &&
+    if (request_is_move_of(a->kind, MOVER_VISITOR) && a->body.rating > 0 &&
         a->body.rating <= BAD_RATING_MAX) {
         news_add_request(a->store, NEWS_BAD_RATING, a->body.ticket, a->turn, a->judged_at, now);
     }

@@ -11,7 +11,7 @@
 #ifndef FEATURES_MATCHING_NEED_H
 #define FEATURES_MATCHING_NEED_H
 
-#include "core/domain/request.h"
+#include "core/domain/passed.h"
 #include "features/matching/offer.h"
 
 /* Also a request by which somebody offers something. Texts are never NULL. */
@@ -20,10 +20,10 @@ struct need {
     const struct request_kind *request;
     const char *kinds, *grids, *times; /* sets; kinds "": it is of no kind of help */
     struct text what; /* the answers that make it of these kinds, else the request's name */
-    enum request_state state;
+    struct request_status status;
     const char *owner;
     instant filed_at, due_at;
-    bool is_closed, is_referred;
+    bool is_closed;
 };
 struct needs {
     const struct need *all;

@@ -143,8 +143,7 @@ const struct matching_form *need_offering(const struct need_reader *reader, cons
 
 /* ---- lists ---- */
 
-#define NEED_SELECT                                                                                \
-    "SELECT r.ticket, r.kind, r.grid, r.state, r.owner, r.filed_at, " REQUEST_NEXT_DUE ", o.body"
+#define NEED_SELECT "SELECT r.ticket, r.kind, r.grid, r.filed_at, " REQUEST_NEXT_DUE ", o.body"
 #define NEED_COLUMNS                                                                               \
     NEED_SELECT " FROM request r JOIN op o ON o.n = r.op JOIN kiosk k ON k.id = r.kiosk"
 
@@ -155,23 +154,21 @@ static bool read_need(const struct need_reader *reader, struct query *query, str
     if (kind == NULL || request_is_discreet(reader->catalogue, kind)) {
         return false;
     }
-    struct request_standing standing;
-    request_stands(reader->store, query_text(query, 0), query_text(query, 3), query_text(query, 4),
-                   &standing);
+    struct request_standing standing = {0};
+    request_stands(reader->store, query_text(query, 0), &standing);
     *out = (struct need){.ticket = arena_strdup(reader->arena, query_text(query, 0)),
                          .station = reader->station,
                          .request = kind,
                          .kinds = "",
                          .grids = arena_strdup(reader->arena, query_text(query, 2)),
                          .times = "",
-                         .state = standing.state,
+                         .status = standing.status,
                          .owner = arena_strdup(reader->arena, standing.owner),
-                         .filed_at = query_int(query, 5),
+                         .filed_at = query_int(query, 3),
                          .due_at =
-                             agreed_due(reader->store, query_text(query, 0), query_int(query, 6)),
-                         .is_closed = !request_is_open(standing.state),
-                         .is_referred = standing.is_referred};
-    read_meaning(reader, query_text(query, 7), out);
+                             agreed_due(reader->store, query_text(query, 0), query_int(query, 4)),
+                         .is_closed = !request_is_open(standing.status.state)};
+    read_meaning(reader, query_text(query, 5), out);
     return true;
 }
 

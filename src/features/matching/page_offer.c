@@ -138,7 +138,7 @@ static void add_ordered(struct ledger_call *call, const char *partner, const cha
     for (int is_done = 0; is_done <= 1; is_done++) {
         size_t n = 0;
         for (const struct need *need = needs.all; need < needs.all + needs.len; need++) {
-            bool is_listed = is_done ? request_is_completed(need->state) : !need->is_closed;
+            bool is_listed = is_done ? request_is_completed(need->status.state) : !need->is_closed;
             if (!is_listed) {
                 continue;
             }

@@ -111,7 +111,8 @@ enum progress { UNANSWERED, UNDER_WAY, SETTLED, PROGRESS_COUNT };
 static enum progress progress_of(const struct ledger_call *call, const struct need *need)
 {
     return need->is_closed ? SETTLED
-           : need->owner[0] == '\0' || request_is_overdue(need->state, need->due_at, call->now)
+           : need->owner[0] == '\0' ||
+                   request_is_overdue(need->status.state, need->due_at, call->now)
                ? UNANSWERED
                : UNDER_WAY;
 }
@@ -122,7 +123,7 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
     const char *taker = matching_taker(call, need);
     const char *measure = matching_measure(call, need->ticket);
     const char *line = row.line;
-    bool is_late = request_is_overdue(need->state, need->due_at, call->now);
+    bool is_late = request_is_overdue(need->status.state, need->due_at, call->now);
     if (need->owner[0] != '\0') {
         line = below(call, line,
                      below(call,
@@ -138,8 +139,7 @@ static void add_delivered(struct ledger_call *call, const struct need *need, siz
     row.line = line;
     row.is_personal = measure[0] != '\0'; /* staff's own words may tell of anybody */
     row.tag = is_late ? LT(call, MSG_MATCHING_OVERDUE)
-                      : passed_say_state(call->lang, "counter_state",
-                                         request_state_word(need->state), need->is_referred);
+                      : request_say(call->lang, &need->status, TOLD_STAFF);
     row.tone = is_late ? OUTLINE_WRONG : OUTLINE_INFO;
     if (n == 1) {
         ROW_HEADS(call, MSG_TABLE_WHAT, MSG_MATCHING_TERMS, MSG_MATCHING_NUMBER, MSG_MATCHING_OWNER,

@@ -112,20 +112,16 @@ static void put_agreed(struct store *store, const struct member *member, const c
 static void put_row(struct store *store, const struct member *member, struct query *query,
                     struct buf *out)
 {
-    struct request_standing standing;
+    struct request_standing standing = {0};
     struct member owner;
-    request_stands(store, query_text(query, TICKET), query_text(query, STATE),
-                   query_text(query, OWNER), &standing);
+    request_stands(store, query_text(query, TICKET), &standing);
     bool is_another = !str_equal(standing.owner, query_text(query, OWNER)) &&
                       member_find(store, standing.owner, &owner);
     buf_puts(out, "{\"ticket\":");
     buf_put_json(out, query_text(query, TICKET));
     matter_put_title(store, member, query_text(query, TICKET), query_text(query, KIND), out);
-    put_text(out, "state", request_state_word(standing.state));
+    request_status_put(&standing.status, out);
     put_int(out, "is_pending", standing.is_pending);
-    if (standing.is_referred) {
-        put_int(out, "is_referred", 1);
-    }
     bool is_open = is_told(store, member, query_text(query, TICKET));
     const char *grid = is_open ? query_text(query, GRID) : "";
     instant due_at = agreed_due(store, query_text(query, TICKET), query_int(query, DUE_AT));
@@ -408,10 +404,10 @@ static void put_moves(struct store *store, const struct member *member, const ch
     for (int kind = 0; is_known && kind < OP_KIND_COUNT; kind++) {
         /* Who works on it rings up; afterwards whoever may read the number. */
         bool is_anothers =
-            kind == OP_FOLLOW_UP && standing->state != REQUEST_DONE && !matter.is_own;
-        if (!is_anothers &&
-            request_allows(standing->state, false, (enum op_kind)kind, MOVER_STAFF) &&
-            member_may(member->role, right_of_move((enum op_kind)kind), &matter)) {
+            kind == OP_FOLLOW_UP && standing->status.state != REQUEST_DONE && !matter.is_own;
+        if (!is_anothers && request_offers(&standing->status, (enum op_kind)kind, MOVER_STAFF) &&
+            member_may(member->role, right_of_move((enum op_kind)kind), &matter) &&
+            apply_find_veto(store, (enum op_kind)kind, ticket) == REASON_NONE) {
             buf_printf(out, "%s\"%s\"", separator, op_kind_word((enum op_kind)kind));
             separator = ",";
         }
@@ -435,11 +431,11 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
         return false;
     }
     char kind[CONTENT_ID_SIZE];
-    struct request_standing standing;
+    struct request_standing standing = {0};
     int64_t op = query_int(query, OP);
     bool is_told_all = is_told(store, member, ticket);
     str_copy(kind, sizeof kind, query_text(query, KIND));
-    request_stands(store, ticket, query_text(query, STATE), query_text(query, OWNER), &standing);
+    request_stands(store, ticket, &standing);
     put_row(store, member, query, out);
     put_int(out, "rating", query_int(query, RATING));
     struct arena arena = {0};

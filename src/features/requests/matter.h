@@ -23,7 +23,7 @@ struct matters_left_out {
  * more than MATTERS_MAX the member's own and the earliest:
  *   ticket title{zh en} state urgency grid where where_en owner owner_name filed_at began_at
  *   due_at has_person (somebody can be called) is_own is_of_own_grid
- *   [is_referred]              1, if the state "refused" is a referral
+ *   [passed is_referred …]     the rest of its status (core/store/request_status.h)
  *   [agreed_at agreed_until]   when somebody comes (features/requests/agreed.h)
  * Before them, at the hub, whom this member is to ring up about how it went: is_to_ring, closed_at,
  * and a state of done. Appends. */

@@ -1,7 +1,5 @@
 #include "features/requests/passed.h"
 
-#include <stdio.h>
-
 #include "base/str.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
@@ -111,53 +109,4 @@ void request_passed_follow(struct application *a, enum request_state to)
     } else if (a->kind == OP_REFUSE && row_int(a->body.json, "referred") == 1) {
         db_run(a->store->db, "UPDATE request SET is_referred = 1 WHERE ticket = ?1", "s", ticket);
     }
-}
-
-/* ---- the ticket's row ---- */
-
-static void put_party(const char *passed, const char *name, const char *name_en, instant comes_at,
-                      struct buf *out)
-{
-    put_text(out, "passed", passed);
-    put_text(out, "party", name);
-    put_text(out, "party_en", name_en);
-    put_int(out, "party_comes_at", comes_at);
-}
-
-void request_passed_put(struct store *store, const char *ticket, bool is_discreet, struct buf *out)
-{
-    enum { PASSED, NAME, NAME_EN, COMES_AT, IS_REFERRED, OWNER, STATE };
-    struct query *row = db_query(store->db,
-                                 "SELECT passed, party_name, party_name_en, party_comes_at,"
-                                 " is_referred, owner, state FROM request WHERE ticket = ?1",
-                                 "s", ticket);
-    if (!query_next(row)) {
-        return;
-    }
-    enum request_state state = request_state_of(query_text(row, STATE));
-    size_t system_len = passed_measure_system(query_text(row, OWNER));
-    bool is_told = !is_discreet && request_is_open(state);
-    if (query_int(row, IS_REFERRED) != 0) {
-        put_int(out, "is_referred", 1);
-    }
-    if (is_told && system_len > 0) {
-        char name[CONTENT_ID_SIZE];
-        (void)snprintf(name, sizeof name, "%.*s", (int)system_len, query_text(row, OWNER));
-        put_party(passed_word(request_is_in_hand(state) ? PASSED_ACCEPTED : PASSED_ON), name, name,
-                  0, out);
-    } else if (is_told && query_text(row, PASSED)[0] != '\0') {
-        put_party(query_text(row, PASSED), query_text(row, NAME), query_text(row, NAME_EN),
-                  query_int(row, COMES_AT), out);
-    }
-    query_end(row);
-}
-
-void request_passed_merge(struct store *store, const char *ticket, const struct json_t *body)
-{
-    db_run(store->db,
-           "UPDATE request SET passed = ?2, party_name = ?3, party_name_en = ?4,"
-           " party_comes_at = ?5, is_referred = ?6 WHERE ticket = ?1",
-           "ssssii", ticket, row_text(body, "passed"), row_text(body, "party"),
-           row_text(body, "party_en"), row_int(body, "party_comes_at"),
-           row_int(body, "is_referred"));
 }

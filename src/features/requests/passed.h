@@ -1,14 +1,11 @@
-/* How a request's own moves settle its job (features/jobs/job.h), and what its ticket says of it.
- */
+/* How a request's own moves settle its job (features/jobs/job.h). */
 #ifndef FEATURES_REQUESTS_PASSED_H
 #define FEATURES_REQUESTS_PASSED_H
 
-#include "base/buf.h"
 #include "core/domain/passed.h"
 #include "core/store/store.h"
 
 struct application;
-struct json_t;
 
 /* ---- hub, in an effect ---- */
 
@@ -29,12 +26,5 @@ void request_passed_add_done(struct application *a);
 void request_passed_dispute(struct application *a);
 /* After any other move. `to` is the request's state now. */
 void request_passed_follow(struct application *a, enum request_state to);
-
-/* ---- the ticket's row ---- */
-
-/* Appends is_referred, and passed, party, party_en and party_comes_at, where they say something. A
- * discreet request has none of the last four. */
-void request_passed_put(struct store *store, const char *ticket, bool is_discreet, struct buf *out);
-void request_passed_merge(struct store *store, const char *ticket, const struct json_t *body);
 
 #endif

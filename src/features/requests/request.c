@@ -164,8 +164,8 @@ static bool request_read(struct application *a, struct request_row *out)
 {
     struct query *query =
         db_query(a->store->db,
-                 "SELECT op, kind, urgency, state, rating, kiosk, due_at, passed, filed_at,"
-                 " coalesce(closed_at, 0) FROM request WHERE ticket = ?1",
+                 "SELECT op, kind, urgency, kiosk, due_at, " REQUEST_STATUS_COLUMNS
+                 " FROM request r WHERE ticket = ?1",
                  "s", a->body.ticket);
     if (!query_next(query)) {
         return false;
@@ -179,32 +179,25 @@ static bool request_read(struct application *a, struct request_row *out)
     row.facts.has_right = true;
     row.facts.has_note = a->body.note[0] != '\0' || (a->kind == OP_REOPEN && a->op->has_envelope);
     row.facts.rating = a->body.rating;
-    row.facts.state = (enum request_state)request_state_parse(query_text(query, 3));
-    row.facts.is_rated = !query_is_null(query, 4);
-    str_copy(row.kiosk, sizeof row.kiosk, query_text(query, 5));
-    row.due_at = query_int(query, 6);
-    enum passed passed = passed_of(query_text(query, 7));
-    if (plant_is(a->store->env, PLANT_DONE_UNFINISHED) && passed == PASSED_ACCEPTED) {
-        passed = PASSED_FINISHED;
-    }
-    row.is_finished = passed == PASSED_FINISHED;
-    /* A kiosk's time of filing may differ from the hub's, so it leaves the withdrawal to the hub.
-     */
-    bool is_following =
-        is_hub(a->store)
-            ? request_is_following(query_int(query, 8), row.due_at, query_int(query, 9))
-            : a->kind == OP_WITHDRAW && row.due_at == 0 && row.facts.state == REQUEST_DONE;
+    str_copy(row.kiosk, sizeof row.kiosk, query_text(query, 3));
+    row.due_at = query_int(query, 4);
+    struct request_standing standing = {.status = request_status_read(a->store, query, 5)};
+    struct request_status *status = &standing.status;
     query_end(query);
     if (!is_hub(a->store) && a->context->by_staff) {
         /* What they did a moment ago counts, though the hub has not heard. */
-        struct request_standing standing;
-        request_stands(a->store, a->body.ticket, request_state_word(row.facts.state), "",
-                       &standing);
-        row.facts.state = standing.state;
+        request_stands(a->store, a->body.ticket, &standing);
     }
-    row.facts.state = is_following ? request_following_state_for(row.facts.state, a->kind)
-                                   : passed_state_for(row.facts.state, passed, a->kind);
-    row.is_closed = is_following;
+    if (!is_hub(a->store)) { /* Its time of filing may differ from the hub's, which decides. */
+        status->is_following = a->kind == OP_WITHDRAW && row.due_at == 0;
+    }
+    if (plant_is(a->store->env, PLANT_DONE_UNFINISHED) && status->passed == PASSED_ACCEPTED) {
+        status->passed = PASSED_FINISHED;
+    }
+    row.facts.state = request_state_for(status, a->kind);
+    row.facts.is_rated = status->is_rated;
+    row.is_finished = status->passed == PASSED_FINISHED;
+    row.is_closed = status->is_following;
     *out = row;
     return true;
 }
@@ -409,7 +402,7 @@ static void move_effect(struct application *a)
         follow_up_write(a, row.op);
         return;
     }
-    if (a->body.rating > 0) {
+    if (a->body.rating > 0 && a->kind != OP_REOPEN) { /* That one rates the earlier work. */
         db_run(a->store->db, "UPDATE request SET rating = ?2 WHERE op = ?1", "ii", row.op,
                (int64_t)a->body.rating);
     }
@@ -460,9 +453,9 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT kind, grid, urgency, state, filed_at, due_at,"
-                 " coalesce(closed_at, 0), coalesce(rating, 0), owner FROM request"
-                 " WHERE ticket = ?1",
+                 "SELECT kind, grid, urgency, owner, filed_at, due_at, closed_at, rating,"
+                 " party_name, party_name_en, party_comes_at, " REQUEST_STATUS_COLUMNS
+                 " FROM request r WHERE ticket = ?1",
                  "s", ticket);
     struct agreed agreed;
     if (!query_next(query)) {
@@ -471,14 +464,28 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     put_text(out, "programme", query_text(query, 0));
     put_text(out, "grid", query_text(query, 1));
     put_text(out, "urgency", query_text(query, 2));
-    put_text(out, "state", query_text(query, 3));
+    bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
+    struct request_status status = request_status_read(store, query, 11);
+    if (is_discreet) {
+        status.passed = PASSED_NO;
+        status.has_system = false;
+    }
+    status.is_claim_over =
+        keys != NULL && apply_find_veto(store, OP_REOPEN, ticket) == REASON_POSTING_CLAIM_OVER;
+    request_status_put(&status, out);
     put_int(out, "created_at", query_int(query, 4));
     put_int(out, "due_at", agreed_due(store, ticket, query_int(query, 5)));
     put_int(out, "closed_at", query_int(query, 6));
     put_int(out, "rating", query_int(query, 7));
-    put_text(out, "owner", query_text(query, 8));
-    bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
-    request_passed_put(store, ticket, is_discreet, out);
+    put_text(out, "owner", query_text(query, 3));
+    if (status.passed != PASSED_NO) {
+        char system[CONTENT_ID_SIZE] = "";
+        str_copy(system, sizeof system, query_text(query, 3));
+        system[passed_measure_system(system)] = '\0';
+        put_text(out, "party", status.has_system ? system : query_text(query, 8));
+        put_text(out, "party_en", status.has_system ? system : query_text(query, 9));
+        put_int(out, "party_comes_at", query_int(query, 10));
+    }
     if (!is_discreet) {
         agreed_read(store, ticket, &agreed);
         agreed_put(&agreed, out);
@@ -513,12 +520,14 @@ static void merge_request(struct store *store, const char *ticket, const struct 
     if (request_state_parse(row_text(body, "state")) >= 0) {
         db_run(store->db,
                "UPDATE request SET state = ?2, due_at = ?3, closed_at = nullif(?4, 0),"
-               " rating = nullif(?5, 0), owner = ?6 WHERE ticket = ?1",
-               "ssiiis", ticket, row_text(body, "state"), row_int(body, "due_at"),
-               row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"));
+               " rating = nullif(?5, 0), owner = ?6, passed = ?7, party_name = ?8,"
+               " party_name_en = ?9, party_comes_at = ?10, is_referred = ?11 WHERE ticket = ?1",
+               "ssiiissssii", ticket, row_text(body, "state"), row_int(body, "due_at"),
+               row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"),
+               row_text(body, "passed"), row_text(body, "party"), row_text(body, "party_en"),
+               row_int(body, "party_comes_at"), row_int(body, "is_referred"));
         merge_kind_and_urgency(store, ticket, body);
         agreed_merge(store, ticket, body);
-        request_passed_merge(store, ticket, body);
         forget_copy(store, ticket);
     }
 }

@@ -7,10 +7,10 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/domain/passed.h"
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/booking/heard.h"
 #include "features/lending/loan_list.h"
@@ -134,10 +134,10 @@ struct step {
 
 struct asked {
     struct subject subject;
-    enum request_state state;
+    struct request_status status;
     struct request_limit limit;
     const struct request_wording *wording;
-    bool promises_arrival, is_referred, is_finished; /* the last: by a party, and not confirmed */
+    bool promises_arrival;
     instant due_at, from, until;
     struct step taken, agreed, delayed, passed, closed, on_wall;
     struct step visit_off; /* the first delay after the last agreement */
@@ -256,7 +256,7 @@ static struct news news_of_taken(const struct gathering *g, const struct asked *
 static void gather_lateness(struct gathering *g, const struct asked *r)
 {
     bool has_come = r->promises_arrival && r->limit.came_at != 0;
-    instant at = r->from != 0 && r->state == REQUEST_TAKEN ? r->until : r->due_at;
+    instant at = r->from != 0 && r->status.state == REQUEST_TAKEN ? r->until : r->due_at;
     /* A taking since then is the better news. */
     if (at != 0 && !has_come && r->taken.at < at + LATE_S && r->subject.what[0] != '\0') {
         add_news(g, &r->subject, news_of(g, r, NEWS_REQUEST_LATE, "late", at + LATE_S), "", "", "");
@@ -267,8 +267,8 @@ static bool read_request(const struct gathering *g, struct asked *r)
 {
     struct query *query =
         db_query(g->store->db,
-                 "SELECT kind, state, urgency, due_at, agreed_at, agreed_until, passed, is_referred"
-                 " FROM request WHERE op = ?1",
+                 "SELECT kind, agreed_until, urgency, due_at, agreed_at, " REQUEST_STATUS_COLUMNS
+                 " FROM request r WHERE op = ?1",
                  "i", r->subject.op);
     if (!query_next(query)) {
         return false;
@@ -277,12 +277,10 @@ static bool read_request(const struct gathering *g, struct asked *r)
         retired_find_request(g->store, query_text(query, 0), g->arena);
     const struct urgency *urgency =
         kind != NULL ? request_find_urgency(kind, query_text(query, 2)) : NULL;
-    r->state = request_state_of(query_text(query, 1));
+    r->status = request_status_read(g->store, query, 5);
     r->due_at = query_int(query, 3);
     r->from = query_int(query, 4);
-    r->until = query_int(query, 5);
-    r->is_finished = passed_of(query_text(query, 6)) == PASSED_FINISHED;
-    r->is_referred = query_int(query, 7) != 0;
+    r->until = query_int(query, 1);
     query_end(query);
     if (kind != NULL && !request_is_discreet(g->catalogue, kind)) {
         r->subject.what = shorten(g->arena, kind->name.zh);
@@ -299,7 +297,7 @@ static struct news reword(const struct gathering *g, const struct asked *r, stru
 {
     bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED ||
                       news.kind == NEWS_REQUEST_FINISHED;
-    bool is_wall_news = r->on_wall.turn > r->closed.turn && r->state != REQUEST_WITHDRAWN &&
+    bool is_wall_news = r->on_wall.turn > r->closed.turn && r->status.state != REQUEST_WITHDRAWN &&
                         (news.kind == NEWS_REQUEST_TAKEN || r->on_wall.at >= news.happened_at);
     if (is_wall_news) {
         return news_of(g, r, NEWS_REQUEST_NEWS, "wall", r->on_wall.at);
@@ -314,25 +312,26 @@ static void gather_request(struct gathering *g, struct subject subject)
     if (!read_request(g, &r)) {
         return;
     }
-    bool is_done = r.state == REQUEST_DONE;
+    bool is_done = r.status.state == REQUEST_DONE;
     struct news news =
         is_done ? news_of(g, &r, NEWS_REQUEST_DONE, "done", r.closed.at)
-        : r.state == REQUEST_REFUSED
-            ? news_of(g, &r, r.is_referred ? NEWS_REQUEST_REFERRED : NEWS_REQUEST_REFUSED,
+        : r.status.state == REQUEST_REFUSED
+            ? news_of(g, &r, r.status.is_referred ? NEWS_REQUEST_REFERRED : NEWS_REQUEST_REFUSED,
                       "refused", r.closed.at)
-        : r.is_finished               ? news_of(g, &r, NEWS_REQUEST_FINISHED, "finished",
-                                                last_event_at(g, subject.ticket, JOB_EVENT_FINISHED))
-        : request_is_untaken(r.state) ? news_of_waiting(g, &r)
-        : request_is_in_hand(r.state) ? news_of_taken(g, &r)
-                                      : (struct news){.happened_at = 0};
+        : r.status.passed == PASSED_FINISHED
+            ? news_of(g, &r, NEWS_REQUEST_FINISHED, "finished",
+                      last_event_at(g, subject.ticket, JOB_EVENT_FINISHED))
+        : request_is_untaken(r.status.state) ? news_of_waiting(g, &r)
+        : request_is_in_hand(r.status.state) ? news_of_taken(g, &r)
+                                             : (struct news){.happened_at = 0};
     news = reword(g, &r, news);
     if (news.happened_at != 0) {
         add_news(g, &r.subject, news,
                  date_words(g, news.kind == NEWS_REQUEST_DELAYED ? r.due_at - 1 : r.from),
                  text_clock(g->arena, r.from), text_clock(g->arena, r.until));
     }
-    if (request_is_open(r.state) && !r.is_finished && !r.limit.is_open_ended &&
-        !r.wording->is_untimed) {
+    if (request_is_open(r.status.state) && r.status.passed != PASSED_FINISHED &&
+        !r.limit.is_open_ended && !r.wording->is_untimed) {
         gather_lateness(g, &r);
     }
     /* Providers send only registered wordings, so the text says that there is something to read. */

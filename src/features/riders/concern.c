@@ -147,10 +147,10 @@ void concern_read(struct store *store, const char *station, const char *request,
         if (i < CONCERNS_TOLD) {
             out->last[out->last_n++] =
                 (struct concern){.what = arena_strdup(arena, row_text(row, "what")),
-                                 .state = arena_strdup(arena, row_text(row, "state")),
+
                                  .words = arena_strdup(arena, row_text(row, "words")),
                                  .filed_at = row_int(row, "at"),
-                                 .is_referred = row_int(row, "is_referred") != 0};
+                                 .status = request_status_parse(row)};
         }
     }
     json_decref(board);

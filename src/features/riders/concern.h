@@ -8,6 +8,7 @@
 
 #include "base/arena.h"
 #include "base/instant.h"
+#include "core/store/request_status.h"
 #include "features/riders/board.h"
 
 struct application;
@@ -16,9 +17,9 @@ enum { CONCERNS_COUNTED = 50, CONCERNS_TOLD = 6, CONCERN_WORDS_MAX = 60 /* chara
 
 struct concern {
     const char *what; /* the id of an option, or "" */
-    const char *state, *words;
+    const char *words;
     instant filed_at;
-    bool is_referred;
+    struct request_status status;
 };
 /* Whose limit still runs is in neither number. */
 struct concern_count {

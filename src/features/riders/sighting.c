@@ -121,7 +121,7 @@ size_t sighting_read(struct store *store, const char *station, struct arena *are
                         &at, &times) == 0) {
             all[n++] = (struct sighting){.ticket = arena_strdup(arena, ticket),
                                          .request = arena_strdup(arena, request),
-                                         .state = arena_strdup(arena, state),
+                                         .status.state = request_state_of(state),
                                          .spot = arena_strdup(arena, spot),
                                          .what = arena_strdup(arena, what),
                                          .at = at,

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "base/arena.h"
+#include "core/domain/passed.h"
 #include "core/domain/verdict.h"
 #include "features/riders/board.h"
 
@@ -16,7 +17,8 @@ struct application;
 enum { SPOT_SIZE = 96, SIGHTINGS_MAX = 100 };
 
 struct sighting {
-    const char *ticket, *request, *state;
+    const char *ticket, *request;
+    struct request_status status;
     const char *spot, *what; /* what: the id of an option */
     instant at;
     int64_t n; /* how often it was seen */

@@ -252,10 +252,10 @@ struct rider {
     bool has_answer;                /* the hub has answered it */
     bool is_confirmed, can_confirm; /* its phone number; an older hub says neither */
     struct rider_report {
-        char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[LOOKUP_WORD_SIZE];
+        char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
         struct lookup_title title;
         instant at; /* when it was reported; 0: an older hub did not say */
-        bool is_referred;
+        struct request_status status;
     } reports[RIDER_REPORTS_MAX]; /* the one that changed last comes first */
     size_t reports_n;
     int64_t reports_more;

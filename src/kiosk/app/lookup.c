@@ -71,13 +71,14 @@ static void take_view(const struct ticket_view *view, instant now, struct lookup
     str_copy(ticket->door_word, sizeof ticket->door_word,
              ticket->token[0] != '\0' && !view->is_word_sealed ? view->door_word : "");
     ticket->is_word_sealed = ticket->token[0] != '\0' && view->is_word_sealed;
-    ticket->passed = view->passed;
+    bool was_joined = ticket->status.is_joined; /* An older hub says so only on its board. */
+    ticket->status = view->status;
+    ticket->status.is_joined |= was_joined;
     if (!str_copy(ticket->party.zh, sizeof ticket->party.zh, view->party) ||
         !str_copy(ticket->party.en, sizeof ticket->party.en, view->party_en)) {
         ticket->party = (struct lookup_title){"", ""};
     }
     ticket->party_comes_at = view->party_comes_at;
-    ticket->is_referred = view->is_referred;
     ticket->seats = view->seats;
     ticket->rating = view->rating;
     ticket->rank = view->rank;
@@ -111,6 +112,7 @@ static void tell_taken_back(struct lookup_ticket *ticket)
 {
     if (ticket->is_taken_back) {
         bool is_request = ticket->kind == TICKET_REQUEST;
+        ticket->status.state = REQUEST_WITHDRAWN;
         str_copy(ticket->state, sizeof ticket->state,
                  is_request ? request_state_word(REQUEST_WITHDRAWN)
                             : booking_state_word(BOOKING_CANCELLED));
@@ -118,22 +120,16 @@ static void tell_taken_back(struct lookup_ticket *ticket)
 }
 
 /* What staff have done at this very terminal is so for who holds the slip, too. */
-static void tell_done_here(const char *kind, struct lookup_ticket *ticket)
+static void tell_done_here(struct store *store, const char *kind, struct lookup_ticket *ticket)
 {
-    static const struct {
-        enum op_kind kind;
-        enum request_state state;
-    } all[] = {{OP_TAKE, REQUEST_TAKEN},
-               {OP_WORK, REQUEST_WORKING},
-               {OP_DONE, REQUEST_DONE},
-               {OP_REFUSE, REQUEST_REFUSED},
-               {OP_REDO, REQUEST_FILED}};
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        if (str_equal(kind, op_kind_word(all[i].kind))) {
-            str_copy(ticket->state, sizeof ticket->state, request_state_word(all[i].state));
+    if (request_is_move_of((enum op_kind)op_kind_parse(kind), MOVER_STAFF)) {
+        struct request_standing standing = {.status = ticket->status};
+        request_stands(store, ticket->number, &standing);
+        if (standing.status.state != REQUEST_STATE_COUNT) {
+            ticket->status = standing.status;
+            str_copy(ticket->state, sizeof ticket->state, request_state_word(ticket->status.state));
         }
-    }
-    if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
+    } else if (str_equal(kind, op_kind_word(OP_CHECK_IN))) {
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_CHECKED_IN));
     } else if (str_equal(kind, op_kind_word(OP_CHECK_IN_UNDO))) {
         str_copy(ticket->state, sizeof ticket->state, booking_state_word(BOOKING_BOOKED));
@@ -163,12 +159,9 @@ static void read_waiting(struct app *app, struct lookup_ticket *ticket)
     bool is_reopened =
         str_equal(kind, op_kind_word(OP_REOPEN)) || str_equal(kind, op_kind_word(OP_REDO));
     bool is_withdrawn = str_equal(kind, op_kind_word(OP_WITHDRAW));
-    struct request_standing standing;
-    request_stands(app->setup.store, ticket->number, ticket->state, "", &standing);
-    ticket->is_referred = ticket->is_referred || standing.is_referred;
-    tell_done_here(kind, ticket);
+    tell_done_here(app->setup.store, kind, ticket);
     ticket->is_pending = kind[0] != '\0';
-    ticket->is_joined =
+    ticket->status.is_joined |=
         sighting_is_shown_joined(app->setup.store, app->setup.station, ticket->number);
     ticket->is_taken_back = is_withdrawn || str_equal(kind, op_kind_word(OP_CANCEL));
     ticket->is_untold = ticket->kind == TICKET_REQUEST && (is_told ? is_reopened : !is_withdrawn);

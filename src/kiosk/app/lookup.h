@@ -9,7 +9,6 @@
 #include "base/instant.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
-#include "core/domain/passed.h"
 #include "core/domain/phone.h"
 #include "core/domain/verdict.h"
 #include "core/store/body.h"
@@ -67,10 +66,9 @@ struct lookup_ticket {
     instant agreed_at, agreed_until; /* of a request: when somebody comes; else 0 */
     char door_word[DOOR_WORD_SIZE];  /* … and what they say, for who holds the slip */
     instant turn_at;                 /* their own time within the session; else 0 */
-    enum passed passed;              /* of a request, as in struct ticket_view */
+    struct request_status status;    /* of a request, as in struct ticket_view */
     struct lookup_title party;
     instant party_comes_at;
-    bool is_referred;
     int32_t seats, rating, rank;
     int32_t guests, adults, children; /* as in struct ticket_view */
     char purpose[CONTENT_ID_SIZE];
@@ -81,7 +79,6 @@ struct lookup_ticket {
     bool is_pending;              /* a move made here is not answered by the hub yet */
     bool is_taken_back;           /* that move cancels or withdraws it */
     bool is_changeable;           /* the hub knows how a booking is changed */
-    bool is_joined;               /* a report with which others were counted in */
     bool is_untold;               /* a request, or its reopening, that the hub cannot know of yet */
     bool is_unreached;            /* the hub has it, but no staff can learn of it in time */
     bool is_latest;               /* the hub said so just now, or that it knows no more either */

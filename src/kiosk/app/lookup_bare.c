@@ -59,11 +59,10 @@ static void keep_state_only(struct lookup_ticket *ticket)
     *ticket = (struct lookup_ticket){.kind = all.kind,
                                      .created_at = all.created_at,
                                      .rating = all.rating,
-                                     .passed = all.passed,
-                                     .is_referred = all.is_referred,
+                                     .status = all.status,
                                      .is_pending = all.is_pending,
                                      .is_taken_back = all.is_taken_back,
-                                     .is_joined = all.is_joined,
+
                                      .is_untold = all.is_untold,
                                      .is_unreached = all.is_unreached,
                                      .is_latest = all.is_latest};

@@ -63,13 +63,11 @@ static void know_rider(struct app *app, const struct code *code)
 
 static void take_report(struct rider *rider, const json_t *row)
 {
-    struct rider_report report = {.at = row_int(row, "at"),
-                                  .is_referred = row_int(row, "is_referred") != 0};
+    struct rider_report report = {.at = row_int(row, "at"), .status = request_status_parse(row)};
     lookup_take_title(json_object_get(row, "title"), &report.title);
     if (rider->reports_n < RIDER_REPORTS_MAX &&
         str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&
         str_copy(report.what, sizeof report.what, row_text(row, "what")) &&
-        str_copy(report.state, sizeof report.state, row_text(row, "state")) &&
         report.programme[0] != '\0') {
         rider->reports[rider->reports_n++] = report;
     }

@@ -169,18 +169,18 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
         return NULL;
     }
     number_show(ticket, number);
-    json_t *request =
-        json_pack("{ss ss ss sb sb}", "number", number, "station", zh.station, "state",
-                  request_state_word(zh.state), "yours", zh.is_own, "confidential", zh.is_discreet);
+    json_t *request = json_pack("{ss ss ss sb sb}", "number", number, "station", zh.station,
+                                "state", request_state_word(zh.status.state), "yours", zh.is_own,
+                                "confidential", zh.is_discreet);
     api_set_text(request, "title", (struct text){zh.kind, en.kind});
     api_set_time(request, "filed_at", zh.filed_at);
     api_set_time(request, "closed_at", zh.closed_at);
-    if (zh.is_referred) {
+    if (zh.status.is_referred) {
         json_object_set_new(request, "referred", json_true());
     }
     if (!zh.is_discreet) {
-        api_set_string(request, "passed_on", passed_word(zh.passed));
-        if (zh.passed != PASSED_NO && zh.party[0] != '\0') {
+        api_set_string(request, "passed_on", passed_word(zh.status.passed));
+        if (zh.status.passed != PASSED_NO && zh.party[0] != '\0') {
             api_set_text(request, "party", (struct text){zh.party, en.party});
         }
         api_set_time(request, "due_at", zh.due_at);

@@ -16,7 +16,7 @@ static bool is_as_asked(const struct public_ticket *ticket, const struct intent 
                str_equal(view->session, intent->book.session) && view->seats == intent->book.seats;
     }
     return public_ticket_is_open(ticket, now) ||
-           (intent->file.posting[0] != '\0' && request_is_completed(request_state_of(view->state)));
+           (intent->file.posting[0] != '\0' && request_is_completed(view->status.state));
 }
 
 static bool still_holds(struct store *store, const struct jot *ids, const struct intent *intent,

@@ -9,7 +9,6 @@
 #include "core/store/retired.h"
 #include "features/escalation/promise.h"
 #include "features/requests/outside_ticket.h"
-#include "features/riders/sighting.h"
 #include "features/wall/posting.h"
 #include "service/staff_api/token.h"
 
@@ -63,7 +62,7 @@ static bool is_only_told(const char *event)
 static const char *find_phone_to_call(struct store *store, const struct ticket_view *view,
                                       instant now)
 {
-    if (!view->is_request || !str_equal(view->state, request_state_word(REQUEST_FILED))) {
+    if (!view->is_request || view->status.state != REQUEST_FILED) {
         return NULL;
     }
     const struct catalogue *catalogue = store_catalogue(store);
@@ -101,7 +100,7 @@ static void add_posting(struct store *store, struct arena *arena, struct public_
     if (wall == NULL) {
         return;
     }
-    out->is_claim_over = posting_is_claim_over(&posting, wall, out->number);
+    out->view.status.is_claim_over = posting_is_claim_over(&posting, wall, out->number);
     const struct page *about = wall_recall_page(catalogue, wall);
     if (out->kind != NULL && about != NULL && !posting.is_removed) {
         out->wall_name = about->name;
@@ -119,7 +118,6 @@ static void add_what_code_shows(struct store *store, struct arena *arena, struct
     const struct request_kind *kind = retired_find_request(store, out->view.programme, arena);
     out->kind = kind != NULL && !request_is_discreet(catalogue, kind) ? kind : NULL;
     out->wording = *wording_of(catalogue, out->kind);
-    out->is_joined = sighting_is_joined(store, out->number);
     add_posting(store, arena, out);
 }
 
@@ -129,7 +127,6 @@ static void add_what_number_shows(struct store *store, struct arena *arena,
 {
     const struct request_wording *wording =
         wording_of(store_catalogue(store), retired_find_request(store, out->view.programme, arena));
-    out->wording.is_unrated = wording->is_unrated;
     out->wording.is_untimed = wording->is_untimed;
 }
 
@@ -167,9 +164,6 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
     } else if (out->view.is_request) {
         add_what_number_shows(store, arena, out);
     }
-    out->is_following =
-        out->view.is_request &&
-        request_is_following(out->view.created_at, out->view.due_at, out->view.closed_at);
 }
 
 void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
@@ -190,9 +184,8 @@ void public_ticket_open(struct store *store, const struct hub_keys *keys, struct
 const char *public_ticket_state(const struct public_ticket *ticket, instant now)
 {
     const struct ticket_view *view = &ticket->view;
-    const char *state = view->is_request
-                            ? passed_told_state(view->state, view->passed, view->is_referred)
-                            : booking_told_word(view->state, view->ends_at, now);
+    const char *state = view->is_request ? request_told_word(&view->status)
+                                         : booking_told_word(view->state, view->ends_at, now);
     return view->is_offered && str_equal(state, booking_state_word(BOOKING_BOOKED)) ? "offered"
                                                                                     : state;
 }
@@ -201,7 +194,7 @@ bool public_ticket_is_open(const struct public_ticket *ticket, instant now)
 {
     const struct ticket_view *view = &ticket->view;
     if (view->is_request) {
-        return request_is_open(request_state_of(view->state));
+        return request_is_open(view->status.state);
     }
     int state = booking_state_parse(view->state);
     return now < view->ends_at && (state == BOOKING_BOOKED || state == BOOKING_WAITING ||
@@ -291,21 +284,12 @@ bool public_ticket_may_cancel(const struct public_ticket *ticket, const struct s
 bool public_ticket_offers(const struct public_ticket *ticket, enum op_kind kind, instant now)
 {
     const struct ticket_view *view = &ticket->view;
-    int state =
-        view->is_request ? request_state_parse(view->state) : booking_state_parse(view->state);
-    if (!public_ticket_knows(ticket, kind) || state < 0) {
+    int state = booking_state_parse(view->state);
+    if (!public_ticket_knows(ticket, kind) || (!view->is_request && state < 0)) {
         return false;
     }
-    if (ticket->is_following) {
-        return request_allows(request_following_state_for((enum request_state)state, kind), false,
-                              kind, MOVER_VISITOR);
-    }
     if (view->is_request) {
-        return !(kind == OP_WITHDRAW && (ticket->is_joined || view->passed == PASSED_FINISHED)) &&
-               !(kind == OP_REOPEN && ticket->is_claim_over) &&
-               (kind == OP_WITHDRAW || !ticket->wording.is_unrated) &&
-               request_allows(passed_state_for((enum request_state)state, view->passed, kind),
-                              view->rating > 0, kind, MOVER_VISITOR);
+        return request_offers(&view->status, kind, MOVER_VISITOR);
     }
     struct booking_move_facts facts = make_facts(state, view->starts_at, view->ends_at);
     facts.is_offered = view->is_offered;

@@ -29,11 +29,8 @@ struct public_ticket {
     size_t dates_n;
     const struct series *series;     /* of a booking, or NULL */
     const struct request_kind *kind; /* NULL also if it is discreet, so the page stays neutral */
-    struct request_wording wording;  /* of that kind, or empty; its flags also by number */
-    bool is_following;               /* core/domain/request.h */
-    bool is_joined;
+    struct request_wording wording;  /* of that kind, or empty; is_untimed also by number */
     struct text wall_name, posting_words; /* of the wish or topic that it answers; may be empty */
-    bool is_claim_over;
 };
 
 /* `reference` is NUMBER or NUMBER.TOKEN. `date` is the ticket of one date on the slip; anything

@@ -104,12 +104,11 @@ static void take_matter(const json_t *json, struct clerk_matter *out)
                                  .is_own = row_int(json, "is_own") != 0,
                                  .is_public = row_int(json, "is_public") != 0,
                                  .is_said = row_int(json, "is_said") != 0,
-                                 .is_referred = row_int(json, "is_referred") != 0,
+                                 .status = request_status_parse(json),
                                  .is_of_own_grid = row_int(json, "is_of_own_grid") != 0};
     TAKE(out->ticket, row_text(json, "ticket"));
     TAKE(out->zh, row_text(title, "zh"));
     TAKE(out->en, row_text(title, "en"));
-    TAKE(out->state, row_text(json, "state"));
     TAKE(out->door_word, row_text(json, "door_word"));
     TAKE(out->urgency, row_text(json, "urgency"));
     TAKE(out->where, row_text(json, "where"));

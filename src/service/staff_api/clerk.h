@@ -12,6 +12,7 @@
 #include "core/pages/clerk.h"
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
+#include "core/store/request_status.h"
 #include "features/booking/collect.h"
 #include "features/booking/party.h"
 #include "features/lending/receipts.h"
@@ -43,7 +44,7 @@ enum clerk_state {
 struct clerk_matter {
     char ticket[TICKET_SIZE];
     char zh[96], en[96]; /* what it is about */
-    char state[16];
+    struct request_status status;
     char urgency[CONTENT_ID_SIZE];
     char where[64], where_en[64];
     char owner[CONTENT_ID_SIZE], owner_name[MEMBER_NAME_SIZE];
@@ -51,7 +52,7 @@ struct clerk_matter {
     instant closed_at;               /* of what is_to_ring */
     instant agreed_at, agreed_until; /* when somebody comes; 0: not agreed */
     char door_word[DOOR_WORD_SIZE];  /* … and what they say; "": not for this member */
-    bool has_person, is_own, is_of_own_grid, is_referred;
+    bool has_person, is_own, is_of_own_grid;
     bool is_said;    /* … in somebody's own words, which are not for the hall to hear */
     bool is_public;  /* everybody will read the words that it is closed with */
     bool is_to_ring; /* it is done; somebody rings up and asks how it went */

@@ -16,10 +16,10 @@
 #include "lib/db/db.h"
 
 struct report {
-    char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE], state[24];
+    char programme[CONTENT_ID_SIZE], what[CONTENT_ID_SIZE];
     int64_t turn; /* when something happened to it last */
     instant at;
-    bool is_referred;
+    struct request_status status;
 };
 
 struct told {
@@ -92,26 +92,25 @@ static void gather(struct store *store, const struct asker *asker,
     }
     struct query *query = db_query(
         store_db(store),
-        "SELECT r.kind, r.state, coalesce((SELECT max(v.turn) FROM ticket_event v"
+        "SELECT r.kind, min(e.op), coalesce((SELECT max(v.turn) FROM ticket_event v"
         "  WHERE v.ticket = r.ticket), max(o.turn)),"
         " (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
         "  AND EXISTS (SELECT 1 FROM sighting s WHERE s.op = r.op),"
         " min(o.judged_at), coalesce((SELECT s.what FROM sighting s WHERE s.op = r.op), ''),"
-        " r.is_referred, min(e.op)"
+        " " REQUEST_STATUS_COLUMNS
         " FROM envelope e JOIN op o ON o.n = e.op JOIN request r ON r.ticket = o.ticket"
         " WHERE e.contact = ?1 AND o.kind IN('file','join') AND o.code = 'accepted' GROUP BY r.op",
         "b", key, (size_t)HASH_SIZE);
     while (query_next(query)) {
-        if (is_phone && !names_listed_card(store, asker, query_int(query, 7))) {
+        if (is_phone && !names_listed_card(store, asker, query_int(query, 1))) {
             continue;
         }
         struct report report = {.turn = query_int(query, 2),
                                 .at = query_int(query, 4),
-                                .is_referred = query_int(query, 6) != 0};
+                                .status = request_status_read(store, query, 6)};
         told->accepted += query_int(query, 3);
         if (!retired_is_discreet(store, true, query_text(query, 0))) {
             (void)str_copy(report.programme, sizeof report.programme, query_text(query, 0));
-            (void)str_copy(report.state, sizeof report.state, query_text(query, 1));
             (void)str_copy(report.what, sizeof report.what, query_text(query, 5));
             insert(told, &report);
         }
@@ -124,10 +123,7 @@ static void put_members(struct store *store, const struct report *report, struct
     buf_puts(out, "\"title\":");
     query_title_json(store, report->programme, true, out);
     put_text(out, "programme", report->programme);
-    put_text(out, "state", report->state);
-    if (report->is_referred) {
-        put_int(out, "is_referred", 1);
-    }
+    request_status_put(&report->status, out);
 }
 
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,

@@ -15,7 +15,7 @@ enum { RIDER_REPORTS_MAX = 6 };
  * The request that changed last comes first, and its title, programme and state
  * are repeated at the top level for older kiosks. `more` counts those that are left out, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
- * A referred request also has "is_referred":1.
+ * The rest of a status (core/store/request_status.h) follows each "state".
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
                        instant now, struct buf *out);

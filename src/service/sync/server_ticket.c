@@ -67,14 +67,12 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
     instant now = now_of(h);
     buf_printf(out, "{\"kind\":\"%s\"", view->is_request ? "request" : "booking");
     put_text(out, "ticket", view->ticket);
-    put_text(out, "state", view->state);
     put_int(out, "created_at", view->created_at);
     put_int(out, "rating", view->rating);
-    if (view->passed != PASSED_NO || view->is_referred) {
-        put_text(out, "passed", passed_word(view->passed));
-        put_int(out, "is_referred", view->is_referred);
-    }
-    if (!view->is_request) {
+    if (view->is_request) {
+        request_status_put(&view->status, out);
+    } else {
+        put_text(out, "state", view->state);
         put_int(out, "ends_at", view->ends_at > now ? now + DAY_S : view->created_at);
     }
     buf_puts(out, ",\"events\":[]},\"title\":{\"zh\":");

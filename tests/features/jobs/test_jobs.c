@@ -116,14 +116,14 @@ static void test_the_resident_confirms_as_of_the_finishing(struct stage *s)
     struct ticket_view view = at_kiosk(s);
     CHECK_STR(view.state, "taken");
     CHECK_STR(view.party, "Estate");
-    CHECK_INT(view.passed, PASSED_FINISHED);
+    CHECK_INT(view.status.passed, PASSED_FINISHED);
     CHECK_INT(view.due_at, due_at);
     CHECK_INT(why_back(s), JOB_WHY_TO_CONFIRM);
     resident(s, OP_CONFIRM, ",\"rating\":4");
     view = at_kiosk(s);
     CHECK_STR(view.state, "confirmed");
     CHECK_INT(view.closed_at, finished_at);
-    CHECK_INT(view.passed, PASSED_NO);
+    CHECK_INT(view.status.passed, PASSED_NO);
     CHECK_STR(view.events[view.events_len - 2].kind, "done");
     CHECK_INT(view.events[view.events_len - 2].at, finished_at);
     CHECK_INT(s->job.state, JOB_CONFIRMED);
@@ -192,7 +192,7 @@ static void test_declining_passing_elsewhere_and_taking_back(struct stage *s)
     STEP(s, OP_JOB_DECLINE, .note = "not ours");
     CHECK_INT(why_back(s), JOB_WHY_DECLINED);
     struct ticket_view view = view_at(s, hub_of(s));
-    CHECK_INT(view.passed, PASSED_NO);
+    CHECK_INT(view.status.passed, PASSED_NO);
     CHECK_STR(view.events[view.events_len - 1].note, "");
     /* A second tab has not seen the first job. */
     REFUSED(s, OP_JOB_PASS, REASON_NOT_ALLOWED_NOW, .by = "li", .party = "plumber");
@@ -202,7 +202,7 @@ static void test_declining_passing_elsewhere_and_taking_back(struct stage *s)
     STEP(s, OP_JOB_RECALL, .by = "li");
     REFUSED(s, OP_JOB_ACCEPT, REASON_NOT_ALLOWED_NOW, BY_LINK);
     CHECK_INT(why_back(s), JOB_WHY_NONE);
-    CHECK_INT(at_kiosk(s).passed, PASSED_NO);
+    CHECK_INT(at_kiosk(s).status.passed, PASSED_NO);
     CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM report_job"
                                    " WHERE state IN('declined', 'recalled')"),
               2);
@@ -226,7 +226,7 @@ static void test_a_removed_partner_loses_the_job(struct stage *s)
     CHECK(!job_is_live(hub_of(s), &s->job));
     let_pass(s, 1);
     CHECK_INT(why_back(s), JOB_WHY_STOPPED);
-    CHECK_INT(at_kiosk(s).passed, PASSED_NO);
+    CHECK_INT(at_kiosk(s).status.passed, PASSED_NO);
 }
 
 static void test_a_kind_that_becomes_confidential_loses_the_job(struct stage *s)
@@ -286,12 +286,12 @@ static void test_referring_is_apart_from_refusing(struct stage *s)
 {
     const char *referral = text_get(LANG_ZH, MSG_STAFF_WORDS_REFUSE_1);
     CHECK_INT(work(&s->world, &s->head, OP_REFUSE, s->ticket, referral).code, VERDICT_ACCEPTED);
-    CHECK(at_kiosk(s).is_referred);
+    CHECK(at_kiosk(s).status.is_referred);
     CHECK_INT(world_int(hub_of(s), "SELECT referred FROM report_request WHERE state = 'refused'"),
               1);
     resident(s, OP_REOPEN, "");
     CHECK_INT(work(&s->world, &s->head, OP_REFUSE, s->ticket, "no").code, VERDICT_ACCEPTED);
-    CHECK(!at_kiosk(s).is_referred);
+    CHECK(!at_kiosk(s).status.is_referred);
     struct store *stores[] = {hub_of(s), s->world.kiosks[0].store};
     for (size_t i = 0; i < 2; i++) {
         struct buf json = {0};

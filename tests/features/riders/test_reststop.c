@@ -271,7 +271,7 @@ static void test_concerns(struct world *world)
     CHECK(all.answered.kept == 1 && all.answered.missed == 1);
     CHECK(all.settled.kept == 1 && all.settled.missed == 0);
     CHECK_STR(all.last[0].words, "");
-    CHECK_STR(all.last[1].state, "done");
+    CHECK_STR(request_state_word(all.last[1].status.state), "done");
     CHECK_STR(all.last[1].words, ""); /* The closing reply is private. */
     concern_read(world->kiosks[1].store, "demo", "voice", began + 8 * DAY_S, &arena, &all);
     CHECK_INT(all.settled.missed, 1);
@@ -284,7 +284,7 @@ static void test_concerns(struct world *world)
     world_settle(world);
     concern_read(world->kiosks[1].store, "demo", "voice", world->clock.wall, &arena, &all);
     CHECK(all.n == 2 && all.settled.kept == 1 && all.settled.missed == 1);
-    CHECK_STR(all.last[0].state, "withdrawn");
+    CHECK_STR(request_state_word(all.last[0].status.state), "withdrawn");
 
     /* One that is referred or declined in time was answered, but nobody has settled it. */
     about(world, 0, OP_FILE, 4, ",\"request\":\"voice\",\"urgency\":\"usual\"");
@@ -295,9 +295,9 @@ static void test_concerns(struct world *world)
     world_settle(world);
     concern_read(world->kiosks[1].store, "demo", "voice", began + 30 * DAY_S, &arena, &all);
     CHECK(all.n == 4 && all.answered.kept == 3);
-    CHECK_STR(passed_say_report_state(LANG_EN, all.last[1].state, all.last[1].is_referred),
+    CHECK_STR(request_say(LANG_EN, &all.last[1].status, TOLD_LIST),
               text_get(LANG_EN, MSG_REQUEST_STATE_REFERRED));
-    CHECK_STR(passed_say_report_state(LANG_EN, all.last[0].state, all.last[0].is_referred),
+    CHECK_STR(request_say(LANG_EN, &all.last[0].status, TOLD_LIST),
               text_get(LANG_EN, MSG_REQUEST_STATE_REFUSED));
     CHECK(all.settled.kept == 1 && all.settled.missed == 1);
     arena_fini(&arena);

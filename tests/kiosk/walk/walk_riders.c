@@ -63,8 +63,7 @@ static void look_at_present(struct walk *walk)
         *report = (struct rider_report){.at = app->setup.now};
         (void)str_copy(report->programme, sizeof report->programme,
                        app->setup.catalogue->requests[i].id);
-        (void)str_copy(report->state, sizeof report->state,
-                       request_state_word((enum request_state)i));
+        report->status.state = (enum request_state)i;
     }
     rider->reports_n = RIDER_REPORTS_MAX;
     app->visit.rider.accepted = 12;

@@ -96,7 +96,7 @@ static void check_sighting_board(struct world *world, struct kiosk_node *kiosk, 
                  "si", station, (int64_t)SIGHTINGS_MAX);
     for (; query_next(query); i++) {
         if (i < n && (!str_equal(shown[i].ticket, query_text(query, 0)) ||
-                      !str_equal(shown[i].state, query_text(query, 1)) ||
+                      shown[i].status.state != request_state_of(query_text(query, 1)) ||
                       shown[i].n != query_int(query, 2))) {
             violation(world, kiosk->label, "shows the report %s wrongly", query_text(query, 0));
         }

@@ -210,11 +210,11 @@ static void read_due(struct reading *reading)
 "  d.at AS done_at"       \
     "  FROM reopened_completion d"                                                                 \
     "  CROSS JOIN ticket_event e ON e.ticket = d.ticket AND e.turn > d.turn"                       \
-    "   AND e.kind IN('rate', 'confirm')"                                                          \
+    "   AND e.kind IN('rate', 'confirm', 'reopen')"                                                \
     "  CROSS JOIN request r ON r.ticket = d.ticket CROSS JOIN op o ON o.n = e.turn / 1024"         \
     "  WHERE d.kiosk" KIOSKS WITHIN("d.at") " AND " REQUEST_IS_COUNTED                             \
     "  AND EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                         \
-    "   AND x.turn > e.turn AND x.kind = 'reopen')"                                                \
+    "   AND x.turn >= e.turn AND x.kind = 'reopen') AND o.ticket = d.ticket"                       \
     "  AND NOT EXISTS (SELECT 1 FROM ticket_event x WHERE x.ticket = d.ticket"                     \
     "   AND x.turn > d.turn AND x.turn < e.turn AND x.kind = 'done')) AS rated WHERE rating > 0"
 /* clang-format on */

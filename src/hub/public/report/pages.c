@@ -6,6 +6,7 @@
 #include "core/i18n/opening_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/body.h"
+#include "core/store/request_status.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
 #include "hub/public/files.h"
@@ -62,8 +63,8 @@ static void put_own_report(struct html *html, const json_t *row)
     const struct field *field = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
     const struct option *what =
         field != NULL ? field_find_option(field, row_text(row, "what")) : NULL;
-    const char *state = passed_say_report_state(html->lang, row_text(row, "state"),
-                                                row_int(row, "is_referred") != 0);
+    struct request_status status = request_status_parse(row);
+    const char *state = request_say(html->lang, &status, TOLD_LIST);
     html_write(html, "<li>%s<span class=\"grow\"><b>%s</b><small>%s%s</small></span>%s</li>",
                markup_icon(html, kind->icon), kind->name,
                what != NULL ? html_some(html, "%s · ", what->name) : MARKUP(""),
@@ -132,7 +133,7 @@ static void put_alike(struct report *report)
                html_say(html, MSG_REPORT_ALIKE_LINE));
     for (size_t i = 0; i < report->alike_n; i++) {
         const struct sighting *other = report->alike[i];
-        const char *state = text_word(html->lang, "request_state", other->state);
+        const char *state = request_say(html->lang, &other->status, TOLD_LIST);
         struct draft_place place = {0};
         (void)place_from_spot(other->spot, &place); /* sighting_is_alike has read it. */
         const char *when = text_moment(html->arena, html->lang, other->at, html->now);

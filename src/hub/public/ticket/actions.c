@@ -90,8 +90,9 @@ static void put_reopening(struct ticket_work *work)
                    i + 1, html_say(html, MSG_REOPEN_WHY_1 + i));
     }
     html_write(html, "</fieldset><p class=\"small\">%s</p>",
-               html_say(html, work->ticket.view.passed == PASSED_FINISHED ? MSG_PASSED_DUE_STAYS
-                                                                          : MSG_REOPEN_ANEW));
+               html_say(html, work->ticket.view.status.passed == PASSED_FINISHED
+                                  ? MSG_PASSED_DUE_STAYS
+                                  : MSG_REOPEN_ANEW));
     put_move_button(html, OP_REOPEN, "full primary", MSG_REOPEN_DO);
     html_write(html, "</div></details>\n");
 }
@@ -101,8 +102,8 @@ static void put_verdict_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     bool may_confirm = offers(work, OP_CONFIRM),
-         may_rate =
-             offers(work, OP_RATE) || (may_confirm && work->ticket.view.passed == PASSED_FINISHED);
+         may_rate = offers(work, OP_RATE) ||
+                    (may_confirm && work->ticket.view.status.passed == PASSED_FINISHED);
     public_put_form(&work->visit, ticket_path(work, "?"), "stack", false);
     if (may_confirm || may_rate) {
         html_write(html, "<div class=\"card stack rating\">");
@@ -123,7 +124,7 @@ static void put_photo_form(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     size_t room = request_photos_count_room(html->store, work->ticket.number);
-    if (room == 0 || work->ticket.wording.is_untimed || work->ticket.is_following ||
+    if (room == 0 || work->ticket.wording.is_untimed || work->ticket.view.status.is_following ||
         !public_ticket_knows(&work->ticket, OP_VISITOR_PHOTO)) {
         return;
     }
@@ -172,7 +173,7 @@ static void put_request_actions(struct ticket_work *work)
     }
     put_photo_form(work);
     put_photo_removal(work);
-    if (offers(work, OP_WITHDRAW) && work->ticket.is_following) {
+    if (offers(work, OP_WITHDRAW) && work->ticket.view.status.is_following) {
         const char *text = text_get(work->visit.html.lang, MSG_WALL_UNFOLLOW_SURE);
         put_question(work, &(struct question){op_kind_word(OP_WITHDRAW), "undo", MSG_WALL_UNFOLLOW,
                                               text, NULL, MSG_WALL_UNFOLLOW});

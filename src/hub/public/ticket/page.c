@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/domain/request.h"
+#include "core/i18n/passed_words.h"
 #include "core/store/retired.h"
 #include "features/requests/photos.h"
 #include "hub/public/confirm/confirm.h"
@@ -35,25 +36,18 @@ void ticket_begin_fold(struct html *html, const char *icon, enum msg title, stru
                markup_icon_as(html, "down", "i caret"));
 }
 
-/* Nobody has refused anything, although the request has that state. */
-static bool is_ended_claim(const struct public_ticket *ticket)
-{
-    return ticket->is_claim_over &&
-           str_equal(ticket->view.state, request_state_word(REQUEST_REFUSED));
-}
-
 static bool is_unfollowed(const struct public_ticket *ticket)
 {
-    return ticket->is_following && request_state_of(ticket->view.state) == REQUEST_WITHDRAWN;
+    return ticket->view.status.is_following && ticket->view.status.state == REQUEST_WITHDRAWN;
 }
 
 /* The usual sentences promise a time limit, and ask for a confirmation or a reopening. */
 static bool has_no_usual_sentence(const struct public_ticket *ticket)
 {
-    enum request_state state = request_state_of(ticket->view.state);
-    return ticket->is_following ||
+    enum request_state state = ticket->view.status.state;
+    return ticket->view.status.is_following ||
            (request_is_open(state) ? !public_ticket_is_timed(ticket)
-                                   : ticket->wording.is_unrated && state != REQUEST_WITHDRAWN);
+                                   : ticket->view.status.is_unrated && state != REQUEST_WITHDRAWN);
 }
 
 static bool has_come_back(const struct public_ticket *ticket)
@@ -77,9 +71,10 @@ void ticket_put_next(struct ticket_work *work)
         next = text_get(html->lang, MSG_WALL_UNFOLLOWED_LINE);
     } else if (own != NULL) {
         next = text_is_empty(own->line) ? NULL : text_in(own->line, html->lang);
-    } else if (work->ticket.is_following && work->ticket.access != ACCESS_CODE) {
+    } else if (work->ticket.view.status.is_following && work->ticket.access != ACCESS_CODE) {
         next = text_get(html->lang, MSG_WORDING_FOOTER);
-    } else if (is_ended_claim(&work->ticket)) {
+    } else if (work->ticket.view.status.is_claim_over &&
+               work->ticket.view.status.state == REQUEST_REFUSED) {
         next = text_get(html->lang, MSG_PHONES_CLAIM_ENDED_HINT);
     } else if (is_taken && has_come_back(&work->ticket)) {
         next = text_get(html->lang, MSG_PASSED_TOLD_BACK);
@@ -183,21 +178,11 @@ static const char *find_title(const struct ticket_work *work)
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     const char *state = public_ticket_state(&work->ticket, html->now);
-    const char *title =
-        text_word(html->lang, view->is_request ? "request_state" : "booking_state", state);
+    const char *title = view->is_request ? request_say(html->lang, &view->status, TOLD_RESIDENT)
+                                         : text_word(html->lang, "booking_state", state);
     const struct wording_step *own = public_ticket_step(&work->ticket, html->now);
     if (own != NULL) {
         return text_in(own->name, html->lang);
-    }
-    if (work->ticket.is_following && request_state_of(view->state) != REQUEST_REFUSED) {
-        return text_get(html->lang,
-                        is_unfollowed(&work->ticket) ? MSG_WALL_UNFOLLOWED : MSG_WALL_FOLLOWING);
-    }
-    if (is_ended_claim(&work->ticket)) {
-        return text_get(html->lang, MSG_PHONES_CLAIM_ENDED);
-    }
-    if (work->ticket.wording.is_unrated && request_is_completed(request_state_of(state))) {
-        return text_get(html->lang, MSG_PHONES_STEP_DONE); /* No confirmation is awaited. */
     }
     bool is_collected = view->events_len > 0 && str_equal(view->events[view->events_len - 1].kind,
                                                           op_kind_word(OP_COLLECT));

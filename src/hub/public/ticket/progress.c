@@ -23,7 +23,7 @@ static instant find_time(const struct public_ticket *ticket, enum op_kind kind)
 /* How many of the four steps are done, or 0 if the request has left that way. */
 static size_t count_steps(const struct ticket_view *view)
 {
-    switch (request_state_parse(view->state)) {
+    switch (view->status.state) {
     case REQUEST_FILED:
         return 1;
     case REQUEST_TAKEN:
@@ -126,7 +126,7 @@ static struct steps list_steps(const struct html *html, const struct public_tick
 
 static void put_steps(struct html *html, const struct public_ticket *ticket)
 {
-    if (count_steps(&ticket->view) == 0 || ticket->is_following) {
+    if (count_steps(&ticket->view) == 0 || ticket->view.status.is_following) {
         return;
     }
     struct steps steps = list_steps(html, ticket);
@@ -169,16 +169,17 @@ static bool is_overdue(const struct public_ticket *ticket, instant now)
         ticket->kind != NULL ? request_find_urgency(ticket->kind, view->urgency) : NULL;
     struct request_limit limit = public_ticket_limit(ticket);
     bool has_come = urgency != NULL && urgency->is_arrival && limit.came_at != 0;
-    return public_ticket_is_timed(ticket) && !has_come && view->passed != PASSED_FINISHED &&
+    return public_ticket_is_timed(ticket) && !has_come && view->status.passed != PASSED_FINISHED &&
            ticket->phone_to_call == NULL &&
-           request_is_overdue(request_state_of(view->state), view->due_at, now);
+           request_is_overdue(view->status.state, view->due_at, now);
 }
 
 static enum msg label_closing(const struct public_ticket *ticket)
 {
-    switch (request_state_parse(ticket->view.state)) {
+    switch (ticket->view.status.state) {
     case REQUEST_REFUSED:
-        return ticket->is_claim_over || ticket->view.is_referred || ticket->wording.is_unrated
+        return ticket->view.status.is_claim_over || ticket->view.status.is_referred ||
+                       ticket->view.status.is_unrated
                    ? MSG_PHONES_ENDED_AT
                    : MSG_PHONES_REFUSED_AT;
     case REQUEST_WITHDRAWN:
@@ -192,10 +193,10 @@ static void put_due(struct html *html, const struct public_ticket *ticket)
 {
     const struct ticket_view *view = &ticket->view;
     const struct urgency *promise = find_promise(ticket);
-    if (ticket->wording.is_untimed || ticket->is_following) {
+    if (ticket->wording.is_untimed || ticket->view.status.is_following) {
         return;
     }
-    if (!request_is_open(request_state_of(view->state))) {
+    if (!request_is_open(view->status.state)) {
         html_fact(html, html_say(html, label_closing(ticket)),
                   ticket_moment(html, view->closed_at));
     } else if (view->due_at != 0 && ticket->phone_to_call == NULL &&
@@ -324,7 +325,8 @@ static void put_words(struct html *html, const struct public_ticket *ticket)
         }
     }
     for (size_t i = 0; i < 2; i++) {
-        if (i == 0 && shown[i] != NULL && ticket->is_following) { /* The program wrote it. */
+        if (i == 0 && shown[i] != NULL &&
+            ticket->view.status.is_following) { /* The program wrote it. */
             bool is_latest = shown[i] == &ticket->view.events[ticket->view.events_len - 1];
             html_write(html, "%s",
                        html_some(html, "<p class=\"body\">%s</p>\n",
@@ -365,10 +367,10 @@ static void put_photos(struct ticket_work *work, const struct request_photo *pho
 static void put_party(struct html *html, const struct ticket_view *view)
 {
     const char *note = NULL;
-    for (size_t i = 0; view->passed == PASSED_FINISHED && i < view->events_len; i++) {
+    for (size_t i = 0; view->status.passed == PASSED_FINISHED && i < view->events_len; i++) {
         note = str_equal(view->events[i].kind, JOB_EVENT_FINISHED) ? view->events[i].note : note;
     }
-    struct passed_words words = passed_say(html->arena, html->lang, view->passed,
+    struct passed_words words = passed_say(html->arena, html->lang, view->status.passed,
                                            html->lang == LANG_EN ? view->party_en : view->party,
                                            view->party_comes_at, html->now);
     html_write(html, "<div class=\"body\" id=\"party\"><p><b>%s</b></p>%s<p>%s</p></div>\n",
@@ -388,7 +390,7 @@ void ticket_put_request(struct ticket_work *work)
                    ticket->posting_words);
     }
     put_steps(html, ticket);
-    if (ticket->view.passed != PASSED_NO && ticket->kind != NULL) {
+    if (ticket->view.status.passed != PASSED_NO && ticket->kind != NULL) {
         put_party(html, &ticket->view);
     }
     /* While the page asks for the confirmation, the steps and the form say everything. */

@@ -123,16 +123,19 @@ static bool take_verdict(struct ticket_work *work, struct intent *intent)
     } else if (work->kind == OP_REOPEN) {
         str_copy(intent->move.why, sizeof intent->move.why,
                  text_get(LANG_ZH, (enum msg)(MSG_REOPEN_WHY_1 + why - 1)));
+        intent->move.rating = work->ticket.view.status.passed != PASSED_NO ? work->rating : 0;
     } else if (work->kind == OP_RATE || rated == 0 || rated == work->rating) {
         intent->move.rating = work->rating; /* A request is rated once. */
     }
     return work->error == NULL;
 }
 
-/* The rating is an op of its own, because it is for the work that is now done again. */
+/* The rating is an op of its own, because it is for the work that is now done again. A party's
+ * unconfirmed work takes no such op, so the reopening carries its rating. */
 static bool add_rating_before_reopening(struct ticket_work *work)
 {
-    if (work->kind != OP_REOPEN || work->rating == 0 || work->ticket.view.rating > 0) {
+    if (work->kind != OP_REOPEN || work->rating == 0 || work->ticket.view.rating > 0 ||
+        work->ticket.view.status.passed != PASSED_NO) {
         return true;
     }
     struct intent *intent = arena_array(work->visit.html.arena, 1, sizeof *intent);

@@ -9,8 +9,8 @@
 #include "core/crypto/ticket.h"
 #include "core/domain/booking.h"
 #include "core/domain/number.h"
-#include "core/domain/request.h"
 #include "core/staff/administration.h"
+#include "core/staff/standing.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "hub/web/administration/administration.h"
@@ -95,16 +95,11 @@ static void put_standing(struct html *html, const char *ticket, const char *qr)
     html_write(html, "%s", html_some(html, "<p class=\"standing\">%s%s</p>\n", words, until));
 }
 
-static bool is_unrated(const struct html *html, const char *ticket)
+static struct request_status read_status(const struct html *html, const json_t *guest)
 {
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    struct ticket_view view;
-    struct buf json = {0};
-    bool is_known = catalogue != NULL && query_ticket_json(html->store, ticket, &json, NULL) &&
-                    ticket_view_parse(json.data, html->arena, &view) == OK;
-    buf_fini(&json);
-    return is_known &&
-           wording_of(catalogue, catalogue_find_request(catalogue, view.programme))->is_unrated;
+    struct request_standing found = {0};
+    request_stands(html->store, row_text(guest, "ticket"), &found);
+    return found.status;
 }
 
 /* What comes out of the printer, and nothing else of the page does. */
@@ -127,7 +122,7 @@ static void put_slip(struct html *html, const struct member *member, const json_
     if (public_switch_reaches_tickets(html->store)) {
         use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
     }
-    use = is_request && is_unrated(html, ticket) ? MSG_WORDING_FOOTER : use;
+    use = is_request && read_status(html, guest).is_unrated ? MSG_WORDING_FOOTER : use;
     html_write(html, "</dl>\n%s<p class=\"use\">%s</p></div>\n",
                markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)), html_say(html, use));
 }
@@ -138,9 +133,8 @@ static bool may_cancel(const struct html *html, const json_t *guest)
 {
     const char *state = row_text(guest, "state");
     if (row_int(guest, "is_request") != 0) {
-        int known = request_state_parse(state);
-        return known >= 0 &&
-               request_allows((enum request_state)known, false, OP_WITHDRAW, MOVER_VISITOR);
+        struct request_status status = read_status(html, guest);
+        return request_offers(&status, OP_WITHDRAW, MOVER_VISITOR);
     }
     struct booking_move_facts facts =
         booking_guest_facts(state, false, row_int(guest, "starts_at"), row_int(guest, "ends_at"));

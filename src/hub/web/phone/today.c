@@ -101,10 +101,10 @@ static void put_job(struct officer_page *page, const struct request_summary *sum
         html_say_word(html, "staff_move", op_kind_word(OP_DONE)), "check",
         is_first ? "primary" : NULL,
         .href = html_address(html->arena, COUNTER_ROOT "/matter/%s/done", summary->ticket)};
-    if (summary->passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
+    if (summary->status.passed != PASSED_NO || summary->back != JOB_WHY_NONE) {
         /* The request's page says what the party has done, and what to do next. */
         done = (struct web_button){
-            request_row_say_state(html->lang, summary), "building", done.classes,
+            request_say(html->lang, &summary->status, TOLD_STAFF), "building", done.classes,
             .href = html_address(html->arena, COUNTER_ROOT "/matter/%s", summary->ticket)};
     }
     html_write(html, "%s</div></div></article>\n", markup_button(html, done));
@@ -155,7 +155,7 @@ static void put_row(struct officer_page *page, const struct request_summary *sum
                summary->ticket, request_row_format_link(html, summary),
                format_urgency(html, summary), html_some(html, "%s · ", summary->where),
                format_due(html, summary));
-    if (summary->state == REQUEST_FILED) {
+    if (summary->status.state == REQUEST_FILED) {
         put_take(page, summary);
     } else {
         html_write(html, "<span class=\"tag yellow if-waiting\">%s</span>%s",

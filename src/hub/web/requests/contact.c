@@ -27,7 +27,7 @@ static void put_phone(const struct request_view *view, const char *phone)
     } else {
         html_write(html, "<b class=\"grow\">%s</b>", phone);
     }
-    if (request_is_open(view->summary.state) && request_view_allows(view, OP_FOLLOW_UP)) {
+    if (request_is_open(view->summary.status.state) && request_view_allows(view, OP_FOLLOW_UP)) {
         request_view_put_button(view, OP_FOLLOW_UP, "unreached", "",
                                 text_get(html->lang, MSG_STAFF_MOVE_UNREACHED));
     }

@@ -57,8 +57,8 @@ static const char *find_result(const struct request_reader *reader, const struct
 {
     const char *result = "";
     struct right_matter rights;
-    if (summary->is_discreet || request_is_open(summary->state) ||
-        summary->state == REQUEST_WITHDRAWN ||
+    if (summary->is_discreet || request_is_open(summary->status.state) ||
+        summary->status.state == REQUEST_WITHDRAWN ||
         !member_matter(reader->store, reader->member, summary->ticket, &rights)) {
         return result;
     }
@@ -96,7 +96,7 @@ static void add_request(const struct request_reader *reader, const struct hub_ke
                                         summary->where,
                                         summary->grid,
                                         request_row_say_urgency(reader->lang, summary->urgency),
-                                        request_row_say_state(reader->lang, summary),
+                                        request_say(reader->lang, &summary->status, TOLD_STAFF),
                                         summary->handler,
                                         say_time(arena, summary->filed_at),
                                         say_time(arena, summary->due_at),

@@ -50,9 +50,10 @@ static void put_title(const struct request_view *view)
     const struct request_summary *summary = &view->summary;
     const char *party = name_party(view), *line = html_say(html, MSG_PASSED_SYSTEM_HINT);
     const char *title =
-        summary->passed == PASSED_NO
+        summary->status.passed == PASSED_NO
             ? html_say(html, MSG_PASSED_HAD_IT, party)
-            : passed_say(html->arena, html->lang, summary->passed, party, 0, html->now).title;
+            : passed_say(html->arena, html->lang, summary->status.passed, party, 0, html->now)
+                  .title;
     if (view->job != NULL) {
         line = arena_printf(
             html->arena, "%s · %s",
@@ -188,7 +189,7 @@ static void put_system_actions(const struct request_view *view)
 void request_put_job(const struct request_view *view)
 {
     struct html *html = view->html;
-    if (view->job == NULL && !view->summary.has_system) {
+    if (view->job == NULL && !view->summary.status.has_system) {
         html_write(html, "<section id=\"job\" data-live hidden></section>\n");
         return;
     }

@@ -286,8 +286,8 @@ static struct markup format_ending(struct html *html, const struct request_summa
     return summary->rating != 0
                ? request_row_format_rating(html, summary)
                : html_format(html, "<span class=\"%s\">%s</span>",
-                             summary->state == REQUEST_FILED ? "tag yellow" : "small",
-                             request_row_say_state(html->lang, summary));
+                             summary->status.state == REQUEST_FILED ? "tag yellow" : "small",
+                             request_say(html->lang, &summary->status, TOLD_STAFF));
 }
 
 static void put_row(struct html *html, enum request_tab tab, const struct request_summary *summary)
@@ -305,9 +305,10 @@ static void put_row(struct html *html, enum request_tab tab, const struct reques
                    urgency, link, about, request_row_format_handler(html, summary), due);
         return;
     }
-    bool is_marked = request_is_open(summary->state) && summary->urgency != URGENCY_USUAL;
-    const char *day =
-        !request_is_open(summary->state) ? request_row_say_day(html, summary->closed_at) : "";
+    bool is_marked = request_is_open(summary->status.state) && summary->urgency != URGENCY_USUAL;
+    const char *day = !request_is_open(summary->status.state)
+                          ? request_row_say_day(html, summary->closed_at)
+                          : "";
     html_write(html, "<tr><th scope=\"row\">%s%s</th>%s%s%s<td>%s</td><td>%s</td></tr>\n", link,
                is_marked ? html_format(html, " %s", urgency) : MARKUP(""), about,
                format_cell(html, "", summary->handler), format_cell(html, "whole", day), due,

@@ -37,11 +37,7 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
     const char *label = kind == OP_TRANSFER && view->summary.handler[0] == '\0' &&
                                 !request_job_allows(view, OP_JOB_PASS)
                             ? html_say(html, MSG_REQUESTS_ASSIGN)
-                        : view->summary.passed == PASSED_FINISHED && kind == OP_DONE
-                            ? html_say(html, MSG_PASSED_CONFIRM)
-                        : view->summary.passed == PASSED_FINISHED && kind == OP_REDO
-                            ? html_say(html, MSG_PASSED_NOT_MENDED)
-                            : html_say_word(html, "staff_move", move);
+                            : request_say_move(html->lang, &view->summary.status, kind);
     if (classes != NULL) {
         html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : NULL, classes,
                                               .href = href});
@@ -84,9 +80,10 @@ static void put_menu(const struct request_view *view)
 
 static void put_actions(const struct request_view *view)
 {
-    bool is_partys = view->summary.passed == PASSED_ON || view->summary.passed == PASSED_ACCEPTED;
+    bool is_partys =
+        view->summary.status.passed == PASSED_ON || view->summary.status.passed == PASSED_ACCEPTED;
     html_write(view->html, "<div class=\"line end actions\">");
-    if (view->summary.passed != PASSED_FINISHED) {
+    if (view->summary.status.passed != PASSED_FINISHED) {
         put_move_link(view, OP_TRANSFER, "");
     }
     put_move_link(view, OP_DELAY, "beside");
@@ -107,10 +104,10 @@ static void put_head(const struct request_view *view)
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
     char number[NUMBER_SHOWN_SIZE];
-    const char *tone = summary->state == REQUEST_FILED        ? " yellow"
-                       : request_is_open(summary->state)      ? " blue"
-                       : request_is_completed(summary->state) ? " green"
-                                                              : "";
+    const char *tone = summary->status.state == REQUEST_FILED        ? " yellow"
+                       : request_is_open(summary->status.state)      ? " blue"
+                       : request_is_completed(summary->status.state) ? " green"
+                                                                     : "";
     const char *reopened = summary->is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
     number_show(summary->ticket, number);
     html_write(
@@ -120,7 +117,7 @@ static void put_head(const struct request_view *view)
         " <span class=\"whole\">%s</span></p>"
         "<div class=\"line\"><h1>%s</h1><span class=\"tag state%s\">%s</span>%s%s</div></div>",
         html_say(html, MSG_WEB_NAV_REQUESTS), summary->kind, number, summary->what, tone,
-        request_row_say_state(html->lang, summary),
+        request_say(html->lang, &summary->status, TOLD_STAFF),
         html_some(html, "<span class=\"tag red\">%s</span>", reopened),
         summary->needs_call_back ? request_row_format_rating(html, summary) : MARKUP(""));
     put_actions(view);
@@ -144,7 +141,7 @@ static void put_dangers(const struct request_view *view)
         const char *words = one->is_discreet ? html_say(html, MSG_DANGER_LIFE)
                                              : alarm_words(one, store_catalogue(html->store),
                                                            one->station, html->lang, html->arena);
-        const char *hint = !request_is_open(view->summary.state)
+        const char *hint = !request_is_open(view->summary.status.state)
                                ? html_say(html, MSG_DANGER_REQUEST_ENDED)
                                : html_say(html, MSG_DANGER_UNTIL_OVER);
         struct markup content = html_format(
@@ -166,7 +163,7 @@ static void put_due(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
-    bool says_more = summary->due_at == 0 || !request_is_open(summary->state) ||
+    bool says_more = summary->due_at == 0 || !request_is_open(summary->status.state) ||
                      request_row_is_pressing(summary, html->now);
     const char *time = summary->due_at != 0 ? request_row_say_time(html, summary->due_at) : NULL;
     page_put_fact(html, html_say(html, MSG_REQUESTS_DUE),
@@ -193,11 +190,13 @@ static void put_agreed(struct html *html, const json_t *details)
 static void put_hint(const struct request_view *view)
 {
     const struct request_summary *summary = &view->summary;
-    bool is_blocked = summary->state == REQUEST_PROVISIONAL ||
-                      (summary->state == REQUEST_FILED && !request_view_allows(view, OP_TAKE));
+    bool is_blocked =
+        summary->status.state == REQUEST_PROVISIONAL ||
+        (summary->status.state == REQUEST_FILED && !request_view_allows(view, OP_TAKE));
     if (is_blocked) {
-        html_notice(view->html, "",
-                    html_say_word(view->html, "counter_next", request_state_word(summary->state)));
+        html_notice(
+            view->html, "",
+            html_say_word(view->html, "counter_next", request_state_word(summary->status.state)));
     }
 }
 
@@ -236,7 +235,8 @@ static void put_facts(const struct request_view *view)
     page_put_fact(html, html_say(html, MSG_REQUESTS_HOW_URGENT),
                   request_row_format_urgency(html, summary));
     put_due(view);
-    put_line(html, !request_is_open(summary->state) ? MSG_REQUESTS_HANDLER : MSG_COUNTER_OWNER,
+    put_line(html,
+             !request_is_open(summary->status.state) ? MSG_REQUESTS_HANDLER : MSG_COUNTER_OWNER,
              summary->handler);
     put_line(html, MSG_COUNTER_GRID, summary->grid);
     /* Those who may open a confidential request learn its true kind here. */

@@ -162,15 +162,15 @@ static void put_other(const struct request_view *view, const char *ticket, bool 
     if (!request_summary_read(&view->reader, ticket, &other)) {
         return;
     }
-    html_write(
-        html,
-        "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/matter/%s\">%s</a>"
-        "<small>%s%s%s</small></span>%s</li>",
-        ticket, other.what, show_number(html, ticket), html_some(html, " · %s", other.where),
-        html_some(html, " · %s", photos > 0 ? html_say(html, MSG_REGROUP_HAS_PHOTOS) : NULL),
-        is_lead ? html_format(html, "<span class=\"tag blue\">%s</span>",
-                              html_say(html, MSG_REGROUP_LEAD))
-                : html_format(html, "<span>%s</span>", request_row_say_state(html->lang, &other)));
+    html_write(html,
+               "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/matter/%s\">%s</a>"
+               "<small>%s%s%s</small></span>%s</li>",
+               ticket, other.what, show_number(html, ticket), html_some(html, " · %s", other.where),
+               html_some(html, " · %s", photos > 0 ? html_say(html, MSG_REGROUP_HAS_PHOTOS) : NULL),
+               is_lead ? html_format(html, "<span class=\"tag blue\">%s</span>",
+                                     html_say(html, MSG_REGROUP_LEAD))
+                       : html_format(html, "<span>%s</span>",
+                                     request_say(html->lang, &other.status, TOLD_STAFF)));
 }
 
 void regroup_put_card(const struct request_view *view)

@@ -36,16 +36,6 @@ const char *request_row_say_urgency(enum lang lang, enum request_urgency urgency
                                                     : MSG_REQUESTS_USUAL);
 }
 
-const char *request_row_say_state(enum lang lang, const struct request_summary *summary)
-{
-    return text_word(lang, "counter_state",
-                     passed_told_state(request_state_word(summary->state),
-                                       summary->state == REQUEST_FILED && !summary->has_system
-                                           ? PASSED_NO
-                                           : summary->passed,
-                                       summary->is_referred));
-}
-
 static const char *say_duration(struct arena *arena, enum lang lang, instant seconds)
 {
     if (seconds < HOUR_S) {
@@ -66,7 +56,8 @@ static bool was_late(const struct request_summary *summary)
 const char *request_row_say_kept(struct arena *arena, enum lang lang,
                                  const struct request_summary *summary)
 {
-    if (!request_is_completed(summary->state) || summary->is_due_covered || summary->due_at == 0) {
+    if (!request_is_completed(summary->status.state) || summary->is_due_covered ||
+        summary->due_at == 0) {
         return "";
     }
     return was_late(summary)
@@ -123,7 +114,7 @@ const char *request_row_say_visit(const struct html *html, const struct request_
 
 struct markup request_row_format_link(struct html *html, const struct request_summary *summary)
 {
-    bool is_reopened = summary->is_reopened && request_is_open(summary->state);
+    bool is_reopened = summary->is_reopened && request_is_open(summary->status.state);
     const char *reopened = is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
     const char *back =
         summary->back != JOB_WHY_NONE
@@ -153,32 +144,33 @@ struct markup request_row_format_urgency(struct html *html, const struct request
 /* The member of staff, and the party that does the work. */
 static const char *name_handlers(const struct html *html, const struct request_summary *summary)
 {
-    return summary->passed == PASSED_NO || summary->has_system || summary->party[0] == '\0'
+    return summary->status.passed == PASSED_NO || summary->status.has_system ||
+                   summary->party[0] == '\0'
                ? summary->handler
                : arena_printf(html->arena, "%s → %s", summary->handler, summary->party);
 }
 
 struct markup request_row_format_handler(struct html *html, const struct request_summary *summary)
 {
-    const char *state = request_row_say_state(html->lang, summary);
+    const char *state = request_say(html->lang, &summary->status, TOLD_STAFF);
     struct markup handler = html_some(html, "%s ", name_handlers(html, summary));
-    return summary->state == REQUEST_FILED
+    return summary->status.state == REQUEST_FILED
                ? html_format(html, "%s<span class=\"tag yellow\">%s</span>", handler, state)
-           : summary->state != REQUEST_CONFIRMED
+           : summary->status.state != REQUEST_CONFIRMED
                ? html_format(html, "%s<small>%s</small>", handler, state)
                : handler;
 }
 
 bool request_row_is_pressing(const struct request_summary *summary, instant now)
 {
-    return request_is_open(summary->state) && summary->due_at != 0 &&
+    return request_is_open(summary->status.state) && summary->due_at != 0 &&
            summary->due_at - now < NEAR_S;
 }
 
 struct markup request_row_format_due(struct html *html, const struct request_summary *summary)
 {
     instant left = summary->due_at - html->now;
-    if (!request_is_open(summary->state)) {
+    if (!request_is_open(summary->status.state)) {
         const char *kept = request_row_say_kept(html->arena, html->lang, summary);
         return was_late(summary) ? html_some(html, "<b class=\"red whole\">%s</b>", kept)
                                  : html_some(html, "<span class=\"green whole\">%s</span>", kept);
@@ -209,12 +201,12 @@ struct markup request_row_format_rating(struct html *html, const struct request_
 
 static struct markup format_cells(struct html *html, const struct request_summary *summary)
 {
-    const char *words = request_row_say_state(html->lang, summary);
+    const char *words = request_say(html->lang, &summary->status, TOLD_STAFF);
     struct markup lead =
-        request_is_open(summary->state)
+        request_is_open(summary->status.state)
             ? request_row_format_urgency(html, summary)
             : html_format(html, "<small>%s</small>", request_row_say_day(html, summary->closed_at));
-    struct markup state = summary->state == REQUEST_FILED
+    struct markup state = summary->status.state == REQUEST_FILED
                               ? html_format(html, "<b class=\"yellow\">%s</b>", words)
                               : html_format(html, "%s", words);
     struct markup trail = summary->rating != 0 ? request_row_format_rating(html, summary)

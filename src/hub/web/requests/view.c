@@ -14,9 +14,6 @@ bool request_view_allows(const struct request_view *view, enum op_kind kind)
         return request_notes_may_write(view->turn->member.role, kind, &view->rights) &&
                (kind != OP_CALL_BACK || view->summary.needs_call_back);
     }
-    if (kind == OP_REDO && view->summary.passed == PASSED_FINISHED) {
-        return member_may(view->turn->member.role, right_of_move(kind), &view->rights);
-    }
     if (regroup_is_move((int)kind)) {
         return regroup_is_offered(view);
     }

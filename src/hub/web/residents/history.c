@@ -227,11 +227,12 @@ static void put_request(struct resident_page *page, const struct history_entry *
     if (!request_summary_read(&reader, entry->ticket, &summary)) {
         return;
     }
-    bool is_done = request_is_completed(summary.state);
-    struct history_row row = {summary.kind, .state = request_row_say_state(html->lang, &summary)};
+    bool is_done = request_is_completed(summary.status.state);
+    struct history_row row = {summary.kind,
+                              .state = request_say(html->lang, &summary.status, TOLD_STAFF)};
     row.what = request_row_format_link(html, &summary);
-    row.tone = request_is_open(summary.state) ? "blue" : is_done ? "green" : "";
-    if (request_is_open(summary.state)) {
+    row.tone = request_is_open(summary.status.state) ? "blue" : is_done ? "green" : "";
+    if (request_is_open(summary.status.state)) {
         row.note = html_format(html, "%s%s", html_some(html, "%s · ", summary.handler),
                                request_row_format_due(html, &summary));
     } else if (summary.rating > 0) {

@@ -102,7 +102,7 @@ static void put_request(const struct results_page *page, const char *ticket, con
     if (!request_summary_read(&page->reader, ticket, &summary)) {
         return;
     }
-    bool is_open = request_is_open(summary.state);
+    bool is_open = request_is_open(summary.status.state);
     struct markup holder = format_holder(page, guest);
     struct markup link = request_row_format_link(html, &summary);
     if (is_open && summary.urgency != URGENCY_USUAL) {
@@ -117,13 +117,13 @@ static void put_request(const struct results_page *page, const char *ticket, con
         html_say(html, MSG_FIND_SLIP), .classes = "little plain",
         .href = html_address(html->arena, COUNTER_ROOT "/slip/%s", ticket),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", summary.what)};
-    bool has_slip = json_is_object(guest) && request_is_current(summary.state);
-    const char *tone = summary.state == REQUEST_FILED ? " yellow" : is_open ? " blue" : "";
+    bool has_slip = json_is_object(guest) && request_is_current(summary.status.state);
+    const char *tone = summary.status.state == REQUEST_FILED ? " yellow" : is_open ? " blue" : "";
     html_write(html,
                "<span class=\"trail\">%s<span class=\"tag%s\">%s</span><small>%s</small></span>"
                "<span class=\"act\">%s</span></li>\n",
                html_some(html, "%s ", summary.handler), tone,
-               request_row_say_state(html->lang, &summary),
+               request_say(html->lang, &summary.status, TOLD_STAFF),
                summary.rating != 0 ? request_row_format_rating(html, &summary)
                                    : request_row_format_due(html, &summary),
                has_slip ? markup_button(html, slip) : MARKUP(""));

@@ -16,7 +16,7 @@ struct pressing {
 static bool is_undone(const struct request_summary *summary, instant now)
 {
     (void)now;
-    return request_is_open(summary->state);
+    return request_is_open(summary->status.state);
 }
 
 static bool is_urgent(const struct request_summary *summary, instant now)

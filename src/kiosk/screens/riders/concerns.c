@@ -37,8 +37,7 @@ static const char *count_words(const struct canvas *canvas, const struct concern
 
 static bool is_settled(const struct concern *concern)
 {
-    int state = request_state_parse(concern->state);
-    return state >= 0 && state != REQUEST_WITHDRAWN && !request_is_open((enum request_state)state);
+    return concern->status.state != REQUEST_WITHDRAWN && !request_is_open(concern->status.state);
 }
 
 static void put_last(const struct canvas *canvas, struct column *column,
@@ -50,12 +49,11 @@ static void put_last(const struct canvas *canvas, struct column *column,
     for (size_t i = 0; i < concerns->last_n; i++) {
         const struct concern *one = &concerns->last[i];
         const struct option *what = topic ? field_find_option(topic, one->what) : NULL;
-        const char *state = passed_say_report_state(canvas->lang, one->state, one->is_referred);
         moments[i] = (struct moment){
             .when = text_date(canvas->arena, canvas->lang, one->filed_at),
             .title = arena_printf(canvas->arena, "%s · %s",
                                   canvas_text(canvas, what ? what->name : kind->name),
-                                  state ? state : ""),
+                                  request_say(canvas->lang, &one->status, TOLD_LIST)),
             .line = text_said(canvas->lang, one->words),
             .state = is_settled(one) ? MOMENT_DONE : MOMENT_OPEN};
     }

@@ -26,15 +26,13 @@ struct row reports_row(const struct canvas *canvas, const struct rider_report *r
     }
     struct text title =
         lookup_programme(app->setup.catalogue, TICKET_REQUEST, report->programme, &report->title);
-    enum request_state parsed = request_state_of(report->state);
-    return (struct row){
-        .icon = kind ? kind->icon : "ticket",
-        .title = programme_words(canvas, title),
-        .line = text_join(canvas->arena, canvas->lang, parts, n),
-        .tag = {.label = passed_say_report_state(canvas->lang, report->state, report->is_referred),
-                .tone = request_is_completed(parsed)  ? TONE_GOOD
-                        : request_is_given_up(parsed) ? TONE_GREY
-                                                      : TONE_BLUE}};
+    return (struct row){.icon = kind ? kind->icon : "ticket",
+                        .title = programme_words(canvas, title),
+                        .line = text_join(canvas->arena, canvas->lang, parts, n),
+                        .tag = {.label = request_say(canvas->lang, &report->status, TOLD_LIST),
+                                .tone = request_is_completed(report->status.state)  ? TONE_GOOD
+                                        : request_is_given_up(report->status.state) ? TONE_GREY
+                                                                                    : TONE_BLUE}};
 }
 
 static struct banner without_reports(const struct canvas *canvas)

@@ -1,5 +1,6 @@
 /* 随手报, the last page: it is sent, or joins what somebody has reported near there. */
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/riders/riders.h"
@@ -25,13 +26,13 @@ void sighting_load(struct app *app)
 static struct row row_of(const struct canvas *canvas, const struct sighting *sighting,
                          const struct draft_place *place)
 {
-    const char *state = text_word(canvas->lang, "request_state", sighting->state);
+    const char *state = request_say(canvas->lang, &sighting->status, TOLD_LIST);
     return (struct row){
         .icon = "pin",
         .title = place_words(canvas, place),
         .line = TF(canvas, MSG_SIGHTING_SEEN,
                    text_moment(canvas->arena, canvas->lang, sighting->at, canvas->app->setup.now),
-                   TN(canvas, sighting->n), state ? state : "")};
+                   TN(canvas, sighting->n), state)};
 }
 
 /* Without a line nobody knows whether they are still open, and none is offered. */

@@ -17,9 +17,8 @@ enum { DOOR_LEAST_PX = 156 };
 
 static enum request_mark mark_of(const struct canvas *canvas, const struct clerk_matter *matter)
 {
-    int state = request_state_parse(matter->state);
-    return request_mark(state >= 0 ? (enum request_state)state : REQUEST_FILED, matter->began_at,
-                        matter->due_at, canvas->app->setup.now);
+    return request_mark(matter->status.state, matter->began_at, matter->due_at,
+                        canvas->app->setup.now);
 }
 
 struct tag work_due_tag(const struct canvas *canvas, const struct clerk_matter *matter)
@@ -35,8 +34,7 @@ struct tag work_due_tag(const struct canvas *canvas, const struct clerk_matter *
     case MARK_NONE:
         break;
     }
-    return (struct tag){.label = passed_say_state(canvas->lang, "counter_state", matter->state,
-                                                  matter->is_referred),
+    return (struct tag){.label = request_say(canvas->lang, &matter->status, TOLD_STAFF),
                         .tone = TONE_GREY};
 }
 
@@ -95,8 +93,12 @@ static const char *done_words(const struct canvas *canvas)
         bool is_reached = str_equal(move->work.note, "reached");
         return T(canvas, is_reached ? MSG_CONTACTED_BUTTON : MSG_STAFF_RING_LATER);
     }
+    const struct request_status referred = {REQUEST_REFUSED, .is_referred = true};
+    bool is_with_party = canvas->app->visit.staff.clerk.one.status.passed != PASSED_NO;
     return ready_is_referral(move->kind, move->work.note)
-               ? T(canvas, MSG_COUNTER_STATE_REFERRED)
+               ? request_say(canvas->lang, &referred, TOLD_STAFF)
+           : move->kind == OP_REDO && is_with_party
+               ? T(canvas, MSG_PASSED_DUE_STAYS)
                : text_word(canvas->lang, "staff_said", op_kind_word(move->kind));
 }
 
@@ -420,9 +422,8 @@ static const char *line_of(const struct canvas *canvas, const struct clerk_matte
 static const char *state_of(const struct canvas *canvas, const struct clerk_matter *matter)
 {
     char shown[NUMBER_SHOWN_SIZE];
-    const char *state = matter->is_to_ring ? ""
-                                           : passed_say_state(canvas->lang, "counter_state",
-                                                              matter->state, matter->is_referred);
+    const char *state =
+        matter->is_to_ring ? "" : request_say(canvas->lang, &matter->status, TOLD_STAFF);
     const char *owner = matter->owner_name;
     number_show(matter->ticket, shown);
     return arena_printf(canvas->arena, "%s%s%s%s%s", state, state[0] && owner[0] ? " " : "", owner,

@@ -9,8 +9,8 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
-#include "core/domain/request.h"
 #include "core/i18n/helped.h"
+#include "core/i18n/passed_words.h"
 #include "core/i18n/ready.h"
 #include "service/staff_api/times.h"
 
@@ -33,8 +33,7 @@ static bool is_possible(const struct clerk *clerk, enum op_kind kind)
 
 static const char *move_words(const struct canvas *canvas, enum op_kind kind)
 {
-    const char *word = text_word(canvas->lang, "staff_move", op_kind_word(kind));
-    return word ? word : op_kind_word(kind);
+    return request_say_move(canvas->lang, &canvas->app->visit.staff.clerk.one.status, kind);
 }
 
 /* ---- who it is ---- */
@@ -101,7 +100,7 @@ static void put_follow_up(const struct canvas *canvas, struct column *column)
     enum { ALL = sizeof all / sizeof all[0] };
     const struct staff_state *staff = &canvas->app->visit.staff;
     const struct clerk *clerk = &staff->clerk;
-    bool is_done = str_equal(clerk->one.state, request_state_word(REQUEST_DONE));
+    bool is_done = clerk->one.status.state == REQUEST_DONE;
     bool has_rung = clerk->person.is_open && clerk->person.phone[0] != '\0' && !is_done &&
                     is_possible(clerk, OP_FOLLOW_UP);
     size_t first = clerk->one.is_to_ring ? 0 : ALL - 1, n = 0;
@@ -192,15 +191,14 @@ static void put_turn(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     const struct clerk_matter *one = &clerk->one;
-    bool is_anothers = !one->is_own && request_is_in_hand(request_state_of(one->state));
+    bool is_anothers = !one->is_own && request_is_in_hand(one->status.state);
+    const char *next = text_word(canvas->lang, "counter_next", request_told_word(&one->status));
     if (clerk->moves == 0) {
-        column_banner(
-            column, &(struct banner){TONE_BLUE, "info",
-                                     is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
-                                     : one->is_referred
-                                         ? T(canvas, MSG_COUNTER_STATE_REFERRED)
-                                         : text_word(canvas->lang, "counter_next", one->state),
-                                     NULL});
+        next = is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
+               : next == NULL || one->status.is_unrated
+                   ? request_say(canvas->lang, &one->status, TOLD_STAFF)
+                   : next;
+        column_banner(column, &(struct banner){TONE_BLUE, "info", next, NULL});
     }
 }
 

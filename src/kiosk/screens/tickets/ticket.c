@@ -105,18 +105,11 @@ static bool may_accept(const struct app *app)
 static bool may_move(const struct app *app, enum op_kind kind)
 {
     const struct lookup_ticket *ticket = ticket_of(app);
-    int state = request_state_parse(ticket->state);
-    bool is_barred = kind == OP_WITHDRAW ? ticket->is_joined : ticket_find_wording(app)->is_unrated;
-    if (ticket->needs_code || is_barred) {
-        return false;
-    }
-    if (is_unseen(app)) {
-        return ticket->kind == TICKET_REQUEST && kind == OP_WITHDRAW && may_take_back_ahead(app);
-    }
-    return ticket->kind == TICKET_REQUEST && !ticket->is_pending && state >= 0 &&
-           !(kind == OP_WITHDRAW && ticket->passed == PASSED_FINISHED) &&
-           request_allows(ticket_state_for(app, (enum request_state)state, kind),
-                          ticket->rating > 0, kind, MOVER_VISITOR);
+    struct request_status status = ticket_find_status(app);
+    bool is_ready = is_unseen(app) ? kind == OP_WITHDRAW && may_take_back_ahead(app)
+                                   : app->visit.lookup.state == LOOKUP_FOUND && !ticket->is_pending;
+    return is_ready && ticket->kind == TICKET_REQUEST && !ticket->needs_code &&
+           request_offers(&status, kind, MOVER_VISITOR);
 }
 
 /* What is to be confirmed, unless it has become impossible since it was asked. */
@@ -157,8 +150,7 @@ static void put_caveats(const struct canvas *canvas, struct column *column)
 static bool is_as_wanted(const struct lookup_ticket *ticket, enum op_kind kind)
 {
     return (kind == OP_CANCEL && str_equal(ticket->state, booking_state_word(BOOKING_CANCELLED))) ||
-           (kind == OP_WITHDRAW &&
-            str_equal(ticket->state, request_state_word(REQUEST_WITHDRAWN))) ||
+           (kind == OP_WITHDRAW && ticket->status.state == REQUEST_WITHDRAWN) ||
            (kind == OP_ACCEPT && booking_state_parse(ticket->state) == BOOKING_BOOKED &&
             !ticket->is_offered);
 }
@@ -213,8 +205,9 @@ static void put_move(const struct canvas *canvas, struct column *column)
             column_banner(column, &(struct banner){TONE_GOOD, "check", words, rest});
         }
     }
-    if (submission->intent.kind == OP_REOPEN && (ticket_of(canvas->app)->passed != PASSED_NO ||
-                                                 ticket_was_disputed(ticket_of(canvas->app)))) {
+    if (submission->intent.kind == OP_REOPEN &&
+        (ticket_of(canvas->app)->status.passed != PASSED_NO ||
+         ticket_was_disputed(ticket_of(canvas->app)))) {
         column_banner(column, &(struct banner){TONE_GOOD, "check",
                                                T(canvas, MSG_PASSED_TOLD_NOT_MENDED), NULL});
     } else if (submission->intent.kind == OP_REOPEN && submission->answer.hub_answered &&
@@ -242,7 +235,7 @@ static void put_changed(const struct canvas *canvas, struct column *column)
 
 static void put_rating(const struct canvas *canvas, struct column *column)
 {
-    bool is_finished = ticket_of(canvas->app)->passed == PASSED_FINISHED;
+    bool is_finished = ticket_of(canvas->app)->status.passed == PASSED_FINISHED;
     if (!may_move(canvas->app, is_finished ? OP_CONFIRM : OP_RATE)) {
         return;
     }
@@ -326,7 +319,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
     }
     asked_put_unless(canvas, column, has_answers);
     /* The content says who at the station does such work, and at what cost. */
-    if (app->visit.lookup.ticket.passed == PASSED_NO) {
+    if (app->visit.lookup.ticket.status.passed == PASSED_NO) {
         ticket_put_facts(canvas, column);
     }
 }
@@ -577,7 +570,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         move(app, OP_CONFIRM, app->visit.lookup.rating, effects);
         return true;
     case ACT_REOPEN:
-        move(app, OP_REOPEN, 0, effects);
+        move(app, OP_REOPEN, ticket_of(app)->status.is_rated ? 0 : app->visit.lookup.rating,
+             effects);
         return true;
     case ACT_REPRINT:
         submission_renew_slip(app, effects);

@@ -97,9 +97,8 @@ void asked_put_unless(const struct canvas *canvas, struct column *column, bool i
 void asked_put_joined(const struct canvas *canvas, struct column *column)
 {
     const struct lookup_ticket *ticket = &canvas->app->visit.lookup.ticket;
-    int state = request_state_parse(ticket->state);
-    if (ticket->is_joined && state >= 0 &&
-        request_allows((enum request_state)state, false, OP_WITHDRAW, MOVER_VISITOR)) {
+    if (ticket->status.is_joined &&
+        request_allows(ticket->status.state, false, OP_WITHDRAW, MOVER_VISITOR)) {
         column_banner(
             column, &(struct banner){TONE_BLUE, "users", T(canvas, MSG_REASON_OTHERS_WAIT), NULL});
     }

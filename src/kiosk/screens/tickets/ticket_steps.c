@@ -60,17 +60,15 @@ static bool is_offered(const struct lookup_ticket *ticket)
 static const char *state_words(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    const char *group = ticket->kind == TICKET_REQUEST ? "request_state" : "booking_state";
-    const char *state = ticket->kind == TICKET_REQUEST
-                            ? passed_told_state(ticket->state, ticket->passed, ticket->is_referred)
-                        : !is_offered(ticket) ? ticket->state
-                        : ticket->is_pending  ? "provisional"
-                                              : "offered";
+    const char *state = !is_offered(ticket)  ? ticket->state
+                        : ticket->is_pending ? "provisional"
+                                             : "offered";
     const char *words = lookup_has_event(ticket, OP_COLLECT)
                             ? T(canvas, MSG_NAMED_OUT)
-                            : text_word(canvas->lang, group, state);
-    const char *own = ticket_name_step(canvas, state);
-    return own ? own : words ? words : ticket->state;
+                            : text_word(canvas->lang, "booking_state", state);
+    return ticket->kind == TICKET_REQUEST ? ticket_name_step(canvas)
+           : words                        ? words
+                                          : ticket->state;
 }
 
 static const char *moment_words(const struct canvas *canvas, instant at)
@@ -99,13 +97,12 @@ static instant arrived_at(const struct canvas *canvas)
 static enum request_mark mark_of(const struct canvas *canvas)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    int state = request_state_parse(ticket->state);
-    if (ticket->kind != TICKET_REQUEST || state < 0 || ticket->is_unreached ||
-        ticket->passed == PASSED_FINISHED) {
+    if (ticket->kind != TICKET_REQUEST || ticket->is_unreached ||
+        ticket->status.passed == PASSED_FINISHED) {
         return MARK_NONE;
     }
     bool is_due = arrived_at(canvas) == 0 && ticket_is_timed(canvas->app);
-    return request_mark((enum request_state)state, ticket_find_limit(ticket).began_at,
+    return request_mark(ticket->status.state, ticket_find_limit(ticket).began_at,
                         is_due ? ticket->due_at : 0, canvas->app->setup.now);
 }
 
@@ -121,7 +118,7 @@ static struct tag tag_without_mark(const struct canvas *canvas)
     if (is_one_of(ticket, good) && !is_offered(ticket)) {
         return (struct tag){.label = words, .icon = "check", .tone = TONE_GOOD};
     }
-    if (is_one_of(ticket, open) || is_offered(ticket) || ticket->passed == PASSED_FINISHED) {
+    if (is_one_of(ticket, open) || is_offered(ticket) || ticket->status.passed == PASSED_FINISHED) {
         return (struct tag){.label = words, .icon = "clock", .tone = TONE_YELLOW};
     }
     bool is_over = str_equal(ticket->state, "over");
@@ -379,7 +376,7 @@ void ticket_put_promise(const struct canvas *canvas, struct column *column)
     if (ticket_of(canvas)->kind == TICKET_REQUEST) {
         ticket_put_wording(canvas, column);
         ticket_put_party(canvas, column);
-        if (ticket_of(canvas)->passed != PASSED_FINISHED) {
+        if (ticket_of(canvas)->status.passed != PASSED_FINISHED) {
             put_agreed(canvas, column);
             put_request_due(canvas, column);
         }
@@ -482,7 +479,7 @@ static struct moment moment_next(const char *title)
 static size_t request_ahead(const struct canvas *canvas, struct moment *out)
 {
     const struct lookup_ticket *ticket = ticket_of(canvas);
-    if (str_equal(ticket->state, "done") || ticket->passed == PASSED_FINISHED) {
+    if (str_equal(ticket->state, "done") || ticket->status.passed == PASSED_FINISHED) {
         return 0;
     }
     size_t n = ticket_list_steps_ahead(canvas, out);
@@ -580,7 +577,7 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
     const struct urgency *urgency = urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
-    if (ticket_of(canvas)->passed == PASSED_FINISHED) {
+    if (ticket_of(canvas)->status.passed == PASSED_FINISHED) {
         anew.title = T(canvas, MSG_PASSED_DUE_STAYS);
     } else if (urgency ? !promise_holds(canvas->app, urgency)
                        : canvas->app->link.state == LINK_OFFLINE) {

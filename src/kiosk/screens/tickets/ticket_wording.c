@@ -1,7 +1,7 @@
 #include "kiosk/screens/tickets/ticket_wording.h"
 
 #include "base/str.h"
-#include "core/domain/passed.h"
+#include "core/i18n/passed_words.h"
 #include "features/wall/content.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 
@@ -29,25 +29,17 @@ bool ticket_is_timed(const struct app *app)
            !ticket_find_limit(&app->visit.lookup.ticket).is_open_ended;
 }
 
-static bool is_following(const struct app *app)
+struct request_status ticket_find_status(const struct app *app)
 {
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
     const struct catalogue *catalogue = app->setup.catalogue;
+    struct request_status status = ticket->status;
     bool is_known = ticket->kind == TICKET_REQUEST && ticket->programme[0] != '\0';
     for (size_t i = 0; is_known && i < catalogue_len(catalogue, CONTENT_WALL); i++) {
-        if (str_equal(catalogue_walls(catalogue)[i].follows, ticket->programme)) {
-            return true;
-        }
+        status.is_following |= str_equal(catalogue_walls(catalogue)[i].follows, ticket->programme);
     }
-    return is_known && request_is_following(ticket->created_at, ticket->due_at, ticket->closed_at);
-}
-
-enum request_state ticket_state_for(const struct app *app, enum request_state state,
-                                    enum op_kind kind)
-{
-    return is_following(app) && !request_is_open(state)
-               ? request_following_state_for(state, kind)
-               : passed_state_for(state, app->visit.lookup.ticket.passed, kind);
+    status.is_unrated |= ticket_find_wording(app)->is_unrated;
+    return status;
 }
 
 const char *ticket_say(const struct canvas *canvas, enum msg usual)
@@ -57,7 +49,7 @@ const char *ticket_say(const struct canvas *canvas, enum msg usual)
                    : usual == MSG_TICKET_SURE_WITHDRAW ? MSG_WALL_UNFOLLOW_SURE
                    : usual == MSG_TICKET_WITHDRAWN     ? MSG_WALL_UNFOLLOWED
                                                        : usual;
-    return T(canvas, is_following(canvas->app) ? own : usual);
+    return T(canvas, ticket_find_status(canvas->app).is_following ? own : usual);
 }
 
 static enum wording_stage find_stage(const struct app *app, const char *state)
@@ -70,24 +62,12 @@ static const char *name_of(const struct canvas *canvas, const struct wording_ste
     return step != NULL ? canvas_text(canvas, step->name) : NULL;
 }
 
-const char *ticket_name_step(const struct canvas *canvas, const char *state)
+const char *ticket_name_step(const struct canvas *canvas)
 {
-    const struct app *app = canvas->app;
-    if (request_state_of(state) == REQUEST_WITHDRAWN && is_following(app)) {
-        return T(canvas, MSG_WALL_UNFOLLOWED);
-    }
-    const char *own =
-        name_of(canvas, wording_find(ticket_find_wording(app), find_stage(app, state)));
-    if (own != NULL || request_state_of(state) != REQUEST_DONE) {
-        return own;
-    }
-    /* The usual name says that a confirmation is awaited. */
-    const struct catalogue *catalogue = app->setup.catalogue;
-    const struct request_kind *kind =
-        catalogue_find_request(catalogue, app->visit.lookup.ticket.programme);
-    return is_following(app)                         ? T(canvas, MSG_WALL_FOLLOWING)
-           : wording_of(catalogue, kind)->is_unrated ? T(canvas, MSG_PHONES_STEP_DONE)
-                                                     : NULL;
+    struct request_status status = ticket_find_status(canvas->app);
+    enum wording_stage stage = find_stage(canvas->app, request_told_word(&status));
+    const char *own = name_of(canvas, wording_find(ticket_find_wording(canvas->app), stage));
+    return own != NULL ? own : request_say(canvas->lang, &status, TOLD_RESIDENT);
 }
 
 const char *ticket_name_event(const struct canvas *canvas, const char *event)
@@ -99,7 +79,7 @@ void ticket_put_wording(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct lookup_ticket *ticket = &app->visit.lookup.ticket;
-    const char *state = passed_told_state(ticket->state, ticket->passed, ticket->is_referred);
+    const char *state = request_told_word(&ticket->status);
     const struct wording_step *step =
         wording_find(ticket_find_wording(app), find_stage(app, state));
     const char *about = asked_find_posting(canvas, ticket->shown);

@@ -9,13 +9,12 @@ struct request_limit ticket_find_limit(const struct lookup_ticket *ticket);
 const struct request_wording *ticket_find_wording(const struct app *app);
 /* Whether its holder was promised a time that still counts. */
 bool ticket_is_timed(const struct app *app);
-/* The state by which this move is judged, given the one that it has. */
-enum request_state ticket_state_for(const struct app *app, enum request_state state,
-                                    enum op_kind kind);
+/* Its status, completed from the content where the ticket was read here or from an older hub. */
+struct request_status ticket_find_status(const struct app *app);
 /* A text about withdrawing it. A follower stops following instead. */
 const char *ticket_say(const struct canvas *canvas, enum msg usual);
-/* The name of its present step, and of an event. NULL: the usual words apply. */
-const char *ticket_name_step(const struct canvas *canvas, const char *state);
+const char *ticket_name_step(const struct canvas *canvas);
+/* NULL: the usual words apply. */
 const char *ticket_name_event(const struct canvas *canvas, const char *event);
 /* Names the posting that it is about, and says what happens next. */
 void ticket_put_wording(const struct canvas *canvas, struct column *column);

@@ -8,11 +8,11 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/crypto/personal.h"
-#include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/staff/twin.h"
 #include "core/store/body.h"
+#include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/escalation/content.h"
 #include "features/riders/amenity.h"
@@ -243,7 +243,6 @@ enum {
     AT_OP,
     AT_KIND,
     AT_URGENCY,
-    AT_STATE,
     AT_GRID,
     AT_OWNER,
     AT_HANDLER,
@@ -260,12 +259,11 @@ enum {
     AT_AGREED_UNTIL,
     AT_EVENTS,
     AT_HAS_NEW_PHOTO,
-    AT_IS_REFERRED,
     AT_HAS_JOB,
     AT_FIRST_KIND,
-    AT_PASSED,
     AT_PARTY,
-    AT_PARTY_EN
+    AT_PARTY_EN,
+    AT_STATUS
 };
 
 static void describe(const struct request_reader *reader, const struct request_kind *kind,
@@ -311,11 +309,9 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .station = arena_strdup(reader->arena, query_text(row, AT_STATION)),
         .op = query_int(row, AT_OP),
         .where = "",
-        .party = "",
-        .is_referred = query_int(row, AT_IS_REFERRED) != 0,
         .grid = "",
         .handler = arena_strdup(reader->arena, query_text(row, AT_HANDLER)),
-        .state = (enum request_state)request_state_parse(query_text(row, AT_STATE)),
+        .status = request_status_read(reader->store, row, AT_STATUS),
         .filed_at = query_int(row, AT_FILED),
         .closed_at = query_int(row, AT_CLOSED),
         .began_at = query_int(row, is_reopened ? AT_REOPENED : AT_FILED),
@@ -334,23 +330,18 @@ static void read_party(const struct request_reader *reader, struct query *row,
                        struct request_summary *out)
 {
     struct job job;
-    size_t system_len = passed_measure_system(query_text(row, AT_OWNER));
+    const char *owner = query_text(row, AT_OWNER);
+    struct text name = {query_text(row, AT_PARTY), query_text(row, AT_PARTY_EN)};
     if (query_int(row, AT_HAS_JOB) != 0 &&
         job_find_current(reader->store, out->ticket, reader->arena, &job)) {
         struct job_return back = job_find_return(&job);
-        out->passed = passed_of(job_state_word(job.state));
-        out->party = out->is_discreet ? "" : text_in(job.name, reader->lang);
+        name = job.name;
         out->back = back.at <= reader->now ? back.why : JOB_WHY_NONE;
-    } else if (query_text(row, AT_PASSED)[0] != '\0' && !out->is_discreet) {
-        /* It was merged, and the job belongs to the request that it follows. */
-        struct text name = {query_text(row, AT_PARTY), query_text(row, AT_PARTY_EN)};
-        out->passed = passed_of(query_text(row, AT_PASSED));
-        out->party = arena_strdup(reader->arena, text_in(name, reader->lang));
-    } else if (system_len > 0 && request_is_open(out->state)) {
-        out->has_system = true;
-        out->passed = request_is_in_hand(out->state) ? PASSED_ACCEPTED : PASSED_ON;
-        out->party = arena_strndup(reader->arena, query_text(row, AT_OWNER), system_len);
     }
+    out->party = out->status.has_system
+                     ? arena_strndup(reader->arena, owner, passed_measure_system(owner))
+                 : out->is_discreet ? ""
+                                    : arena_strdup(reader->arena, text_in(name, reader->lang));
 }
 
 bool request_summary_read(const struct request_reader *reader, const char *ticket,
@@ -364,7 +355,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     }
     struct query *row = db_query(
         store_db(reader->store),
-        "SELECT r.op, r.kind, r.urgency, r.state, r.grid, r.owner, coalesce(m.name, r.owner),"
+        "SELECT r.op, r.kind, r.urgency, r.grid, r.owner, coalesce(m.name, r.owner),"
         " r.filed_at, " REQUEST_NEXT_DUE
         ", r.closed_at, r.rating, r.called_back, " REQUEST_REOPENED_AT
         ", k.station, o.body, e.box IS NOT NULL, r.agreed_at, r.agreed_until,"
@@ -372,8 +363,8 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
         " EXISTS (SELECT 1 FROM request_photo p JOIN envelope kept ON kept.op = p.op"
         "  WHERE p.ticket = r.ticket AND p.step = 0 AND kept.box IS NOT NULL AND"
         "  p.op > (SELECT max(v.turn) / 1024 FROM ticket_event v WHERE v.ticket = r.ticket)),"
-        " r.is_referred, EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
-        ", " REQUEST_FIRST_KIND ", r.passed, r.party_name, r.party_name_en"
+        " EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1)"
+        ", " REQUEST_FIRST_KIND ", r.party_name, r.party_name_en, " REQUEST_STATUS_COLUMNS
         " FROM request r JOIN op o ON o.n = r.op LEFT JOIN kiosk k ON k.id = r.kiosk"
         " LEFT JOIN member m ON m.id = r.owner LEFT JOIN envelope e ON e.op = r.op"
         " WHERE r.ticket = ?1",
@@ -396,7 +387,7 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
             ? request_urgency_of_promise(catalogue, out->station, out->due_at - out->filed_at)
             : request_urgency_of(catalogue, kind, urgency, out->station);
     out->may_take =
-        out->state == REQUEST_FILED && member_may(reader->member->role, RIGHT_TAKE, &rights);
+        out->status.state == REQUEST_FILED && member_may(reader->member->role, RIGHT_TAKE, &rights);
     out->is_discreet = request_kind_is_discreet(catalogue, kind);
     read_party(reader, row, out);
     out->kind = out->what = kind != NULL ? text_in(kind->shown, reader->lang)

@@ -9,7 +9,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/keys.h"
 #include "core/domain/member.h"
-#include "core/domain/request.h"
+#include "core/i18n/passed_words.h"
 #include "core/staff/access.h"
 #include "core/store/store.h"
 #include "features/jobs/job.h"
@@ -37,11 +37,9 @@ struct request_summary {
     const char *what; /* the answer that was chosen, or the first words; else the kind */
     const char *kind, *where, *grid;
     const char *handler; /* a colleague's name, or an office outside */
-    enum request_state state;
-    enum passed passed;
+    struct request_status status;
     const char *party; /* the partner of its current job, or the system that has it */
     enum job_why back; /* why its job needs the responsible member now */
-    bool has_system, is_referred;
     enum request_urgency urgency;
     instant filed_at, closed_at;
     instant began_at, due_at; /* of its present time limit; due_at 0: none was promised yet */

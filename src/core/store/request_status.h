@@ -1,0 +1,21 @@
+/* Reads a request's status (core/domain/passed.h) from its row, and carries it in JSON. */
+#ifndef CORE_STORE_REQUEST_STATUS_H
+#define CORE_STORE_REQUEST_STATUS_H
+
+#include "core/domain/passed.h"
+#include "core/domain/request_sql.h"
+#include "core/store/body.h"
+#include "lib/db/db.h"
+
+struct store;
+
+#define REQUEST_STATUS_COLUMNS                                                                     \
+    "r.state, r.passed, r.owner, r.kind, r.is_referred, r.rating, " REQUEST_IS_WORK                \
+    ", (SELECT count(*) FROM sighting seen WHERE seen.ticket = r.ticket)"
+/* The row has these columns of `request r` from `first` on. They do not tell is_claim_over. */
+struct request_status request_status_read(struct store *store, struct query *row, int first);
+/* Appends "state", and the other fields that are set. The caller's "rating" stands for is_rated. */
+void request_status_put(const struct request_status *status, struct buf *out);
+struct request_status request_status_parse(const struct json_t *object);
+
+#endif
