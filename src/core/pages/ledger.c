@@ -7,9 +7,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 #include "core/store/vault.h"
 
 /* ---- parts ---- */
@@ -148,22 +148,8 @@ bool ledger_print(struct ledger_call *call, const char *label, const char *text)
 
 json_t *ledger_open(struct ledger_call *call, int64_t op)
 {
-    if (call->keys == NULL) {
-        return NULL;
-    }
-    json_t *opened = NULL;
-    struct query *query = db_query(
-        call->store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
-    if (query_next(query)) {
-        size_t box_len = 0, len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(query, 0, &box_len);
-        if (personal_open(call->keys, call->arena, box, box_len, &plain, &len) == OK) {
-            opened = json_loadb(plain, len, 0, NULL);
-            call->page.has_opened = true;
-        }
-        query_end(query);
-    }
+    json_t *opened = call->keys != NULL ? envelope_open(call->store, call->keys, op, NULL) : NULL;
+    call->page.has_opened = call->page.has_opened || opened != NULL;
     return opened;
 }
 

@@ -8,9 +8,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 
 /* A reference is [#ROW.CHECK.MEMBER]. The check is the start of the envelope's hash, which no page
  * shows, so nobody can type a reference to another record's text. */
@@ -192,28 +192,15 @@ static const char *make_showable(struct arena *arena, const char *text)
 static struct typed_text open_text(struct store *store, const struct hub_keys *keys, int64_t op,
                                    const char *member, struct arena *arena)
 {
-    struct typed_text result = {is_hub(store) ? TYPED_ERASED : TYPED_SEALED, ""};
-    struct query *query =
-        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
-    if (!query_next(query)) {
-        return result;
+    enum sealed_state state;
+    json_t *opened = envelope_open(store, keys, op, &state);
+    if (opened == NULL) {
+        bool is_erased = state == SEALED_ERASED && is_hub(store);
+        return (struct typed_text){is_erased ? TYPED_ERASED : TYPED_SEALED, ""};
     }
-    struct arena scratch = {0};
-    size_t box_len = 0, len = 0;
-    char *plain = NULL;
-    const unsigned char *box = query_blob(query, 0, &box_len);
-    result.state = TYPED_SEALED;
-    if (keys != NULL && box_len > 0 &&
-        personal_open(keys, &scratch, box, box_len, &plain, &len) == OK) {
-        json_t *opened = json_loadb(plain, len, 0, NULL);
-        result.text = make_showable(arena, row_text(json_object_get(opened, IN_ENVELOPE), member));
-        result.state = result.text[0] != '\0' ? TYPED_READ : TYPED_NONE;
-        json_decref(opened);
-    }
-    query_end(query);
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
-    return result;
+    const char *text = make_showable(arena, row_text(json_object_get(opened, IN_ENVELOPE), member));
+    json_decref(opened);
+    return (struct typed_text){text[0] != '\0' ? TYPED_READ : TYPED_NONE, text};
 }
 
 struct typed_text typed_read(struct store *store, const struct hub_keys *keys, const char *stored,

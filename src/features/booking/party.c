@@ -7,7 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/crypto/personal.h"
+#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/booking/collect.h"
@@ -71,12 +71,7 @@ static void drop_names(struct party *party)
 static const char *open_field(const struct hub_keys *keys, const unsigned char *box, size_t box_len,
                               const char *field, struct arena *arena)
 {
-    char *plain = NULL;
-    size_t len = 0;
-    if (box == NULL || personal_open(keys, arena, box, box_len, &plain, &len) != OK) {
-        return "";
-    }
-    json_t *person = json_loadb(plain, len, 0, NULL);
+    json_t *person = envelope_open_box(keys, box, box_len);
     const char *text = arena_strdup(arena, row_text(person, field));
     json_decref(person);
     return text;

@@ -33,37 +33,12 @@ static void release_wiped(json_t *object)
     json_decref(object);
 }
 
-static enum sealed_state open_envelope(struct store *store, const struct hub_keys *keys, int64_t op,
-                                       json_t **out)
-{
-    struct query *query =
-        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
-    if (!query_next(query)) {
-        return SEALED_ERASED;
-    }
-    struct arena scratch = {0};
-    size_t box_len = 0, len = 0;
-    char *plain = NULL;
-    const unsigned char *box = query_blob(query, 0, &box_len);
-    json_t *object = box_len > 0 && personal_open(keys, &scratch, box, box_len, &plain, &len) == OK
-                         ? json_loadb(plain, len, 0, NULL)
-                         : NULL;
-    query_end(query);
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
-    if (object == NULL) {
-        return box_len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
-    }
-    *out = object;
-    return SEALED_OPENED;
-}
-
 enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,
                               const char *const *names, size_t n, struct arena *arena,
                               const char **values)
 {
-    json_t *object = NULL;
-    enum sealed_state state = open_envelope(store, keys, op, &object);
+    enum sealed_state state;
+    json_t *object = envelope_open(store, keys, op, &state);
     for (size_t i = 0; state == SEALED_OPENED && i < n; i++) {
         values[i] = arena_strdup(arena, row_text(object, names[i]));
     }
@@ -74,9 +49,8 @@ enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, 
 const char *sealed_read_estate(struct store *store, const struct hub_keys *keys, int64_t op,
                                struct arena *arena)
 {
-    json_t *object = NULL;
+    json_t *object = envelope_open(store, keys, op, NULL);
     const char *estate = "";
-    (void)open_envelope(store, keys, op, &object);
     json_t *answers = json_object_get(object, "fields");
     for (void *at = json_object_iter(answers); at != NULL && estate[0] == '\0';
          at = json_object_iter_next(answers, at)) {

@@ -4,13 +4,7 @@
 
 #include "core/crypto/keys.h"
 #include "core/store/internal.h"
-
-enum sealed_state {
-    SEALED_OPENED,
-    SEALED_ERASED,
-    SEALED_INCOMPLETE, /* its kiosk is still sending it */
-    SEALED_UNREADABLE,
-};
+#include "core/store/open_envelope.h"
 
 /* Decrypts the op's envelope and copies the named fields into the arena; a missing one is "". */
 enum sealed_state sealed_read(struct store *store, const struct hub_keys *keys, int64_t op,

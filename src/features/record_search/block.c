@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/crypto/personal.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 #include "core/store/retired.h"
 #include "core/store/search_block.h"
 #include "core/store/typed.h"
@@ -128,12 +129,9 @@ enum { TICKET, STATION, SUBJECT, BOX, OPEN_PART, MADE_AT };
 /* An envelope that is still arriving cannot be opened. Its block is made again when it is whole. */
 static json_t *open_box(struct builder *builder, struct query *query)
 {
-    size_t box_len = 0, len = 0;
-    const unsigned char *box = query_blob(query, BOX, &box_len);
-    char *plain = NULL;
-    bool is_open = box_len > 0 && personal_open(builder->reader->keys, &builder->arena, box,
-                                                box_len, &plain, &len) == OK;
-    return is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+    size_t len = 0;
+    const unsigned char *box = query_blob(query, BOX, &len);
+    return envelope_open_box(builder->reader->keys, box, len);
 }
 
 static void put_person(struct builder *builder, const char *ticket, struct query *query)

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 
 /* Ops below this row are still to be looked at. The migration to format 12 sets it. */
 #define META_BELOW "jot_repair_below"
@@ -26,23 +27,9 @@ bool jot_repair_is_needed(struct store *store)
 /* The phone number stays empty if the envelope does not open. */
 static void read_phone(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
 {
-    struct arena arena = {0};
-    struct query *query =
-        db_query(store->db, "SELECT box FROM envelope WHERE op = ?1", "i", repair->op);
-    if (query_next(query)) {
-        size_t box_len = 0;
-        size_t len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(query, 0, &box_len);
-        if (personal_open(keys, &arena, box, box_len, &plain, &len) == OK) {
-            json_t *person = json_loadb(plain, len, 0, NULL);
-            (void)str_copy(repair->phone, sizeof repair->phone, row_text(person, "phone"));
-            json_decref(person);
-        }
-        query_end(query);
-    }
-    arena_wipe(&arena);
-    arena_fini(&arena);
+    json_t *person = envelope_open(store, keys, repair->op, NULL);
+    (void)str_copy(repair->phone, sizeof repair->phone, row_text(person, "phone"));
+    json_decref(person);
 }
 
 void jot_repair_advance(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)

@@ -6,30 +6,12 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 
 enum { CLOSED_SHOWN_S = 7 * DAY_S };
-
-/* NULL: it is erased. */
-static json_t *open_envelope(const struct warden_reader *reader, int64_t op)
-{
-    json_t *opened = NULL;
-    struct query *query = db_query(
-        reader->store->db, "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
-    if (query_next(query)) {
-        size_t box_len = 0, len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(query, 0, &box_len);
-        if (personal_open(reader->keys, reader->arena, box, box_len, &plain, &len) == OK) {
-            opened = json_loadb(plain, len, 0, NULL);
-        }
-        query_end(query);
-    }
-    return opened;
-}
 
 /* ---- elders ---- */
 
@@ -37,7 +19,7 @@ struct warden_elder warden_open_elder(const struct warden_reader *reader,
                                       const struct care_file *file, struct access_shown *shown)
 {
     const struct person *person = &file->person;
-    json_t *sealed = open_envelope(reader, person->op);
+    json_t *sealed = envelope_open(reader->store, reader->keys, person->op, NULL);
     struct person_details details = person_details_take(sealed, reader->arena);
     json_decref(sealed);
     access_add_shown(shown, person->id);
@@ -110,7 +92,7 @@ void warden_list_reports(const struct warden_reader *reader, const char *warden,
                  "sii", warden, reader->now - CLOSED_SHOWN_S, (int64_t)WARDEN_MATTERS_MAX);
     out->n = 0;
     while (query_next(row)) {
-        json_t *sealed = open_envelope(reader, query_int(row, AT_OP));
+        json_t *sealed = envelope_open(reader->store, reader->keys, query_int(row, AT_OP), NULL);
         const char *finding =
             text_word(reader->lang, "warden_finding", row_text(sealed, "finding"));
         json_decref(sealed);

@@ -5,11 +5,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 #include "core/store/retired.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
@@ -31,21 +31,9 @@ static json_t *load_filing(struct store *store, const char *ticket)
 /* NULL: there is none, or it is erased. */
 static json_t *open_personal(const struct job_reader *reader, const char *ticket)
 {
-    json_t *opened = NULL;
-    struct query *row = db_query(reader->store->db,
-                                 "SELECT e.box FROM request r JOIN envelope e ON e.op = r.op"
-                                 " WHERE r.ticket = ?1 AND length(e.box) > 0",
-                                 "s", ticket);
-    if (query_next(row)) {
-        size_t box_len = 0, len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(row, 0, &box_len);
-        if (personal_open(reader->keys, reader->arena, box, box_len, &plain, &len) == OK) {
-            opened = json_loadb(plain, len, 0, NULL);
-        }
-        query_end(row);
-    }
-    return opened;
+    int64_t op =
+        db_int(reader->store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
+    return envelope_open(reader->store, reader->keys, op, NULL);
 }
 
 static const json_t *find_value(const json_t *part, const char *id)

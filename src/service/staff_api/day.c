@@ -6,11 +6,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "features/booking/guest.h"
 #include "features/order_slips/desk_order.h"
@@ -24,17 +24,13 @@ enum { GUESTS_MAX = 200, DUE_MAX = 60 };
 static char *read_name(const struct desk *desk, const struct guest_row *row, struct arena *arena)
 {
     struct right_matter matter;
-    char *plain = NULL;
-    char *name = arena_strdup(arena, "");
-    size_t len = 0;
     if (row->box == NULL || desk->keys == NULL ||
         !member_matter(desk->store, &desk->member, row->ticket, &matter) ||
-        matter.is_confidential || !member_may(desk->member.role, RIGHT_OPEN_BOOKING, &matter) ||
-        personal_open(desk->keys, arena, row->box, row->box_len, &plain, &len) != OK) {
-        return name;
+        matter.is_confidential || !member_may(desk->member.role, RIGHT_OPEN_BOOKING, &matter)) {
+        return arena_strdup(arena, "");
     }
-    json_t *person = json_loadb(plain, len, 0, NULL);
-    name = arena_printf(arena, "%s%s", row_text(person, "name"), row_text(person, "address"));
+    json_t *person = envelope_open_box(desk->keys, row->box, row->box_len);
+    char *name = arena_printf(arena, "%s%s", row_text(person, "name"), row_text(person, "address"));
     json_decref(person);
     return name;
 }

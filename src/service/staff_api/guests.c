@@ -8,11 +8,11 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/crypto/personal.h"
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/booking/collect.h"
@@ -61,16 +61,10 @@ struct guest {
 
 static void open_guest(const struct desk *desk, const struct guest_row *row, struct guest *out)
 {
-    struct arena arena = {0};
-    char *plain = NULL;
-    size_t len = 0;
     *out = (struct guest){.row = row, .is_known = desk->keys != NULL && may_open(desk, row)};
-    if (row->box != NULL && desk->keys != NULL && guests_may_give_slip(desk, row) &&
-        personal_open(desk->keys, &arena, row->box, row->box_len, &plain, &len) == OK) {
-        out->person = json_loadb(plain, len, 0, NULL);
+    if (row->box != NULL && desk->keys != NULL && guests_may_give_slip(desk, row)) {
+        out->person = envelope_open_box(desk->keys, row->box, row->box_len);
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 static bool is_digits(const char *text)
@@ -102,7 +96,7 @@ static void put_named(const struct desk *desk, const struct guest *guest, struct
     const char *ticket = guest->row->ticket, *booked = row_text(guest->person, "children");
     struct arena arena = {0};
     struct named_row named[NAMED_MAX];
-    size_t n = collect_named(desk->store, ticket, &arena, named), len = 0;
+    size_t n = collect_named(desk->store, ticket, &arena, named);
     const char *separator = "";
     buf_puts(out, ",\"named\":[");
     if (booked[0] != '\0') { /* named in the booking itself */
@@ -113,12 +107,10 @@ static void put_named(const struct desk *desk, const struct guest *guest, struct
         separator = ",";
     }
     for (size_t i = 0; i < n; i++) {
-        char *plain = NULL;
-        if (named[i].box == NULL ||
-            personal_open(desk->keys, &arena, named[i].box, named[i].box_len, &plain, &len) != OK) {
+        json_t *person = envelope_open_box(desk->keys, named[i].box, named[i].box_len);
+        if (person == NULL) {
             continue;
         }
-        json_t *person = json_loadb(plain, len, 0, NULL);
         buf_printf(out, "%s{\"op\":", separator);
         buf_put_json_hex(out, named[i].op.bytes, sizeof named[i].op.bytes);
         put_text(out, "name", row_text(person, "name"));

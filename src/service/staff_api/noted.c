@@ -7,10 +7,10 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "lib/db/db.h"
 
@@ -43,11 +43,9 @@ static void put_words(const struct desk *desk, const char *ticket, const char *s
 {
     struct arena arena = {0};
     const unsigned char *box = NULL;
-    char *plain = NULL;
-    size_t box_len = 0, len = 0;
-    if (query_envelope(desk->store, ticket, &arena, &box, &box_len) &&
-        personal_open(desk->keys, &arena, box, box_len, &plain, &len) == OK) {
-        json_t *person = json_loadb(plain, len, 0, NULL);
+    size_t box_len = 0;
+    if (query_envelope(desk->store, ticket, &arena, &box, &box_len)) {
+        json_t *person = envelope_open_box(desk->keys, box, box_len);
         void *first = json_object_iter(json_object_get(person, "fields"));
         const char *words = json_string_value(json_object_iter_value(first));
         if (words != NULL && words[0] != '\0') {

@@ -5,8 +5,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 #include "features/booking/collect.h"
 #include "features/booking/session_off.h"
 
@@ -92,12 +92,12 @@ enum { AT_TICKET, AT_STATE, AT_PEOPLE, AT_TURN, AT_ENDS, AT_PURPOSE, AT_BOX };
 static void add_named(const struct desk *desk, struct arena *arena, struct participant *one)
 {
     struct named_row named[NAMED_MAX];
-    size_t n = collect_named(desk->store, one->ticket, arena, named), len = 0;
+    size_t n = collect_named(desk->store, one->ticket, arena, named);
     for (size_t i = 0; i < n; i++) {
-        char *plain = NULL;
-        if (named[i].is_child && named[i].box != NULL &&
-            personal_open(desk->keys, arena, named[i].box, named[i].box_len, &plain, &len) == OK) {
-            json_t *child = json_loadb(plain, len, 0, NULL);
+        json_t *child = named[i].is_child
+                            ? envelope_open_box(desk->keys, named[i].box, named[i].box_len)
+                            : NULL;
+        if (child != NULL) {
             one->children =
                 arena_printf(arena, "%s%s%s", one->children,
                              one->children[0] != '\0' ? " \xc2\xb7 " : "", row_text(child, "name"));
@@ -110,12 +110,10 @@ static void add_named(const struct desk *desk, struct arena *arena, struct parti
 static bool read_participant(const struct desk *desk, const struct series *series,
                              struct query *query, struct arena *arena, struct participant *out)
 {
-    size_t box_len = 0, len = 0;
-    char *plain = NULL;
+    size_t box_len = 0;
     const unsigned char *box = query_blob(query, AT_BOX, &box_len);
-    bool is_open =
-        box_len > 0 && personal_open(desk->keys, arena, box, box_len, &plain, &len) == OK;
-    json_t *person = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+    json_t *person = envelope_open_box(desk->keys, box, box_len);
+    bool is_open = person != NULL;
     *out = (struct participant){
         .ticket = arena_strdup(arena, query_text(query, AT_TICKET)),
         .name = arena_printf(arena, "%s%s", row_text(person, "name"), row_text(person, "address")),

@@ -6,9 +6,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/crypto/personal.h"
 #include "core/domain/request_sql.h"
 #include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
 #include "features/riders/card.h"
@@ -62,24 +62,10 @@ static bool may_list(const struct asker *asker, const void *card)
 /* A request with a phone number names its card inside the envelope (intent_add_card). */
 static bool names_listed_card(struct store *store, const struct asker *asker, int64_t op)
 {
-    struct arena arena = {0};
-    json_t *person = NULL;
-    struct query *query = db_query(
-        store_db(store), "SELECT box FROM envelope WHERE op = ?1 AND box IS NOT NULL", "i", op);
-    if (query_next(query)) {
-        size_t box_len = 0, len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(query, 0, &box_len);
-        if (personal_open(asker->keys, &arena, box, box_len, &plain, &len) == OK) {
-            person = json_loadb(plain, len, 0, NULL);
-        }
-        query_end(query);
-    }
+    json_t *person = envelope_open(store, asker->keys, op, NULL);
     const char *card = row_text(person, "card");
     bool is_listed = strlen(card) == HASH_SIZE && may_list(asker, card);
     json_decref(person);
-    arena_wipe(&arena);
-    arena_fini(&arena);
     return is_listed;
 }
 

@@ -7,11 +7,12 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/crypto/personal.h"
+#include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/staff/twin.h"
 #include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "core/store/request_status.h"
 #include "core/store/retired.h"
 #include "features/escalation/content.h"
@@ -82,22 +83,7 @@ json_t *request_reader_open(const struct request_reader *reader, const char *tic
     if (!is_listed && reader->shown->n == ACCESS_SHOWN_MAX) {
         return NULL;
     }
-    json_t *opened = NULL;
-    struct query *query =
-        db_query(store_db(reader->store),
-                 "SELECT box FROM envelope WHERE op = ?1 AND length(box) > 0", "i", op);
-    if (query_next(query)) {
-        struct arena arena = {0};
-        size_t box_len = 0, len = 0;
-        char *plain = NULL;
-        const unsigned char *box = query_blob(query, 0, &box_len);
-        if (personal_open(reader->keys, &arena, box, box_len, &plain, &len) == OK) {
-            opened = json_loadb(plain, len, 0, NULL);
-        }
-        query_end(query);
-        arena_wipe(&arena);
-        arena_fini(&arena);
-    }
+    json_t *opened = envelope_open(reader->store, reader->keys, op, NULL);
     if (opened != NULL && !is_listed) {
         access_add_shown(reader->shown, ticket);
     }
