@@ -86,8 +86,6 @@ const char *typed_say(enum lang lang, struct typed_text text);
 
 /* ---- erasing (hub) ---- */
 
-/* The texts of one record now belong to another, as when an edit replaces its envelope. */
-void typed_pass(struct store *store, int64_t from_record, int64_t to_record);
 /* Erases the texts of the op in this row, and the texts and envelopes that belong to it. The op
  * `erase` does this, also for a record or a text that has no envelope. */
 void typed_erase(struct store *store, int64_t op);

@@ -98,14 +98,6 @@ void typed_erase(struct store *store, int64_t op)
     }
 }
 
-void typed_pass(struct store *store, int64_t from_record, int64_t to_record)
-{
-    if (from_record != 0 && !store->is_rebuilding) {
-        db_run(store->db, "UPDATE typed_text SET record = ?2 WHERE record = ?1", "ii", from_record,
-               to_record);
-    }
-}
-
 void typed_replay(struct application *a)
 {
     if (typed_find_row(a->store, (int)a->kind) != NULL) {

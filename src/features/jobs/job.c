@@ -164,33 +164,6 @@ enum right job_right(enum op_kind kind)
                                                         : RIGHT_JOT;
 }
 
-#define STEPS_OF_TICKET " FROM job j JOIN job_step s ON s.job = j.op WHERE j.ticket = ?1"
-
-size_t job_list_steps(struct store *store, const char *ticket, struct arena *arena,
-                      struct job_step **out)
-{
-    size_t n = 0;
-    int64_t room = db_int(store->db, 0, "SELECT count(*)" STEPS_OF_TICKET, "s", ticket);
-    *out = arena_array(arena, (size_t)room + 1, sizeof **out);
-    struct query *row =
-        db_query(store->db,
-                 "SELECT s.op, s.job, s.kind, s.at, s.until_at, s.member, s.note" STEPS_OF_TICKET
-                 " ORDER BY s.op LIMIT ?2",
-                 "si", ticket, room);
-    while (query_next(row)) {
-        struct columns columns = {row, arena, 0};
-        struct job_step *step = &(*out)[n++];
-        step->op = next_int(&columns);
-        step->job = next_int(&columns);
-        step->kind = (enum op_kind)op_kind_parse(next_text(&columns));
-        step->at = next_int(&columns);
-        step->until = next_int(&columns);
-        step->member = next_text(&columns);
-        step->note = next_text(&columns);
-    }
-    return n;
-}
-
 /* ---- writing ---- */
 
 static void put_some(struct buf *out, const char *name, const char *value)
@@ -227,9 +200,4 @@ void job_put_body(struct store *store, const struct job_body *body, struct buf *
         put_int(out, "until", body->until);
     }
     buf_putc(out, '}');
-}
-
-void job_end_with_request(struct application *a, const char *ticket)
-{
-    request_passed_end(a, ticket, job_state_word(JOB_ENDED));
 }

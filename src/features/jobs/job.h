@@ -92,18 +92,6 @@ bool job_may_pass(struct store *store, const char *ticket);
 /* The right that a member needs for an op of this file. */
 enum right job_right(enum op_kind kind);
 
-/* One row of table job_step. Besides the ops above, `kind` can be the move that settled it. */
-struct job_step {
-    int64_t op, job;
-    enum op_kind kind;
-    instant at, until;
-    const char *member; /* "": the party, the resident or the hub */
-    const char *note;   /* * */
-};
-/* The steps of all jobs of the request, the oldest first. Returns how many there are. */
-size_t job_list_steps(struct store *store, const char *ticket, struct arena *arena,
-                      struct job_step **out);
-
 /* ---- writing ---- */
 
 /* NULL and 0 leave a member out. */
@@ -116,9 +104,5 @@ struct job_body {
 };
 /* Appends the body of any op of this file, with its typed texts still plain (see typed_move). */
 void job_put_body(struct store *store, const struct job_body *body, struct buf *out);
-
-/* For an effect that closes a request in some other way than by its moves. The folders that
- * this one uses call request_passed_end (features/requests/passed.h) instead. */
-void job_end_with_request(struct application *a, const char *ticket);
 
 #endif

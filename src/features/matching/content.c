@@ -35,15 +35,6 @@ const char *id_set_with(struct arena *arena, const char *set, const char *id)
                                : arena_printf(arena, "%s%s%s", set, set[0] != '\0' ? "." : "", id);
 }
 
-const char *id_set_without(struct arena *arena, const char *set, const char *id)
-{
-    const char *rest = "";
-    for (const char *one; (one = id_set_next(arena, &set)) != NULL;) {
-        rest = str_equal(one, id) ? rest : id_set_with(arena, rest, one);
-    }
-    return rest;
-}
-
 bool id_sets_meet(struct arena *arena, const char *one, const char *other)
 {
     bool do_meet = one[0] == '\0' || other[0] == '\0';

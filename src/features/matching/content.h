@@ -103,7 +103,6 @@ bool id_set_has(const char *set, const char *id);
 /* The first id of *set, which goes on behind it; NULL: no more. */
 const char *id_set_next(struct arena *arena, const char **set);
 const char *id_set_with(struct arena *arena, const char *set, const char *id);
-const char *id_set_without(struct arena *arena, const char *set, const char *id);
 /* Whether they have an id in common, or one of them is "". */
 bool id_sets_meet(struct arena *arena, const char *one, const char *other);
 

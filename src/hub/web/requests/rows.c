@@ -221,11 +221,6 @@ static struct markup format_cells(struct html *html, const struct request_summar
         html_some(html, " · %s", request_row_say_visit(html, summary)), trail);
 }
 
-void request_row_put(struct html *html, const struct request_summary *summary)
-{
-    html_write(html, "<li>%s</li>\n", format_cells(html, summary));
-}
-
 void request_row_put_to_take(struct html *html, const struct request_summary *summary)
 {
     html_write(html, "<li>%s", format_cells(html, summary));

@@ -5,7 +5,7 @@
  *     html_write(html, "<ul class=\"rows wraps\">");
  *     for (…)
  *         if (request_summary_read(&reader, list.tickets[i], &summary))
- *             request_row_put(html, &summary);
+ *             request_row_put_to_take(html, &summary);
  *     html_write(html, "</ul>");
  *     request_rows_record(turn, &reader, "today");
  *
@@ -25,9 +25,8 @@ struct request_reader request_rows_begin(struct turn *turn);
  * page in that record. */
 void request_rows_record(struct turn *turn, const struct request_reader *reader, const char *path);
 
-/* One <li> of a <ul class="rows wraps">, for an open or a settled request. */
-void request_row_put(struct html *html, const struct request_summary *summary);
-/* The same, with the button 接单 if the member may take it. */
+/* One <li> of a <ul class="rows wraps">, for an open or a settled request. It has the button 接单
+ * if the member may take it. */
 void request_row_put_to_take(struct html *html, const struct request_summary *summary);
 
 /* ---- the parts of a row, for tables and for the request's own page ---- */
