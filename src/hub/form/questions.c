@@ -296,8 +296,10 @@ static void put_question(struct intake *intake, const struct field *field)
         as.hint = text_get(call->lang, MSG_FORM_MANY);
         put_halfdays(intake, field, as);
         break;
-    default:
+    case FIELD_PLACE:
         put_place(intake, field, as);
+        break;
+    case FIELD_KIND_COUNT:
         break;
     }
 }

@@ -202,8 +202,10 @@ static void add_answer(const struct answer *answer, const json_t *value)
     case FIELD_HALFDAYS:
         add_each(answer, value, add_halfday);
         break;
-    default:
+    case FIELD_PLACE:
         add_place(answer, value);
+        break;
+    case FIELD_KIND_COUNT:
         break;
     }
 }

@@ -82,8 +82,10 @@ static void add_limits(const struct phone_in *form, const struct field *field, j
     case FIELD_HALFDAYS:
         json_object_set_new(question, "offered", list_halfdays(form, field));
         break;
-    default:
+    case FIELD_PLACE:
         api_set_string(question, "place", place_words[field->place]);
+        break;
+    case FIELD_KIND_COUNT:
         break;
     }
 }

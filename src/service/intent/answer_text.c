@@ -144,9 +144,10 @@ const char *answer_text(const struct phrasing *as, const struct draft *draft,
                         answer->note_s > 0 ? text_fmt(as->arena, as->lang, MSG_NOTE_KEPT,
                                                       text_number(as->arena, answer->note_s))
                                            : "");
-    default:
-        return "";
+    case FIELD_KIND_COUNT:
+        break;
     }
+    return "";
 }
 
 bool answer_text_attach(const struct phrasing *as, const struct draft *draft,

@@ -122,7 +122,7 @@ static void put_answer_json(const struct field *field, const struct draft_answer
     case FIELD_PLACE:
         put_place_json(&answer->place, answer->note_s, out);
         break;
-    default:
+    case FIELD_KIND_COUNT:
         buf_puts(out, "null");
         break;
     }

@@ -141,9 +141,10 @@ bool draft_is_answered(const struct draft *draft, const struct request_kind *kin
         return answer->day != 0;
     case FIELD_PLACE:
         return answer->note_s > 0 || place_is_complete(&answer->place, field->place);
-    default:
-        return true;
+    case FIELD_KIND_COUNT:
+        break;
     }
+    return true;
 }
 
 bool place_has_lists(const struct catalogue *catalogue, const char *station, enum place_scope scope)

@@ -140,9 +140,12 @@ static bool fit(struct draft_answer *answer, const struct draft_question *asked,
         return answer->number >= field->min && answer->number <= field->max;
     case FIELD_PLACE:
         return is_place_there(&answer->place, catalogue);
-    default:
-        return true;
+    case FIELD_DATE:
+    case FIELD_HALFDAYS:
+    case FIELD_KIND_COUNT:
+        break;
     }
+    return true;
 }
 
 /* ---- all of them ---- */

@@ -262,8 +262,10 @@ static void read_answer(struct phone_in *call, const struct field *field,
     case FIELD_HALFDAYS:
         read_halfdays(call, field, answer);
         break;
-    default:
+    case FIELD_PLACE:
         read_place(call, field, &answer->place);
+        break;
+    case FIELD_KIND_COUNT:
         break;
     }
 }

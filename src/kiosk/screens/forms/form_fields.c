@@ -269,7 +269,7 @@ void form_field_put(const struct canvas *canvas, struct column *column,
             place_put(canvas, column, field, &answer->place);
         }
         break;
-    default:
+    case FIELD_KIND_COUNT:
         break;
     }
 }

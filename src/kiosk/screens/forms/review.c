@@ -94,9 +94,13 @@ static const char *field_icon(const struct field *field)
         return "calendar";
     case FIELD_TEXT:
         return "pen";
-    default:
-        return "list";
+    case FIELD_CHOICE:
+    case FIELD_CHOICES:
+    case FIELD_NUMBER:
+    case FIELD_KIND_COUNT:
+        break;
     }
+    return "list";
 }
 
 /* It has an id of its own, so that the numbers of the other lines do not depend on it. */
