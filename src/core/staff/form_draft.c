@@ -74,5 +74,5 @@ static void run_erasure(struct store *store, const struct due_row *due, instant 
     erase_expired(store, now);
 }
 
-static const struct due_kind due[] = {{DUE_KIND, run_erasure}, {0}};
+static const struct due_kind due[] = {{DUE_KIND, run_erasure, due_run_by}, {0}};
 const struct mechanism mechanism_form_draft = {.due = due};

@@ -140,5 +140,5 @@ static const struct derived_row derived[] = {
     {TABLE, "op, member, station, name, role, grids"},
     {0},
 };
-static const struct due_kind due[] = {{DUE_SEND, send_all}, {0}};
+static const struct due_kind due[] = {{DUE_SEND, send_all, due_run_by}, {0}};
 const struct mechanism mechanism_former_post = {.rows = rows, .derived = derived, .due = due};

@@ -73,30 +73,12 @@ static void come_back(struct store *store, instant now)
            " OVER (ORDER BY first_seq, started_at, id) AS place FROM run WHERE started_at > ?1)"
            " ahead WHERE ahead.which = run.id",
            "i", now);
-    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 + ?2 AND kind IN('lend','tidy')", "ii",
-           now, (int64_t)DAY_S);
-    /* An alarm cannot wait even for an hour. These jobs find their next time themselves. */
-    db_run(store->db,
-           "UPDATE due SET at = ?1 WHERE at > ?1"
-           " AND kind IN('ladder','staff_watch','staff_news','sensor','alarm_chain','drill')",
-           "i", now);
-    /* The reminder of a transfer is never more than a week away. */
-    db_run(store->db, "UPDATE due SET at = ?1 WHERE at > ?1 + ?2 AND kind = 'care_move'", "ii", now,
-           7 * (int64_t)DAY_S);
-    /* News goes out once under its key, which names a day that is yet to come. */
-    db_run(store->db,
-           "UPDATE notification SET key = 'ahead/' || key WHERE created_at >= ?1"
-           " AND topic = 'staff_news' AND substr(key, 1, 5) = 'news/'",
-           "i", instant_of_day(day_of_instant(now) + 1, 0));
-    /* An edit of a timetable would not count before the day on which it seemed to be made. */
-    db_run(store->db,
-           "INSERT INTO due(kind, key, at) SELECT 'timelines', '', 1"
-           " WHERE EXISTS (SELECT 1 FROM timeline) ON CONFLICT DO NOTHING",
-           "");
-    /* Nobody knows how long a taking has been unconfirmed or overdue, so it lapses. */
-    db_run(store->db,
-           "UPDATE due SET at = ?1 WHERE at > ?1 AND kind IN('alarm_link','alarm_arrival')", "i",
-           now);
+    for (size_t m = 0; store->mechanisms[m] != NULL; m++) {
+        const struct due_kind *kind = store->mechanisms[m]->due;
+        for (; kind != NULL && kind->kind != NULL; kind++) {
+            kind->after_wrong_clock(store, kind->kind, now);
+        }
+    }
 }
 
 static bool next_due(struct store *store, const struct due_time *time, struct due_row *out)

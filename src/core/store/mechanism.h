@@ -105,7 +105,13 @@ struct due_row {
 struct due_kind {
     const char *kind;
     void (*run)(struct store *store, const struct due_row *due, instant now);
+    /* Required. The clock was ahead and has been set back: corrects the times that it gave. */
+    void (*after_wrong_clock)(struct store *store, const char *kind, instant now);
 };
+/* Moves the kind's later timers to this time. It is the hook for work that may run early. */
+void due_run_by(struct store *store, const char *kind, instant at);
+/* The hook for timers whose time is a date that somebody was told. */
+void due_keep(struct store *store, const char *kind, instant now);
 
 /* What members are in charge of beside requests; it changes hands with those (core/staff/owner.h).
  */

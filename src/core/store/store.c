@@ -571,6 +571,16 @@ void due_set(struct store *store, const char *kind, const char *key, instant at)
            "ssi", kind, key, at);
 }
 
+void due_run_by(struct store *store, const char *kind, instant at)
+{
+    db_run(store->db, "UPDATE due SET at = ?2 WHERE kind = ?1 AND at > ?2", "si", kind, at);
+}
+
+void due_keep(struct store *store, const char *kind, instant now)
+{
+    (void)store, (void)kind, (void)now;
+}
+
 void due_set_content(struct store *store)
 {
     /* However long ago the rest was due: nobody is absent by a time that counts no more. */

@@ -102,5 +102,12 @@ static void run_tidy(struct store *store, const struct due_row *due, instant now
     }
 }
 
-static const struct due_kind due[] = {{DUE_KIND, run_tidy}, {0}};
+/* A small correction must not shorten the day that kiosks have to catch up. */
+static void reset_tidy(struct store *store, const char *kind, instant now)
+{
+    db_run(store->db, "UPDATE due SET at = ?2 WHERE kind = ?1 AND at > ?3", "sii", kind, now,
+           now + DAY_S);
+}
+
+static const struct due_kind due[] = {{DUE_KIND, run_tidy, reset_tidy}, {0}};
 const struct mechanism mechanism_tidy = {.due = due};

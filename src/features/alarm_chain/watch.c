@@ -167,7 +167,8 @@ static void hear(struct application *a)
     }
 }
 
-static const struct due_kind due[] = {{CHAIN_DUE, run}, {DRILL_DUE, drill_run}, {0}};
+static const struct due_kind due[] = {
+    {CHAIN_DUE, run, due_run_by}, {DRILL_DUE, drill_run, due_run_by}, {0}};
 const struct mechanism mechanism_alarm_chain = {.due = due,
                                                 .heard = hear,
                                                 .notified = note_outcome,

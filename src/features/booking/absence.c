@@ -112,10 +112,26 @@ static void run_miss(struct store *store, const struct due_row *due, instant now
     db_run(store->db, "UPDATE session SET is_over = 1 WHERE id = ?1", "s", due->key);
 }
 
+/* A booking that seemed to arrive after its session has moved the timer beyond the session. */
+static void reset_misses(struct store *store, const char *kind, instant now)
+{
+    struct session_plan plan;
+    struct query *row = db_query(store->db, "SELECT key, at FROM due WHERE kind = ?1 AND at > ?2",
+                                 "si", kind, now + HOUR_S);
+    while (query_next(row)) {
+        char id[CONTENT_ID_SIZE];
+        str_copy(id, sizeof id, query_text(row, 0));
+        if (session_lookup(store, id, &plan) && query_int(row, 1) > plan.ends_at) {
+            instant at = session_miss_at(&plan);
+            due_set(store, kind, id, at > now ? at : now + HOUR_S);
+        }
+    }
+}
+
 static const struct op_row ops[] = {
     {OP_CHECK_IN, BY_KIOSK | BY_STAFF, "ticket", check_in_judge, check_in_effect},
     {OP_MISS, BY_HUB, "ticket", miss_judge, miss_effect},
     {0},
 };
-static const struct due_kind due[] = {{"miss", run_miss}, {0}};
+static const struct due_kind due[] = {{"miss", run_miss, reset_misses}, {0}};
 const struct mechanism mechanism_absence = {.ops = ops, .due = due};

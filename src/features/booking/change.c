@@ -391,5 +391,5 @@ static const struct op_row ops[] = {
     {OP_CHANGE, BY_HUB, "session", change_judge, change_effect},
     {0},
 };
-static const struct due_kind due[] = {{DUE_CONTENT, run_change}, {0}};
+static const struct due_kind due[] = {{DUE_CONTENT, run_change, due_run_by}, {0}};
 const struct mechanism mechanism_change = {.ops = ops, .due = due};

@@ -190,10 +190,19 @@ static void run_lapse(struct store *store, const struct due_row *due, instant no
     }
 }
 
+/* The time that the visitor was told counts again. */
+static void reset_lapses(struct store *store, const char *kind, instant now)
+{
+    db_run(store->db,
+           "UPDATE due SET at = coalesce((SELECT max(answer_by) FROM booking"
+           " WHERE ticket = due.key AND answer_by > ?2), ?2 + ?3) WHERE kind = ?1 AND at > ?2 + ?3",
+           "sii", kind, now, (int64_t)LATE_S);
+}
+
 static const struct op_row ops[] = {
     {OP_ACCEPT, BY_KIOSK, "ticket", accept_judge, accept_effect},
     {OP_LAPSE, BY_HUB, "ticket", lapse_judge, lapse_effect},
     {0},
 };
-static const struct due_kind due[] = {{DUE_LAPSE, run_lapse}, {0}};
+static const struct due_kind due[] = {{DUE_LAPSE, run_lapse, reset_lapses}, {0}};
 const struct mechanism mechanism_offer = {.ops = ops, .due = due, .follow = follow_verdict};

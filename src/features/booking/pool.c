@@ -408,5 +408,5 @@ static const struct derived_row derived[] = {
     {"pool", "session, owner, granted, returned, drawn"},
     {0},
 };
-static const struct due_kind due[] = {{"lend", run_lend}, {0}};
+static const struct due_kind due[] = {{"lend", run_lend, due_run_by}, {0}};
 const struct mechanism mechanism_pool = {.ops = ops, .rows = rows, .derived = derived, .due = due};

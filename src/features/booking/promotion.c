@@ -99,5 +99,5 @@ static const struct op_row ops[] = {
     {OP_PROMOTE, BY_HUB, "session", promote_judge, promote_ready},
     {0},
 };
-static const struct due_kind due[] = {{"promote", run_promote}, {0}};
+static const struct due_kind due[] = {{"promote", run_promote, due_run_by}, {0}};
 const struct mechanism mechanism_promotion = {.ops = ops, .due = due};

@@ -453,7 +453,8 @@ static const struct op_row ops[] = {
     {OP_ALARM_LINK_LAPSE, BY_HUB, "op", link_judge, link_effect},
     {0},
 };
-static const struct due_kind due[] = {{DUE_LINK, run_lapse}, {0}};
+/* After a wrong clock, nobody knows how old a taking is, so it lapses. */
+static const struct due_kind due[] = {{DUE_LINK, run_lapse, due_run_by}, {0}};
 static const struct replica_row rows[] = {
     {"alarm", PHASE_LAST, put_alarm, merge_alarm, alarm_drop_lost, is_over, forget},
     {0},

@@ -528,7 +528,7 @@ static void describe_request(struct store *store, const char *ticket,
     arena_fini(&arena);
 }
 
-static const struct due_kind due[] = {{DUE_UPGRADE, run_upgrade}, {0}};
+static const struct due_kind due[] = {{DUE_UPGRADE, run_upgrade, due_run_by}, {0}};
 const struct mechanism mechanism_life = {.due = due,
                                          .vet = mark_verdict,
                                          .made = raise_at_kiosk,

@@ -84,5 +84,6 @@ static void after_live_apply(struct application *a)
     }
 }
 
-static const struct due_kind due[] = {{DUE_ARRIVAL, drop_taking}, {0}};
+/* After a wrong clock, nobody knows how old a taking is, so it lapses. */
+static const struct due_kind due[] = {{DUE_ARRIVAL, drop_taking, due_run_by}, {0}};
 const struct mechanism mechanism_absent_staff = {.due = due, .heard = after_live_apply};

@@ -208,12 +208,36 @@ static void note_channels(struct store *store, instant now)
     }
 }
 
-static const struct due_kind due[] = {{LADDER_DUE, ladder_run},
-                                      {NEWS_DUE, news_run},
-                                      {WATCH_DUE, watch_run},
-                                      {PARTY_DUE, job_back_attend},
-                                      {JOB_BACK_DUE, job_back_run},
-                                      {STRAIGHT_DUE, straight_forget},
+/* News goes out once under its key, which may name a day that is yet to come. */
+static void reset_news(struct store *store, const char *kind, instant now)
+{
+    due_run_by(store, kind, now);
+    db_run(store->db,
+           "UPDATE notification SET key = 'ahead/' || key WHERE created_at >= ?1"
+           " AND topic = 'staff_news' AND substr(key, 1, 5) = 'news/'",
+           "i", instant_of_day(day_of_instant(now) + 1, 0));
+}
+
+/* A reminder must not run early, so each is planned again from its job. */
+static void reset_job_reminders(struct store *store, const char *kind, instant now)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND at > ?2", "si", kind, now + DAY_S);
+    if (db_changes(store->db) > 0) {
+        job_back_wake_all(store, now);
+    }
+}
+
+static void reset_straight(struct store *store, const char *kind, instant now)
+{
+    due_run_by(store, kind, now + DAY_S);
+}
+
+static const struct due_kind due[] = {{LADDER_DUE, ladder_run, due_run_by},
+                                      {NEWS_DUE, news_run, reset_news},
+                                      {WATCH_DUE, watch_run, due_run_by},
+                                      {PARTY_DUE, job_back_attend, due_run_by},
+                                      {JOB_BACK_DUE, job_back_run, reset_job_reminders},
+                                      {STRAIGHT_DUE, straight_forget, reset_straight},
                                       {0}};
 const struct mechanism mechanism_escalation = {.schema = &escalation_schema,
                                                .catalogue = &escalation_catalogue,

@@ -73,5 +73,12 @@ static void after_live_apply(struct application *a)
     }
 }
 
-static const struct due_kind due[] = {{DUE_MOVE, remind}, {0}};
+/* A reminder is never more than a week away. */
+static void reset_reminders(struct store *store, const char *kind, instant now)
+{
+    db_run(store->db, "UPDATE due SET at = ?2 WHERE kind = ?1 AND at > ?3", "sii", kind, now,
+           now + WEEK_S);
+}
+
+static const struct due_kind due[] = {{DUE_MOVE, remind, reset_reminders}, {0}};
 const struct mechanism mechanism_late_moves = {.due = due, .heard = after_live_apply};

@@ -116,5 +116,5 @@ static void after_live_apply(struct application *a)
     arena_fini(&arena);
 }
 
-static const struct due_kind due[] = {{DUE_REQUEST, run}, {0}};
+static const struct due_kind due[] = {{DUE_REQUEST, run, due_run_by}, {0}};
 const struct mechanism mechanism_life_follow = {.due = due, .heard = after_live_apply};

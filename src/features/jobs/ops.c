@@ -377,6 +377,6 @@ static const struct derived_row derived[] = {
     {"job_step", "op, job, kind, at, until_at, member, note"},
     {0},
 };
-static const struct due_kind due[] = {{DUE_STOP, run_stop}, {0}};
+static const struct due_kind due[] = {{DUE_STOP, run_stop, due_run_by}, {0}};
 const struct mechanism mechanism_jobs = {
     .ops = ops, .typed = typed, .derived = derived, .due = due, .heard = watch_bars};

@@ -461,6 +461,6 @@ static const struct derived_row derived[] = {
     {"stock", "station, grp, n, counted_at, counted_op"},
     {0},
 };
-static const struct due_kind due[] = {{"stock", run_refresh}, {0}};
+static const struct due_kind due[] = {{"stock", run_refresh, due_run_by}, {0}};
 const struct mechanism mechanism_stock = {
     .rows = rows, .derived = derived, .due = due, .heard = heard};

@@ -262,6 +262,6 @@ static const struct derived_row derived[] = {
     {"channel_template", "channel, way, name, template_id"},
     {0},
 };
-static const struct due_kind due[] = {{ROWS_DUE_KIND, rows_tidy}, {0}};
+static const struct due_kind due[] = {{ROWS_DUE_KIND, rows_tidy, due_run_by}, {0}};
 const struct mechanism mechanism_channel = {
     .ops = ops, .derived = derived, .due = due, .ledger = &message_pages, .heard = heard};

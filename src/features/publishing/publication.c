@@ -407,6 +407,18 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
     publication_amended(store);
 }
 
+/* A publication that waited for an alarm gets its own date again. */
+static void reset_due(struct store *store, const char *kind, instant now)
+{
+    struct query *row = db_query(store->db,
+                                 "SELECT DISTINCT op FROM publication"
+                                 " WHERE op IN (SELECT key FROM due WHERE kind = ?1 AND at > ?2)",
+                                 "si", kind, now);
+    while (query_next(row)) {
+        set_due(store, query_text(row, 0));
+    }
+}
+
 static const struct op_row ops[] = {
     {OP_EDIT, BY_STAFF | RIGHT_ALWAYS, "station by edits", edit_op_judge, edit_effect},
     {OP_EDIT_BACK, BY_STAFF | RIGHT_ALWAYS, "op station by", edit_op_judge_back, back_effect},
@@ -422,6 +434,6 @@ static const struct derived_row derived[] = {
     {"retired_content", "id, kind, body"},
     {0},
 };
-static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};
+static const struct due_kind due[] = {{DUE_KIND, run_due, reset_due}, {0}};
 const struct mechanism mechanism_publication = {
     .ops = ops, .derived = derived, .due = due, .follow = follow, .vet = guard_vet};

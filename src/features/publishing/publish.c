@@ -415,6 +415,15 @@ static void drop_content(struct store *store, const char *own)
     recordings_forget_unnamed(store);
 }
 
+/* An edit of a timetable would not count before the day on which it seemed to be made. */
+static void reset_timelines(struct store *store, const char *kind, instant now)
+{
+    due_run_by(store, kind, now);
+    if (db_int(store->db, 0, "SELECT 1 FROM timeline LIMIT 1", "") != 0) {
+        due_set(store, kind, "", 1);
+    }
+}
+
 /* ---- the mechanism ---- */
 
 static const struct op_row ops[] = {
@@ -440,6 +449,6 @@ static const struct derived_row timeline_derived[] = {
     {"timeline", "name, station, over_at, body"},
     {0},
 };
-static const struct due_kind timeline_due[] = {{"timelines", run_timelines}, {0}};
+static const struct due_kind timeline_due[] = {{"timelines", run_timelines, reset_timelines}, {0}};
 const struct mechanism mechanism_timeline = {
     .ops = timeline_ops, .rows = timeline_rows, .derived = timeline_derived, .due = timeline_due};

@@ -57,5 +57,5 @@ static void delete_unneeded(struct store *store, const struct due_row *due, inst
     }
 }
 
-static const struct due_kind due[] = {{DUE_KIND, delete_unneeded}, {0}};
+static const struct due_kind due[] = {{DUE_KIND, delete_unneeded, due_run_by}, {0}};
 const struct mechanism mechanism_uploads = {.due = due};

@@ -383,5 +383,5 @@ static const struct op_row ops[] = {
     {OP_REMOTE_STATE, BY_HUB, "op", decide_state, apply_state},
     {0},
 };
-static const struct due_kind due[] = {{DUE_KIND, run_due}, {0}};
+static const struct due_kind due[] = {{DUE_KIND, run_due, due_run_by}, {0}};
 const struct mechanism mechanism_remote_help = {.ops = ops, .due = due};

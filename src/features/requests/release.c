@@ -165,5 +165,5 @@ static void apply(struct application *a)
 }
 
 static const struct op_row ops[] = {{OP_RELEASE, BY_HUB, "member", decide, apply}, {0}};
-static const struct due_kind due[] = {{DUE_RELEASE, run_release}, {0}};
+static const struct due_kind due[] = {{DUE_RELEASE, run_release, due_run_by}, {0}};
 const struct mechanism mechanism_release = {.ops = ops, .due = due, .heard = after_live_apply};

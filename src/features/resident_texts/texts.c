@@ -337,7 +337,17 @@ static void review_message(struct store *store, struct message_review *review)
     }
 }
 
-static const struct due_kind due[] = {{DUE_SLIP, run_slip}, {DUE_EVERY_SLIP, run_every_slip}, {0}};
+/* Reminders were dropped while their bookings seemed to be over. */
+static void reset_reminders(struct store *store, const char *kind, instant now)
+{
+    due_run_by(store, kind, now);
+    if (has_provider(store)) {
+        due_set(store, kind, "", now);
+    }
+}
+
+static const struct due_kind due[] = {
+    {DUE_SLIP, run_slip, due_run_by}, {DUE_EVERY_SLIP, run_every_slip, reset_reminders}, {0}};
 const struct mechanism mechanism_resident_texts = {.due = due,
                                                    .heard = heard,
                                                    .notified = notified,

@@ -69,6 +69,11 @@ static void attend(struct application *a)
     }
 }
 
+static void reset_marks(struct store *store, const char *kind, instant now)
+{
+    due_run_by(store, kind, now + QUICK_COPY_MARK_DAYS * (instant)DAY_S);
+}
+
 static const struct op_row ops[] = {
     {OP_IMPORT_BEGIN, BY_HUB, "station", accept_own, begin_effect},
     {OP_IMPORT_END, BY_HUB, "import", accept_own, end_effect},
@@ -83,8 +88,9 @@ static const struct derived_row derived[] = {
     {"import_row", "op, import, kind, subject, estate, was_op, was, is_used, state"},
     {0},
 };
-static const struct due_kind due[] = {
-    {IMPORT_UNDO_DUE, import_undo_run_due}, {QUICK_COPY_DUE, quick_copy_forget_marks}, {0}};
+static const struct due_kind due[] = {{IMPORT_UNDO_DUE, import_undo_run_due, due_run_by},
+                                      {QUICK_COPY_DUE, quick_copy_forget_marks, reset_marks},
+                                      {0}};
 const struct mechanism mechanism_import = {.ops = ops,
                                            .derived = derived,
                                            .due = due,

@@ -164,7 +164,7 @@ static void remake_board(struct store *store, const struct due_row *due, instant
     board_mark(store, &concern_board, due->key);
 }
 
-static const struct due_kind due[] = {{"concern_board", remake_board}, {0}};
+static const struct due_kind due[] = {{"concern_board", remake_board, due_run_by}, {0}};
 static const struct derived_row derived[] = {
     {"concern", "op, station, kind, what, answer_by, settle_by, answered_at, words"},
     {0},

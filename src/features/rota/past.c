@@ -71,7 +71,7 @@ static void keep_first(struct store *store, const struct due_row *due, instant n
     keep(store, now);
 }
 
-const struct due_kind rota_due[] = {{"rota_upgrade", keep_first}, {0}};
+const struct due_kind rota_due[] = {{"rota_upgrade", keep_first, due_run_by}, {0}};
 
 /* ---- reading ---- */
 

@@ -303,6 +303,12 @@ static const char *find_type(const struct reference_target *target)
     return type != NULL ? text_in(type->name, target->lang) : NULL;
 }
 
+static void reset_strays(struct store *store, const char *kind, instant now)
+{
+    db_run(store->db, "UPDATE sensor_stray SET heard_at = ?1 WHERE heard_at > ?1", "i", now);
+    due_run_by(store, kind, now);
+}
+
 static const struct reference_row references[] = {
     {KIND(SENSOR),
      "SELECT station, type, count(*), '' FROM sensor_device WHERE detached_at = 0 GROUP BY 1, 2",
@@ -341,9 +347,9 @@ static const struct derived_row derived[] = {
     {"care_silence", "person, at"},
     {0},
 };
-static const struct due_kind due[] = {{SENSOR_DUE, sensor_watch},
-                                      {SENSOR_LATE_SIGN_DUE, sensor_weigh_late_sign},
-                                      {SENSOR_STRAY_DUE, sensor_stray_expire},
+static const struct due_kind due[] = {{SENSOR_DUE, sensor_watch, due_run_by},
+                                      {SENSOR_LATE_SIGN_DUE, sensor_weigh_late_sign, due_run_by},
+                                      {SENSOR_STRAY_DUE, sensor_stray_expire, reset_strays},
                                       {0}};
 const struct mechanism mechanism_sensors = {.schema = &sensor_schema,
                                             .catalogue = &sensor_catalogue,

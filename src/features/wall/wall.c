@@ -297,7 +297,7 @@ static const struct derived_row derived[] = {
     {"posting_touch", "op, posting, kiosk, opinion, at"},
     {0},
 };
-static const struct due_kind due[] = {{"posting", run_lapse}, {0}};
+static const struct due_kind due[] = {{"posting", run_lapse, due_keep}, {0}};
 const struct mechanism mechanism_wall = {.schema = &wall_schema,
                                          .catalogue = &wall_catalogue,
                                          .ops = ops,

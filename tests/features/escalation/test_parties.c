@@ -375,6 +375,23 @@ static void test_each_cause_reaches_the_member(struct stage *stage)
     CHECK(!stage_has_said(stage, "accepted"));
 }
 
+static void test_reminders_go_on_after_a_wrong_clock(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    pass_leak(stage, "firm", "usual", ticket);
+    step(stage, OP_JOB_ACCEPT,
+         (struct job_body){ticket, .until = stage->world.clock.wall + HOUR_S});
+    leap(stage, 0);
+    instant right = stage->world.clock.wall;
+    leap(stage, 365 * DAY_S);
+    stage->world.clock.wall = right;
+    stage_clear(stage);
+    leap(stage, 0);
+    CHECK(!stage_has_said(stage, "not reported it finished"));
+    expect_news(stage, HOUR_S, "Liu: Firm has not reported it finished in time");
+    expect_news(stage, DAY_S, "Liu: Firm has not reported it finished in time");
+}
+
 static void test_an_urgent_job_climbs_the_ladder_again(struct stage *stage)
 {
     char ticket[TICKET_SIZE];
@@ -460,6 +477,7 @@ int main(void)
         test_a_failed_message_comes_back_at_once,
         test_phones_are_used_by_day_and_without_a_robot,
         test_each_cause_reaches_the_member,
+        test_reminders_go_on_after_a_wrong_clock,
         test_confirmed_work_is_reported_as_done_once,
         test_an_urgent_job_climbs_the_ladder_again,
         test_the_group_hears_who_has_an_urgent_job,

@@ -1,0 +1,64 @@
+/* After the hub's clock was ten years ahead, no kind of timer waits for those years. */
+#include "base/str.h"
+#include "core/store/internal.h"
+#include "features/residents/quick_copy.h"
+#include "support/check.h"
+#include "support/world.h"
+
+enum { WRONG_NOW = TEST_NOW + 3650 * DAY_S };
+
+static void set_clock(struct world *world, instant now)
+{
+    world->clock.wall = now;
+    world_hub_time(world);
+}
+
+static instant find_timer(struct store *hub, const char *kind, const char *key)
+{
+    return db_int(hub->db, 0, "SELECT at FROM due WHERE kind = ?1 AND key = ?2", "ss", kind, key);
+}
+
+/* Most timers accept the key of a record that does not exist. */
+static const char *choose_key(const char *kind)
+{
+    return str_equal(kind, "miss")             ? large
+           : str_equal(kind, "tidy")           ? "day"
+           : str_equal(kind, "resident_marks") ? "0"
+                                               : "";
+}
+
+static void test_kind(struct world *world, const struct due_kind *kind)
+{
+    struct store *hub = world->hub.store;
+    const char *key = choose_key(kind->kind);
+    /* These two run at a date that staff chose or that a neighbour was told. */
+    bool is_date = str_equal(kind->kind, "publication") || str_equal(kind->kind, "posting");
+    set_clock(world, WRONG_NOW);
+    due_set(hub, kind->kind, key, WRONG_NOW + HOUR_S);
+    set_clock(world, TEST_NOW);
+    instant at = find_timer(hub, kind->kind, key);
+    instant days = str_equal(kind->kind, "resident_marks") ? QUICK_COPY_MARK_DAYS : 2;
+    if (is_date ? at != WRONG_NOW + HOUR_S : at > TEST_NOW + days * DAY_S) {
+        check_fail("the timer %s is %lld days away", kind->kind,
+                   (long long)(at - TEST_NOW) / DAY_S);
+    }
+}
+
+int main(void)
+{
+    struct world world;
+    int kinds = 0;
+    world_start(&world, 1);
+    struct store *hub = world.hub.store;
+    instant miss_at = find_timer(hub, "miss", large);
+    for (size_t m = 0; hub->mechanisms[m] != NULL; m++) {
+        const struct due_kind *kind = hub->mechanisms[m]->due;
+        for (; kind != NULL && kind->kind != NULL; kind++, kinds++) {
+            test_kind(&world, kind);
+        }
+    }
+    CHECK(kinds > 0 && miss_at > TEST_NOW);
+    CHECK_INT(find_timer(hub, "miss", large), miss_at);
+    world_stop(&world);
+    return check_done();
+}
