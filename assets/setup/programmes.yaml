@@ -312,7 +312,7 @@ content:
       fields.goods.options.bulb.details: ""
       fields.goods.options.plaster.details: ""
     - {id: [errand-shop, home-repair, home-service, heart-talk, child-mind, elder-fit, topic, invite-show, invite-team], when: ""}
-    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}}
+    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a repairer}}
     - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
     - {id: elder-fit, line: {zh: 扶手、防滑、浴室, en: "Handrails, floors, bathroom"}, who: {zh: 驿站的工作人员, en: "Station staff"}}
     - {id: property, line: {zh: 楼道灯、门禁、扶手, en: "Lights, gates, rails"}}
@@ -374,7 +374,7 @@ content:
     - {id: jobs-board, when: {zh: 随时, en: Any time}}
     - {id: care-bed, when: {zh: 服务台开着的时候, en: "When the desk is open"}}
     - {id: errand-shop, line: {zh: 买好送到家，照小票付钱, en: "We shop and deliver; you pay as on the receipt"}, who: {zh: 网格员, en: "A community worker"}, not_done: {zh: 处方药和烟酒不能代买, en: "No prescription medicine, tobacco or alcohol"}}
-    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}}
+    - {id: home-repair, line: {zh: 水龙头、插座、灯、家电, en: "Taps, sockets, lights, appliances"}, who: {zh: 志愿者或师傅, en: Volunteers or a repairer}}
     - {id: escort, line: {zh: 到家接送，陪您挂号看病, en: "We go with you, door to door"}}
     - {id: elder-fit, who: {zh: 驿站的工作人员, en: "Station staff"}}
     - {id: elder-univ-7, name: {zh: 老年大学, en: "Seniors' college"}, line: {zh: 每次学一样新东西, en: "Something new each time"}}

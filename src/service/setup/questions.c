@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/week_json.h"
 #include "core/content/facts/follow.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/key_forms.h"
@@ -199,6 +200,27 @@ static bool fit_places(const json_t *was, json_t *now, struct arena *arena)
     return places > 0;
 }
 
+/* A new event or room pauses on holidays if the door is shut then, and a queue if nobody is there.
+ * Dates that the manager has named stay. */
+static void fit_holidays(const struct example *example, json_t *object, const json_t *content,
+                         struct arena *arena)
+{
+    json_t *repeat = json_object_get(object, "repeat");
+    if (content == NULL || !example->is_new || repeat == NULL) {
+        return;
+    }
+    const json_t *station = copy_object(content, "station", json_word(object, "station"));
+    const struct bookable times = stated_read_times(object, arena);
+    enum opening_kind kind =
+        example->section->kind == CONTENT_QUEUE ? OPENING_STAFFED : OPENING_OPEN;
+    struct opening_week week;
+    if (times.recurrence.kind != RECUR_DATES &&
+        week_read_json(json_object_get(station, "week"), &week) &&
+        week.days[OPENING_HOLIDAYS][kind].n == 0) {
+        json_object_set_new(repeat, "skip_holidays", json_true());
+    }
+}
+
 static const char *find_error(const struct question *question, const json_t *object)
 {
     struct checker checker = examples_make_checker(question->examples);
@@ -239,6 +261,7 @@ static bool fill_object(struct question *first, size_t n, json_t *content)
         rhythm_pack(now, arena);
     }
     if (is_sound && now != NULL) {
+        fit_holidays(first->example, now, content, arena);
         last->problem = find_error(first, now);
         is_sound = last->problem == NULL;
     }
