@@ -276,6 +276,22 @@ static struct strip tomorrow_strip(const struct canvas *canvas)
         .title = title};
 }
 
+/* Only a station with a week has said exactly when nobody is there. */
+static bool is_unstaffed(const struct app *app)
+{
+    return written_find_desk(app) == DESK_EMPTY &&
+           catalogue_find_station(app->setup.catalogue, app->setup.station)->week != NULL;
+}
+
+static struct strip make_unstaffed_strip(const struct canvas *canvas)
+{
+    struct banner desk = written_tell_desk(canvas);
+    return (struct strip){.tap = {.id = "home.hours", .action = {ACT_GO, SCREEN_OPENING, ""}},
+                          .icon = desk.icon,
+                          .title = desk.line != NULL ? TF(canvas, MSG_HOME_UNSTAFFED, desk.line)
+                                                     : desk.title};
+}
+
 /* For riders the notice stands on the field; where there is none, and for the others, tomorrow. */
 static struct strip strip_of(const struct canvas *canvas)
 {
@@ -321,7 +337,10 @@ static struct today today_of(const struct canvas *canvas, const struct wish *wis
         today.n += notice_rows(canvas, &today.rows[today.n]);
     }
     if (wish->strips > 0) {
-        today.strip = strip_of(canvas);
+        /* Without rows, the banner in their place says it. */
+        bool tells_hours =
+            today.n > 0 && canvas->app->visit.visitor != VISITOR_RIDER && is_unstaffed(canvas->app);
+        today.strip = tells_hours ? make_unstaffed_strip(canvas) : strip_of(canvas);
         today.strip.tap = is_read(canvas) ? (struct tap){0} : today.strip.tap;
     }
     return today;
@@ -360,7 +379,7 @@ static int view_sessions(const struct canvas *canvas, const struct ui *ui, struc
     return y - box.y;
 }
 
-/* A station without any events has no later days to point to, so it says when staff are there. */
+/* It says when staff are there if nobody is now, or if there are no events to point to. */
 static struct banner say_no_session(const struct canvas *canvas)
 {
     const struct app_setup *setup = &canvas->app->setup;
@@ -369,7 +388,8 @@ static struct banner say_no_session(const struct canvas *canvas)
         has_events =
             has_events || catalogue_is_for(setup->catalogue->series[i].station, setup->station);
     }
-    struct banner desk = has_events ? (struct banner){0} : written_tell_desk(canvas);
+    struct banner desk =
+        has_events && !is_unstaffed(canvas->app) ? (struct banner){0} : written_tell_desk(canvas);
     return desk.title != NULL
                ? desk
                : (struct banner){TONE_BLUE, "info", T(canvas, MSG_HOME_NONE_TODAY), NULL};
