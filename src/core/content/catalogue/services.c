@@ -1,6 +1,7 @@
 #include "core/content/catalogue/services.h"
 
 #include "base/str.h"
+#include "core/i18n/opening_words.h"
 
 const struct request_kind *services_find_form(const struct catalogue *catalogue,
                                               const struct service *service, const char *station)
@@ -36,6 +37,17 @@ struct facts services_read_facts(const struct catalogue *catalogue, const struct
         facts.cost = choose(facts.cost, shared->facts.cost, own->facts.cost);
         facts.who = choose(facts.who, shared->facts.who, own->facts.who);
         facts.bring = choose(facts.bring, shared->facts.bring, own->facts.bring);
+    }
+    return facts;
+}
+
+struct facts services_word_facts(const struct catalogue *catalogue, struct facts facts,
+                                 const char *station, struct arena *arena)
+{
+    const struct station *found = catalogue_find_station(catalogue, station);
+    if (found != NULL) {
+        facts.when = (struct text){opening_say_promise(arena, found->week, facts.when.zh),
+                                   opening_say_promise(arena, found->week, facts.when.en)};
     }
     return facts;
 }

@@ -13,5 +13,9 @@ bool services_is_offered(const struct catalogue *catalogue, const struct service
 /* Where the service repeats a fact of the shared form, the station's copy gives that fact. */
 struct facts services_read_facts(const struct catalogue *catalogue, const struct service *service,
                                  const char *station);
+/* Returns the facts of a form, or of a service that opens one, with their time worded like the
+ * station's promises (opening_say_promise). */
+struct facts services_word_facts(const struct catalogue *catalogue, struct facts facts,
+                                 const char *station, struct arena *arena);
 
 #endif

@@ -1,4 +1,5 @@
 /* The parts that the station's pages share. */
+#include "core/content/catalogue/services.h"
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
 
@@ -103,4 +104,11 @@ void station_put_facts(struct station_visit *page, const struct facts *facts)
         html_fact(html, SAY(page, all[i].label), SAY_TEXT(page, all[i].text));
     }
     html_write(html, "</dl></div>\n");
+}
+
+void station_put_form_facts(struct station_visit *page, const struct facts *facts)
+{
+    const struct facts worded = services_word_facts(
+        page->catalogue, *facts, page->visit.station->id, page->visit.html.arena);
+    station_put_facts(page, &worded);
 }

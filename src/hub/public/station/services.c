@@ -8,6 +8,7 @@
 #include "core/content/catalogue/notices.h"
 #include "core/content/catalogue/search_items.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/opening_words.h"
 #include "features/wall/content.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/station/station.h"
@@ -62,6 +63,14 @@ static const struct search_item *list_items(const struct station_visit *page, si
 static const char *first_line(const struct station_visit *page, const char *text)
 {
     return arena_strndup(page->visit.html.arena, text, strcspn(text, "\n"));
+}
+
+static const char *say_line(const struct station_visit *page, const struct search_item *item)
+{
+    const char *line = first_line(page, item->line);
+    return item->kind == CONTENT_REQUEST
+               ? opening_say_promise(page->visit.html.arena, page->visit.station->week, line)
+               : line;
 }
 
 /* ---- the list and the search ---- */
@@ -164,10 +173,9 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
             station_begin_rows(page, SAY(page, hits[i].is_only_related ? MSG_SEARCH_RELATED
                                                                        : MSG_STATION_PAGE_FOUND));
         }
-        station_put_row(page, (struct station_row){path, NULL, first_line(page, item->title),
-                                                   item->kind != CONTENT_NOTICE
-                                                       ? first_line(page, item->line)
-                                                       : NULL});
+        station_put_row(
+            page, (struct station_row){path, NULL, first_line(page, item->title),
+                                       item->kind != CONTENT_NOTICE ? say_line(page, item) : NULL});
     }
     if (listed > 0) {
         station_end_rows(page);
@@ -280,7 +288,11 @@ static enum route_next show_service(struct station_visit *page, const struct ser
     station_begin(page, SAY_TEXT(page, service->name), SAY_TEXT(page, service->line));
     const struct facts facts =
         services_read_facts(page->catalogue, service, page->visit.station->id);
-    station_put_facts(page, &facts);
+    if (service->action == SERVICE_ACTION_REQUEST) {
+        station_put_form_facts(page, &facts);
+    } else {
+        station_put_facts(page, &facts);
+    }
     if (service->ways_len > 0) {
         put_ways(page, service);
     } else if (service->action == SERVICE_ACTION_SERIES) {
@@ -314,9 +326,11 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
         kind == CONTENT_ROOM ? catalogue_find_room(page->catalogue, id) : NULL;
     const struct page *guide =
         kind == CONTENT_PAGE ? catalogue_find_page(page->catalogue, id) : NULL;
-    station_begin(page, first_line(page, item->title), first_line(page, item->line));
-    if (request != NULL || room != NULL) {
-        station_put_facts(page, request != NULL ? &request->facts : &room->facts);
+    station_begin(page, first_line(page, item->title), say_line(page, item));
+    if (request != NULL) {
+        station_put_form_facts(page, &request->facts);
+    } else if (room != NULL) {
+        station_put_facts(page, &room->facts);
     }
     if (guide != NULL) {
         station_put_guide(page, guide);

@@ -67,6 +67,8 @@ struct station_row {
 };
 void station_put_row(struct station_visit *page, struct station_row row);
 void station_put_facts(struct station_visit *page, const struct facts *facts);
+/* The same for a form, whose time is worded like the station's promises. */
+void station_put_form_facts(struct station_visit *page, const struct facts *facts);
 
 /* ---- services.c ---- */
 

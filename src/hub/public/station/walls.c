@@ -110,7 +110,7 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     }
     if (kind != NULL && is_free(wall, posting)) {
         html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_CLAIM_HOW));
-        station_put_facts(page, &kind->facts);
+        station_put_form_facts(page, &kind->facts);
         entry_put(page, &form, SAY(page, MSG_WALL_CLAIM));
     } else if (posting->ended_at == 0 && page->op.verdict.reason != REASON_POSTING_CLAIMED) {
         html_notice(&page->visit.html, "",

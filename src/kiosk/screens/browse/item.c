@@ -107,8 +107,11 @@ static void body_service(const struct canvas *canvas, struct column *column)
 {
     const struct service *service = service_of(canvas->app);
     struct fact facts[FACTS_MAX];
-    const struct facts stated =
-        services_read_facts(canvas->app->setup.catalogue, service, canvas->app->setup.station);
+    const struct app_setup *setup = &canvas->app->setup;
+    struct facts stated = services_read_facts(setup->catalogue, service, setup->station);
+    if (service->action == SERVICE_ACTION_REQUEST) {
+        stated = services_word_facts(setup->catalogue, stated, setup->station, canvas->arena);
+    }
     size_t n = facts_of(canvas, &stated, facts);
     if (service->ways_len > 0) { /* each says its own conditions */
         need_put(canvas, column, service);
@@ -240,7 +243,9 @@ static void body_request(const struct canvas *canvas, struct column *column)
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
     const struct request_kind *kind = kind_of(canvas->app);
     struct fact facts[FACTS_MAX];
-    size_t n = facts_of(canvas, &kind->facts, facts);
+    const struct facts stated =
+        services_word_facts(catalogue, kind->facts, canvas->app->setup.station, canvas->arena);
+    size_t n = facts_of(canvas, &stated, facts);
     column_facts(column, FACTS_BESIDE, facts, n);
     put_promises(canvas, kind, column);
     concerns_put_row(canvas, column, kind->id);
