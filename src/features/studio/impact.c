@@ -4,7 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/services.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/content/catalogue/unkept.h"
+#include "core/domain/request_sql.h"
 #include "core/fleet/known_keys.h"
 #include "core/fleet/manage.h"
 #include "core/fleet/name.h"
@@ -193,6 +195,37 @@ static void note_promises(struct survey *survey)
     }
 }
 
+/* New hours leave due times as they are, so they can take away the last shift before one. Today's
+ * shift does not count for a later day, because the manager should learn of this while it lasts. */
+static void note_stranded_requests(struct survey *survey)
+{
+    const struct studio *studio = survey->studio;
+    const struct station *was = catalogue_find_station(survey->before, studio->station);
+    const struct station *now = catalogue_find_station(survey->after, studio->station);
+    if (was == NULL || now == NULL || studio->is_at_kiosk) {
+        return;
+    }
+    instant tomorrow = instant_of_day(day_of_instant(studio->now) + 1, 0), first = 0;
+    int64_t n = 0;
+    struct query *query =
+        db_query(survey->store->db,
+                 "SELECT " REQUEST_NEXT_DUE " FROM request r JOIN kiosk k ON k.id = r.kiosk"
+                 " WHERE k.station = ?1 AND " REQUEST_IS_OPEN " ORDER BY 1",
+                 "s", studio->station);
+    while (query_next(query)) {
+        instant due_at = query_int(query, 0), from = due_at > tomorrow ? tomorrow : studio->now;
+        if (due_at > from && staffing_is_there_between(survey->before, was, from, due_at) &&
+            !staffing_is_there_between(survey->after, now, from, due_at)) {
+            first = n++ == 0 ? due_at : first;
+        }
+    }
+    if (n > 0) {
+        add_note(survey, SAY(survey, MSG_HOURS_STRANDED, text_number(survey->arena, n)),
+                 SAY(survey, MSG_HOURS_STRANDED_LINE,
+                     text_moment(survey->arena, survey->lang, first, studio->now)));
+    }
+}
+
 /* ---- events and rooms ---- */
 
 static instant find_shut_session(const struct survey *survey, const struct catalogue *catalogue,
@@ -336,6 +369,7 @@ static void note_rules(struct survey *survey)
     note_promises(survey);
     note_tiles(survey);
     if (edits_station(survey->studio, "week")) {
+        note_stranded_requests(survey);
         note_kiosks(survey, "week", MSG_HOURS_OLDER_LINE);
     }
     if (hides_shared_form(survey)) {
