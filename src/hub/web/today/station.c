@@ -147,7 +147,17 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
          i++) {
         const struct series *series =
             timetable_series_of(store_catalogue(html->store), NULL, all[i].id);
-        if (series != NULL && !series->is_confidential && rows++ < SESSIONS_SHOWN_MAX) {
+        if (series == NULL || rows++ >= SESSIONS_SHOWN_MAX) {
+            continue;
+        }
+        if (series->is_confidential) { /* It has no list of participants, and a neutral name. */
+            html_write(
+                html,
+                "<li><span class=\"time\">%s</span><a class=\"open light grow\" href=\"" COUNTER_ROOT
+                "/guests\">%s</a>%s</li>\n",
+                text_clock(html->arena, all[i].starts_at), series->shown,
+                format_places(html, &all[i], series));
+        } else {
             html_write(html,
                        "<li><span class=\"time\">%s</span>"
                        "<a class=\"open light grow\" href=\"" COUNTER_ROOT
