@@ -15,6 +15,7 @@ import pathlib
 import re
 import sys
 
+import database
 from clocks import BEIJING, MORNING
 from plain_client import Client
 from stage import Hub, Stage
@@ -116,6 +117,7 @@ def start_empty_hub(stage):
     os.makedirs(empty, exist_ok=True)
     hub = Hub(stage, "hub%d" % (len(stage.hubs) + 1), content=empty, counter=True)
     stage.hubs.append(hub)
+    database.choose_engine(hub.db)
     manager = hub.ctl("setup", "--name", "刘阿姨", "--address", hub.url)
     return Station(hub.start(), manager)
 

@@ -32,4 +32,6 @@ foreach(name test_feed test_calls test_api_writes test_counter_search)
   add_postgres_test(${name} 20 ${with_server} $<TARGET_FILE:${name}>)
 endforeach()
 add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/test_intake.py)
+add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/stations/test_first_week.py
+  FirstWeek.test_new_hours_name_the_requests_that_they_strand)
 yizhan_long_programs(prepare_statements test_engines test_equal_histories)

@@ -34,4 +34,4 @@ add_test(NAME stations_first_week
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 set_tests_properties(stations_first_week PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(stations_first_week)
-yizhan_test_seconds(20 stations_first_week)
+yizhan_test_seconds(30 stations_first_week)

@@ -2,6 +2,7 @@
 
 import dataclasses
 import datetime
+import os
 import unittest
 
 import stations
@@ -9,6 +10,7 @@ from test_programmes import StationTest
 
 from clocks import BEIJING  # the modules above have put these folders on the path
 from stage import wait_until
+from support.postgres_server import SWITCH
 from system.upgrade.users import expect, submit, text
 
 SHUT = "超出了开门时间"
@@ -62,6 +64,63 @@ class FirstWeek(StationTest):
             self.begin(dataclasses.replace(
                 stations.CENTRE, programmes={"handling": handling, "take.requests.flood": None}))
             expect(self.open("programmes/requests.flood"), promise)
+
+    def test_new_programmes_pause_on_holidays_if_the_station_does(self):
+        for answers, paused in ((stations.POINT, {"haircut-day", "counter"}),
+                                (stations.REST_STOP, {"counter"})):
+            self.begin(answers)
+            for key in ("services.haircut", "queues.counter"):
+                self.start_on_tuesdays(key)
+            self.assertEqual({name.split("-", 1)[1] for name, body in self.read_objects().items()
+                              if body.get("repeat", {}).get("skip_holidays")}, paused)
+
+    def start_on_tuesdays(self, key):
+        self.start(key, {f"f.{key}.days": "tue", f"f.{key}.hours": "9:00-11:00",
+                         f"f.{key}.where": "东屋"})
+
+    def test_the_point_says_when_staff_are_there(self):
+        self.begin(stations.POINT)
+        self.assertNotIn("志愿队", text(expect(self.open("programmes/services.home-repair"), "师傅")))
+        self.start_on_tuesdays("services.haircut")
+        self.kiosk = self.own.start_kiosk()
+        self.assertIn("现在没人值班", self.kiosk.settled().text())
+        form = self.tap("menu.request", "约个时间").text()
+        self.assertIn("什么时候 1 个值班日内", form)
+        self.assertNotIn("工作日", form)
+        for hour, strips in ((11, []), (13, ["现在没人值班，1月16日 周六 14:00 起有人。"])):
+            self.kiosk.stop()
+            moment = datetime.datetime(2027, 1, 13, hour, tzinfo=BEIJING)
+            self.stage.clocks.pass_s(self.stage.clocks.seconds_until(moment))
+            home = self.kiosk.start().settled()
+            self.assertIn("理发日", home.text())
+            self.assertEqual([node.name for node in home.find("home.hours")], strips)
+        self.assertEqual(self.tap("home.hours").screen, "opening")
+
+    def test_phones_get_the_promises_in_staffed_days(self):
+        self.begin(stations.POINT)
+        self.hub.stop()
+        self.hub.public_url, self.hub.options = self.hub.url, ["--phones", "on"]
+        self.hub.start()
+        for form in (self.own.id + "-appointment", "praise"):
+            page = self.client.get(f"/S/{self.own.id}/services/request/{form}")
+            self.assertNotIn("工作日", text(expect(page, "个值班日内")))
+
+    def test_today_lists_a_confidential_session_by_its_neutral_name(self):
+        self.begin(stations.CENTRE)
+        today = text(expect(self.client.get("/counter"), 'guests">约个时间'))
+        self.assertNotRegex(today, "没有别的活动|法律咨询")
+
+    def test_new_hours_name_the_requests_that_they_strand(self):
+        self.begin(stations.POINT)
+        self.assertEqual(self.hub.has_journal, not os.environ.get(SWITCH))
+        self.kiosk = self.own.start_kiosk()
+        self.tap("menu.message", "item.go", "想问小票上的事", "form.next", "field.agree",
+                 "contact.none", "submit")
+        self.hub.wait_report("request")
+        for hours, is_stranded in (("10:00-11:00", False), ("14:00-17:00", True)):
+            review = submit(self.client, self.open("hours"), "f.mon.open", {"f.wed.staffed": hours})
+            self.assertEqual("有 1 件没办完的事" in text(expect(review, "本次改动")), is_stranded)
+        self.manager.publish(expect(review, "最早的是明天 12:00"))
 
     def test_the_rest_stop(self):
         self.begin(stations.REST_STOP)
