@@ -146,8 +146,9 @@ struct job_return job_find_return(const struct job *job)
 
 bool job_may_pass(struct store *store, const char *ticket)
 {
-    struct query *row =
-        db_query(store->db, "SELECT state, kind FROM request WHERE ticket = ?1", "s", ticket);
+    struct query *row = db_query(
+        store->db, "SELECT state, kind FROM request WHERE ticket = ?1 AND merged_into = ''", "s",
+        ticket);
     bool may =
         query_next(row) &&
         request_allows(request_state_of(query_text(row, 0)), false, OP_TRANSFER, MOVER_STAFF) &&

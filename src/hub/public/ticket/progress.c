@@ -436,7 +436,8 @@ void ticket_put_history(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
-    if (work->ticket.kind == NULL || view->events_len < 2) {
+    if (work->ticket.kind == NULL ||
+        (view->events_len < 2 && public_ticket_event(&work->ticket, OP_TRANSFER) == NULL)) {
         return;
     }
     ticket_begin_fold(html, "list", MSG_TICKET_HISTORY, ATTRIBUTES(""));
@@ -448,9 +449,9 @@ void ticket_put_history(struct ticket_work *work)
     }
     for (size_t i = first; i < view->events_len; i++) {
         const struct ticket_event *event = &view->events[i];
-        bool has_note = has_words_of_staff(event) || is_of_wall(event) ||
-                        str_equal(event->kind, op_kind_word(OP_REOPEN)) ||
-                        str_equal(event->kind, op_kind_word(OP_RECLASSIFY)) ||
+        int kind = op_kind_parse(event->kind);
+        bool has_note = has_words_of_staff(event) || is_of_wall(event) || kind == OP_REOPEN ||
+                        kind == OP_RECLASSIFY || kind == OP_TRANSFER ||
                         str_starts(event->kind, JOB_EVENT_START);
         const char *note = has_note ? translate(html, event->note) : NULL;
         const struct wording_step *own = wording_find_event(&work->ticket.wording, event->kind);

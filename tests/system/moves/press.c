@@ -1,0 +1,301 @@
+/* Finds a move's button on its surface, and presses it. */
+#include <assert.h>
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/crypto/ticket.h"
+#include "features/jobs/link.h"
+#include "features/requests/matter.h"
+#include "support/check.h"
+#include "system/moves/walk.h"
+
+#define FORMAT(...) arena_printf(&walk->phone.arena, __VA_ARGS__)
+
+enum { SHOWN = 200, REDIRECTED = 303 };
+
+static const char *make_token(struct walk *walk, int slip)
+{
+    struct ticket said = {
+        .kind = TICKET_REQUEST, .issued_at = TEST_NOW, .verdict = VERDICT_ACCEPTED};
+    char *token = arena_alloc(&walk->phone.arena, TOKEN_TEXT_SIZE);
+    str_copy(said.number, sizeof said.number, walk->tickets[slip]);
+    ticket_sign(&said, &walk->home.world.kiosks[0].keys, token);
+    return token;
+}
+
+static const char *open_page(struct walk *walk, enum walk_surface surface, int slip,
+                             const char *suffix)
+{
+    struct phone *phone = &walk->phone;
+    const char *ticket = walk->tickets[slip];
+    struct job job;
+    phone->client++; /* One address would reach its limit. */
+    if (surface == ON_WEB) {
+        look(&walk->browser, FORMAT("/matter/%s%s", ticket, suffix));
+        CHECK_INT(walk->browser.status, SHOWN);
+        return arena_strdup(&phone->arena, walk->browser.html);
+    }
+    if (surface == ON_PHONE) {
+        phone_get(phone, FORMAT("/T/%s.%s", ticket, make_token(walk, slip)));
+        CHECK_INT(phone->status, SHOWN);
+    } else if (job_find_current(walk->hub, ticket, &phone->arena, &job)) {
+        phone_get(phone, FORMAT("%s%s", job_link_make_path(phone->host.keys, job.id, &phone->arena),
+                                suffix));
+    } else {
+        return "";
+    }
+    return phone->body;
+}
+
+const char *walk_read(struct walk *walk, enum walk_surface surface, int slip)
+{
+    assert(surface < ON_KIOSK);
+    if (walk->pages[slip][surface] == NULL) {
+        walk->pages[slip][surface] = open_page(walk, surface, slip, "");
+    }
+    return walk->pages[slip][surface];
+}
+
+struct ticket_view walk_read_slip(struct walk *walk, struct store *store, int slip)
+{
+    struct buf json = {0};
+    struct ticket_view view = {0};
+    const struct hub_keys *keys = store == walk->hub ? walk->phone.host.keys : NULL;
+    CHECK(query_ticket_opened_json(store, keys, walk->tickets[slip], &json, NULL) &&
+          ticket_view_parse(json.data, &walk->phone.arena, &view) == OK);
+    buf_fini(&json);
+    return view;
+}
+
+json_t *walk_read_matter(struct walk *walk, struct store *store, int slip)
+{
+    struct buf text = {0};
+    CHECK(matter_put(store, &walk->manager, walk->tickets[slip], &text));
+    json_t *matter = json_loadb(text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
+    CHECK(matter != NULL);
+    buf_fini(&text);
+    return matter;
+}
+
+static const char *make_new_text(struct walk *walk)
+{
+    return FORMAT("typed%lldhere", (long long)walk->steps);
+}
+
+/* ---- pages ---- */
+
+/* Returns NULL if the page lacks the field or that choice. */
+static const char *fill_field(struct walk *walk, const char *html, const char *name,
+                              const char *value)
+{
+    const char *mark = FORMAT("name=\"%s\" value=\"", name), *last = NULL;
+    if (value[0] == '#') {
+        return strstr(html, FORMAT("name=\"%s\"", name)) != NULL ? make_new_text(walk) : NULL;
+    }
+    if (value[0] != '*') {
+        value = value[0] == '@' ? walk->tickets[value[1] - '0'] : value;
+        return strstr(html, FORMAT("%s%s\"", mark, value)) != NULL ? value : NULL;
+    }
+    for (const char *at = strstr(html, mark); at != NULL; at = strstr(at + 1, mark)) {
+        last = at + strlen(mark);
+    }
+    return last != NULL ? FORMAT("%.*s", (int)strcspn(last, "\""), last) : NULL;
+}
+
+static const char *fill_form(struct walk *walk, const char *html, const char *fields)
+{
+    const char *all = "";
+    for (const char *at = fields; at != NULL && *at != '\0'; at += *at == '&') {
+        int len = (int)strcspn(at, "&"), name_len = (int)strcspn(at, "=");
+        const char *name = FORMAT("%.*s", name_len, at);
+        const char *value =
+            fill_field(walk, html, name, FORMAT("%.*s", len - name_len - 1, at + name_len + 1));
+        if (value == NULL) {
+            return NULL;
+        }
+        all = FORMAT("%s%s=%s&", all, name, value);
+        at += len;
+    }
+    return all;
+}
+
+static bool press_on_page(struct walk *walk, const struct walk_move *move, int slip)
+{
+    bool is_web = move->surface == ON_WEB;
+    const char *word = op_kind_word(move->kind), *mark = FORMAT("name=\"move\" value=\"%s\"", word);
+    const char *suffix =
+        FORMAT("%s%s", is_web ? "/" : "?do=", move->page != NULL ? move->page : word);
+    const char *html = walk_read(walk, move->surface, slip);
+    if (strstr(html,
+               FORMAT("%s%s\"", is_web ? FORMAT("/counter/matter/%s", walk->tickets[slip]) : "",
+                      suffix)) != NULL) {
+        html = open_page(walk, move->surface, slip, suffix);
+        if (strstr(html, text_get(LANG_ZH, MSG_REQUESTS_NOT_NOW)) != NULL) {
+            walk_fail(walk, slip, "a link leads to a move that is not possible", word);
+        }
+    }
+    const char *fields = strstr(html, mark) != NULL ? fill_form(walk, html, move->fields) : NULL;
+    if (fields == NULL) {
+        return false;
+    }
+    if (strstr(html, FORMAT("type=\"hidden\" %s", mark)) == NULL) {
+        fields = FORMAT("%smove=%s", fields, word);
+    }
+    if (is_web) {
+        free(walk->browser.html);
+        walk->browser.html = memcpy(xalloc(strlen(html) + 1), html, strlen(html) + 1);
+        submit(&walk->browser, mark, fields);
+    } else {
+        walk->phone.body = html;
+        phone_send(&walk->phone, phone_find_form(&walk->phone, mark), fields);
+    }
+    int status = is_web ? walk->browser.status : walk->phone.status;
+    if (status != REDIRECTED && status != SHOWN) {
+        walk_fail(walk, slip, "the form came back", FORMAT("status %d", status));
+    }
+    return true;
+}
+
+/* ---- the kiosk ---- */
+
+static const char *find_value(const struct walk_move *move, const char *start)
+{
+    const char *at = move->fields != NULL ? strstr(move->fields, start) : NULL;
+    return at != NULL ? at + strlen(start) : "";
+}
+
+static bool is_offered_to_staff(struct walk *walk, enum op_kind kind, int slip)
+{
+    json_t *matter = walk_read_matter(walk, walk->hub, slip),
+           *moves = json_object_get(matter, "moves");
+    bool is_offered = false;
+    for (size_t i = 0; i < json_array_size(moves); i++) {
+        is_offered |= str_equal(json_string_value(json_array_get(moves, i)), op_kind_word(kind));
+    }
+    json_decref(matter);
+    return is_offered;
+}
+
+static const char *read_told_word(struct walk *walk, struct store *store, int slip)
+{
+    json_t *matter = walk_read_matter(walk, store, slip);
+    struct request_status status = request_status_parse(matter);
+    json_decref(matter);
+    return request_told_word(&status);
+}
+
+/* The state that the kiosk shows before the hub has heard must be the one that the hub then gives.
+ */
+static void send_from_kiosk(struct walk *walk, struct intent *intent, int slip)
+{
+    struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
+    struct op_maker maker = {.store = kiosk->store,
+                             .env = &kiosk->env,
+                             .keys = &kiosk->keys,
+                             .cost = &contact_cost_least};
+    struct intent_answer answer;
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    if (answer.verdict.code != VERDICT_PROVISIONAL) {
+        walk_fail(walk, slip, "the kiosk refused an offered move",
+                  reason_word(answer.verdict.reason));
+    }
+    const char *foreseen = read_told_word(walk, kiosk->store, slip);
+    world_settle(&walk->home.world);
+    if (!str_equal(foreseen, read_told_word(walk, kiosk->store, slip))) {
+        walk_fail(walk, slip, "the offline kiosk foresaw another state", foreseen);
+    }
+}
+
+static bool press_as_staff(struct walk *walk, const struct walk_move *move, int slip)
+{
+    if (!is_offered_to_staff(walk, move->kind, slip)) {
+        return false;
+    }
+    struct intent *intent = arena_array(&walk->phone.arena, 1, sizeof *intent);
+    intent->kind = move->kind;
+    intent->is_signed = true;
+    intent->signer = walk->manager_keys;
+    str_copy(intent->work.ticket, sizeof intent->work.ticket, walk->tickets[slip]);
+    str_copy(intent->work.by, sizeof intent->work.by, walk->manager.id);
+    str_copy(intent->work.to, sizeof intent->work.to, find_value(move, "to="));
+    str_copy(intent->work.note, sizeof intent->work.note,
+             find_value(move, "note=")[0] != '\0' ? make_new_text(walk) : "");
+    send_from_kiosk(walk, intent, slip);
+    return true;
+}
+
+static bool press_as_resident(struct walk *walk, const struct walk_move *move, int slip)
+{
+    struct request_status status = walk_read_slip(walk, walk->hub, slip).status;
+    const char *rating = find_value(move, "rating=");
+    bool may_rate = request_offers(&status, status.passed == PASSED_FINISHED ? OP_CONFIRM : OP_RATE,
+                                   MOVER_VISITOR);
+    if (!request_offers(&status, move->kind, MOVER_VISITOR) || (rating[0] != '\0' && !may_rate)) {
+        return false;
+    }
+    struct intent *intent = arena_array(&walk->phone.arena, 1, sizeof *intent);
+    intent->kind = move->kind;
+    intent->move.rating = rating[0] != '\0' ? rating[0] - '0' : 0;
+    str_copy(intent->move.ticket, sizeof intent->move.ticket, walk->tickets[slip]);
+    str_copy(intent->move.token, sizeof intent->move.token, make_token(walk, slip));
+    send_from_kiosk(walk, intent, slip);
+    return true;
+}
+
+/* ---- any move ---- */
+
+static int count_in(const char *html, const char *text)
+{
+    int n = 0;
+    for (const char *at = strstr(html, text); at != NULL; at = strstr(at + 1, text)) {
+        n++;
+    }
+    return n;
+}
+
+static void check_accepted(struct walk *walk, int slip, int64_t last_op)
+{
+    int ops = 0;
+    struct query *row = db_query(
+        store_db(walk->hub),
+        "SELECT kind, code FROM op WHERE n > ?1 AND kind NOT IN('open', 'access')", "i", last_op);
+    for (; query_next(row); ops++) {
+        if (!str_equal(query_text(row, 1), "accepted")) {
+            walk_fail(walk, slip, "the hub refused an offered move", query_text(row, 0));
+        }
+    }
+    if (ops == 0) {
+        walk_fail(walk, slip, "an offered move did nothing", "no op");
+    }
+}
+
+bool walk_press(struct walk *walk, const struct walk_move *move, int slip)
+{
+    const char *before = walk->history;
+    bool has_text = move->fields != NULL && strchr(move->fields, '#') != NULL;
+    const char *kept = move->kept != NULL ? move->kept : has_text ? make_new_text(walk) : NULL;
+    int shown = move->kept != NULL ? count_in(walk_read(walk, move->reader, slip), kept) : 0;
+    int64_t last_op = world_int(walk->hub, "SELECT max(n) FROM op");
+    walk->history = FORMAT("%s%s%s:%d", before, before[0] != '\0' ? " " : "", move->name, slip);
+    bool is_pressed = move->press != NULL               ? move->press(walk, move, slip)
+                      : move->surface == ON_KIOSK       ? press_as_resident(walk, move, slip)
+                      : move->surface == ON_STAFF_KIOSK ? press_as_staff(walk, move, slip)
+                                                        : press_on_page(walk, move, slip);
+    if (!is_pressed) {
+        walk->history = before;
+        return false;
+    }
+    pass(&walk->home, 1000);
+    world_settle(&walk->home.world);
+    memset(walk->pages, 0, sizeof walk->pages);
+    walk->presses[move - walk->table->moves]++;
+    walk->steps++;
+    check_accepted(walk, slip, last_op);
+    if (kept != NULL && count_in(walk_read(walk, move->reader, slip), kept) <= shown) {
+        walk_fail(walk, slip, "the entry was not kept", move->name);
+    }
+    return true;
+}

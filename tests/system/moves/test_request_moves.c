@@ -1,0 +1,160 @@
+/* Two neighbours report the same fault. They, the manager and a repairer make pairs of moves. */
+#include <string.h>
+
+#include "base/str.h"
+#include "hub/web/requests/job_parts.h"
+#include "system/moves/walk.h"
+
+#define PARTNER(id)                                                                                \
+    ",[\"partner\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"The " id "\"}]"
+#define POOR .kept = "<b>不好</b>", .reader = ON_WEB
+
+static const char content[] = PARTNER("estate") PARTNER(
+    "plumber") ",[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"Leak\","
+               "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
+
+static const struct walk_move moves[] = {
+    {"withdraw", ON_PHONE, .kind = OP_WITHDRAW},
+    {"confirm", ON_PHONE, .kind = OP_CONFIRM},
+    {"confirm_rated", ON_PHONE, OP_CONFIRM, "rating=2", POOR},
+    {"rate", ON_PHONE, OP_RATE, "rating=2", POOR},
+    {"reopen", ON_PHONE, OP_REOPEN, "why=1", .kept = "问题还在", .reader = ON_WEB},
+    {"reopen_rated", ON_PHONE, OP_REOPEN, "why=1&rating=2", POOR},
+
+    {"kiosk_withdraw", ON_KIOSK, .kind = OP_WITHDRAW},
+    {"kiosk_confirm", ON_KIOSK, OP_CONFIRM, "rating=2", POOR},
+    {"kiosk_rate", ON_KIOSK, OP_RATE, "rating=2", POOR},
+    {"kiosk_reopen", ON_KIOSK, OP_REOPEN, "rating=2", POOR},
+
+    {"accept", ON_JOB_PAGE, OP_JOB_ACCEPT, .fields = "until=*"},
+    {"retime", ON_JOB_PAGE, OP_JOB_TIME, .fields = "until=*"},
+    {"decline", ON_JOB_PAGE, OP_JOB_DECLINE, "note=#", .reader = ON_WEB},
+    {"finish", ON_JOB_PAGE, OP_JOB_FINISH, .fields = "note=#"},
+
+    {"take", ON_WEB, .kind = OP_TAKE},
+    {"work", ON_WEB, .kind = OP_WORK},
+    {"done", ON_WEB, OP_DONE, .fields = "why=0&note=#"},
+    {"refuse", ON_WEB, OP_REFUSE, .fields = "why=0&note=#"},
+    {"refer", ON_WEB, OP_REFUSE, "why=0&note=#", .page = "refer"},
+    {"redo", ON_WEB, OP_REDO, .fields = "why=0&note=#"},
+    {"delay", ON_WEB, OP_DELAY, .fields = "number=*&why=0&note=#"},
+    {"visit", ON_WEB, OP_AGREE, "day=*&time=*&text=#", .reader = ON_WEB},
+    {"transfer", ON_WEB, OP_TRANSFER, .fields = "to=zhao&why=0&note=#"},
+    {"merge", ON_WEB, OP_MERGE, .fields = "result=@0"},
+    {"reclassify", ON_WEB, OP_RECLASSIFY, .fields = "result=*"},
+    {"reply", ON_WEB, OP_REPLY, .fields = "text=#"},
+    {"note", ON_WEB, OP_REQUEST_NOTE, "text=#", .reader = ON_WEB},
+    {"ring", ON_WEB, .kind = OP_FOLLOW_UP},
+    {"call_back", ON_WEB, OP_CALL_BACK, "result=reached&text=#", .reader = ON_WEB},
+    {"job", ON_WEB, OP_TRANSFER, "to=" REQUEST_TO_PARTY "estate&words=#", .reader = ON_JOB_PAGE},
+    {"other_job", ON_WEB, OP_TRANSFER, "to=" REQUEST_TO_PARTY "plumber&text=#", .reader = ON_WEB},
+    {"show", ON_WEB, OP_JOB_SHOW, "words=#", .reader = ON_WEB},
+    {"remind", ON_WEB, .kind = OP_JOB_REMIND},
+    {"recall", ON_WEB, .kind = OP_JOB_RECALL},
+    {"enter_accept", ON_WEB, OP_JOB_ACCEPT, .fields = "until=*"},
+    {"enter_time", ON_WEB, OP_JOB_TIME, .fields = "until=*"},
+    {"enter_decline", ON_WEB, OP_JOB_DECLINE, "note=#", .reader = ON_WEB},
+    {"enter_finish", ON_WEB, OP_JOB_FINISH, .fields = "note=#"},
+
+    {"kiosk_take", ON_STAFF_KIOSK, .kind = OP_TAKE},
+    {"kiosk_done", ON_STAFF_KIOSK, OP_DONE, .fields = "note=#"},
+    {"kiosk_refuse", ON_STAFF_KIOSK, OP_REFUSE, .fields = "note=#"},
+    {"kiosk_redo", ON_STAFF_KIOSK, OP_REDO, .fields = "note=#"},
+    {"kiosk_transfer", ON_STAFF_KIOSK, OP_TRANSFER, .fields = "note=#&to=zhao"},
+    {0},
+};
+
+static const char *const starts[] = {
+    "",
+    "take visit",
+    "job",
+    "merge:1 take",
+    "merge:1 job accept",
+    "merge:1 job accept finish",
+    "merge:1 take done",
+    "merge:1 refer",
+    "job accept finish confirm",
+    "take done confirm_rated",
+    NULL,
+};
+
+static void begin(struct walk *walk)
+{
+    walk_file(walk, "hazard", "");
+    walk_file(walk, "hazard", "");
+}
+
+/* The words are worked out from the job and the op, which the pages do not read for them. Only the
+ * resident whose request has the job is asked whether it is mended. */
+static void check_words(struct walk *walk, int slip)
+{
+    static const struct {
+        const char *facts, *resident, *staff;
+    } words[] = {
+        {"filed", "等待接单", "待接单"},
+        {"taken", "已接单", "已接单"},
+        {"working", "正在办", "办理中"},
+        {"done", "办好了，等您确认", "等居民确认"},
+        {"confirmed", "已确认", "居民已确认"},
+        {"refused", "没能办", "办不了"},
+        {"referred", "不归驿站办", "不归驿站办"},
+        {"withdrawn", "已撤回", "已撤回"},
+        {"passed", "已转给外单位", "等对方接单"},
+        {"accepted", "外单位在办", "外单位在办"},
+        {"finished", "请您看看办好没有", "等核实"},
+    };
+    struct arena *arena = &walk->phone.arena;
+    struct query *row = db_query(
+        store_db(walk->hub),
+        "SELECT r.state, coalesce((SELECT CASE WHEN j.state = 'finished' AND j.ticket <> r.ticket"
+        " THEN 'accepted' ELSE j.state END FROM job j WHERE j.ticket = " MERGED_LEAD
+        " AND r.state <> 'withdrawn' AND j.state IN('passed', 'accepted', 'finished')),"
+        " (SELECT CASE WHEN o.body ->> 'referred' IS NOT NULL THEN 'referred' END FROM op o"
+        " WHERE r.state = 'refused' AND o.kind = 'refuse' AND o.ticket IN (" REQUEST_GROUP_TICKETS
+        ") ORDER BY o.n DESC LIMIT 1), r.state) FROM request r WHERE r.ticket = ?1",
+        "s", walk->tickets[slip]);
+    const char *facts = query_next(row) ? arena_strdup(arena, query_text(row, 1)) : "";
+    bool is_untaken = str_equal(query_text(row, 0), "filed"), is_told = false;
+    query_end(row);
+    const char *tag = strstr(walk_read(walk, ON_WEB, slip), "class=\"tag state");
+    for (size_t i = 0; tag != NULL && i < sizeof words / sizeof words[0]; i++) {
+        is_told |= str_equal(words[i].facts, facts) &&
+                   strstr(walk_read(walk, ON_PHONE, slip),
+                          arena_printf(arena, "<h1>%s<", words[i].resident)) != NULL &&
+                   str_starts(tag + strcspn(tag, ">") + 1, words[is_untaken ? 0 : i].staff);
+    }
+    if (!is_told) {
+        walk_fail(walk, slip, "the words do not suit the facts", facts);
+    }
+}
+
+static void compare(struct walk *walk, int slip)
+{
+    static const struct {
+        const char *fault, *sql;
+    } rules[] = {
+#define WHERE(fault)                                                                               \
+    "SELECT 1 FROM request r JOIN request l ON l.ticket = " MERGED_LEAD                            \
+    " WHERE r.ticket = ?1 AND " fault
+        {"a duplicate differs from its lead",
+         WHERE(
+             "r.state <> 'withdrawn' AND (r.kind <> l.kind OR r.owner <> l.owner OR r.due_at <> l.due_at OR replace(r.state, 'confirmed', 'done') <> replace(l.state, 'confirmed', 'done'))")},
+        {"a closed request has a visit or a party",
+         WHERE("r.closed_at IS NOT NULL AND (r.agreed_at <> 0 OR r.passed <> '')")},
+        {"an open request has a rating", WHERE("r.closed_at IS NULL AND r.rating IS NOT NULL")},
+    };
+    check_words(walk, slip);
+    for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
+        if (db_int(store_db(walk->hub), 0, rules[i].sql, "s", walk->tickets[slip]) != 0) {
+            walk_fail(walk, slip, "the hub's rows", rules[i].fault);
+        }
+    }
+}
+
+int main(int argc, char **argv)
+{
+    /* Photos and consents do not move a request, and have tests of their own. */
+    static const struct walk_table table = {content, moves,  starts, " visitor_photo consent ",
+                                            begin,   compare};
+    return walk_main(&table, argc, argv);
+}

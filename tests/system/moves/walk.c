@@ -1,0 +1,234 @@
+#include "system/moves/walk.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "service/public/switch.h"
+#include "support/check.h"
+
+void walk_fail(struct walk *walk, int slip, const char *what, const char *detail)
+{
+    check_fail("%s: %s, on slip %d after \"%s\"", what, detail, slip, walk->history);
+}
+
+void walk_file(struct walk *walk, const char *kind, const char *posting)
+{
+    struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
+    struct op_maker maker = {.store = kiosk->store,
+                             .env = &kiosk->env,
+                             .keys = &kiosk->keys,
+                             .cost = &contact_cost_least};
+    struct intent *intent = arena_array(&walk->phone.arena, 1, sizeof *intent);
+    struct intent_answer answer;
+    assert(walk->slips < WALK_SLIPS_MAX);
+    intent->kind = OP_FILE;
+    str_copy(intent->file.request, sizeof intent->file.request, kind);
+    str_copy(intent->file.urgency, sizeof intent->file.urgency, "urgent");
+    str_copy(intent->file.posting, sizeof intent->file.posting, posting);
+    str_copy(intent->person.phone, sizeof intent->person.phone,
+             arena_printf(&walk->phone.arena, "1380000567%d", walk->slips));
+    str_copy(intent->person.json, sizeof intent->person.json,
+             arena_printf(&walk->phone.arena, "{\"name\":\"张\",\"phone\":\"%s\"}",
+                          intent->person.phone));
+    intent->person.erase_days = 30;
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    str_copy(walk->tickets[walk->slips++], TICKET_SIZE, answer.ticket);
+    world_settle(&walk->home.world);
+}
+
+static void open_world(struct walk *walk)
+{
+    char badge[BADGE_CODE_SIZE];
+    struct test_hub *hub = &walk->home.world.hub;
+    start(&walk->home);
+    walk->hub = hub->store;
+    fixture_publish_changed(walk->hub, 2, NULL, NULL, walk->table->content);
+    hire(&walk->home, "zhao", MEMBER_OFFICER, badge);
+    hire(&walk->home, "wang", MEMBER_HEAD, badge);
+    CHECK(member_find(walk->hub, "wang", &walk->manager));
+    CHECK_INT(member_unlock(&walk->manager, badge, pin, &contact_cost_least, &walk->manager_keys),
+              OK);
+    CHECK_INT(public_switch_set(walk->hub, true), OK);
+    world_settle(&walk->home.world);
+    walk->browser = (struct browser){.home = &walk->home};
+    sign_in(&walk->browser, badge, pin);
+    phone_open(&walk->phone, walk->hub, &hub->env, &hub->keys);
+}
+
+/* Stopping checks that a replay of the ops gives the same tables. */
+static void close_world(struct walk *walk)
+{
+    phone_close(&walk->phone);
+    close_browser(&walk->browser);
+    stop(&walk->home);
+}
+
+static int count_moves(const struct walk *walk)
+{
+    int n = 0;
+    while (walk->table->moves[n].name != NULL) {
+        n++;
+    }
+    assert(n > 0 && n <= WALK_MOVES_MAX);
+    return n;
+}
+
+/* A step is a move on a slip, as one number. */
+static bool take_step(struct walk *walk, int step)
+{
+    int slip = step % WALK_SLIPS_MAX;
+    return slip < walk->slips && walk_press(walk, &walk->table->moves[step / WALK_SLIPS_MAX], slip);
+}
+
+static void begin(struct walk *walk, const char *history)
+{
+    arena_fini(&walk->phone.arena);
+    walk->phone.arena = (struct arena){0};
+    memset(walk->pages, 0, sizeof walk->pages);
+    walk->history = "";
+    walk->slips = 0;
+    walk->table->begin(walk);
+    for (const char *at = history; *at != '\0'; at += strspn(at, " ")) {
+        size_t len = strcspn(at, ": ");
+        const char *name = arena_strndup(&walk->phone.arena, at, len);
+        int slip = at[len] == ':' ? at[len + 1] - '0' : 0;
+        const struct walk_move *move = walk->table->moves;
+        while (move->name != NULL && !str_equal(move->name, name)) {
+            move++;
+        }
+        if (move->name == NULL || slip < 0 || slip >= walk->slips ||
+            !walk_press(walk, move, slip)) {
+            walk_fail(walk, slip, "a move of the start is not offered", name);
+        }
+        at += strcspn(at, " ");
+    }
+}
+
+/* Both steps were just taken for the first time. */
+static void repeat_pair(struct walk *walk, int first, int second)
+{
+    walk_compare(walk);
+    bool is_first_repeated = take_step(walk, first);
+    if (take_step(walk, second) || is_first_repeated) {
+        walk_compare(walk);
+    }
+    walk->pairs++;
+}
+
+static void walk_all(struct walk *walk, const char *from)
+{
+    int steps = count_moves(walk) * WALK_SLIPS_MAX;
+    for (int first = 0; first < steps; first++) {
+        open_world(walk);
+        begin(walk, from);
+        while (first < steps && !take_step(walk, first)) {
+            first++;
+        }
+        walk_compare(walk);
+        for (int second = 0; first < steps && second < steps; second++) {
+            if (take_step(walk, second)) {
+                repeat_pair(walk, first, second);
+                begin(walk, from);
+                CHECK(take_step(walk, first));
+            }
+        }
+        close_world(walk);
+    }
+}
+
+/* Takes a step of the offered move that was pressed least. Returns -1 if none is offered. */
+static int take_rarest_step(struct walk *walk)
+{
+    int moves = count_moves(walk);
+    for (int64_t presses = 0; presses <= walk->steps; presses++) {
+        for (int i = 0; i < moves * walk->slips; i++) {
+            int move = i / walk->slips;
+            int step = move * WALK_SLIPS_MAX + (int)((i + walk->pairs) % walk->slips);
+            if (walk->presses[move] == presses && take_step(walk, step)) {
+                return step;
+            }
+        }
+    }
+    return -1;
+}
+
+static void walk_sample(struct walk *walk)
+{
+    enum { PAIRS_LEAST = 2 };
+    open_world(walk);
+    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+        bool was_new = true;
+        for (int i = 0; i < PAIRS_LEAST || was_new; i++) {
+            begin(walk, *from);
+            if (i == 0) {
+                walk_compare(walk);
+            }
+            int first = take_rarest_step(walk);
+            was_new = first >= 0 && walk->presses[first / WALK_SLIPS_MAX] == 1;
+            walk_compare(walk);
+            int second = take_rarest_step(walk);
+            if (first >= 0 && second >= 0) {
+                repeat_pair(walk, first, second);
+            }
+        }
+    }
+    close_world(walk);
+    for (int i = 0; i < count_moves(walk); i++) {
+        if (walk->presses[i] == 0) {
+            check_fail("the sample never pressed %s", walk->table->moves[i].name);
+        }
+    }
+}
+
+static void walk_randomly(struct walk *walk, uint64_t seed)
+{
+    enum { HISTORIES = 4, LENGTH = 10, TRIES = 2000 };
+    uint64_t steps = (uint64_t)count_moves(walk) * WALK_SLIPS_MAX;
+    for (const char *const *from = walk->table->starts; *from != NULL; from++) {
+        open_world(walk);
+        for (int i = 0; i < HISTORIES; i++) {
+            begin(walk, *from);
+            for (int taken = 0, tries = 0; taken < LENGTH && tries < TRIES; tries++) {
+                seed = seed * UINT64_C(6364136223846793005) + 1;
+                if (take_step(walk, (int)((seed >> 33) % steps))) {
+                    walk_compare(walk);
+                    taken++;
+                }
+            }
+        }
+        close_world(walk);
+    }
+}
+
+int walk_main(const struct walk_table *table, int argc, char **argv)
+{
+    struct walk *walk = xalloc(sizeof *walk);
+    walk->table = table;
+    int64_t seed = 0;
+    if (argc < 2) {
+        walk_sample(walk);
+    } else if (str_to_int(argv[1], 0, INT64_MAX, &seed)) {
+        walk_randomly(walk, (uint64_t)seed);
+    } else if (str_equal(argv[1], "all")) {
+        int64_t only = -1;
+        CHECK(argc == 2 || str_to_int(argv[2], 0, INT32_MAX, &only));
+        for (int i = 0; table->starts[i] != NULL; i++) {
+            if (argc == 2 || i == only) {
+                walk_all(walk, table->starts[i]);
+            }
+        }
+        CHECK(walk->pairs > 0);
+    } else {
+        open_world(walk);
+        begin(walk, argv[1]);
+        walk_compare(walk);
+        printf("%s\n%s\n", walk_read(walk, ON_PHONE, 0), walk_read(walk, ON_WEB, 0));
+        close_world(walk);
+    }
+    printf("%lld pairs, %lld moves\n", (long long)walk->pairs, (long long)walk->steps);
+    free(walk);
+    return check_done();
+}
