@@ -95,9 +95,32 @@ static json_t *make_check_ins(struct store *store, const char *station)
     return all;
 }
 
+/* Lists the amenities whose report was closed without a repair. They have no ticket to join. */
+static json_t *make_unmended(struct store *store, const char *station)
+{
+    json_t *all = json_object();
+    struct query *query = db_query(
+        store->db,
+        "SELECT s.spot FROM kiosk k CROSS JOIN request q ON q.kiosk = k.id"
+        " CROSS JOIN sighting s ON s.ticket = q.ticket"
+        " WHERE k.station = ?1 AND q.state = 'refused' AND s.spot LIKE ?2 || '%'"
+        " AND NOT EXISTS (SELECT 1 FROM amenity_word w WHERE w.station = ?1"
+        "  AND ?2 || w.amenity = s.spot AND w.how = 'mended' AND (w.at, w.op) > (s.at, s.op))"
+        " AND NOT EXISTS (SELECT 1 FROM request r CROSS JOIN sighting d ON d.op = r.op"
+        "  WHERE r.closed_at >= s.at AND " REQUEST_IS_COMPLETED
+        "  AND d.station = ?1 AND d.spot = s.spot) ORDER BY s.at, s.op",
+        "ss", station, AMENITY_SPOT);
+    while (query_next(query)) {
+        json_object_set_new(all, query_text(query, 0) + strlen(AMENITY_SPOT),
+                            json_pack("{s:s, s:i}", "ticket", "", "is_broken", 1));
+    }
+    query_end(query);
+    return all;
+}
+
 static json_t *make_board(struct store *store, const char *station)
 {
-    json_t *full = json_object(), *filed = json_object();
+    json_t *full = json_object(), *filed = make_unmended(store, station);
     struct query *query =
         db_query(store->db,
                  "SELECT amenity, CASE how WHEN 'full' THEN at ELSE 0 END FROM amenity_word"
@@ -116,9 +139,12 @@ static json_t *make_board(struct store *store, const char *station)
         " AND s.station = ?1 AND s.spot LIKE ?2 || '%' ORDER BY s.at, s.op",
         "ss", station, AMENITY_SPOT);
     while (query_next(query)) {
-        json_object_set_new(filed, query_text(query, 0) + strlen(AMENITY_SPOT),
-                            json_pack("{s:s, s:i}", "ticket", query_text(query, 1), "is_broken",
-                                      (int)query_int(query, 2)));
+        const char *id = query_text(query, 0) + strlen(AMENITY_SPOT);
+        bool is_broken =
+            query_int(query, 2) != 0 || row_int(json_object_get(filed, id), "is_broken") != 0;
+        json_object_set_new(
+            filed, id,
+            json_pack("{s:s, s:i}", "ticket", query_text(query, 1), "is_broken", (int)is_broken));
     }
     query_end(query);
     return json_pack("{s:o, s:o, s:o}", "check_ins", make_check_ins(store, station), "full", full,

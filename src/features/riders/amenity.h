@@ -1,6 +1,7 @@
 /* How a station's amenities are (features/riders/rules_amenity.h). Anybody says “full”, “free” or
  * “mended”, by an op of its own. “Broken” is a request like any other, whose spot is the amenity:
- * it counts until staff have settled it or somebody says “mended”, which staff read in its history.
+ * it counts until a report about it is done or somebody says “mended”, which staff read in its
+ * history. A report that is withdrawn no longer counts, but one that is refused or referred does.
  */
 #ifndef FEATURES_RIDERS_AMENITY_H
 #define FEATURES_RIDERS_AMENITY_H

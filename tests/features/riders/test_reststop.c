@@ -224,6 +224,36 @@ static void test_amenity(struct world *world)
     CHECK(!seats(world, 1).is_broken);
 }
 
+static bool is_broken_after(struct world *world, enum op_kind kind, uint32_t number,
+                            const char *more)
+{
+    world->clock.wall += MINUTE_S;
+    if (kind == OP_DONE) {
+        about(world, -1, OP_TAKE, number, BY);
+    }
+    about(world, kind == OP_FILE || kind == OP_CONDITION ? 0 : -1, kind, number, more);
+    world_settle(world);
+    return seats(world, 1).is_broken;
+}
+
+static void test_broken_until_somebody_says_it_works(struct world *world)
+{
+    static const char report[] = HAZARD ",\"spot\":\"amenity/seats\"";
+    CHECK(is_broken_after(world, OP_FILE, 1, report));
+    CHECK(is_broken_after(world, OP_REFUSE, 1, BY ",\"referred\":1"));
+    CHECK(is_broken_after(world, OP_FILE, 2, HAZARD ",\"spot\":\"amenity/water\""));
+    CHECK(is_broken_after(world, OP_DONE, 2, BY));
+    CHECK(is_broken_after(world, OP_CONDITION, 0, ",\"amenity\":\"water\",\"how\":\"mended\""));
+    CHECK(!is_broken_after(world, OP_CONDITION, 0, ",\"amenity\":\"seats\",\"how\":\"mended\""));
+    /* The repair also ends a second report that was refused, but not a later one. */
+    CHECK(is_broken_after(world, OP_FILE, 3, report));
+    CHECK(is_broken_after(world, OP_FILE, 4, report));
+    CHECK(is_broken_after(world, OP_REFUSE, 4, BY));
+    CHECK(!is_broken_after(world, OP_DONE, 3, BY));
+    CHECK(is_broken_after(world, OP_FILE, 5, report));
+    CHECK(is_broken_after(world, OP_REFUSE, 5, BY));
+}
+
 static void test_sighting(struct world *world)
 {
     struct arena arena = {0};
@@ -305,10 +335,15 @@ static void test_concerns(struct world *world)
 
 int main(void)
 {
-    void (*const tests[])(struct world *) = {test_quota,          test_number_stays_with_its_card,
-                                             test_asked_too_late, test_given_without_a_line,
-                                             test_loans,          test_amenity,
-                                             test_sighting,       test_concerns};
+    void (*const tests[])(struct world *) = {test_quota,
+                                             test_number_stays_with_its_card,
+                                             test_asked_too_late,
+                                             test_given_without_a_line,
+                                             test_loans,
+                                             test_amenity,
+                                             test_sighting,
+                                             test_concerns,
+                                             test_broken_until_somebody_says_it_works};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct world world;
         world_start_with(&world, 2, content);

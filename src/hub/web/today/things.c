@@ -26,9 +26,14 @@ static void put_amenities(struct html *html, const struct catalogue *catalogue, 
         const char *name = text_in(amenity->name, html->lang);
         if (news[i].state.is_broken) {
             enum msg state = news[i].state.is_out ? MSG_WEB_THING_OUT : MSG_WEB_THING_REPORTED;
-            put_row(
-                html, amenity->icon, name,
-                html_format(html, "<span class=\"tag yellow\">%s</span>", html_say(html, state)));
+            bool is_closed = !news[i].state.is_out && news[i].ticket[0] == '\0';
+            html_write(
+                html,
+                "<li>%s<span class=\"grow\">%s%s</span><span class=\"tag yellow\">%s</span></li>\n",
+                markup_icon(html, amenity->icon), name,
+                html_some(html, "<small>%s</small>",
+                          is_closed ? html_say(html, MSG_WEB_THING_UNMENDED) : NULL),
+                html_say(html, state));
         } else if (catalogue_is_for(amenity->station, station)) {
             icon = n == 0 ? amenity->icon : icon;
             working[n++] = name;

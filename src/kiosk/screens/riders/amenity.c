@@ -120,6 +120,9 @@ static void put_news(const struct canvas *canvas, struct column *column,
     } else if (news->is_untold) {
         column_banner(column, &(struct banner){TONE_YELLOW, "wifioff", T(canvas, MSG_RESULT_UNTOLD),
                                                desk_phone(app).number});
+    } else if (news->state.is_broken && news->ticket[0] == '\0') {
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "wrench", T(canvas, MSG_AMENITY_UNMENDED), NULL});
     } else if (news->state.is_broken) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "wrench",
@@ -146,7 +149,7 @@ static void put_says(const struct canvas *canvas, struct column *column,
 {
     const struct app *app = canvas->app;
     const struct amenity_state *state = &news_of(app, amenity)->state;
-    struct row rows[2];
+    struct row rows[3];
     size_t n = 0;
     if (amenity->use.places > 0) {
         rows[n++] =
@@ -154,7 +157,12 @@ static void put_says(const struct canvas *canvas, struct column *column,
     }
     if (state->is_broken) {
         rows[n++] = say_row(canvas, "mended", "check");
-    } else if (catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
+    }
+    /* Another one of several may break after the first one's report was closed. */
+    const struct amenity_news *news = news_of(app, amenity);
+    bool may_report = !state->is_broken ||
+                      (amenity->use.places > 1 && news->ticket[0] == '\0' && !news->is_untold);
+    if (may_report && catalogue_find_repair(app->setup.catalogue, app->setup.station)) {
         rows[n++] = say_row(canvas, "broken", "wrench");
     }
     if (n > 0 && !state->is_out && app_can_send(app, OP_CONDITION)) {
