@@ -309,6 +309,7 @@ void lookup_number(struct app *app, const char *number, const char *token, struc
     lookup->record_at_ms = lookup->dates_n = 0;
     lookup->shown = SHOWN_NOT_NOW;
     lookup->is_recorded = false;
+    lookup_guess_home(app);
     open_ticket(app, lookup->slip, lookup->slip_token, effects);
 }
 
@@ -577,6 +578,7 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         ticket_answered(lookup, app->setup.now, answer);
         promise_check_ticket(app, &lookup->ticket);
         if (json_is_object(json_object_get(answer, "ticket"))) {
+            lookup_take_home(app, json_object_get(answer, "station"));
             lookup_take_party(app, answer);
             lookup_restrict(app, answer);
         }

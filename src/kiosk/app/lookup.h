@@ -91,6 +91,20 @@ struct lookup_ticket {
     int64_t events_more; /* earlier ones */
 };
 
+struct lookup_words {
+    char zh[2 * LOOKUP_TITLE_SIZE], en[2 * LOOKUP_TITLE_SIZE];
+};
+
+/* The ticket's own station. A kiosk has no content of other stations, so the texts are empty until
+ * the hub has answered. */
+struct lookup_home {
+    bool is_elsewhere;
+    struct lookup_words name, address, where, bring, cost;
+    char phone[LOOKUP_TITLE_SIZE], phone_now[LOOKUP_TITLE_SIZE], text_phone[LOOKUP_TITLE_SIZE];
+    bool is_unanswered; /* Nobody answers its phone before `staffed_at`. */
+    instant staffed_at;
+};
+
 /* What a phone number shows: kind and date. */
 struct lookup_found {
     enum ticket_kind kind;
@@ -148,6 +162,7 @@ struct lookup {
     bool is_short_unknown;    /* the short one that was typed last led nowhere */
     char phone[PHONE_SIZE];   /* as typed so far */
     struct lookup_ticket ticket;
+    struct lookup_home home;
     /* What was scanned or typed; `ticket` is that, or another of its dates. */
     char slip[TICKET_SIZE], slip_token[TOKEN_TEXT_SIZE];
     struct slip_date dates[BOOKING_DATES_MAX];
@@ -181,6 +196,12 @@ void lookup_take_party(struct app *app, const struct json_t *answer);
 void lookup_take_advice(struct lookup *lookup, const struct json_t *answer);
 /* Takes the hub's answer about a phone number. False: it has no list. */
 bool lookup_take_found(struct lookup *lookup, const struct json_t *answer);
+
+/* lookup_home.c */
+/* Takes the station of the kiosk that issued the slip for the ticket's. */
+void lookup_guess_home(struct app *app);
+/* Takes the member `station` of the hub's answer, which an older hub leaves out. */
+void lookup_take_home(struct app *app, const struct json_t *station);
 
 /* lookup_bare.c */
 /* Whether the ticket that is looked at was found by the code on its slip. */

@@ -5,6 +5,7 @@
 #include "core/i18n/opening_words.h"
 #include "features/escalation/promise.h"
 #include "features/escalation/reach.h"
+#include "kiosk/app/screen.h"
 
 void promise_load(struct app *app)
 {
@@ -42,7 +43,10 @@ const char *promise_say(const struct app *app, struct arena *arena, const char *
 {
     const struct station *station =
         catalogue_find_station(app->setup.catalogue, app->setup.station);
-    return opening_say_promise(arena, station != NULL ? station->week : NULL, promise);
+    bool is_elsewhere =
+        app_location(app)->screen == SCREEN_TICKET && app->visit.lookup.home.is_elsewhere;
+    return opening_say_promise(arena, station != NULL && !is_elsewhere ? station->week : NULL,
+                               promise);
 }
 
 static bool is_unreached(const struct app *app, const struct untaken_request *request)

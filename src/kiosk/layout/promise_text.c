@@ -74,12 +74,8 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
 }
 
 /* A slip is read on later days too, so this names the date. */
-static const char *say_return(const struct canvas *canvas)
+static const char *say_return(const struct canvas *canvas, instant at)
 {
-    const struct app *app = canvas->app;
-    const struct station *station =
-        catalogue_find_station(app->setup.catalogue, app->setup.station);
-    instant at = staffing_find(app->setup.catalogue, station, app->setup.now).changes_at;
     return at == 0
                ? T(canvas, MSG_HOURS_NEVER_STAFFED)
                : TF(canvas, MSG_HOURS_BACK_AT,
@@ -89,17 +85,30 @@ static const char *say_return(const struct canvas *canvas)
 
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached)
 {
-    if (desk_phone(canvas->app).is_unanswered) {
+    const struct app *app = canvas->app;
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    struct desk_phone phone = desk_phone(app);
+    instant at = phone.is_unanswered
+                     ? staffing_find(app->setup.catalogue, station, app->setup.now).changes_at
+                     : 0;
+    return promise_text_figure_of(canvas, is_unreached, phone, at);
+}
+
+struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unreached,
+                                      struct desk_phone phone, instant staffed_at)
+{
+    if (phone.is_unanswered) {
         return (struct readout){.icon = "clock",
                                 .label =
                                     T(canvas, is_unreached ? MSG_HOURS_UNTOLD : MSG_HOURS_UNSENT),
-                                .value = say_return(canvas),
+                                .value = say_return(canvas, staffed_at),
                                 .type = TYPE_TITLE};
     }
     return (struct readout){.icon = "phone",
                             .label =
                                 T(canvas, is_unreached ? MSG_RESULT_UNREACHED : MSG_RESULT_UNTOLD),
-                            .value = desk_phone(canvas->app).number,
+                            .value = phone.number,
                             .type = TYPE_TITLE};
 }
 

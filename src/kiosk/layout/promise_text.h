@@ -13,6 +13,9 @@ const char *promise_text_line(const struct canvas *canvas, const struct request_
 /* For a request that was sent: that staff do not know of it, and the phone number to ring.
  * is_unreached tells a request that the hub has from one that has not left the kiosk. */
 struct readout promise_text_figure(const struct canvas *canvas, bool is_unreached);
+/* The same for a station with this phone, which is next staffed at this time. */
+struct readout promise_text_figure_of(const struct canvas *canvas, bool is_unreached,
+                                      struct desk_phone phone, instant staffed_at);
 
 /* The numbers to call during an alarm. The duty phone is among them only while it is answered. */
 const char *promise_text_numbers(const struct canvas *canvas, bool is_spoken);

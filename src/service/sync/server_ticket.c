@@ -3,6 +3,9 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/staffing.h"
+#include "core/content/catalogue/timetable.h"
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
@@ -95,14 +98,67 @@ static void put_without_password(const struct handling *h, const char *ticket, s
     json_decref(object);
 }
 
-/* A kiosk cannot judge this for a request that came from a phone or from another station. */
-static void put_unreached(struct handling *h, const char *number, struct buf *out)
+static void put_words(struct buf *out, const char *name, struct text words)
+{
+    if (!text_is_empty(words)) {
+        buf_printf(out, ",\"%s\":{\"zh\":", name);
+        buf_put_json(out, words.zh);
+        put_text(out, "en", text_in(words, LANG_EN));
+        buf_putc(out, '}');
+    }
+}
+
+/* The facts of a confidential programme would tell what it is. */
+static void put_facts(const struct catalogue *catalogue, const struct ticket_view *view,
+                      struct buf *out)
+{
+    const struct request_kind *kind = catalogue_find_request(catalogue, view->programme);
+    const struct series *series = catalogue_find_bookable(catalogue, view->programme);
+    struct facts facts;
+    if (view->is_request && kind != NULL && !request_is_discreet(catalogue, kind)) {
+        facts = kind->facts;
+    } else if (!view->is_request && series != NULL && !series->is_confidential) {
+        facts = timetable_series_of(catalogue, series, view->session)->facts;
+        facts.where = catalogue_session_where(catalogue, series, view->session);
+    } else {
+        return;
+    }
+    put_words(out, "where", facts.where);
+    put_words(out, "bring", facts.bring);
+    put_words(out, "cost", facts.cost);
+}
+
+/* A kiosk has no content of other stations. Nor can it judge whether staff know of a request that
+ * came from there or from a phone. */
+static void put_station(struct handling *h, const char *number, bool shows_details, struct buf *out)
 {
     struct public_ticket ticket;
     public_ticket_find(h->server->store, h->arena, number, "", now_of(h), &ticket);
-    if (ticket.phone_to_call != NULL) {
+    const struct catalogue *catalogue = store_catalogue(h->server->store);
+    const struct station *station = ticket.station;
+    if (ticket.view.is_request && ticket.phone_to_call != NULL) {
         buf_puts(out, ",\"unreached\":true");
     }
+    if (station == NULL) {
+        return;
+    }
+    buf_printf(out, ",\"station\":{\"id\":\"%s\"", station->id);
+    if (!str_equal(station->id, h->session->station)) {
+        struct desk_phone phone = staffing_find_phone(catalogue, station, now_of(h));
+        put_words(out, "name", station->name);
+        put_words(out, "address", station->address);
+        put_text(out, "phone", station->phone);
+        put_text(out, "phone_now", phone.number);
+        put_text(out, "text_phone", station->text_phone);
+        if (phone.is_unanswered) {
+            put_int(out, "is_unanswered", 1);
+            put_int(out, "staffed_at", staffing_find(catalogue, station, now_of(h)).changes_at);
+        }
+        if (shows_details) {
+            put_facts(catalogue, &ticket.view, out);
+        }
+    }
+    buf_putc(out, '}');
 }
 
 static void put_ticket(struct handling *h, const char *number, bool has_code,
@@ -130,9 +186,7 @@ static void put_ticket(struct handling *h, const char *number, bool has_code,
     }
     buf_printf(out, ",\"details\":%s,\"may_move\":%s", rights.shows_details ? "true" : "false",
                rights.may_move ? "true" : "false");
-    if (view.is_request) {
-        put_unreached(h, number, out);
-    }
+    put_station(h, number, rights.shows_details, out);
     if (has_code && view.is_request) {
         buf_puts(out, ",\"shown\":");
         if (!query_asked_json(store, store_catalogue(store), number, out)) {

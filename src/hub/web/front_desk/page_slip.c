@@ -18,6 +18,7 @@
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
 #include "service/public/switch.h"
+#include "service/public/ticket.h"
 #include "service/staff_api/token.h"
 
 /* `hint` may be NULL. */
@@ -59,13 +60,12 @@ static void put_when(struct html *html, const json_t *guest, const json_t *matte
     }
 }
 
-static void put_station(struct html *html, const struct member *member)
+static void put_station(struct html *html, const char *number)
 {
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    const struct station *station =
-        catalogue != NULL ? catalogue_find_station(catalogue, member->station) : NULL;
-    if (station != NULL) {
-        html_write(html, "<p>%s</p>\n", station->name);
+    struct public_ticket ticket;
+    public_ticket_find(html->store, html->arena, number, "", html->now, &ticket);
+    if (ticket.station != NULL) {
+        html_write(html, "<p>%s</p>\n", ticket.station->name);
     }
 }
 
@@ -103,15 +103,15 @@ static struct request_status read_status(const struct html *html, const json_t *
 }
 
 /* What comes out of the printer, and nothing else of the page does. */
-static void put_slip(struct html *html, const struct member *member, const json_t *guest,
-                     const json_t *matter, const json_t *slip)
+static void put_slip(struct html *html, const json_t *guest, const json_t *matter,
+                     const json_t *slip)
 {
     char shown[NUMBER_SHOWN_SIZE], qr[QR_TEXT_MAX + 1];
     const char *ticket = row_text(slip, "ticket");
     number_show(ticket, shown);
     token_qr_text(html->store, ticket, row_text(slip, "token"), qr);
     html_write(html, "<div class=\"card slip\">");
-    put_station(html, member);
+    put_station(html, ticket);
     html_write(html, "<h2>%s</h2>\n", matter_title(guest, html->lang));
     put_standing(html, ticket, qr);
     html_write(html, "<dl>");
@@ -210,7 +210,7 @@ void page_slip(struct html *html, const struct session *session, const struct me
           text_get(html->lang, is_request ? MSG_STAFF_PRINT_AGAIN : MSG_SESSIONS_BOOKING_TITLE),
           text_get(html->lang, MSG_COUNTER_SLIP_HINT));
     html_write(html, "<div class=\"cols\">");
-    put_slip(html, member, guest, answers->matter, slip);
+    put_slip(html, guest, answers->matter, slip);
     /* Without a script the browser's own menu prints it. */
     struct web_button print = {html_say(html, MSG_COUNTER_SLIP_PRINT), .classes = "primary print",
                                .more = ATTRIBUTES(" type=\"button\" hidden")};

@@ -16,6 +16,7 @@
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/result_words.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
+#include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_wording.h"
 #include "service/public/switch.h"
 
@@ -119,24 +120,23 @@ static void fill_request(const struct app *app, const struct intent *intent,
     enum lang lang = app->visit.lang;
     const struct request_kind *kind =
         catalogue_find_request(app->setup.catalogue, intent->file.request);
-    if (!kind) {
-        return;
-    }
     /* A slip that is printed again must not bring back a promise that has been kept. */
     bool is_timed = app->visit.submission.is_recalled ? ticket_is_timed(app)
                                                       : !result_find_wording(app)->is_untimed;
     out->uses[1] = result_say_next(app, lang);
     if (submission_is_untold(&app->visit.submission)) {
-        struct readout figure =
-            promise_text_figure(&(struct canvas){.app = app, .arena = arena, .lang = lang},
-                                app->visit.submission.is_unreached);
+        const struct canvas canvas = {.app = app, .arena = arena, .lang = lang};
+        bool is_unreached = app->visit.submission.is_unreached;
+        struct readout figure = app->visit.submission.is_recalled
+                                    ? ticket_tell_untold(&canvas, is_unreached)
+                                    : promise_text_figure(&canvas, is_unreached);
         out->when = (struct slip_field){figure.label, figure.value};
     } else if (answer->verdict.due_at != 0 && is_timed) {
         const char *due =
             arena_printf(arena, "%s %s", text_day(arena, lang, answer->verdict.due_at),
                          text_clock(arena, answer->verdict.due_at));
         struct text promise =
-            catalogue_promise(app->setup.catalogue, kind->id, intent->file.urgency);
+            catalogue_promise(app->setup.catalogue, intent->file.request, intent->file.urgency);
         bool is_kept = app->visit.submission.is_recalled &&
                        ticket_find_limit(&app->visit.lookup.ticket).is_contacted;
         out->when = (struct slip_field){is_kept || text_is_empty(promise)
@@ -144,7 +144,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
                                             : promise_say(app, arena, words(lang, promise)),
                                         text_fmt(arena, lang, MSG_DAY_BEFORE, due)};
     }
-    if (request_is_discreet(app->setup.catalogue, kind)) {
+    if (!kind || request_is_discreet(app->setup.catalogue, kind)) {
         return;
     }
     fill_answers(&(struct canvas){.app = app, .arena = arena, .lang = lang}, kind, intent, out);
@@ -253,6 +253,9 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
             numbers = text_fmt(arena, lang, MSG_SLIP_PHONE_AND_TEXT, numbers, station->text_phone);
         }
         out->phone = (struct slip_field){text_get(lang, MSG_SLIP_PHONE), numbers};
+    }
+    if (submission->is_recalled) {
+        ticket_fill_home(&(struct canvas){.app = app, .arena = arena, .lang = lang}, out);
     }
     char *number = arena_alloc(arena, NUMBER_SHOWN_SIZE);
     number_show(submission->answer.ticket, number);

@@ -9,6 +9,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
+#include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_party.h"
 #include "kiosk/screens/tickets/ticket_slip.h"
 #include "kiosk/screens/tickets/ticket_steps.h"
@@ -293,6 +294,7 @@ static void body_found(const struct canvas *canvas, struct column *column)
         put_move(canvas, column);
     }
     put_changed(canvas, column);
+    ticket_put_home(canvas, column);
     if (ticket->is_state_only && sure_of(app) == SURE_NO) {
         ticket_put_state_only(canvas, column);
     }
@@ -361,7 +363,7 @@ static struct banner trouble_of(const struct canvas *canvas)
                                   ticket_of(app)->kind == TICKET_BOOKING
                                       ? MSG_TICKET_PROVEN_BOOKING
                                       : MSG_TICKET_PROVEN_REQUEST,
-                                  desk_phone(app).number)};
+                                  ticket_say_phone(canvas))};
     default:
         return (struct banner){TONE_YELLOW, "info", T(canvas, MSG_TICKETS_NUMBER_UNKNOWN),
                                T(canvas, MSG_TICKETS_NUMBER_UNKNOWN_HINT)};
@@ -379,6 +381,9 @@ static void body_other(const struct canvas *canvas, struct column *column)
     put_sure(canvas, column);
     work_put_guest(canvas, column, false);
     put_move(canvas, column);
+    if (app->visit.lookup.state == LOOKUP_PROVEN_ONLY) {
+        ticket_put_home(canvas, column);
+    }
     (void)arrive_put(canvas, column);
     struct banner banner = trouble_of(canvas);
     bool is_refused = app->link.is_refused && app->visit.lookup.state != LOOKUP_FORGED;

@@ -13,6 +13,7 @@
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/promise_text.h"
+#include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_party.h"
 #include "kiosk/screens/tickets/ticket_wording.h"
 
@@ -207,7 +208,7 @@ static void put_request_due(const struct canvas *canvas, struct column *column)
         return;
     }
     if (ticket->is_untold || ticket->is_unreached) {
-        struct readout untold = promise_text_figure(canvas, ticket->is_unreached);
+        struct readout untold = ticket_tell_untold(canvas, ticket->is_unreached);
         column_figure(column, &untold);
         return;
     }
@@ -288,9 +289,9 @@ static void put_offer(const struct canvas *canvas, struct column *column)
         return;
     }
     if (ticket->is_pending) {
-        column_banner(column, &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_OFFER_NOTED),
-                                               TF(canvas, MSG_OFFER_NOTED_HINT,
-                                                  desk_phone(canvas->app).number)});
+        column_banner(column,
+                      &(struct banner){TONE_BLUE, "clock", T(canvas, MSG_OFFER_NOTED),
+                                       TF(canvas, MSG_OFFER_NOTED_HINT, ticket_say_phone(canvas))});
         return;
     }
     const char *by = moment_words(canvas, ticket->answer_by);
@@ -573,15 +574,17 @@ void reopen_put_question(const struct canvas *canvas, struct column *column)
             .kind = CHOICE_RADIO,
             .label = T(canvas, (enum msg)(MSG_REOPEN_WHY_1 + i))};
     }
-    choices[REASONS - 1].line = TF(canvas, MSG_REOPEN_TELL, desk_phone(canvas->app).number);
-    const struct urgency *urgency = urgency_of(canvas);
+    choices[REASONS - 1].line = TF(canvas, MSG_REOPEN_TELL, ticket_say_phone(canvas));
+    /* Another station's hours are unknown here, so only the hub can name the new due time. */
+    bool is_elsewhere = canvas->app->visit.lookup.home.is_elsewhere;
+    const struct urgency *urgency = is_elsewhere ? NULL : urgency_of(canvas);
     const char *due = urgency ? urgency_due_words(canvas, urgency) : NULL;
     struct banner anew = {TONE_BLUE, "clock", T(canvas, MSG_REOPEN_ANEW), NULL};
     if (ticket_of(canvas)->status.passed == PASSED_FINISHED) {
         anew.title = T(canvas, MSG_PASSED_DUE_STAYS);
     } else if (urgency ? !promise_holds(canvas->app, urgency)
                        : canvas->app->link.state == LINK_OFFLINE) {
-        anew.title = promise_text_warning(canvas);
+        anew.title = is_elsewhere ? T(canvas, MSG_FORM_UNTOLD) : promise_text_warning(canvas);
     } else if (due) {
         anew.title = TF(canvas, MSG_REOPEN_DUE, due);
     }

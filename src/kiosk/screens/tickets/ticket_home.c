@@ -1,0 +1,81 @@
+#include "kiosk/screens/tickets/ticket_home.h"
+
+#include "base/str.h"
+#include "kiosk/layout/promise_text.h"
+
+static struct text text_of(const struct lookup_words *words)
+{
+    return (struct text){words->zh, words->en};
+}
+
+static struct text name_of(const struct lookup_home *home)
+{
+    return home->name.zh[0] != '\0' ? text_of(&home->name)
+                                    : (struct text){text_get(LANG_ZH, MSG_TICKET_HOME_UNKNOWN),
+                                                    text_get(LANG_EN, MSG_TICKET_HOME_UNKNOWN)};
+}
+
+const char *ticket_say_phone(const struct canvas *canvas)
+{
+    const struct lookup_home *home = &canvas->app->visit.lookup.home;
+    return !home->is_elsewhere          ? desk_phone(canvas->app).number
+           : home->phone_now[0] != '\0' ? home->phone_now
+                                        : T(canvas, MSG_TICKET_HOME_PHONE);
+}
+
+struct readout ticket_tell_untold(const struct canvas *canvas, bool is_unreached)
+{
+    const struct lookup_home *home = &canvas->app->visit.lookup.home;
+    struct desk_phone phone = {ticket_say_phone(canvas), .is_unanswered = home->is_unanswered};
+    return home->is_elsewhere
+               ? promise_text_figure_of(canvas, is_unreached, phone, home->staffed_at)
+               : promise_text_figure(canvas, is_unreached);
+}
+
+void ticket_put_home(const struct canvas *canvas, struct column *column)
+{
+    const struct lookup *lookup = &canvas->app->visit.lookup;
+    const struct lookup_home *home = &lookup->home;
+    if (!home->is_elsewhere || lookup->sure != SURE_NO) {
+        return;
+    }
+    bool is_booking = lookup->ticket.kind == TICKET_BOOKING;
+    const char *known[] = {
+        canvas_text(canvas, text_of(&home->address)), canvas_text(canvas, text_of(&home->where)),
+        home->phone_now[0] != '\0' ? TF(canvas, MSG_TICKET_HOME_CALL, home->phone_now) : ""};
+    const char *line = NULL;
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
+        if (known[i][0] != '\0') {
+            line = line != NULL ? arena_printf(canvas->arena, "%s · %s", line, known[i]) : known[i];
+        }
+    }
+    column_banner(
+        column,
+        &(struct banner){is_booking ? TONE_YELLOW : TONE_BLUE, "pin",
+                         TF(canvas, is_booking ? MSG_TICKET_HOME_BOOKING : MSG_TICKET_HOME_REQUEST,
+                            canvas_text(canvas, name_of(home))),
+                         line});
+}
+
+void ticket_fill_home(const struct canvas *canvas, struct slip_data *out)
+{
+    const struct lookup_home *home = &canvas->app->visit.lookup.home;
+    if (!home->is_elsewhere) {
+        return;
+    }
+    const char *numbers = str_equal(home->phone_now, home->phone)
+                              ? home->phone
+                              : TF(canvas, MSG_SLIP_PHONE_NOW, home->phone_now, home->phone);
+    if (home->text_phone[0] != '\0') {
+        numbers = TF(canvas, MSG_SLIP_PHONE_AND_TEXT, numbers, home->text_phone);
+    }
+    out->station = slip_place_words(canvas->arena, canvas->lang, name_of(home));
+    out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE), numbers};
+    out->where =
+        (struct slip_field){T(canvas, MSG_FIELD_WHERE),
+                            slip_place_words(canvas->arena, canvas->lang, text_of(&home->where))};
+    out->bring =
+        (struct slip_field){T(canvas, MSG_SLIP_BRING), canvas_text(canvas, text_of(&home->bring))};
+    out->cost =
+        (struct slip_field){T(canvas, MSG_SLIP_COST), canvas_text(canvas, text_of(&home->cost))};
+}
