@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "core/store/counted_changes.h"
 #include "core/store/internal.h"
+#include "features/lending/away.h"
 #include "features/lending/due.h"
 #include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
@@ -63,7 +64,12 @@ static bool may_return(struct application *a, const struct thing_said *said)
         return false;
     }
     struct loan_item item = loan_item_read(a->store, said->group, said->thing);
-    return !item.is_out && said->act == (item.is_broken ? THING_BACK : THING_BROKEN);
+    struct arena arena = {0};
+    bool arrives =
+        said->act != THING_LOST &&
+        !catalogue_is_for(away_find(a->store, said->thing, &arena).lies_at, said->station);
+    arena_fini(&arena);
+    return !item.is_out && (arrives || said->act == (item.is_broken ? THING_BACK : THING_BROKEN));
 }
 
 enum reason desk_loan_object(struct application *a, const struct thing_said *said)
@@ -160,8 +166,9 @@ static bool is_latest(struct store *store, const struct desk_act *act)
 
 static void read_stock_act(struct store *store, bool is_of_pc, struct desk_act *act)
 {
-    struct query *query = db_query(
-        store->db, "SELECT act, station FROM thing_act WHERE op = ?1 LIMIT 1", "i", act->op);
+    struct query *query =
+        db_query(store->db, "SELECT act, station FROM thing_act WHERE op = ?1 AND act <> 'moved'",
+                 "i", act->op);
     act->is_undone = !query_next(query);
     if (!act->is_undone) {
         act->said.act = (enum thing_act)thing_act_parse(query_text(query, 0));
@@ -175,11 +182,11 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
                         struct desk_act *out)
 {
     *out = (struct desk_act){.op = 0};
-    struct query *query =
-        db_query(store->db,
-                 "SELECT n, kind, kiosk, body, data FROM op WHERE id = ?1 AND code = 'accepted' AND"
-                 " kind IN('lend', 'return', 'count', 'forgive', 'loan_extend', 'loan_undo')",
-                 "b", id->bytes, sizeof id->bytes);
+    struct query *query = db_query(
+        store->db,
+        "SELECT n, kind, kiosk, body, data FROM op WHERE id = ?1 AND code = 'accepted' AND"
+        " kind IN('lend', 'return', 'count', 'move', 'forgive', 'loan_extend', 'loan_undo')",
+        "b", id->bytes, sizeof id->bytes);
     if (!query_next(query) || verdict_from_json(query_text(query, 4), &out->verdict) != OK) {
         query_end(query);
         return false;
@@ -191,7 +198,8 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
                                   row_text(body, "helper"));
     query_end(query);
     (void)str_copy(out->ticket, sizeof out->ticket, row_text(body, "ticket"));
-    (void)str_copy(out->said.station, sizeof out->said.station, row_text(body, "station"));
+    (void)str_copy(out->said.station, sizeof out->said.station,
+                   row_text(body, out->kind == OP_MOVE ? "to" : "station"));
     (void)str_copy(out->said.group, sizeof out->said.group, row_text(body, "group"));
     (void)str_copy(out->said.thing, sizeof out->said.thing, row_text(body, "thing"));
     out->said.n = (int32_t)row_int(body, "n");
@@ -248,6 +256,17 @@ static void reopen_loan(struct application *a, const struct desk_act *act)
     mark_loan(a->store, act->ticket);
 }
 
+/* The item may count as broken at another station again. */
+static void mark_place(struct store *store, const struct thing_said *said)
+{
+    struct arena arena = {0};
+    const char *lies_at = away_find(store, said->thing, &arena).lies_at;
+    if (lies_at[0] != '\0') {
+        stock_mark(store, lies_at, said->group);
+    }
+    arena_fini(&arena);
+}
+
 static void apply_undo(struct application *a)
 {
     struct desk_act act;
@@ -260,6 +279,7 @@ static void apply_undo(struct application *a)
     } else if (act.kind == OP_LEND || act.kind == OP_RETURN) {
         stock_change_again(a, act.op, 0);
         db_run(a->store->db, "DELETE FROM thing_act WHERE op = ?1", "i", act.op);
+        mark_place(a->store, &act.said);
         (act.kind == OP_LEND ? forget_loan : reopen_loan)(a, &act);
     }
 }

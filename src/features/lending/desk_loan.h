@@ -3,7 +3,7 @@
  *   station helper   where and by whom
  *   until            of `lend`: the due time, if it is not the usual one
  *   ticket           of `return`: the loan that it ends. Without one, a coded item on the shelf is
- *                    reported broken or mended.
+ *                    reported broken or mended, or has arrived from another station.
  *
  * A page may be out of date, so the hub refuses these two if the item is no longer as the page
  * showed it. Two ops of staff complete them:

@@ -8,6 +8,7 @@ void loan_put_body(const struct loan_intent *loan, enum op_kind kind, struct buf
     body_add_if_there(out, "item", kind == OP_LEND ? loan->item : "");
     body_add_if_there(out, "thing", loan->code);
     body_add_if_there(out, "how", loan->how);
+    body_add_int(out, "settles", 1);
     if (kind == OP_COUNT || kind == OP_MOVE) {
         body_add_int(out, "n", loan->n);
         body_add_text(out, "station", loan->station);

@@ -7,13 +7,6 @@
 
 #include "core/store/internal.h"
 
-/* The act t reported its item broken; nobody has scanned the item or counted the stock since. */
-#define IS_STILL_BROKEN                                                                            \
-    "t.act = 'broken' AND t.thing <> '' AND NOT EXISTS (SELECT 1 FROM thing_act l"                 \
-    " WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"                  \
-    " AND t.at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = t.station"           \
-    " AND s.grp = t.grp), 0)"
-
 void loan_item_put_all(struct store *store, const char *station, const char *group, struct buf *out)
 {
     struct query *query =

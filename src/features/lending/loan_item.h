@@ -8,6 +8,15 @@
 #include "base/buf.h"
 #include "features/lending/thing.h"
 
+/* SQL: the act t reported its coded item broken, and nobody has scanned the item since. A count of
+ * an earlier release also ended that (features/lending/thing.h). */
+#define IS_STILL_BROKEN                                                                            \
+    "t.act = 'broken' AND t.thing <> '' AND NOT EXISTS (SELECT 1 FROM thing_act l"                 \
+    " WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"                  \
+    " AND NOT EXISTS (SELECT 1 FROM thing_act c JOIN op o ON o.n = c.op"                           \
+    " WHERE c.station = t.station AND c.grp = t.grp AND c.at >= t.at AND c.act = 'counted'"        \
+    " AND (o.body ->> 'settles') IS NULL)"
+
 struct loan_item {
     bool is_out; /* lent at any station and not returned, even if it was reported lost */
     bool is_broken;

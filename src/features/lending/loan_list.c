@@ -60,6 +60,18 @@ bool loan_list_find_code(struct store *store, const char *code, struct loan_row 
                     out);
 }
 
+bool loan_list_find_counted(struct store *store, const char *group, struct loan_row *out)
+{
+    return read_one(db_query(store->db,
+                             LOAN_COLUMNS
+                             " JOIN stock s ON s.station = l.station AND s.grp = l.grp"
+                             " WHERE l.grp = ?1 AND l.returned_at IS NULL AND l.is_lost = 0"
+                             " AND l.thing = '' AND l.due_at > s.counted_at"
+                             " ORDER BY l.lent_at, l.op LIMIT 1",
+                             "s", group),
+                    out);
+}
+
 static struct loan_row *find_counted(struct loan_row *rows, size_t n, const struct loan_row *loan,
                                      instant now)
 {

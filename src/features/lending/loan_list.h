@@ -17,6 +17,8 @@ struct loan_row {
 bool loan_list_find(struct store *store, const char *ticket, struct loan_row *out);
 /* Finds the loan of a coded item that has not come back, even if it was reported lost. */
 bool loan_list_find_code(struct store *store, const char *code, struct loan_row *out);
+/* Finds the oldest loan without a code that any station still expects back. */
+bool loan_list_find_counted(struct store *store, const char *group, struct loan_row *out);
 /* Lists the open loans by due time. A counted group has one row for its overdue loans and one for
  * the others; those that were due before its last count are left out. */
 size_t loan_list_open(struct store *store, const char *station, instant now, struct arena *arena,

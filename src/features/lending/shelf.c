@@ -9,8 +9,10 @@
 #include "core/pages/ledger.h"
 #include "core/pages/list_page.h"
 #include "core/store/body.h"
+#include "features/lending/away.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
+#include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
 #include "lib/db/db.h"
 
@@ -67,7 +69,8 @@ static bool is_before(const struct shelf_row *a, const struct shelf_row *b)
 static void add_row(const struct look *look, struct shelf_row row, const char *thing)
 {
     struct gathered *shelf = look->shelf;
-    shelf->sums.out += row.kind >= SHELF_LATE ? row.n : 0;
+    shelf->sums.out += shelf_kind_is_loan(row.kind) ? row.n : 0;
+    shelf->sums.away += row.kind > SHELF_OUT ? row.n : 0;
     shelf->sums.late += row.kind == SHELF_LATE ? row.n : 0;
     shelf->sums.soon += row.kind == SHELF_SOON ? row.n : 0;
     shelf->sums.short_of += row.kind == SHELF_SHORT;
@@ -120,8 +123,9 @@ static void add_wrongs(const struct look *look)
 {
     struct query *query = db_query(
         store_db(look->asker->store),
-        "SELECT act, thing, at FROM thing_act WHERE station = ?1 AND grp = ?2 AND at > ?3"
-        "  AND (at, op) > (?4, ?5) AND act IN('broken','lost')"
+        "SELECT act, thing, at FROM thing_act t WHERE station = ?1 AND grp = ?2 AND at > ?3"
+        "  AND ((" IS_STILL_BROKEN ") OR ((at, op) > (?4, ?5)"
+        "  AND (act = 'lost' OR (act = 'broken' AND thing = ''))))"
         " UNION ALL SELECT i.kind, CAST(h.number AS TEXT), h.at FROM staff_item i JOIN hand_out h"
         "  ON h.op = CAST(i.detail AS INTEGER) WHERE i.kind IN(?6, ?7) AND i.ref = ?1 || '/' || ?2"
         "  AND i.at > ?3 AND h.op > ?5"
@@ -210,6 +214,30 @@ static void add_dropped(const struct ledger_asker *asker, const struct catalogue
     query_end(query);
 }
 
+static void add_away(const struct ledger_asker *asker, struct gathered *shelf)
+{
+    const struct catalogue *catalogue = store_catalogue(asker->store);
+    const char *own = asker->member->station;
+    for (const struct away_item *item = away_list(asker->store, own, &shelf->arena); item != NULL;
+         item = item->next) {
+        bool is_here = str_equal(item->lies_at, own);
+        const char *id = is_here ? item->home : item->lies_at;
+        const struct station *other = catalogue_find_station(catalogue, id);
+        struct shelf_row row = {.kind = is_here ? SHELF_FOREIGN : SHELF_AWAY, .n = item->n};
+        struct article article = {
+            .station = item->home,
+            .group = item->group,
+            .name = loan_list_name_group(asker->store, item->home, item->group, &shelf->arena)};
+        (void)str_copy(row.other_zh, sizeof row.other_zh, other != NULL ? other->name.zh : id);
+        (void)str_copy(row.other_en, sizeof row.other_en,
+                       other != NULL ? text_in(other->name, LANG_EN) : id);
+        add_row(
+            &(struct look){
+                .asker = asker, .catalogue = catalogue, .article = &article, .shelf = shelf},
+            row, item->code);
+    }
+}
+
 static void gather(const struct ledger_asker *asker, struct gathered *shelf)
 {
     const struct catalogue *catalogue = store_catalogue(asker->store);
@@ -232,6 +260,9 @@ static void put_sums(const struct shelf_sums *sums, struct buf *out)
     put_int(out, "soon", sums->soon);
     put_int(out, "short", sums->short_of);
     put_int(out, "wrong", sums->wrong);
+    if (sums->away > 0) {
+        put_int(out, "away", sums->away);
+    }
     buf_putc(out, '}');
 }
 
@@ -239,6 +270,7 @@ void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
 {
     struct gathered shelf = {.n = 0};
     gather(asker, &shelf);
+    add_away(asker, &shelf);
     if (shelf.n > 0 || asker->member->station[0] == '\0' ||
         catalogue_has_stock(store_catalogue(asker->store), asker->member->station)) {
         put_sums(&shelf.sums, out);
@@ -258,6 +290,7 @@ void shelf_put(const struct ledger_asker *asker, const json_t *question, struct 
 {
     struct gathered shelf = {.n = 0};
     gather(asker, &shelf);
+    add_away(asker, &shelf);
     struct list_range range = list_page_select(question, shelf.n, SHELF_ROWS_MAX);
     buf_puts(out, "{\"rows\":[");
     for (size_t i = range.from; i < range.until; i++) {
@@ -266,6 +299,10 @@ void shelf_put(const struct ledger_asker *asker, const json_t *question, struct 
                    shelf_kind_word(row->kind));
         put_text(out, "zh", row->zh);
         put_text(out, "en", row->en);
+        if (row->kind > SHELF_OUT) {
+            put_text(out, "other_zh", row->other_zh);
+            put_text(out, "other_en", row->other_en);
+        }
         put_text(out, "group", row->group);
         put_text(out, "thing", row->thing);
         put_text(out, "ticket", row->ticket);
@@ -289,7 +326,8 @@ struct shelf_sums shelf_take_sums(const json_t *answer)
                                .late = row_int(sums, "late"),
                                .soon = row_int(sums, "soon"),
                                .short_of = row_int(sums, "short"),
-                               .wrong = row_int(sums, "wrong")};
+                               .wrong = row_int(sums, "wrong"),
+                               .away = row_int(sums, "away")};
 }
 
 bool shelf_take_row(const json_t *from, struct shelf_row *row)
@@ -299,6 +337,8 @@ bool shelf_take_row(const json_t *from, struct shelf_row *row)
                               .at = row_int(from, "at")};
     (void)str_copy(row->zh, sizeof row->zh, row_text(from, "zh"));
     (void)str_copy(row->en, sizeof row->en, row_text(from, "en"));
+    (void)str_copy(row->other_zh, sizeof row->other_zh, row_text(from, "other_zh"));
+    (void)str_copy(row->other_en, sizeof row->other_en, row_text(from, "other_en"));
     (void)str_copy(row->group, sizeof row->group, row_text(from, "group"));
     (void)str_copy(row->thing, sizeof row->thing, row_text(from, "thing"));
     (void)str_copy(row->ticket, sizeof row->ticket, row_text(from, "ticket"));

@@ -5,11 +5,9 @@ const char *text_shelf_sums(struct arena *arena, enum lang lang, const struct sh
     const struct {
         enum msg msg;
         int64_t n;
-    } all[] = {{MSG_SHELF_WRONG, sums->wrong},
-               {MSG_SHELF_SHORT, sums->short_of},
-               {MSG_SHELF_OUT, sums->out},
-               {MSG_SHELF_LATE, sums->late},
-               {MSG_SHELF_SOON, sums->soon}};
+    } all[] = {{MSG_SHELF_WRONG, sums->wrong}, {MSG_SHELF_SHORT, sums->short_of},
+               {MSG_SHELF_OUT, sums->out},     {MSG_SHELF_LATE, sums->late},
+               {MSG_SHELF_SOON, sums->soon},   {MSG_SHELF_AWAY, sums->away}};
     const char *parts[sizeof all / sizeof all[0]];
     size_t n = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
@@ -34,14 +32,20 @@ struct shelf_words text_shelf_row(struct arena *arena, enum lang lang, const str
         [SHELF_LATE] = MSG_SHELF_LINE_DUE,
         [SHELF_SOON] = MSG_SHELF_LINE_DUE,
         [SHELF_OUT] = MSG_SHELF_LINE_DUE,
+        [SHELF_AWAY] = MSG_SHELF_LINE_AWAY,
+        [SHELF_FOREIGN] = MSG_SHELF_LINE_FOREIGN,
     };
     const char *name = lang == LANG_EN ? row->en : row->zh, *n = text_number(arena, row->n);
+    const char *other = lang == LANG_EN ? row->other_en : row->other_zh;
+    bool awaits_repair = row->kind == SHELF_BROKEN && row->thing[0] != '\0';
     return (struct shelf_words){
         .title = row->thing[0] != '\0'     ? arena_printf(arena, "%s %s", name, row->thing)
                  : row->kind >= SHELF_LATE ? arena_printf(arena, "%s × %s", name, n)
                                            : name,
-        .line = text_fmt(arena, lang, lines[row->kind],
-                         row->at != 0 ? text_moment(arena, lang, row->at, now) : n),
+        .line = text_fmt(arena, lang, awaits_repair ? MSG_SHELF_LINE_BROKEN : lines[row->kind],
+                         row->kind > SHELF_OUT ? other
+                         : row->at != 0        ? text_moment(arena, lang, row->at, now)
+                                               : n),
         .tag = text_word(lang, "shelf_tag", shelf_kind_word(row->kind)),
     };
 }

@@ -68,22 +68,42 @@ void stock_change(struct application *a, const char *station, const char *group,
     change(a, station, group, delta, a->judged_at, a->n);
 }
 
-void stock_change_again(struct application *a, int64_t op, int32_t delta)
+static bool set_delta(struct application *a, int64_t op, bool is_departure, int32_t delta)
 {
     char station[KIOSK_ID_SIZE], group[GROUP_SIZE];
-    struct query *query = db_query(
-        a->store->db,
-        "SELECT station, grp, delta, at FROM thing_act WHERE op = ?1 ORDER BY station", "i", op);
+    struct query *query = db_query(a->store->db,
+                                   "SELECT station, grp, delta, at FROM thing_act WHERE op = ?1"
+                                   " AND CAST(act = 'moved' AS INTEGER) = ?2 ORDER BY station",
+                                   "ii", op, (int64_t)is_departure);
     if (!query_next(query)) {
-        return;
+        return false;
     }
     str_copy(station, sizeof station, query_text(query, 0));
     str_copy(group, sizeof group, query_text(query, 1));
     int32_t more = delta - (int32_t)query_int(query, 2);
     instant at = query_int(query, 3);
     query_end(query);
-    db_run(a->store->db, "UPDATE thing_act SET delta = ?2 WHERE op = ?1", "ii", op, (int64_t)delta);
+    db_run(a->store->db, "UPDATE thing_act SET delta = ?2 WHERE op = ?1 AND station = ?3", "iis",
+           op, (int64_t)delta, station);
     change(a, station, group, more, at, op);
+    return true;
+}
+
+void stock_change_again(struct application *a, int64_t op, int32_t delta)
+{
+    if (set_delta(a, op, true, 0)) {
+        db_run(a->store->db, "DELETE FROM thing_act WHERE op = ?1 AND act = 'moved'", "i", op);
+    }
+    (void)set_delta(a, op, false, delta);
+}
+
+void stock_add_departure(struct application *a, int64_t op, const char *station)
+{
+    db_run(a->store->db,
+           "INSERT INTO thing_act(op, station, grp, thing, act, at, delta)"
+           " SELECT op, ?2, grp, '', 'moved', at, 0 FROM thing_act WHERE op = ?1",
+           "is", op, station);
+    (void)set_delta(a, op, true, -1);
 }
 
 /* What happened since and was heard of before comes on top. */
@@ -166,16 +186,15 @@ static void read_broken(struct store *store, struct stock_row *row)
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT t.thing, t.thing <> '' AND NOT EXISTS (SELECT 1 FROM thing_act l"
-                 "  WHERE l.thing = t.thing AND l.thing <> '' AND (l.at, l.op) > (t.at, t.op))"
-                 " FROM thing_act t WHERE t.station = ?1 AND t.grp = ?2 AND t.act = 'broken'"
+                 "SELECT t.thing FROM thing_act t WHERE t.station = ?1 AND t.grp = ?2"
+                 " AND t.act = 'broken' AND ((" IS_STILL_BROKEN ") OR (t.thing = ''"
                  " AND t.at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"
-                 "  AND s.grp = ?2), 0) ORDER BY t.at DESC",
+                 " AND s.grp = ?2), 0))) ORDER BY t.at DESC, t.op DESC",
                  "ss", row->station, row->group);
     while (query_next(query)) {
         size_t len = strlen(row->broken_things);
         row->broken++;
-        if (query_int(query, 1) != 0) {
+        if (query_text(query, 0)[0] != '\0') {
             snprintf(row->broken_things + len, sizeof row->broken_things - len, " %s ",
                      query_text(query, 0));
         }
@@ -275,10 +294,56 @@ size_t stock_elsewhere(struct store *store, const char *station, const char *gro
     }
     struct query *query = db_query(store->db,
                                    "SELECT station, grp, n, says FROM stock WHERE grp = ?1"
-                                   " AND station <> ?2 AND n >= ?3 ORDER BY n DESC, station",
+                                   " AND station <> ?2 AND n >= ?3"
+                                   " AND (says ->> 'is_foreign') IS NULL ORDER BY n DESC, station",
                                    "ssi", group, station, (int64_t)least);
     while (n < room && query_next(query)) {
         read_row(query, &rows[n++]);
+    }
+    query_end(query);
+    return n;
+}
+
+static bool is_new_group(const struct catalogue *catalogue, const char *station,
+                         const struct stock_row *rows, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal(rows[i].group, rows[n].group)) {
+            return false;
+        }
+    }
+    return catalogue_find_article(catalogue, station, rows[n].group) == NULL;
+}
+
+size_t stock_list_returnable(struct store *store, const struct catalogue *catalogue,
+                             const char *station, struct arena *arena, const struct stock_row **out)
+{
+    size_t n = 0,
+           room = is_hub(store)
+                      ? catalogue_len(catalogue, CONTENT_LENDABLE)
+                      : (size_t)db_int(store->db, 0, "SELECT count(DISTINCT grp) FROM stock", "");
+    struct stock_row *rows = arena_array(arena, room + 1, sizeof *rows);
+    *out = rows;
+    if (is_hub(store)) {
+        for (size_t i = 0; i < room; i++) {
+            const struct lendable *one = &catalogue_lendables(catalogue)[i];
+            (void)str_copy(rows[n].group, sizeof rows->group, one->article.group);
+            (void)str_copy(rows[n].zh, sizeof rows->zh, one->article.name.zh);
+            (void)str_copy(rows[n].en, sizeof rows->en, one->article.name.en);
+            n += one->lent == LENT_COUNTED && is_new_group(catalogue, station, rows, n);
+        }
+        return n;
+    }
+    /* A row from before an upgrade, or of a retired group, shows loans but lists no codes. */
+    struct query *query =
+        db_query(store->db,
+                 "SELECT station, grp, n, says FROM stock WHERE (says ->> 'is_counted') IS NOT NULL"
+                 " OR (CAST(says ->> 'out' AS INTEGER) > 0 AND (says ->> 'items') = '{}')"
+                 " ORDER BY grp, station",
+                 "");
+    while (n < room && query_next(query)) {
+        read_row(query, &rows[n]);
+        n += is_new_group(catalogue, station, rows, n);
     }
     query_end(query);
     return n;
@@ -350,6 +415,13 @@ static void put_row(struct store *store, const char *station, const char *group,
     put_int(&body, "broken", row.broken);
     put_text(&body, "broken_things", row.broken_things);
     loan_item_put_all(store, station, group, &body);
+    const struct lendable *lendable =
+        catalogue_find_group(store_catalogue_locked(store), station, group);
+    if (article == NULL) {
+        put_int(&body, "is_foreign", 1);
+    } else if (lendable != NULL && lendable->lent == LENT_COUNTED) {
+        put_int(&body, "is_counted", 1);
+    }
     put_text(&body, "zh", row.zh);
     put_text(&body, "en", row.en);
     put_text(&body, "place_zh", row.place_zh);

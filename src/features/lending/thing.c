@@ -10,6 +10,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/query.h"
+#include "features/lending/away.h"
 #include "features/lending/content.h"
 #include "features/lending/desk_loan.h"
 #include "features/lending/due.h"
@@ -179,23 +180,29 @@ static void loan_ended(struct application *a, int64_t op)
 struct neighbour {
     int64_t op;
     int act; /* -1: there is none */
+    char station[KIOSK_ID_SIZE];
+    instant at;
 };
 
 static struct neighbour neighbour_of(struct application *a, const char *thing, instant at,
                                      int64_t op, bool is_next)
 {
-    struct neighbour found = {0, -1};
+    struct neighbour found = {.act = -1};
     struct query *query =
         is_next ? db_query(a->store->db,
-                           "SELECT op, act FROM thing_act WHERE thing = ?1 AND thing <> ''"
+                           "SELECT op, act, station, at FROM thing_act"
+                           " WHERE thing = ?1 AND thing <> ''"
                            " AND (at, op) > (?2, ?3) ORDER BY at, op LIMIT 1",
                            "sii", thing, at, op)
                 : db_query(a->store->db,
-                           "SELECT op, act FROM thing_act WHERE thing = ?1 AND thing <> ''"
+                           "SELECT op, act, station, at FROM thing_act"
+                           " WHERE thing = ?1 AND thing <> ''"
                            " AND (at, op) < (?2, ?3) ORDER BY at DESC, op DESC LIMIT 1",
                            "sii", thing, at, op);
     if (query_next(query)) {
-        found = (struct neighbour){query_int(query, 0), thing_act_parse(query_text(query, 1))};
+        found = (struct neighbour){query_int(query, 0), thing_act_parse(query_text(query, 1)), "",
+                                   query_int(query, 3)};
+        (void)str_copy(found.station, sizeof found.station, query_text(query, 2));
         query_end(query);
     }
     return found;
@@ -259,10 +266,20 @@ static void place_scanned(struct application *a, const struct thing_said *said)
     struct neighbour after = neighbour_of(a, said->thing, a->judged_at, a->n, true);
     bool is_not_lent = said->act == THING_BACK && (before.act < 0 || before.act == THING_BACK);
     int32_t delta = record_not_lent(a, is_not_lent) > 0 ? 0 : thing_delta(said->act, before.act);
-    stock_add_act(a, said, said->station, delta, 0);
-    stock_change(a, said->station, said->group, delta);
+    stock_add_act(a, said, said->station, 0, 0);
+    away_settle_stock(a, a->n, delta);
+    if (before.act == THING_BROKEN) { /* Its station's row lists it as broken. */
+        stock_mark(a->store, before.station, said->group);
+    }
     if (after.act >= 0) {
-        stock_change_again(a, after.op, thing_delta((enum thing_act)after.act, (int)said->act));
+        away_settle_stock(a, after.op, thing_delta((enum thing_act)after.act, (int)said->act));
+    }
+    /* Returns that followed no loan so far may have carried the item between stations. */
+    for (struct neighbour next = after; next.act == THING_BACK;) {
+        next = neighbour_of(a, said->thing, next.at, next.op, true);
+        if (next.act >= 0) {
+            away_settle_stock(a, next.op, thing_delta((enum thing_act)next.act, THING_BACK));
+        }
     }
     int64_t loan = loan_before(a, said->thing);
     if (loan != 0) {
@@ -280,6 +297,33 @@ static void place_scanned(struct application *a, const struct thing_said *said)
 }
 
 /* ---- things that are only counted ---- */
+
+static bool settles(const struct application *a)
+{
+    return json_object_get(a->body.json, "settles") != NULL;
+}
+
+/* Closes as lost the loans that were overdue at the last count, and returns their number. */
+static int32_t close_missing(struct application *a, const struct thing_said *said)
+{
+    for (int32_t n = 0;; n++) {
+        int64_t loan = db_int(
+            a->store->db, 0,
+            "SELECT l.op FROM stock s JOIN op o ON o.n = s.counted_op CROSS JOIN loan l"
+            " ON l.station = s.station AND l.grp = s.grp WHERE s.station = ?1 AND s.grp = ?2"
+            " AND " OP_SETTLES " AND l.thing = '' AND l.returned_at IS NULL AND l.is_lost = 0"
+            " AND l.due_at <= s.counted_at ORDER BY l.lent_at, l.op LIMIT 1",
+            "ss", said->station, said->group);
+        if (loan == 0) {
+            return n;
+        }
+        db_run(a->store->db, "UPDATE loan SET is_lost = 1 WHERE op = ?1", "i", loan);
+        loan_ended(a, loan);
+        if (db_status(a->store->db) != OK) {
+            return n;
+        }
+    }
+}
 
 /* One that came back before its loan was heard of. */
 static void lend_counted(struct application *a, const struct thing_said *said)
@@ -306,6 +350,31 @@ static void lend_counted(struct application *a, const struct thing_said *said)
     }
     stock_add_act(a, said, said->station, -1, 0);
     stock_change(a, said->station, said->group, -1);
+    (void)close_missing(a, said); /* An offline kiosk's loan can arrive after the count. */
+}
+
+/* Finds the loan that a return most likely ends. A loan that was overdue at a count before the
+ * return comes last, but a count that followed the return says nothing about it. */
+static int64_t find_returned(struct application *a, const struct thing_said *said)
+{
+    const char *ticket = desk_loan_is_its(a) ? a->body.ticket : "";
+    int64_t may_be_lost = said->act != THING_LOST;
+    if (!settles(a) || ticket[0] != '\0') {
+        return db_int(a->store->db, 0,
+                      "SELECT op FROM loan WHERE grp = ?1 AND thing = ''"
+                      " AND returned_at IS NULL AND is_lost <= ?2"
+                      " AND (?3 = '' OR ticket = ?3) ORDER BY is_lost, lent_at, op LIMIT 1",
+                      "sis", said->group, may_be_lost, ticket);
+    }
+    return db_int(
+        a->store->db, 0,
+        "SELECT l.op FROM loan l JOIN stock s ON s.station = l.station AND s.grp = l.grp"
+        " WHERE l.grp = ?1 AND l.thing = '' AND l.returned_at IS NULL AND l.is_lost <= ?2"
+        " ORDER BY l.lent_at > ?3, CASE WHEN l.due_at > s.counted_at THEN l.is_lost <> 0"
+        " ELSE s.counted_at <= ?3 OR EXISTS (SELECT 1 FROM thing_act c WHERE c.station = l.station"
+        "  AND c.grp = l.grp AND c.at BETWEEN l.due_at AND ?3 AND c.act = 'counted') END,"
+        " l.station <> ?4, l.lent_at, l.op LIMIT 1",
+        "siis", said->group, may_be_lost, a->judged_at, said->station);
 }
 
 /* Closes so many loans, the oldest first unless the PC names one; returns how many there were. */
@@ -313,12 +382,7 @@ static int32_t close_oldest(struct application *a, const struct thing_said *said
 {
     bool is_lost = said->act == THING_LOST;
     for (int32_t i = 0; i < said->n; i++) {
-        int64_t loan = db_int(a->store->db, 0,
-                              "SELECT op FROM loan WHERE grp = ?1 AND thing = ''"
-                              " AND returned_at IS NULL AND is_lost <= ?2"
-                              " AND (?3 = '' OR ticket = ?3) ORDER BY is_lost, lent_at, op LIMIT 1",
-                              "sis", said->group, (int64_t)!is_lost,
-                              desk_loan_is_its(a) ? a->body.ticket : "");
+        int64_t loan = find_returned(a, said);
         if (loan == 0) {
             return i;
         }
@@ -387,13 +451,23 @@ bool thing_may_handle(struct application *a, const char *station)
     return member_may(member.role, RIGHT_THINGS, &matter);
 }
 
+/* A station may fetch its items from one that does not lend them. */
+static bool may_fetch(struct application *a, const struct thing_said *said)
+{
+    return a->kind == OP_MOVE && is_hub(a->store) &&
+           catalogue_find_article(store_catalogue_locked(a->store), said->station, said->group) ==
+               NULL &&
+           stock_left(a->store, said->station, said->group, 0) >= said->n &&
+           thing_may_handle(a, said->to);
+}
+
 static void said_judge(struct application *a)
 {
     struct thing_said said;
     bool is_of_staff = !op_is_of_kiosks(a->store, a->kind);
     if (!read_said(a, &said)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
-    } else if (is_of_staff && !thing_may_handle(a, said.station)) {
+    } else if (is_of_staff && !thing_may_handle(a, said.station) && !may_fetch(a, &said)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
     } else if (is_of_staff && !is_hub(a->store)) {
         verdict_set(a, VERDICT_PROVISIONAL, REASON_AWAITING_HUB);
@@ -427,6 +501,9 @@ static void count_effect(struct application *a)
     if (read_said(a, &said)) {
         stock_add_act(a, &said, said.station, said.n, 0);
         stock_count(a, &said);
+        if (is_hub(a->store)) {
+            a->verdict.limit = close_missing(a, &said);
+        }
     }
 }
 

@@ -10,6 +10,12 @@
  * of; if such a loan arrives later, the return counts then. Returns that earlier releases recorded
  * have no `limit`, and keep the effect that they had.
  *
+ * A loan, return or count with "settles": 1 has the following effects; ops of earlier releases lack
+ * that field and keep theirs. A count mends no coded item, and closes the overdue loans without a
+ * code as lost; the verdict's `limit` says how many. A return prefers a loan that is still
+ * expected, and then one of its own station. A coded item leaves the stock of the station where it
+ * lay.
+ *
  * The hub tells every terminal the stock of all stations; a terminal adds what it has done itself
  * and not been answered yet. Under zero means that somebody has to count. */
 #ifndef FEATURES_LENDING_THING_H
@@ -29,12 +35,15 @@ struct store;
 
 enum { GROUP_SIZE = 16, THING_SIZE = 25, STOCK_TEXT_SIZE = 128 };
 
+/* SQL: the op o has that field. */
+#define OP_SETTLES "(o.body ->> 'settles') IS NOT NULL"
+
 struct stock_row {
     char station[KIOSK_ID_SIZE];
     char group[GROUP_SIZE];
     int32_t left;
     int32_t out;                         /* lent there and not back, anywhere */
-    int32_t broken;                      /* brought there since staff have counted last */
+    int32_t broken;                      /* without a code, only those since the last count */
     char broken_things[STOCK_TEXT_SIZE]; /* the latest that still lie there: " CODE " each */
     /* What it and its station are called; a terminal has no content of other stations. */
     char zh[STOCK_TEXT_SIZE], en[STOCK_TEXT_SIZE];
@@ -48,6 +57,10 @@ void stock_read(struct store *store, const char *station, const char *group, int
 /* The other stations that have at least so many, the most first, in the arena. */
 size_t stock_elsewhere(struct store *store, const char *station, const char *group, int32_t least,
                        struct arena *arena, const struct stock_row **out);
+/* Lists one row for each group without codes that only other stations lend. */
+size_t stock_list_returnable(struct store *store, const struct catalogue *catalogue,
+                             const char *station, struct arena *arena,
+                             const struct stock_row **out);
 /* What things are whose code begins like this, from any station's stock; the longest group counts.
  */
 bool stock_find(struct store *store, const char *code, struct stock_row *out);
@@ -71,8 +84,10 @@ void loan_settle(struct application *a, int64_t op);
 /* stock.c: the stock changes by so many from then on, unless staff have counted since (hub). */
 void stock_change(struct application *a, const char *station, const char *group, int32_t delta);
 /* The act has another effect on the stock than before, since something came that happened earlier
- * (hub). */
+ * (hub). This also takes back its departure. */
 void stock_change_again(struct application *a, int64_t op, int32_t delta);
+/* Takes the op's item out of the stock of the station from which it was carried (hub). */
+void stock_add_departure(struct application *a, int64_t op, const char *station);
 /* Notes the act itself; spare: so many came back of which no loan is known. */
 void stock_add_act(struct application *a, const struct thing_said *said, const char *station,
                    int32_t delta, int32_t spare);

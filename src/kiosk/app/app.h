@@ -430,6 +430,8 @@ struct lending {
     size_t elsewhere_n;
     struct stock_row other; /* what was scanned, and this station does not lend */
     struct loan_item scanned;
+    const struct stock_row *returnable; /* stock_list_returnable */
+    size_t returnable_n;
 };
 
 /* The station's boards (features/riders/board.h), as far as the screen shows them. */

@@ -36,6 +36,15 @@ void app_load(struct app *app)
             outsiders_read(app->setup.store, app->setup.station, &app->model.arena);
     }
     app->model.lending = (struct lending){0};
+    /* A station that lends nothing has no tile for returns, so other screens lead to them. */
+    enum screen_id id = app_location(app)->screen;
+    if (app->setup.store != NULL && app->setup.catalogue != NULL &&
+        (id == SCREEN_LENDING || id == SCREEN_THING ||
+         !catalogue_lends(app->setup.catalogue, app->setup.station))) {
+        app->model.lending.returnable_n =
+            stock_list_returnable(app->setup.store, app->setup.catalogue, app->setup.station,
+                                  &app->model.arena, &app->model.lending.returnable);
+    }
     app->model.boards = (struct boards){0};
     wipe_memory(app->model.unpublished, sizeof app->model.unpublished);
     if (screen->load && (app_offers_help(app) || screen->phase == SCREEN_OF_STAFF)) {

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "features/lending/away.h"
 #include "features/lending/loan_item.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -106,6 +107,15 @@ static void test_scanned_at_another_station(void)
     world_settle(&world);
     CHECK(!is_out(here) && !is_out(far) && !is_out(world.hub.store));
     CHECK_INT(stock_left(here, "far", "chair", 0), 1);
+    /* Nobody is sent to borrow it at a station that lends none. */
+    struct arena arena = {0};
+    const struct stock_row *rows = NULL;
+    CHECK(stock_elsewhere(here, "demo", "chair", 1, &arena, &rows) == 0);
+    /* Only groups without codes need a list from which to return them, and each is listed once. */
+    CHECK(stock_list_returnable(far, store_catalogue(far), "far", &arena, &rows) == 0);
+    CHECK(stock_list_returnable(far, store_catalogue(far), "third", &arena, &rows) == 1);
+    CHECK_STR(rows->zh, "雨衣");
+    arena_fini(&arena);
     world_stop(&world);
 }
 
@@ -275,6 +285,104 @@ static void test_any_order_counted(void)
     world_stop(&world);
 }
 
+/* ---- a second station and a second loan ---- */
+
+#define NEW "\"settles\":1,"
+#define FAR "\"station\":\"far\","
+#define COUNT(group) "\"group\":\"" group "\",\"n\":3,\"by\":\"wang\""
+
+/* An item is returned elsewhere twice, and is carried home once without being scanned there. */
+static void test_carried_home_in_any_order(void)
+{
+    static const char *const places[EVENTS] = {HERE, FAR, HERE, FAR, HERE};
+    struct world world;
+    struct arena arena = {0};
+    start(&world, 1);
+    struct store *hub = world.hub.store;
+    say(hub, TEST_NOW, OP_LEND, NEW HERE CHAIR);
+    say(hub, TEST_NOW + 1, OP_RETURN, NEW FAR CHAIR);
+    for (int which = ORDERS - 1; which >= 0; which -= 7) {
+        int order[EVENTS];
+        char members[128];
+        order_make(which, order);
+        for (int i = 0; i < EVENTS; i++) {
+            (void)snprintf(members, sizeof members,
+                           NEW "%s\"group\":\"chair\",\"thing\":\"CHAIR%04d\"", places[order[i]],
+                           which);
+            say(hub, TEST_NOW + 10 * (order[i] + 1),
+                order[i] == 0 || order[i] == 2 ? OP_LEND : OP_RETURN, members);
+        }
+        CHECK_INT(stock_left(hub, "demo", "chair", 4), 3);
+        CHECK_INT(stock_left(hub, "far", "chair", 0), 1);
+    }
+    const struct away_item *item = away_list(hub, "demo", &arena);
+    CHECK(item != NULL && item->next == NULL && str_equal(item->code, "CHAIR001"));
+    CHECK(away_list(hub, "third", &arena) == NULL);
+    arena_fini(&arena);
+    world_stop(&world);
+}
+
+static void test_a_count_mends_nothing(void)
+{
+    struct world world;
+    start(&world, 1);
+    struct store *hub = world.hub.store, *kiosk = world.kiosks[0].store;
+    say(hub, TEST_NOW, OP_RETURN, HERE CHAIR ",\"how\":\"broken\"");
+    say(hub, TEST_NOW + 1, OP_COUNT, HERE COUNT("chair"));
+    say(hub, TEST_NOW + 2, OP_COUNT, NEW HERE COUNT("chair"));
+    CHECK(!loan_item_read(hub, "chair", "CHAIR001").is_broken); /* An upgrade reopens nothing. */
+    say(hub, TEST_NOW + 3, OP_RETURN, NEW HERE CHAIR ",\"how\":\"broken\"");
+    say(hub, TEST_NOW + 4, OP_COUNT, NEW HERE COUNT("chair"));
+    world_settle(&world);
+    CHECK(loan_item_read(hub, "chair", "CHAIR001").is_broken);
+    CHECK(loan_item_read(kiosk, "chair", "CHAIR001").is_broken);
+    say(hub, TEST_NOW + 5, OP_RETURN, NEW FAR CHAIR);
+    world_settle(&world);
+    CHECK(!loan_item_read(kiosk, "chair", "CHAIR001").is_broken);
+    world_stop(&world);
+}
+
+/* The states have a letter for each loan, the oldest first: o is open, b back and m missing. */
+static void expect_after(struct store *hub, int hour, enum op_kind kind, const char *members,
+                         const char *states)
+{
+    struct buf found = {0};
+    CHECK_INT(say(hub, TEST_NOW + hour * (instant)HOUR_S, kind, members).code, VERDICT_ACCEPTED);
+    struct query *query =
+        db_query(store_db(hub),
+                 "SELECT CASE WHEN returned_at IS NOT NULL THEN 'b' WHEN is_lost <> 0"
+                 " THEN 'm' ELSE 'o' END FROM loan ORDER BY lent_at",
+                 "");
+    while (query_next(query)) {
+        buf_puts(&found, query_text(query, 0));
+    }
+    CHECK_STR(found.data, states);
+    buf_fini(&found);
+}
+
+static void test_a_return_closes_its_own_loan(void)
+{
+    struct world world;
+    start(&world, 1);
+    struct store *hub = world.hub.store;
+    expect_after(hub, 0, OP_LEND, HERE COAT, "o");
+    expect_after(hub, 1, OP_LEND, FAR COAT, "oo");
+    expect_after(hub, 30, OP_COUNT, HERE COUNT("coat"), "oo"); /* of an earlier release */
+    expect_after(hub, 31, OP_LEND, NEW HERE COAT, "ooo");
+    expect_after(hub, 32, OP_RETURN, NEW HERE COAT, "oob");
+    expect_after(hub, 33, OP_LEND, NEW HERE COAT, "oobo");
+    expect_after(hub, 69, OP_LEND, NEW HERE COAT, "ooboo");
+    expect_after(hub, 70, OP_COUNT, NEW HERE COUNT("coat"), "mobmo");
+    /* A kiosk was offline during the count. */
+    expect_after(hub, 34, OP_LEND, NEW HERE COAT, "mobmmo");
+    expect_after(hub, 35, OP_RETURN, NEW HERE COAT, "mobbmo");
+    expect_after(hub, 71, OP_RETURN, NEW HERE COAT, "mobbmb");
+    expect_after(hub, 72, OP_RETURN, NEW HERE COAT, "mbbbmb");
+    expect_after(hub, 73, OP_RETURN, NEW HERE COAT, "bbbbmb");
+    CHECK_INT(left(hub, "demo"), 6);
+    world_stop(&world);
+}
+
 /* ---- who left a phone number ---- */
 
 static struct verdict lend_to(struct test_kiosk *kiosk, const char *thing, char *ticket)
@@ -390,6 +498,9 @@ int main(void)
     test_count();
     test_any_order();
     test_any_order_counted();
+    test_carried_home_in_any_order();
+    test_a_count_mends_nothing();
+    test_a_return_closes_its_own_loan();
     test_late();
     test_bad();
     return check_done();

@@ -102,6 +102,7 @@ static struct buf *begin_body(const struct lending_place *place, enum op_kind ki
     buf_printf(&job->said, "{\"station\":\"%s\"", place->station->id);
     put_text(&job->said, "helper", turn->member.id);
     put_text(&job->said, "group", group);
+    put_int(&job->said, "settles", 1);
     if (code[0] != '\0') {
         put_text(&job->said, "thing", code);
     }
@@ -252,9 +253,26 @@ static enum counter_next take_count(const struct lending_place *place)
     }
     return str_to_int(take(place, "n"), 0, COUNT_MOST, &n)
                ? send_signed(place, OP_COUNT,
-                             json_pack("{ss ss sI}", "station", place->station->id, "group", group,
-                                       "n", (json_int_t)n))
+                             json_pack("{ss ss sI si}", "station", place->station->id, "group",
+                                       group, "n", (json_int_t)n, "settles", 1))
                : refuse(place, "/count", "number");
+}
+
+static enum counter_next take_fetch(const struct lending_place *place)
+{
+    const char *own = place->station->id;
+    int64_t n = 0;
+    const struct away_item *item = away_list(place->turn->store, own, place->turn->arena);
+    for (; item != NULL; item = item->next) {
+        if (item->code[0] == '\0' && str_equal(item->group, take(place, "group")) &&
+            str_equal(item->lies_at, take(place, "from")) &&
+            str_to_int(take(place, "n"), 1, item->n, &n)) {
+            return send_signed(place, OP_MOVE,
+                               json_pack("{ss ss ss sI}", "station", item->lies_at, "to", own,
+                                         "group", item->group, "n", (json_int_t)n));
+        }
+    }
+    return refuse(place, "", "changed");
 }
 
 static enum counter_next take_about_loan(const struct lending_place *place, enum op_kind kind)
@@ -296,5 +314,6 @@ enum counter_next lending_take_form(struct turn *turn)
            : str_equal(move, "forgive") ? take_about_loan(&place, OP_FORGIVE)
            : str_equal(move, "undo")    ? take_undo(&place)
            : str_equal(move, "count")   ? take_count(&place)
+           : str_equal(move, "fetch")   ? take_fetch(&place)
                                         : refuse(&place, "", "changed");
 }

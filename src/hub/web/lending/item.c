@@ -31,6 +31,9 @@ static void find_counted(const struct lending_place *place, struct lending_item 
             item->loan.n += loans[i].n;
         }
     }
+    if (item->loan.op == 0) { /* It may have been borrowed at another station. */
+        (void)loan_list_find_counted(turn->store, item->group, &item->loan);
+    }
 }
 
 bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
@@ -58,6 +61,8 @@ bool lending_find_item(const struct lending_place *place, const char *code, cons
     (void)str_copy(out->code, sizeof out->code, code);
     out->lendable = catalogue_find_group(place->catalogue, station, out->group);
     out->is_broken = loan_item_read(store, out->group, code).is_broken;
+    out->where = away_find(store, code, place->turn->arena);
+    out->lies_elsewhere = !catalogue_is_for(out->where.lies_at, station);
     return out->group[0] != '\0';
 }
 
@@ -164,9 +169,12 @@ static void put_numbers(struct lending_place *place, const struct article *artic
     for (int32_t number = 1; number <= article->count && number <= NUMBERS_SHOWN; number++) {
         struct code code = label_make_code(article->group, mark, number);
         struct loan_item state = loan_item_read(html->store, article->group, code.body);
+        const char *lies_at = away_find(html->store, code.body, html->arena).lies_at;
         const char *remark = state.is_out      ? html_say(html, MSG_SHELF_TAG_OUT)
                              : state.is_broken ? html_say(html, MSG_SHELF_TAG_BROKEN)
-                                               : NULL;
+                             : !catalogue_is_for(lies_at, article->station)
+                                 ? html_say(html, MSG_SHELF_TAG_AWAY)
+                                 : NULL;
         html_button(html, (struct web_button){
                               html_say(html, MSG_LOAN_DESK_NUMBER, number), .classes = "little",
                               .href = lending_href(place, "",
@@ -188,11 +196,12 @@ static struct markup describe_state(struct lending_place *place, const struct le
                            html_say(html, MSG_LOAN_DESK_HERE_N, left));
     }
     bool is_out = item->loan.op != 0;
-    enum msg state = item->loan.is_lost ? MSG_SHELF_TAG_LOST
-                     : is_out           ? MSG_SHELF_TAG_OUT
-                     : item->is_broken  ? MSG_SHELF_TAG_BROKEN
-                     : article == NULL  ? MSG_LOAN_DESK_NOT_OURS
-                                        : MSG_LOAN_DESK_FREE;
+    enum msg state = item->loan.is_lost     ? MSG_SHELF_TAG_LOST
+                     : is_out               ? MSG_SHELF_TAG_OUT
+                     : item->is_broken      ? MSG_SHELF_TAG_BROKEN
+                     : item->lies_elsewhere ? MSG_SHELF_TAG_AWAY
+                     : article == NULL      ? MSG_LOAN_DESK_NOT_OURS
+                                            : MSG_LOAN_DESK_FREE;
     return html_format(html, "<span class=\"tag %s\">%s</span>",
                        state == MSG_LOAN_DESK_FREE  ? "green"
                        : state == MSG_SHELF_TAG_OUT ? "blue"
@@ -224,7 +233,7 @@ static void put_loan(struct lending_place *place, const struct loan_row *loan)
     struct html *html = &place->html;
     const struct station *lender = catalogue_find_station(place->catalogue, loan->station);
     html_write(html, "<dl class=\"facts across\">");
-    if (loan->code[0] == '\0') {
+    if (loan->code[0] == '\0' && lender == place->station) {
         html_fact(html, html_say(html, MSG_LOAN_DESK_TAB_OUT), text_number(html->arena, loan->n));
     } else if (lender == place->station) {
         html_fact_markup(html, html_say(html, MSG_LOAN_DESK_WHO),
@@ -240,12 +249,24 @@ static void put_loan(struct lending_place *place, const struct loan_row *loan)
 static void put_condition(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;
+    const struct away_item *where = &item->where;
+    struct web_button button = {
+        html_say(html, item->is_broken ? MSG_LOAN_DESK_MEND : MSG_LOAN_DESK_BREAK),
+        .classes = item->is_broken ? "primary" : "plain little", .name = "move",
+        .value = item->is_broken ? "back" : "broken"};
+    if (item->lies_elsewhere) {
+        html_write(
+            html, "<p>%s</p>",
+            html_say(html, MSG_SHELF_LINE_AWAY, lending_name_station(place, where->lies_at)));
+        button = (struct web_button){html_say(html, MSG_LOAN_DESK_ARRIVED), .classes = "primary",
+                                     .name = "move", .value = item->is_broken ? "broken" : "back"};
+    } else if (!str_equal(where->home, where->lies_at)) {
+        html_write(
+            html, "<p>%s</p>",
+            html_say(html, MSG_SHELF_LINE_FOREIGN, lending_name_station(place, where->home)));
+    }
     begin_item_form(place, item, "");
-    html_button(html,
-                (struct web_button){
-                    html_say(html, item->is_broken ? MSG_LOAN_DESK_MEND : MSG_LOAN_DESK_BREAK),
-                    .classes = item->is_broken ? "primary" : "plain little", .name = "move",
-                    .value = item->is_broken ? "back" : "broken"});
+    html_button(html, button);
     html_write(html, "</form>\n");
 }
 
@@ -259,7 +280,8 @@ void lending_put_item(struct lending_place *place, const struct lending_item *it
     put_title(place, item);
     if (lendable != NULL && !has_code && lendable->lent == LENT_SCANNED) {
         put_numbers(place, &lendable->article);
-    } else if (lendable != NULL && (!has_code || (!is_out && !item->is_broken))) {
+    } else if (lendable != NULL &&
+               (!has_code || (!is_out && !item->is_broken && !item->lies_elsewhere))) {
         put_lending(place, item, typed);
     }
     if (is_out) {

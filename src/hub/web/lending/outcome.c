@@ -15,9 +15,12 @@ static enum msg choose_sentence(const struct desk_act *act)
         return MSG_LOAN_DESK_DID_FORGIVE;
     case OP_COUNT:
         return MSG_LOAN_DESK_DID_COUNT;
+    case OP_MOVE:
+        return MSG_LOAN_DESK_DID_ARRIVE;
     default:
         return act->said.act == THING_LOST     ? MSG_LOAN_DESK_DID_LOSE
                : act->said.act == THING_BROKEN ? MSG_LOAN_DESK_DID_BREAK
+               : act->verdict.limit > 0        ? MSG_LOAN_DESK_DID_ARRIVE
                : act->ticket[0] == '\0'        ? MSG_LOAN_DESK_DID_MEND
                                                : MSG_LOAN_DESK_DID_RETURN;
     }
@@ -27,7 +30,11 @@ static struct markup describe_details(struct lending_place *place, const struct 
 {
     struct html *html = &place->html;
     if (act->kind == OP_COUNT) {
-        return html_format(html, "%s", html_say(html, MSG_LOAN_DESK_HERE_N, act->said.n));
+        return html_format(
+            html, "%s",
+            act->verdict.limit > 0
+                ? html_say(html, MSG_LOAN_DESK_COUNT_MISSING, act->said.n, act->verdict.limit)
+                : html_say(html, MSG_LOAN_DESK_HERE_N, act->said.n));
     }
     if (act->kind != OP_LEND && act->kind != OP_LOAN_EXTEND) {
         return markup_time(html, act->verdict.judged_at);

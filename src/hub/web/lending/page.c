@@ -120,7 +120,7 @@ static void put_scan(struct lending_place *place, const struct lending_item *ite
     struct html *html = &place->html;
     bool asks_phone = item != NULL && item->code[0] != '\0' && item->lendable != NULL &&
                       item->lendable->contact.phone == PHONE_REQUIRED && item->loan.op == 0 &&
-                      !item->is_broken;
+                      !item->is_broken && !item->lies_elsewhere;
     lending_begin_form(place, "body");
     html_hidden(html, "move", "scan");
     const char *doubted = turn_query(place->turn, "doubted");
@@ -246,6 +246,7 @@ enum counter_next lending_answer(struct lending_place *place, const struct lendi
     lending_put_outcome(place);
     html_card_end(html);
     put_lists(place, lists);
+    lending_put_away(place);
     html_write(html, "</div>");
     lending_put_stock(place, &lists->shelf);
     html_write(html, "</div>\n");

@@ -3,6 +3,7 @@
 #define HUB_WEB_LENDING_PARTS_H
 
 #include "core/staff/access.h"
+#include "features/lending/away.h"
 #include "features/lending/loan_list.h"
 #include "features/lending/shelf_rows.h"
 #include "hub/web/lending/lending.h"
@@ -52,7 +53,8 @@ struct lending_item {
     char group[GROUP_SIZE], code[THING_SIZE];
     const struct lendable *lendable; /* NULL: this station does not lend it. */
     struct loan_row loan;            /* of a coded item; its `op` is 0 if it is not out */
-    bool is_broken;
+    bool is_broken, lies_elsewhere;
+    struct away_item where; /* of a coded item */
 };
 /* Finds an item by the body of its code, or else a group. */
 bool lending_find_item(const struct lending_place *place, const char *code, const char *group,
@@ -78,6 +80,11 @@ enum counter_next lending_answer(struct lending_place *place, const struct lendi
 
 /* Writes how the last form went, if the address says so. */
 void lending_put_outcome(struct lending_place *place);
+
+/* ---- away.c ---- */
+
+const char *lending_name_station(const struct lending_place *place, const char *id);
+void lending_put_away(struct lending_place *place);
 
 /* ---- stock.c ---- */
 

@@ -75,7 +75,7 @@ static void put_ledgers(struct html *html, const json_t *overview)
 static void put_shelf(struct html *html, const json_t *overview)
 {
     struct shelf_sums sums = shelf_take_sums(overview);
-    if (sums.out + sums.late + sums.soon + sums.short_of + sums.wrong > 0) {
+    if (sums.out + sums.late + sums.soon + sums.short_of + sums.wrong + sums.away > 0) {
         put(html, (struct reminder){"shelf", "umbrella", COUNTER_ROOT "/shelf",
                                     text_get(html->lang, MSG_SHELF_TITLE),
                                     text_shelf_sums(html->arena, html->lang, &sums)});

@@ -48,7 +48,8 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
     case FUNCTION_CARD:
         return rider_is_offered(app);
     case FUNCTION_LENDING:
-        return catalogue_lends(app->setup.catalogue, app->setup.station);
+        return catalogue_lends(app->setup.catalogue, app->setup.station) ||
+               app->model.lending.returnable_n > 0;
     case FUNCTION_SUPPLIES:
         return has_supplies(app);
     default:

@@ -26,6 +26,12 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
         today_button(canvas, &out[n])) {
         n++;
     }
+    if (n < OFFERS_MAX && app->model.lending.returnable_n > 0) {
+        out[n++] =
+            (struct button){.tap = {.id = "home.return", .action = {ACT_GO, SCREEN_LENDING, ""}},
+                            .label = T(canvas, MSG_LEND_RETURN_TITLE),
+                            .icon = "undo"};
+    }
     return n;
 }
 

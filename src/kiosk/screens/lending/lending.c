@@ -100,6 +100,26 @@ const char *thing_term(const struct canvas *canvas, const struct lendable *lenda
 
 /* ---- the list ---- */
 
+static void put_returnable(const struct canvas *canvas, struct column *column)
+{
+    const struct lending *lending = &canvas->app->model.lending;
+    struct row *rows = arena_array(canvas->arena, lending->returnable_n, sizeof *rows);
+    for (size_t i = 0; i < lending->returnable_n; i++) {
+        const struct stock_row *row = &lending->returnable[i];
+        rows[i] = (struct row){
+            .tap = {.id = arena_printf(canvas->arena, "return.%s", row->group),
+                    .action = {ACT_GO, SCREEN_THING,
+                               arena_printf(canvas->arena, RETURNABLE_REF "%s", row->group)}},
+            .icon = "undo",
+            .title = canvas_text(canvas, (struct text){row->zh, row->en}),
+            .end = ROW_CHEVRON};
+    }
+    if (lending->returnable_n > 0) {
+        column_section(column, T(canvas, MSG_LEND_RETURN_HERE), NULL);
+        column_rows(column, rows, lending->returnable_n);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
@@ -126,14 +146,19 @@ static void body(const struct canvas *canvas, struct column *column)
             .end = ROW_CHEVRON,
         };
     }
-    column_title(column, T(canvas, MSG_LEND_TITLE), T(canvas, MSG_LEND_LINE));
+    bool only_takes_back = n == 0 && app->model.lending.returnable_n > 0;
+    column_title(column, T(canvas, only_takes_back ? MSG_LEND_RETURN_TITLE : MSG_LEND_TITLE),
+                 only_takes_back ? NULL : T(canvas, MSG_LEND_LINE));
     column_content(column);
     if (n > 0) {
         column_rows(column, rows, n);
     } else {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_LEND_NOTHING), NULL});
+        column_banner(column, &(struct banner){TONE_BLUE, "info",
+                                               T(canvas, only_takes_back ? MSG_LEND_RETURN_SCAN
+                                                                         : MSG_LEND_NOTHING),
+                                               NULL});
     }
+    put_returnable(canvas, column);
 }
 
 static void view(const struct app *app, struct canvas *canvas)

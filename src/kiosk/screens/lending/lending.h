@@ -6,6 +6,9 @@
 #include "features/lending/thing.h"
 #include "kiosk/layout/chrome.h"
 
+/* The page of another station's group without codes has this and the group as its reference. */
+#define RETURNABLE_REF "group/"
+
 /* The thing that a page is about: what this station lends, or a code of a group that it does not,
  * of which it only takes things back. */
 struct thing {

@@ -81,7 +81,8 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button more = {.tap = {.id = "lend.more", .action = {ACT_GO, SCREEN_LENDING, ""}},
                           .label = T(canvas, MSG_LEND_MORE),
                           .icon = "list"};
-    chrome_bottom(canvas, &rest, &more, 1);
+    chrome_bottom(canvas, &rest, &more,
+                  catalogue_lends(app->setup.catalogue, app->setup.station) ? 1 : 0);
     chrome_outcome(canvas, rest,
                    &(struct page_hero){.title = T(canvas, outcome.title),
                                        .line = outcome.line != MSG_COUNT ? T(canvas, outcome.line)

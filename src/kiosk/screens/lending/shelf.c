@@ -17,7 +17,7 @@ static struct row row_of(const struct canvas *canvas, const struct shelf_row *of
                               .tone = of->kind > SHELF_LATE     ? TONE_GREY
                                       : of->kind == SHELF_SHORT ? TONE_YELLOW
                                                                 : TONE_RED}};
-    if (of->kind >= SHELF_LATE && of->thing[0] != '\0') {
+    if (shelf_kind_is_loan(of->kind) && of->thing[0] != '\0') {
         struct button *button = arena_alloc(canvas->arena, sizeof *button);
         bool forgives = of->ticket[0] != '\0';
         *button =

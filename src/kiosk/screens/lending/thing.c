@@ -22,7 +22,7 @@ bool thing_shown(const struct canvas *canvas, struct thing *out)
     out->group = other->group;
     out->icon = "swap";
     out->name = canvas_text(canvas, (struct text){other->zh, other->en});
-    return other->group[0] != '\0' && location->filter[0] != '\0';
+    return other->group[0] != '\0';
 }
 
 static void load(struct app *app)
@@ -35,7 +35,14 @@ static void load(struct app *app)
     if (!store) {
         return;
     }
-    if (!lendable) {
+    if (str_starts(location->ref, RETURNABLE_REF)) {
+        for (size_t i = 0; i < lending->returnable_n; i++) {
+            if (str_equal(lending->returnable[i].group,
+                          location->ref + sizeof RETURNABLE_REF - 1)) {
+                lending->other = lending->returnable[i];
+            }
+        }
+    } else if (!lendable) {
         (void)stock_find(store, location->filter, &lending->other);
     } else if (thing_stock(app, &lendable->article)->left <= 0) {
         lending_load_elsewhere(app, &lendable->article, 1);
@@ -88,7 +95,7 @@ static struct row say_row(const struct canvas *canvas, const char *how, const ch
 /* What counts as lent and is scanned is mostly brought back. */
 static bool is_coming_back(const struct app *app, const struct thing *thing)
 {
-    return thing->code[0] != '\0' && (!thing->lendable || app->model.lending.scanned.is_out);
+    return !thing->lendable || (thing->code[0] != '\0' && app->model.lending.scanned.is_out);
 }
 
 /* Without the hub, the kiosk cannot know whether another kiosk has lent the item meanwhile. The
@@ -193,6 +200,11 @@ static void put_others(const struct canvas *canvas, struct column *column,
                       .tap = {.id = "thing.others", .action = {ACT_GO, SCREEN_LENDING, ""}},
                       .label = T(canvas, MSG_NAV_OTHERS)};
         n++;
+    }
+    if (n <= NAMED_OTHERS && canvas->app->model.lending.returnable_n > 0) {
+        chips[n++] =
+            (struct chip){.tap = {.id = "thing.others", .action = {ACT_GO, SCREEN_LENDING, ""}},
+                          .label = T(canvas, MSG_LEND_RETURN_OTHER)};
     }
     if (n > 0) {
         column_chips(column, chips, n);

@@ -325,6 +325,72 @@ static void test_stations(struct scene *s)
     close_browser(&sun);
 }
 
+static void test_items_find_their_way_home(struct scene *s)
+{
+    char badge[BADGE_CODE_SIZE];
+    struct browser sun = {.home = &s->home}, *li = &s->li;
+    hire_at(&s->home, "far", "sun", MEMBER_GREETER, badge);
+    lend(li, CHAIR_1, "phone=13800000048");
+    look(li, "/shelf?group=coat");
+    press(li, "lend", "");
+    log_in(&sun, badge);
+    press(&sun, "back", "");
+    CHECK(says(&sun, "雨衣：还回来了") && says(&sun, "雨衣 × 1") && open_loans(s) == 1);
+    look(li, "/shelf");
+    CHECK(says(li, "雨衣 × 1") && says(li, "现在放在远站"));
+    press(li, "fetch", "");
+    CHECK(says(li, "雨衣：到本站了") && left(s, "coat", 5) == 5);
+    post(li, "/shelf", "move=fetch&group=coat&from=far&n=1");
+    CHECK(strstr(li->location, "refused=") != NULL && left(s, "coat", 5) == 5);
+
+    press(&sun, "scan", "code=" CHAIR_1);
+    CHECK(says(&sun, "归还到了本站") && strstr(sun.html, "雨衣 × 1") == NULL);
+    look(li, "/shelf?code=CHAIR0001");
+    CHECK(says(li, "现在放在远站") && strstr(li->html, "可以借") == NULL);
+    press(li, "back", "");
+    CHECK(says(li, "轮椅 1 号：到本站了") && strstr(li->html, "现在放在") == NULL);
+    CHECK(left(s, "chair", 4) == 4 && stock_left(s->hub, "far", "chair", 4) == 4);
+    press(li, "undo", "");
+    CHECK(says(li, "现在放在远站"));
+    CHECK(left(s, "chair", 4) == 3 && stock_left(s->hub, "far", "chair", 4) == 5);
+
+    /* Neither the way home nor a count mends it. */
+    look(&sun, "/shelf?code=CHAIR0001");
+    press(&sun, "broken", "");
+    look(li, "/shelf?code=CHAIR0001");
+    press(li, "broken", "");
+    post(li, "/shelf", "move=count&group=chair&n=3");
+    CHECK(strstr(li->location, "done=") != NULL);
+    look(li, "/shelf?code=CHAIR0001&view=wrong");
+    CHECK(says(li, "修好后请扫一下") && strstr(li->html, "可以借") == NULL &&
+          strstr(li->html, "现在放在") == NULL);
+    close_browser(&sun);
+}
+
+static void test_a_count_says_what_is_missing(struct scene *s)
+{
+    look(&s->li, "/shelf?group=coat");
+    press(&s->li, "lend", "");
+    wait_days(s, 2);
+    post(&s->li, "/shelf", "move=count&group=coat&n=4");
+    follow(&s->li);
+    CHECK(says(&s->li, "逾期没还的 1 件记为丢了") && open_loans(s) == 0);
+}
+
+static void test_a_slip_names_its_own_station(struct scene *s)
+{
+    char badge[BADGE_CODE_SIZE], path[32], heading[160];
+    struct browser everywhere = {.home = &s->home};
+    hire_at(&s->home, "", "zhou", MEMBER_HEAD, badge);
+    log_in(&everywhere, badge);
+    (void)snprintf(path, sizeof path, "/slip/%s", s->home.ticket);
+    (void)snprintf(heading, sizeof heading, "card slip\"><p>%s</p>",
+                   catalogue_find_station(store_catalogue(s->hub), "demo")->name.zh);
+    look(&everywhere, path);
+    CHECK(says(&everywhere, heading));
+    close_browser(&everywhere);
+}
+
 static void test_labels(struct scene *s)
 {
     static const struct {
@@ -405,6 +471,9 @@ int main(void)
                                                     test_overdue_loans,
                                                     test_counted_items,
                                                     test_stations,
+                                                    test_items_find_their_way_home,
+                                                    test_a_count_says_what_is_missing,
+                                                    test_a_slip_names_its_own_station,
                                                     test_labels,
                                                     test_a_cut_label_must_be_scanned_again};
     static struct scene scene;

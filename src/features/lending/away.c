@@ -1,0 +1,114 @@
+#include "features/lending/away.h"
+
+#include "base/str.h"
+#include "core/store/internal.h"
+
+/* The act t is the latest one about the item c.thing, and h is its first loan. */
+#define LAST_AND_FIRST                                                                             \
+    " CROSS JOIN thing_act t ON t.thing = c.thing AND t.op = (SELECT l.op FROM thing_act l"        \
+    " WHERE l.thing = c.thing AND l.thing <> '' ORDER BY l.at DESC, l.op DESC LIMIT 1)"            \
+    " CROSS JOIN thing_act h ON h.thing = c.thing AND h.op = (SELECT l.op FROM thing_act l"        \
+    " WHERE l.thing = c.thing AND l.thing <> '' AND l.act = 'lent' ORDER BY l.at, l.op LIMIT 1)"   \
+    " WHERE t.act IN('back','broken')"
+
+static struct away_item read_item(struct query *query, struct arena *arena)
+{
+    return (struct away_item){.group = arena_strdup(arena, query_text(query, 0)),
+                              .code = arena_strdup(arena, query_text(query, 1)),
+                              .home = arena_strdup(arena, query_text(query, 2)),
+                              .lies_at = arena_strdup(arena, query_text(query, 3)),
+                              .n = query_int(query, 4)};
+}
+
+struct away_item away_find(struct store *store, const char *code, struct arena *arena)
+{
+    struct query *query = db_query(store->db,
+                                   "SELECT t.grp, t.thing, h.station, t.station, 1"
+                                   " FROM (SELECT CAST(?1 AS TEXT) AS thing) AS c" LAST_AND_FIRST,
+                                   "s", code);
+    struct away_item item =
+        query_next(query) ? read_item(query, arena) : (struct away_item){"", code, "", "", 0, NULL};
+    query_end(query);
+    return item;
+}
+
+/* Any station that lends the group may fetch its items, so the one that asks comes first. */
+static const char *find_lender(const struct catalogue *catalogue, const struct away_item *item,
+                               const char *station)
+{
+    const char *lender = NULL;
+    if (catalogue_find_article(catalogue, item->lies_at, item->group) != NULL) {
+        return NULL;
+    }
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
+        const struct lendable *one = &catalogue_lendables(catalogue)[i];
+        if (one->lent == LENT_COUNTED && str_equal(one->article.group, item->group) &&
+            (lender == NULL || str_equal(one->article.station, station))) {
+            lender = one->article.station;
+        }
+    }
+    return lender;
+}
+
+const struct away_item *away_list(struct store *store, const char *station, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct away_item *first = NULL, **end = &first;
+    if (catalogue == NULL || catalogue->stations_len < 2) {
+        return NULL;
+    }
+    /* The recursion steps from code to code in the index, however long the items' histories are. */
+    struct query *query = db_query(
+        store->db,
+        "WITH RECURSIVE c(thing) AS (SELECT min(f.thing) FROM thing_act f WHERE f.thing <> ''"
+        " AND f.thing > '' UNION ALL SELECT (SELECT min(f.thing) FROM thing_act f"
+        " WHERE f.thing <> '' AND f.thing > c.thing) FROM c WHERE c.thing IS NOT NULL)"
+        " SELECT t.grp, t.thing, h.station, t.station, 1 FROM c" LAST_AND_FIRST
+        " AND h.station <> t.station"
+        " UNION ALL SELECT grp, '', '', station, n FROM stock WHERE n > 0 ORDER BY 1, 2, 4",
+        "");
+    while (query_next(query)) {
+        struct away_item item = read_item(query, arena);
+        if (item.code[0] == '\0') {
+            item.home = find_lender(catalogue, &item, station);
+        }
+        if (item.home != NULL &&
+            (catalogue_is_for(station, item.home) || str_equal(station, item.lies_at))) {
+            *end = arena_alloc(arena, sizeof item);
+            **end = item;
+            end = &(*end)->next;
+        }
+    }
+    query_end(query);
+    return first;
+}
+
+/* Finds the other station whose stock holds the item. If it is lent or found broken without having
+ * been scanned on arrival, a count or a move at its new station is taken to have included it. */
+static bool find_holder(struct application *a, int64_t op, char out[KIOSK_ID_SIZE])
+{
+    struct query *query = db_query(
+        a->store->db,
+        "SELECT h.station FROM thing_act t JOIN op o ON o.n = t.op CROSS JOIN thing_act h"
+        " ON h.thing = t.thing AND h.op = (SELECT l.op FROM thing_act l WHERE l.thing = t.thing"
+        "  AND l.thing <> '' AND (l.at, l.op) < (t.at, t.op) AND (l.delta > 0 OR l.act <> 'back')"
+        "  ORDER BY l.at DESC, l.op DESC LIMIT 1)"
+        " WHERE t.op = ?1 AND " OP_SETTLES " AND h.act = 'back' AND h.station <> t.station"
+        " AND (t.act = 'back' OR NOT EXISTS (SELECT 1 FROM thing_act c WHERE c.station = t.station"
+        "  AND c.grp = t.grp AND (c.at, c.op) > (h.at, h.op) AND (c.at, c.op) < (t.at, t.op)"
+        "  AND (c.act = 'counted' OR (c.act = 'moved' AND c.delta > 0))))",
+        "i", op);
+    bool is_found = query_next(query) && str_copy(out, KIOSK_ID_SIZE, query_text(query, 0));
+    query_end(query);
+    return is_found;
+}
+
+void away_settle_stock(struct application *a, int64_t op, int32_t delta)
+{
+    char holder[KIOSK_ID_SIZE];
+    bool is_carried = find_holder(a, op, holder);
+    stock_change_again(a, op, delta + is_carried);
+    if (is_carried) {
+        stock_add_departure(a, op, holder);
+    }
+}
