@@ -4,6 +4,7 @@
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
 #include "features/publishing/guard.h"
+#include "features/publishing/kept_follow.h"
 #include "features/publishing/leftover.h"
 #include "features/publishing/outcome.h"
 #include "features/publishing/overlap.h"
@@ -163,6 +164,7 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
     json_t *before = add_retired(turning, row, others, in_force);
     json_t *after = turning.merges ? merge_start(turning, row, before, &left_out)
                                    : apply(turning, row->edits, before, EDITS_PREVAIL, &left_out);
+    kept_follow(row, others, before, after);
     json_t *done = edits_between(turning.features, before, after);
     if (turning.merges) {
         overlap_rebase_plans(turning.store, row, others, done);

@@ -5,6 +5,7 @@
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/shared.h"
 #include "core/store/revision.h"
+#include "features/publishing/turn.h"
 #include "service/registry/features.h"
 #include "service/setup/stopping/stopping.h"
 #include "support/check.h"
@@ -201,6 +202,56 @@ static void test_what_goes_with_a_programme(void)
     reset();
 }
 
+static void set_word(struct thing thing, const char *word)
+{
+    json_t *value = json_string(word);
+    CHECK(copy_set(content, &thing, value));
+    json_decref(value);
+}
+
+static void test_edits_before_a_dated_stop_return(void)
+{
+    struct publication_row rows[] = {
+        {.id = "stop", .station = "demo", .state = PUBLICATION_PLANNED},
+        {.id = "dated",
+         .station = "demo",
+         .state = PUBLICATION_IN_FORCE,
+         .ends_at = TEST_NOW + DAY_S}};
+    /* The draft that stops it has an edit of its own. */
+    set_word((struct thing){"service", "haircut", "", "who"}, "王师傅");
+    struct adoption adoption = begin(content);
+    struct addition change = stopping_stop(&adoption, "services.haircut", "Li");
+    rows[0].edits = edits_between(mechanisms, demo, change.content);
+    addition_fini(&change);
+    reset();
+
+    set_word((struct thing){"service", "haircut", "", "bring"}, "本周带毛巾");
+    rows[1].edits = edits_between(mechanisms, demo, content);
+    set_word((struct thing){"service", "haircut", "", "line"}, "也能刮脸");
+    set_word((struct thing){"menu", "demo-resident", "haircut", "name"}, "剪头");
+    json_t *tile = json_deep_copy(find_tile("haircut"));
+    json_object_set_new(tile, "id", json_string("shave"));
+    CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "queue", ""}, NULL));
+    CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "shave", ""}, tile));
+    json_t *before = content;
+    content =
+        turn_foresee(mechanisms, rows, (struct publication_rows){rows, 2}, before, examples.today);
+    CHECK(!runs("services.haircut") && find_tile("shave") == NULL);
+
+    CHECK_INT(turn(START, "services.haircut"), 0);
+    const json_t *service = copy_object(content, "service", "haircut");
+    CHECK_STR(json_word(service, "line"), "也能刮脸");
+    CHECK_STR(json_word(service, "who"), "王师傅");
+    CHECK_STR(json_word(service, "bring"), "");
+    CHECK(json_equal(copy_menu(content, "resident"), copy_menu(before, "resident")));
+    json_decref(rows[0].edits);
+    json_decref(rows[0].leftovers);
+    json_decref(rows[1].edits);
+    json_decref(tile);
+    json_decref(before);
+    reset();
+}
+
 static void test_a_damaged_record_loses_nothing(void)
 {
     (void)turn(STOP, "series.clay-time");
@@ -233,6 +284,7 @@ int main(int argc, char **argv)
     test_any_order(is_all ? 60 : 14);
     test_a_tile_of_several_programmes();
     test_what_goes_with_a_programme();
+    test_edits_before_a_dated_stop_return();
     test_a_damaged_record_loses_nothing();
     json_decref(content);
     json_decref(demo);

@@ -12,27 +12,6 @@
 /* The place of a tile matters more than that of another entry. */
 enum { NEIGHBOURS_OF_TILE = 16, NEIGHBOURS = 3 };
 
-const char *kept_name_entry(const json_t *entry)
-{
-    static const char *const keys[] = {"id", "heading", "name", "request", "ref"};
-    const char *name = json_is_string(entry) ? json_string_value(entry) : "";
-    for (size_t i = 0; name[0] == '\0' && i < sizeof keys / sizeof keys[0]; i++) {
-        name = json_text(json_object_get(entry, keys[i]), LANG_ZH);
-    }
-    return name;
-}
-
-/* Returns the length of the list if it has no such entry. */
-static size_t find_entry(const json_t *list, const char *name)
-{
-    size_t i = 0;
-    while (i < json_array_size(list) &&
-           !str_equal(kept_name_entry(json_array_get(list, i)), name)) {
-        i++;
-    }
-    return i;
-}
-
 static bool has_equal(const json_t *list, size_t from, const json_t *value)
 {
     while (from < json_array_size(list) && !json_equal(json_array_get(list, from), value)) {
@@ -60,7 +39,7 @@ static bool needs_entry(const json_t *list, json_t *entry, bool is_tile)
         return !is_tile && !has_equal(list, 0, entry);
     }
     const json_t *twin;
-    while ((twin = json_array_get(list, find_entry(list, json_word(entry, "id")))) != NULL) {
+    while ((twin = json_array_get(list, kept_find_entry(list, json_word(entry, "id")))) != NULL) {
         if (!is_tile || offer_is_of(twin, entry)) {
             return false;
         }
@@ -75,7 +54,7 @@ static void insert_entry(json_t *list, const json_t *piece)
     json_t *entry = json_object_get(piece, "value");
     size_t place = 0;
     for (size_t i = 0; place == 0 && i < json_array_size(neighbours); i++) {
-        size_t at = find_entry(list, word_at(neighbours, i));
+        size_t at = kept_find_entry(list, word_at(neighbours, i));
         place = at < json_array_size(list) ? at + 1 : 0;
     }
     if (needs_entry(list, entry, has_tiles(json_word(piece, "of")))) {
@@ -90,7 +69,7 @@ static void restore_part(json_t *content, const json_t *piece)
     json_t *object = json_deep_copy(json_object_get(content, name)), *parent = object;
     for (size_t i = 0; i + 1 < json_array_size(path); i++) {
         parent = json_is_array(parent)
-                     ? json_array_get(parent, find_entry(parent, word_at(path, i)))
+                     ? json_array_get(parent, kept_find_entry(parent, word_at(path, i)))
                      : json_object_get(parent, word_at(path, i));
     }
     bool is_entry = json_object_get(piece, "after") != NULL;

@@ -10,10 +10,7 @@
 #ifndef SERVICE_SETUP_STOPPING_KEPT_H
 #define SERVICE_SETUP_STOPPING_KEPT_H
 
-#include "core/content/diff/copy.h"
-
-/* Returns what identifies an entry of a list, or "" if only its place does. */
-const char *kept_name_entry(const json_t *entry);
+#include "features/publishing/kept_follow.h"
 
 /* Puts the pieces of all records back into the copy, except single tiles. The records keep them. */
 void kept_restore(json_t *content, const char *station);
