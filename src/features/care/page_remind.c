@@ -158,11 +158,25 @@ static bool is_due(const struct ledger_call *call, const struct care_case *one)
     return false;
 }
 
+/* A visit that has failed, or has been left for long, is among the troubles instead. */
+static bool is_missed_by_colleague(const struct ledger_call *call, const struct care_case *one)
+{
+    const struct care_standing *standing = &one->standing;
+    bool is = false;
+    for (size_t i = 0; i < standing->dues_len; i++) {
+        enum care_way way = standing->dues[i].kind->way;
+        is = is || (way != CARE_BY_CALL && way != CARE_BY_CURTAIN &&
+                    standing->dues[i].day < day_of_instant(call->now));
+    }
+    return is && one->may && !care_is_mine(call, one) && standing->alert == CARE_CALM &&
+           standing->stay.since == 0 && care_find_follow_ups(standing, call->now) == 0;
+}
+
 static void remind_here(struct ledger_call *call)
 {
     struct care_cases cases = care_cases_of(call, false);
     struct troubles list = list_all(call, cases);
-    int64_t due = 0;
+    int64_t due = 0, missed = 0;
     for (size_t i = 0; i < list.n; i++) {
         ledger_add(call,
                    has_several_stations(call) ? name_station(call, list.all[i]) : list.all[i]);
@@ -177,6 +191,15 @@ static void remind_here(struct ledger_call *call)
     }
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
         due += care_is_mine(call, one) && is_due(call, one);
+        missed += call->member->role == MEMBER_HEAD && is_missed_by_colleague(call, one);
+    }
+    if (missed > 0) {
+        struct outline_part row = {.kind = OUTLINE_ROW,
+                                   .id = "care.missed",
+                                   .icon = "visit",
+                                   .label = LF(call, MSG_CARE_MISSED_N, LN(call, missed)),
+                                   .go = "care/day/all"};
+        ledger_add(call, has_several_stations(call) ? name_station(call, row) : row);
     }
     if (due > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,

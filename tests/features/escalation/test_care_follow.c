@@ -88,6 +88,21 @@ static void test_a_visit_is_put_off_only_once(void)
     stop(&scene);
 }
 
+static void test_a_missed_visit_reaches_the_manager(void)
+{
+    struct scene scene;
+    const struct clerk *head = &scene.stage.head, *liu = &scene.stage.liu;
+    start(&scene);
+    add_elder(&scene, "week");
+    CHECK(is_reminded(&scene, liu, "care.today") && !is_reminded(&scene, head, "care.missed"));
+    CHECK_STR(leap(&scene, 1, 9), "");
+    CHECK(is_reminded(&scene, head, "care.missed") && !is_reminded(&scene, liu, "care.missed"));
+    CHECK(says(open_path(&scene, &head->member, "care/day/all"), MARKER));
+    CHECK_STR(leap(&scene, 8, 9), TOLD);
+    CHECK(is_reminded(&scene, head, "care.unkept") && !is_reminded(&scene, head, "care.missed"));
+    stop(&scene);
+}
+
 static void test_an_absence_is_no_silence(void)
 {
     struct scene scene;
@@ -395,6 +410,7 @@ int main(int argc, char **argv)
     test_one_press_raises_an_alarm();
     test_all_share_one_message();
     test_a_visit_is_put_off_only_once();
+    test_a_missed_visit_reaches_the_manager();
     test_an_absence_is_no_silence();
     test_a_return_in_the_register_ends_an_absence();
     test_the_steward_is_asked_about_a_hospital(false);

@@ -87,6 +87,8 @@ class TableTest(PageTest):
             self.assertIn(expected[place], text, place)
         if "page" in shown:
             self.assertNotRegex(words, "[a-z]+ [a-z]+", "English belongs behind the label")
+            if case.check in ("hub", "journal"):
+                self.assertEqual(shown["page"].count('data-check="%s"' % case.check), 1)
             if reason:
                 self.assertIn('%s <span lang="en">%s</span>' % (REASON, reason), shown["page"])
         self.check_more(case)

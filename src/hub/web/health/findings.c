@@ -38,16 +38,27 @@ const char *findings_remedy(const struct html *html, const struct health_finding
     return finding->remedy.in[html->lang];
 }
 
+static struct markup format_reason(struct html *html, const struct health_finding *one)
+{
+    return one->reason == NULL ? MARKUP("")
+                               : html_format(html, "<small>%s <span lang=\"en\">%s</span></small>",
+                                             html_say(html, MSG_HEALTH_REASON), one->reason);
+}
+
 void findings_put_banners(struct html *html, const struct health *health)
 {
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
         if (one->is_for_all_staff) {
-            struct markup words =
-                html_format(html, "<span data-check=\"%s\"><b>%s</b> %s</span>",
-                            health_check_id(one->check), one->says.in[html->lang],
-                            one->stops_service ? html_say(html, MSG_HEALTH_CALL_TECHNICIAN)
-                                               : findings_remedy(html, one));
+            const char *remedy = findings_remedy(html, one);
+            bool has_details = one->stops_service && remedy == one->remedy.in[html->lang];
+            struct markup words = html_format(
+                html, "<span data-check=\"%s\"><b>%s</b> %s%s%s</span>",
+                health_check_id(one->check),
+                (one->reason != NULL ? one->what : one->says).in[html->lang],
+                one->stops_service ? html_say(html, MSG_HEALTH_CALL_TECHNICIAN) : remedy,
+                html_some(html, " <small>%s</small>", has_details ? remedy : NULL),
+                html_some(html, " %s", format_reason(html, one)));
             html_notice_box(html, (struct web_notice){one->level == HEALTH_PROBLEM ? "bad" : "warn",
                                                       .content = words});
         }
@@ -72,13 +83,6 @@ void findings_note_broken_link(struct health *health, const char *link)
             one->is_in_banner = true;
         }
     }
-}
-
-static struct markup format_reason(struct html *html, const struct health_finding *one)
-{
-    return one->reason == NULL ? MARKUP("")
-                               : html_format(html, "<small>%s <span lang=\"en\">%s</span></small>",
-                                             html_say(html, MSG_HEALTH_REASON), one->reason);
 }
 
 enum pile { PILE_PROBLEMS, PILE_WARNINGS, PILE_DISMISSED, PILES };
@@ -114,20 +118,21 @@ static struct markup format_row(struct html *html, const struct health_finding *
                        findings_remedy(html, one), format_reason(html, one), button);
 }
 
-/* Kiosks have a card of their own, and a banner has all that there is to say of its warning. */
-static struct piles sort_findings(struct html *html, const struct health *health, bool may_dismiss)
+/* Kiosks have a card of their own, and a banner has all that there is to say of its finding. Only
+ * 今天 has banners, and lets warnings be dismissed. */
+static struct piles sort_findings(struct html *html, const struct health *health, bool is_today)
 {
     struct piles piles = {.has_problem_above = false};
     json_t *dismissals = NULL;
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
         bool is_problem = one->level == HEALTH_PROBLEM;
-        piles.has_problem_above = piles.has_problem_above || (is_problem && one->is_in_banner);
-        if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || one->is_in_banner ||
-            (!is_problem && one->is_for_all_staff)) {
+        bool is_above = one->is_in_banner || (one->is_for_all_staff && (is_today || !is_problem));
+        piles.has_problem_above = piles.has_problem_above || (is_problem && is_above);
+        if (one->level == HEALTH_GOOD || one->check == HEALTH_KIOSK || is_above) {
             continue;
         }
-        const char *key = may_dismiss ? dismissal_make_key(one, html->arena) : NULL;
+        const char *key = is_today ? dismissal_make_key(one, html->arena) : NULL;
         enum pile pile = is_problem ? PILE_PROBLEMS : PILE_WARNINGS;
         struct markup button = MARKUP("");
         if (key != NULL) {
