@@ -24,7 +24,7 @@ menus:
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
       - {id: policy, icon: shield, name: {zh: 看政策, en: Policies}, line: {zh: 社保、医保、养老, en: "Pensions, health"}, target: page, ref: policies}
       - {id: community, icon: steward, name: {zh: 找网格员, en: Who to ask}, line: {zh: 有事就找他们, en: Local contacts}, target: page, ref: grids}
-      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
+      - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: haircut, icon: scissors, name: {zh: 理发, en: Haircut}, target: service, ref: haircut}
       - {id: fair, icon: stall, name: {zh: 医养大集, en: Health fair}, target: series, ref: fair-25}
       - {id: queue, icon: queue, name: {zh: 排队取号, en: Queue}, line: {zh: 不用留名字, en: Get a number}, target: queue, ref: counter}
@@ -59,7 +59,7 @@ menus:
       - {id: talk, icon: heart, name: {zh: 找人聊聊, en: Have a chat}, line: {zh: 免费，保密, en: "Free, in confidence"}, target: request, ref: heart-talk}
       - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 请人代办、上门, en: Get a helper}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、厨房, en: "Meetings, kitchen"}, target: rooms}
-      - {id: together, icon: users, name: {zh: 邻里一起, en: Neighbours}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
+      - {id: together, icon: users, name: {zh: 邻里一起, en: Together}, line: {zh: 心愿墙、议事, en: "Wishes, teams"}, target: page, ref: together}
       - {id: about, icon: cup, name: {zh: 驿站设施, en: Facilities}, line: {zh: 母婴室、饮水, en: "Nursing room"}, target: page, ref: facilities}
       - {id: report, icon: trouble, name: {zh: 反映问题, en: Report}, line: {zh: 哪里坏了、脏了, en: Broken or dirty}, target: requests, ref: report}
       - {id: tickets, size: bar, icon: ticket, name: {zh: 查进度, en: My tickets}, line: {zh: 扫小票或输编号, en: Scan or type}, target: tickets}

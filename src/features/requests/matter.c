@@ -6,8 +6,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/opening_words.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "core/staff/twin.h"
@@ -27,7 +29,7 @@
     "SELECT r.ticket, r.kind, r.state, r.urgency, r.grid, r.owner, coalesce(m.name, r.owner),"     \
     " r.filed_at, " REQUEST_NEXT_DUE " AS due, e.op IS NOT NULL AND e.box IS NOT NULL, r.op,"      \
     " coalesce(r.rating, 0), " REQUEST_BEGAN_AT ", r.closed_at, r.rings, r.rung_at,"               \
-    " e.contact, (SELECT s.spot FROM sighting s WHERE s.op = r.op)"                                \
+    " e.contact, (SELECT s.spot FROM sighting s WHERE s.op = r.op), coalesce(k.station, '')"       \
     " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk LEFT JOIN member m ON m.id = r.owner"     \
     " LEFT JOIN envelope e ON e.op = r.op"
 enum {
@@ -48,7 +50,8 @@ enum {
     RINGS,
     RUNG_AT,
     CONTACT,
-    SPOT
+    SPOT,
+    STATION
 };
 enum { TO_RING_MAX = 20 };
 _Static_assert(FOLLOW_UP_TRIES_MAX == 3, "as the index request_to_ring has it");
@@ -446,8 +449,10 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
                                         ? request_find_urgency(of, query_text(query, URGENCY))
                                         : NULL;
     struct text promise = urgency != NULL ? urgency->promise : (struct text){"", ""};
-    put_text(out, "promise", text_in(promise, LANG_ZH));
-    put_text(out, "promise_en", text_in(promise, LANG_EN));
+    const struct opening_week *week =
+        staffing_find_week(store_catalogue_locked(store), query_text(query, STATION));
+    put_text(out, "promise", opening_say_promise(&arena, week, text_in(promise, LANG_ZH)));
+    put_text(out, "promise_en", opening_say_promise(&arena, week, text_in(promise, LANG_EN)));
     put_int(out, "is_to_ring",
             of != NULL && is_to_ring(store, member, query, of->follow_up_days,
                                      store->env->wall(store->env->ctx)));

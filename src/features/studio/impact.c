@@ -272,18 +272,6 @@ static const struct request_kind *find_form(const struct catalogue *catalogue,
                                           : NULL;
 }
 
-static bool changes_promise(const struct request_kind *was, const struct request_kind *now)
-{
-    for (size_t i = 0; was != NULL && now != NULL && i < was->urgencies_len; i++) {
-        const struct urgency *old = &was->urgencies[i], *kept = request_find_urgency(now, old->id);
-        if (kept == NULL || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
-            !str_equal(kept->promise.zh, old->promise.zh)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static const struct menu_item *find_tile(const struct catalogue *catalogue, const char *menu,
                                          const char *id)
 {
@@ -308,8 +296,8 @@ static void note_tiles(struct survey *survey)
             const struct menu_item *now = &menu->items[k];
             const struct menu_item *was = find_tile(survey->before, menu->id, now->id);
             if (was == NULL || text_is_empty(now->line) || !str_equal(was->line.zh, now->line.zh) ||
-                !changes_promise(find_form(survey->before, was, station),
-                                 find_form(survey->after, now, station))) {
+                !services_promise_differs(find_form(survey->before, was, station),
+                                          find_form(survey->after, now, station))) {
                 continue;
             }
             const char *line =

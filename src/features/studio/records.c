@@ -496,6 +496,12 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     json_decref(edits);
 }
 
+static void show_earlier(struct doing *doing, const struct studio_deed *deed)
+{
+    (void)deed;
+    doing->studio->records_asked++;
+}
+
 bool studio_make_records(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
@@ -510,10 +516,12 @@ bool studio_make_records(struct maker *maker)
                  i == 0 && can_go_back(&studio->records[i].publication));
     }
     if (studio->records_more > 0) {
-        maker_put_note(maker, OUTLINE_INFO,
-                       text_fmt(maker->arena, maker->lang, MSG_LIST_RECORDS_MORE,
-                                text_number(maker->arena, studio->records_more)),
-                       NULL);
+        maker_put(maker, (struct outline_part){
+                             .kind = OUTLINE_CHOICE,
+                             .id = "earlier-records",
+                             .label = TF(maker, MSG_LIST_RECORDS_MORE,
+                                         text_number(maker->arena, studio->records_more)),
+                             .deed = DEED(maker, .run = show_earlier)});
     }
     records_put_drafts(maker);
     maker_put_publish(maker);

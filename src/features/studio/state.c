@@ -360,7 +360,8 @@ static void read_records(struct studio *studio, struct store *store)
 {
     const struct publication *list = NULL;
     enum { LATEST = 20 };
-    studio->records_n = publication_list(store, studio->station, LATEST, &studio->read, &list);
+    studio->records_n = publication_list(
+        store, studio->station, LATEST * (1 + studio->records_asked), &studio->read, &list);
     studio->records_more = publication_count(store, studio->station) - (int64_t)studio->records_n;
     struct record *records = arena_array(&studio->read, studio->records_n, sizeof *records);
     for (size_t i = 0; i < studio->records_n; i++) {

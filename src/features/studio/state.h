@@ -46,7 +46,8 @@ struct studio {
     struct arena read; /* of the store: */
     const struct record *records;
     size_t records_n;
-    int64_t records_more; /* earlier publications */
+    int64_t records_more;  /* earlier publications */
+    int64_t records_asked; /* how often the member has asked for earlier ones */
     const struct unpublished *drafts;
     size_t drafts_n;
     /* The records that the draft's edits could leave dangling, and the catalogue in force. */

@@ -132,8 +132,12 @@ struct questions questions_list(const struct examples *examples, const struct pr
                                 enum lang lang)
 {
     struct questions questions = {
-        arena_array(examples->arena, QUESTIONS_MOST, sizeof(struct question)), 0, examples,
-        programme, lang};
+        arena_array(examples->arena, QUESTIONS_MOST, sizeof(struct question)),
+        0,
+        examples,
+        programme,
+        lang,
+        NULL};
     const struct node *first = examples_first(programme->takes),
                       *about = yaml_get(programme->entry, "about");
     about = about != NULL ? about : first;

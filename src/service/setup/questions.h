@@ -6,6 +6,7 @@
 #ifndef SERVICE_SETUP_QUESTIONS_H
 #define SERVICE_SETUP_QUESTIONS_H
 
+#include "core/domain/opening.h"
 #include "service/setup/question.h"
 
 struct questions {
@@ -14,6 +15,7 @@ struct questions {
     const struct examples *examples;
     const struct programme *programme;
     enum lang lang;
+    const struct opening_week *week; /* A page may set it, so that limits are worded for it. */
 };
 
 /* Required questions have no answer yet, and the others have a suggested one. */

@@ -244,7 +244,7 @@ static bool is_declined_away(const json_t *content, const char *station, const j
     return is_empty;
 }
 
-static void remove_empty_tiles(json_t *content, const char *station)
+void setup_remove_empty_tiles(json_t *content, const char *station)
 {
     json_t *menus = copy_list(content, "menu");
     for (size_t i = 0; i < json_array_size(menus); i++) {
@@ -283,7 +283,7 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
                            choose_handling(builder, form), out->content);
         }
     }
-    remove_empty_tiles(out->content, builder->adoption.station);
+    setup_remove_empty_tiles(out->content, builder->adoption.station);
     return true;
 }
 

@@ -45,5 +45,7 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
  * ERR_AUTH: the member may not. */
 enum status setup_start_station(struct store *store, const struct setup_order *order,
                                 struct arena *arena, const char **station) MUST_CHECK;
+/* Removes the tiles that open a category whose forms the station all declines. */
+void setup_remove_empty_tiles(json_t *content, const char *station);
 
 #endif

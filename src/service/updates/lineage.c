@@ -2,7 +2,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "service/setup/kinds.h"
 #include "service/setup/origin.h"
+#include "service/setup/station.h"
+#include "service/setup/tree.h"
 
 /* Staff may choose an earlier edition's number or flag by chance, but not its sentence. */
 enum { VALUE_SCORE = 1, TEXT_SCORE = 3 };
@@ -91,12 +94,6 @@ static bool has_same_entries(const json_t *a, const json_t *b)
     return has;
 }
 
-bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
-{
-    return one->own != NULL && !has_same_entries(strip(lineage, one, one->own),
-                                                 strip(lineage, one, one->versions[one->edition]));
-}
-
 /* ---- the versions of one object ---- */
 
 /* `earlier` is the tree of an earlier edition, or NULL for the current one. */
@@ -155,6 +152,56 @@ static int find_closest(const struct lineage *lineage, const struct descendant *
         best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
     }
     return best;
+}
+
+/* ---- the station's own changes ---- */
+
+/* The wizard leaves out the tiles whose forms are all declined, so those are not compared. */
+static const json_t *strip_home(const struct lineage *lineage, const struct descendant *one,
+                                const json_t *menu)
+{
+    const struct thing thing = {one->kind, one->id, "", ""};
+    json_t *content = lineage_hold(lineage, json_copy((json_t *)lineage->content));
+    (void)copy_set(content, &thing, menu);
+    setup_remove_empty_tiles(content, lineage->station);
+    return strip(lineage, one, copy_holder(content, &thing));
+}
+
+/* Whether the wizard gives this home screen to any kind of station. A station does not remember its
+ * kind. */
+static bool is_home_of_a_kind(const struct lineage *lineage, const struct descendant *one)
+{
+    struct arena *arena = lineage->editions->arena;
+    struct station_kinds kinds;
+    struct node *trees[EDITIONS_MAX];
+    if (one->example->section->kind != CONTENT_MENU || one->way != EDITION_WIZARD ||
+        kinds_read(arena, &kinds) != OK) {
+        return false;
+    }
+    trees[one->edition] = one->example->node;
+    if (one->edition < lineage->editions->current) {
+        editions_find_earlier(lineage->editions, one->way, one->example, trees);
+    }
+    const json_t *own = strip_home(lineage, one, one->own);
+    const char *key = arena_printf(arena, "%s.%s", one->example->section->key, one->example->id);
+    bool is = false;
+    for (size_t i = 0; !is && i < kinds.n; i++) {
+        if (str_equal(yaml_first(kinds.all[i].entry, "always")->text, key)) {
+            struct node *tree =
+                tree_append(arena, tree_make(arena, NODE_LIST), NULL, trees[one->edition]);
+            tree_merge(arena, tree, yaml_get(kinds.all[i].entry, "home"));
+            is = has_same_entries(own, strip_home(lineage, one, make_version(lineage, one, tree)));
+        }
+    }
+    return is;
+}
+
+bool lineage_is_changed(const struct lineage *lineage, const struct descendant *one)
+{
+    return one->own != NULL &&
+           !has_same_entries(strip(lineage, one, one->own),
+                             strip(lineage, one, one->versions[one->edition])) &&
+           !is_home_of_a_kind(lineage, one);
 }
 
 /* ---- recognising ---- */

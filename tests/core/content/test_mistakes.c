@@ -63,11 +63,7 @@ static const struct {
      "s/x.yaml:2:1: this line has a tab; expected spaces, lined up with the lines around it"},
     {"menus: [{id: t，ref: x]\n",
      "s/x.yaml:1:8: this \"[\" is not closed; expected \"]\", or a comma at the end of line 1"},
-    {"grids:\n  - id： x\n    name: y\n",
-     "s/x.yaml:2:5: \"plan\" is missing in a grid; expected a text of at most 600 characters, or {zh: …, en: …}\n"
-     "s/x.yaml:2:5: \"portrait\" is missing in a grid; expected a text of at most 600 characters, or {zh: …, en: …}\n"
-     "s/x.yaml:2:5: \"steward\" is missing in a grid; expected a text of at most 28 characters, or {zh: …, en: …}\n"
-     "s/x.yaml:2:5: \"steward_hours\" is missing in a grid; expected a text of at most 28 characters, or {zh: …, en: …}"},
+    {"grids:\n  - id： x\n    name: y\n", ""},
     {"notices:\n", ""},
     {CARD("2025-01-01"), ""},
     {CARD("2024-12-31"),

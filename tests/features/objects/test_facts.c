@@ -125,7 +125,8 @@ static void test_the_choice_of_a_team(struct office *office)
     const char *keys = FORMAT("'icon':'doc','page':'policies','request':'%s'", form);
     const char *first = office_create(office, head, CONTENT_TEAM,
                                       FORMAT("{%s,'name':'合唱队','settles':'team.a'}", keys));
-    (void)office_create(office, head, CONTENT_TEAM, FORMAT("{%s,'name':'腰鼓队'}", keys));
+    const char *last =
+        office_create(office, head, CONTENT_TEAM, FORMAT("{%s,'name':'腰鼓队'}", keys));
     office_change(office, head, CONTENT_TEAM, first, "'name':'晚霞合唱团'");
     (void)office_publish(office, head);
     CHECK_STR(list_choices(office, form), "[晚霞合唱团][腰鼓队]");
@@ -136,6 +137,9 @@ static void test_the_choice_of_a_team(struct office *office)
     CHECK(!review_says(head, "还是原来那些队伍"));
     (void)office_publish(office, head);
     CHECK_STR(list_choices(office, form), "[腰鼓队]");
+    CHECK_INT(office_retire(office, head, CONTENT_TEAM, last).obstacles.n, 0);
+    (void)office_publish(office, head);
+    CHECK_STR(list_choices(office, form), "[请驿站安排]");
 }
 
 int main(void)

@@ -17,7 +17,8 @@ static const char later_keys[] = " subjects urgency.before duty.member by_phone 
                                  " station.week station.declines request.replaces"
                                  " urgency.danger_to_life ";
 /* These texts were required then. Kiosks of every release read a missing text as an empty one. */
-static const char optional_since[] = " request.cost ";
+static const char optional_since[] =
+    " request.cost grid.portrait grid.plan grid.steward grid.steward_hours ";
 
 struct comparison {
     struct arena arena;

@@ -343,6 +343,8 @@ static void test_what_follows_a_copy(struct office *office)
     CHECK(phone_reads(office, poster, id, "本站门禁"));
     CHECK(phone_reads(office, "/S/demo/services/service", service, "72 小时内上门"));
     CHECK(phone_reads(office, "/S/hill/services/service", service, "48 小时内上门"));
+    CHECK(phone_reads(office, "/S/demo/services", "", "72 小时内办"));
+    CHECK(phone_reads(office, "/S/hill/services/service", service, "每周一次"));
     CHECK_INT(count_concerns(office, own), 1);
     check_filing(office, own);
     check_filing(office, id);
@@ -358,11 +360,71 @@ static void test_what_follows_a_copy(struct office *office)
     CHECK(phone_reads(office, "/S/hill/services", "", service));
 }
 
+/* Only forms are copied. Other shared objects change everywhere, which one station's manager may
+ * not do, and which the review says. */
+static void test_other_shared_kinds(struct office *office)
+{
+    static const struct {
+        enum content_kind kind;
+        const char *object, *change;
+    } cases[] = {
+        {CONTENT_SERVICE, "{" SERVICE "}", "'line':'改了'"},
+        {CONTENT_PAGE,
+         "{'icon':'doc','name':'须知','line':'请看','sections':[{'heading':'一','body':'二'}]}",
+         "'name':'改了'"},
+        {CONTENT_CATEGORY, "{'of':'services','icon':'doc','name':'杂事'}", "'name':'改了'"},
+        {CONTENT_HARDSHIP, "{'name':'独居'}", "'name':'改了'"},
+        {CONTENT_TEXT, "{'id':'greeting','text':'理发'}", "'text':'改了'"},
+    };
+    const char *says = arena_printf(&office->arena, "别的驿站也会变：%s",
+                                    catalogue_find_station(in_force(office), "hill")->name.zh);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        enum content_kind kind = cases[i].kind;
+        const char *id = share(office, kind, cases[i].object);
+        CHECK_INT(office_change(office, &office->head, kind, id, cases[i].change).errors, 1);
+        CHECK_INT(office_retire(office, &office->head, kind, id).obstacles.n, 1);
+        CHECK_INT(office_change(office, &office->chief, kind, id, cases[i].change).errors, 0);
+        CHECK(review_says(&office->chief, says));
+        CHECK_INT(office_retire(office, &office->chief, kind, id).obstacles.n, 0);
+        CHECK(review_says(&office->chief, says));
+        (void)office_publish(office, &office->chief);
+    }
+}
+
+static void test_a_grid_needs_only_a_name(struct office *office)
+{
+    const char *id = office_create(office, &office->head, CONTENT_GRID, "{'name':'河西'}");
+    const struct catalogue *catalogue = in_force(office);
+    const char *steward = "";
+    for (size_t i = 0; i < catalogue->grids_len; i++) {
+        steward =
+            strcmp(catalogue->grids[i].id, id) == 0 ? catalogue->grids[i].steward.zh : steward;
+    }
+    CHECK_STR(steward, catalogue_find_station(catalogue, "demo")->name.zh);
+}
+
+static void test_taking_back_an_early_publication(struct office *office, const char *publication)
+{
+    struct editor *head = &office->head;
+    const char *row = arena_printf(&office->arena, "record.%s", publication);
+    (void)office_studio(head);
+    editor_do(head, "@records");
+    CHECK(!editor_can(head, row));
+    editor_do(head, arena_printf(&office->arena, "earlier-records %s back", row));
+    CHECK_INT(head->verdict.code, VERDICT_ACCEPTED);
+    CHECK(strcmp(json_word(office_find(office, "station", "demo"), "address"), "新址") != 0);
+    station_settle(&office->world);
+}
+
 int main(void)
 {
     static struct office office;
     office_open(&office);
     office.hill.lang = office.chief.lang = office.head.lang = LANG_ZH;
+    CHECK_INT(
+        office_change(&office, &office.head, CONTENT_STATION, "demo", "'address':'新址'").errors,
+        0);
+    const char *first = office_publish(&office, &office.head);
     const char *id = share_form(&office);
     test_a_softer_promise_stays_at_its_station(&office, id);
     test_declining(&office, id);
@@ -370,6 +432,9 @@ int main(void)
     test_calls_and_rota_follow_the_week(&office);
     test_postponing(&office);
     test_what_follows_a_copy(&office);
+    test_other_shared_kinds(&office);
+    test_a_grid_needs_only_a_name(&office);
+    test_taking_back_an_early_publication(&office, first);
     office_close(&office);
     return check_done();
 }

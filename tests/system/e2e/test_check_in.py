@@ -39,6 +39,7 @@ class CheckInTest(AfternoonTest):
         self.later("2027-03-10 16:20")
         self.hub.stop()
         self.kiosk.scan_until(qr, lambda tree: "扫码记下了" in tree.text())
+        self.assertNotIn("算签到", self.reads("不用再扫").text())
         self.assertTrue(self.kiosk.settled().has("ticket.cancel"))
         self.kiosk.stop()
         self.clocks.pass_s(self.seconds_until("2027-03-10 16:50"))

@@ -110,6 +110,28 @@ class RestStop(StationTest):
                           "lendables.pumps"])
 
 
+class Growing(StationTest):
+    def test_a_rest_stop_adds_a_home_screen_for_residents(self):
+        self.begin(stations.REST_STOP)
+        before = self.read_objects()
+        expect(self.client.get("/counter/content?words=%E9%A6%96%E9%A1%B5"), "menus.demo-resident")
+        added = self.publish(expect(self.open("programmes/menus.demo-resident"), "先显示居民首页"),
+                             "adopt")
+        kiosk = self.own.start_kiosk()
+        self.assertRegex(kiosk.settled().text(), "(?s)(?=.*我要办事).*骑手")
+        self.manager.take_back(added)
+        self.assertEqual(self.read_objects(), before)
+        kiosk.wait(lambda tree: tree.has("menu.voice"), "the riders' home screen")
+
+    def test_a_new_point_is_unchanged_and_counts_staffed_days(self):
+        self.begin(stations.POINT)
+        self.assertNotIn("本站改过", text(expect(self.open("content"), "居民首页")))
+        expect(self.open("content/estate/new"), "content/grid/new")
+        for path in ("hours", "programmes/requests.praise", "programmes/services.lend-a-hand",
+                     "new/request/message"):
+            self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
+
+
 class Others(StationTest):
     def test_edited_tiles_stay_at_the_centre(self):
         self.check_tiles(stations.CENTRE, ["supplies.masks"],
@@ -191,7 +213,7 @@ class OpenWork(StationTest):
 class InBrowser(PageTest):
     def look(self, name):
         browser, folder = self.browser, os.environ.get("YIZHAN_SHOTS")
-        for width, height in ((390, 844), SIZES[0]):
+        for width, height in ((320, 700), SIZES[0]):
             browser.resize((width, height))
             browser.wait(f"innerWidth === {width}")
             if folder:
@@ -234,6 +256,11 @@ class InBrowser(PageTest):
         browser.go("/content")
         browser.switch_language()
         self.look("list-en")
+        browser.resize((320, 700))
+        browser.wait("innerWidth === 320")
+        width = browser.value("document.querySelector('#installed .grow').offsetWidth")
+        self.assertGreater(width, 200)
+        browser.resize(SIZES[0])
         browser.follow("[href*='show=stopped']")
         browser.follow("#installed .btn[href*='micro-class?']")
         self.look("restart-en")

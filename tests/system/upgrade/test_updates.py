@@ -13,7 +13,6 @@ from system.upgrade.users import expect, text
 
 RECORDS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking ORDER BY ticket",
            "SELECT * FROM request ORDER BY ticket")
-LISTED = 20  # The staff web page lists only so many publications.
 OWN_COST = "人工免费，20 元以内的配件也免费"
 
 
@@ -72,10 +71,8 @@ class UpdatesTest(KeptTest):
             self.assertEqual(after[name], before[name])
         self.check_records(records)
 
-        for manager.station, publication in reversed(made[-LISTED:]):
+        for manager.station, publication in reversed(made):
             manager.take_back(publication)
-        for _, publication in reversed(made[:-LISTED]):
-            self.hub.ctl("back", publication)
         after = read_content(self.hub)
         for name in before | after:
             self.assertEqual(after.get(name), before.get(name), name)

@@ -58,6 +58,9 @@ class Manager:
         return made, left_out
 
     def take_back(self, publication):
+        page = self.client.get(f"/counter/studio/{self.station}/records")
+        while publication not in text(page):
+            page = submit(self.client, page, 'data-part="earlier-records"')
         page = self.client.get(f"/counter/studio/{self.station}/back/_/{publication}")
         submit(self.client, page, 'data-part="back"')
 

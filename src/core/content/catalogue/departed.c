@@ -122,8 +122,12 @@ static void replace_in_grid(const struct catalogue *catalogue, const struct coll
         is_vacant = departed_has_left_grid(staff, &staff->all[i], grid) &&
                     departed_is_in_grid(staff, &staff->all[i], grid);
     }
-    grid->steward = is_vacant ? station->name : grid->written.steward;
-    grid->steward_hours = is_vacant ? station->hours : grid->written.hours;
+    grid->steward = is_vacant || (station != NULL && text_is_empty(grid->written.steward))
+                        ? station->name
+                        : grid->written.steward;
+    grid->steward_hours = is_vacant || (station != NULL && text_is_empty(grid->written.hours))
+                              ? station->hours
+                              : grid->written.hours;
     grid->steward_phone = is_vacant ? station->phone : grid->written.phone;
 }
 

@@ -71,13 +71,15 @@ static void add_services(struct search_list *items)
         if (!services_is_offered(items->catalogue, service, items->station)) {
             continue;
         }
-        search_add(
-            items, service->station,
-            &(struct search_item){.kind = CONTENT_SERVICE,
-                                  .id = service->id,
-                                  .title = search_title(items, service->name, service->found_by),
-                                  .line = line_of(items, service->line, service->category),
-                                  .more = facts_of(items, &service->facts)});
+        search_add(items, service->station,
+                   &(struct search_item){
+                       .kind = CONTENT_SERVICE,
+                       .id = service->id,
+                       .title = search_title(items, service->name, service->found_by),
+                       .line = line_of(
+                           items, services_read_line(items->catalogue, service, items->station),
+                           service->category),
+                       .more = facts_of(items, &service->facts)});
     }
 }
 

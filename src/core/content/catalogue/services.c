@@ -19,9 +19,35 @@ bool services_is_offered(const struct catalogue *catalogue, const struct service
             services_find_form(catalogue, service, station) != NULL);
 }
 
+bool services_promise_differs(const struct request_kind *was, const struct request_kind *now)
+{
+    for (size_t i = 0; was != NULL && now != NULL && i < was->urgencies_len; i++) {
+        const struct urgency *old = &was->urgencies[i], *kept = request_find_urgency(now, old->id);
+        if (kept == NULL || kept->term.unit != old->term.unit || kept->term.n != old->term.n ||
+            !str_equal(kept->promise.zh, old->promise.zh)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct text choose(struct text stated, struct text shared, struct text own)
 {
     return !text_is_empty(stated) && str_equal(stated.zh, shared.zh) ? own : stated;
+}
+
+struct text services_read_line(const struct catalogue *catalogue, const struct service *service,
+                               const char *station)
+{
+    const struct request_kind *own = services_find_form(catalogue, service, station);
+    const struct request_kind *shared = catalogue_find_request(catalogue, service->action_ref);
+    if (own == NULL || shared == NULL || own == shared) {
+        return service->line;
+    }
+    return services_promise_differs(shared, own) ||
+                   !str_equal(shared->facts.cost.zh, own->facts.cost.zh)
+               ? own->line
+               : choose(service->line, shared->line, own->line);
 }
 
 struct facts services_read_facts(const struct catalogue *catalogue, const struct service *service,

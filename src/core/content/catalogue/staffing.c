@@ -102,6 +102,14 @@ bool staffing_is_there_between(const struct catalogue *catalogue, const struct s
     return next != 0 && next < until;
 }
 
+const struct opening_week *staffing_find_week(const struct catalogue *catalogue,
+                                              const char *station)
+{
+    const struct station *found =
+        catalogue != NULL ? catalogue_find_station(catalogue, station) : NULL;
+    return found != NULL ? found->week : NULL;
+}
+
 bool staffing_is_open(const struct catalogue *catalogue, const struct station *station, instant at)
 {
     int32_t second = second_of_instant(at);

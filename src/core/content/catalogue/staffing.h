@@ -9,6 +9,9 @@
  * has its `desk` on working days. */
 struct opening_day staffing_find_desk(const struct catalogue *catalogue,
                                       const struct station *station, day_number day);
+/* Returns NULL unless the catalogue, which may be NULL, has the station with a week. */
+const struct opening_week *staffing_find_week(const struct catalogue *catalogue,
+                                              const char *station);
 /* Whether the station has a week, and its door is open by that. */
 bool staffing_is_open(const struct catalogue *catalogue, const struct station *station, instant at);
 

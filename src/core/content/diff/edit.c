@@ -108,14 +108,15 @@ static bool is_row(const struct mechanism *const *features, enum content_kind ki
            (kind == CONTENT_JOT) == json_is_true(json_object_get(object, "for_staff"));
 }
 
-/* A ready-made programme brings the home screen of further visitors. That of residents stays. */
+/* A ready-made programme brings the home screen of further visitors. That of residents never goes.
+ */
 static bool is_further_menu(const struct mechanism *const *features, const struct edit *edit)
 {
     const json_t *menu = edit->now != NULL ? edit->now : edit->was;
     return thing_kind(&edit->thing) == CONTENT_MENU && is_whole(&edit->thing) &&
            editable_is_id(edit->thing.id) && (edit->was == NULL) != (edit->now == NULL) &&
            is_named(menu, edit->thing.id) && is_row(features, CONTENT_MENU, menu) &&
-           !str_equal(json_word(menu, "audience"), "resident");
+           (edit->now != NULL || !str_equal(json_word(menu, "audience"), "resident"));
 }
 
 bool edit_is_daily(const struct mechanism *const *features, const struct edit *edit)

@@ -15,12 +15,16 @@ static void change_choice(json_t *options, const char *id, const json_t *was, co
                          json_text(json_object_get(was, "name"), LANG_ZH))) {
         json_object_set(option, "name", name);
     }
-    for (size_t i = 0; now == NULL && json_array_size(options) > 1 && i < json_array_size(options);
-         i++) {
+    for (size_t i = 0; now == NULL && i < json_array_size(options); i++) {
         if (json_array_get(options, i) == option) {
             json_array_remove(options, i);
-            return;
+            break;
         }
+    }
+    if (option != NULL && json_array_size(options) == 0) {
+        json_t *any = json_make_text(text_get(LANG_ZH, MSG_QUESTIONS_ANY_TEAM),
+                                     text_get(LANG_EN, MSG_QUESTIONS_ANY_TEAM));
+        json_array_append_new(options, json_pack("{s:s, s:o}", "id", "any-team", "name", any));
     }
 }
 

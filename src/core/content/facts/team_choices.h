@@ -6,7 +6,7 @@
 #include "core/content/diff/copy.h"
 
 /* Adds, renames and removes the choices of the teams that `after` has added, renamed or removed.
- * A question keeps its last choice. */
+ * A question needs a choice, so the last team's gives way to one that names no team. */
 void team_choices_follow(const json_t *before, json_t *after, struct arena *arena);
 
 #endif

@@ -104,10 +104,10 @@ DAILY_SHAPE(station, "a station", check_station, "hours desk.opens desk.closes p
 static const struct rule grid_rules[] = {
     ID,
     TEXT("name", REQUIRED, NAME),
-    TEXT("portrait", REQUIRED, BODY),
-    TEXT("plan", REQUIRED, BODY),
-    TEXT("steward", REQUIRED, LINE),
-    TEXT("steward_hours", REQUIRED, LINE),
+    TEXT("portrait", OPTIONAL, BODY),
+    TEXT("plan", OPTIONAL, BODY),
+    TEXT("steward", OPTIONAL, LINE),
+    TEXT("steward_hours", OPTIONAL, LINE),
     PHONE_NUMBER("steward_phone", OPTIONAL),
     TEXT("lately", OPTIONAL, BODY),
 };

@@ -144,9 +144,11 @@ static bool show_grid(struct figures_view *view)
                                      .label = LT(call, MSG_FIGURES_STEWARD),
                                      .line = LP(call, "%s %s", text_in(grid->steward, call->lang),
                                                 grid->steward_phone)});
-    ledger_add(call, (struct outline_part){.kind = OUTLINE_FACT,
-                                           .label = LT(call, MSG_FIGURES_PLAN),
-                                           .line = text_in(grid->plan, call->lang)});
+    if (!text_is_empty(grid->plan)) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_FACT,
+                                               .label = LT(call, MSG_FIGURES_PLAN),
+                                               .line = text_in(grid->plan, call->lang)});
+    }
     put_attention(view, grid, path);
     ledger_heading(call, LT(call, MSG_FIGURES_TITLE));
     for (size_t i = 0; i < catalogue_len(call->catalogue, CONTENT_OVERVIEW); i++) {

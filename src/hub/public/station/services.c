@@ -104,7 +104,9 @@ static void put_category(struct station_visit *page, const struct category *cate
         }
         station_put_row(page, (struct station_row){
                                   station_path_of(page, CONTENT_SERVICE, service->id), NULL,
-                                  SAY_TEXT(page, service->name), SAY_TEXT(page, service->line)});
+                                  SAY_TEXT(page, service->name),
+                                  SAY_TEXT(page, services_read_line(page->catalogue, service,
+                                                                    page->visit.station->id))});
     }
     if (listed > 0) {
         station_end_rows(page);
@@ -285,7 +287,9 @@ static enum route_next show_service(struct station_visit *page, const struct ser
     const struct page *guide = service->action == SERVICE_ACTION_PAGE
                                    ? catalogue_find_page(page->catalogue, service->action_ref)
                                    : NULL;
-    station_begin(page, SAY_TEXT(page, service->name), SAY_TEXT(page, service->line));
+    station_begin(
+        page, SAY_TEXT(page, service->name),
+        SAY_TEXT(page, services_read_line(page->catalogue, service, page->visit.station->id)));
     const struct facts facts =
         services_read_facts(page->catalogue, service, page->visit.station->id);
     if (service->action == SERVICE_ACTION_REQUEST) {

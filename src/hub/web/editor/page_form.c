@@ -366,6 +366,11 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
         html_outcome(html, "warn", html_say(html, MSG_EDITOR_GONE_MEANWHILE));
     } else if (is_for_all && store_catalogue(html->store)->stations_len > 1) {
         html_notice(html, "", html_say(html, MSG_EDITOR_FOR_ALL));
+    } else if (place->kind == CONTENT_ESTATE && objects_count(sheet->studio, CONTENT_GRID) == 0) {
+        struct markup link = html_format(
+            html, "<a href=\"" COUNTER_ROOT COUNTER_CONTENT "/grid/new?station=%s\">%s</a>",
+            sheet->station, html_say(html, MSG_EDITOR_GRID_FIRST));
+        html_notice_box(html, (struct web_notice){"warn", .content = link});
     }
 }
 

@@ -72,7 +72,9 @@ void hours_put_sentences(struct html *html, const struct opening_week *week,
     }
     instant left = empty != 0 ? empty : example.start;
     instant due_at = opening_due(week, &example.catalogue.calendar, &one_day, left);
-    put_quote(html, html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left)),
+    put_quote(html,
+              opening_say_promise(html->arena, week,
+                                  html_say(html, MSG_HOURS_ON_MESSAGE, say_time(html, left))),
               html_say(html, MSG_HOURS_REPLY_BY, say_later(html, due_at, left)),
               opening_has_any(week, OPENING_STAFFED) ? NULL
                                                      : html_say(html, MSG_HOURS_NEEDS_CHANNEL));

@@ -1,5 +1,7 @@
 /* The pages on which staff file a request for a caller. */
 #include "base/str.h"
+#include "core/content/catalogue/staffing.h"
+#include "core/i18n/opening_words.h"
 #include "features/requests/jot.h"
 #include "features/wall/content.h"
 #include "hub/form/form.h"
@@ -62,7 +64,9 @@ static void put_promises(struct intake *intake)
     html_write(html, "<div class=\"body\"><dl class=\"facts\">");
     for (size_t i = 0; i < kind->urgencies_len; i++) {
         html_fact(html, text_in(kind->urgencies[i].name, html->lang),
-                  text_in(kind->urgencies[i].promise, html->lang));
+                  opening_say_promise(html->arena,
+                                      staffing_find_week(intake->catalogue, intake->call.station),
+                                      text_in(kind->urgencies[i].promise, html->lang)));
     }
     html_write(html, "</dl></div>");
     html_card_end(html);
@@ -89,7 +93,12 @@ static enum counter_next show(struct intake *intake)
     html_write(html, "<div class=\"stack\">");
     if (is_listed(intake, kind)) {
         put_promises(intake);
-        intake_put_facts(intake, &kind->facts);
+        const struct opening_week *week =
+            staffing_find_week(intake->catalogue, intake->call.station);
+        struct facts facts = kind->facts;
+        facts.when.zh = opening_say_promise(intake->html.arena, week, facts.when.zh);
+        facts.when.en = opening_say_promise(intake->html.arena, week, facts.when.en);
+        intake_put_facts(intake, &facts);
     } else {
         put_kinds(intake);
     }

@@ -73,13 +73,6 @@ static bool is_found(const struct examples *examples, const struct programme *pr
     return is;
 }
 
-/* A publication cannot add the residents' home screen, which would change what kiosks open on. */
-static bool is_on_offer(const struct examples *examples, const struct programme *programme)
-{
-    const struct node *first = examples_find(examples, programme->takes->first->text, NULL)->node;
-    return !programme->is_dropped && !str_equal(node_word(first, "audience"), "resident");
-}
-
 static void put_offer(const struct programme_page *page, struct html *html,
                       const struct programme *programme)
 {
@@ -135,7 +128,7 @@ void programme_put_offers(const struct programme_page *page, struct html *html)
     size_t mark = html_mark(html);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct programme *one = &examples->programmes[i];
-        if (is_on_offer(examples, one) &&
+        if (!one->is_dropped &&
             (words.typed[0] != '\0' ? is_found(examples, one, words)
                                     : chosen != NULL && str_equal(one->group, chosen->group))) {
             put_offer(page, html, one);

@@ -1,6 +1,7 @@
 /* The page of a running programme: its facts, and the way to the form of each of its objects. */
 #include "base/hash.h"
 #include "core/content/diff/words.h"
+#include "core/i18n/opening_words.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/question_fields.h"
 
@@ -37,14 +38,17 @@ static void put_object(const struct programme_page *page, struct html *html,
                                     page->examples.today, html->arena};
     const char *name = words_with_kind(&wording, content_kind_word(object->kind), object->json);
     const char *address = programme_edit_address(page, object);
-    html_write(html, "<li>%s<span class=\"grow\">%s%s</span></li>\n",
-               markup_icon(html, editor_find_icon(object->kind, object->json)),
-               address != NULL
-                   ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, name)
-                   : html_format(html, "%s", name),
-               html_some(html, "<small>%s</small>",
-                         address != NULL ? editor_summarise(html, object->json)
-                                         : html_say(html, MSG_EDITOR_NOT_YOURS)));
+    html_write(
+        html, "<li>%s<span class=\"grow\">%s%s</span></li>\n",
+        markup_icon(html, editor_find_icon(object->kind, object->json)),
+        address != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, name)
+                        : html_format(html, "%s", name),
+        html_some(html, "<small>%s</small>",
+                  address != NULL
+                      ? opening_say_promise(html->arena,
+                                            object->kind == CONTENT_REQUEST ? page->week : NULL,
+                                            editor_summarise(html, object->json))
+                      : html_say(html, MSG_EDITOR_NOT_YOURS)));
 }
 
 static void put_objects(const struct programme_page *page, struct html *html)
@@ -73,6 +77,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     const char *summary = "";
     if (page->programme != NULL) {
         questions = questions_list(&page->examples, page->programme, turn->lang);
+        questions.week = page->week;
         questions_read(&questions, page->adoption.content);
         summary = questions_summarise(&questions, page->adoption.content);
     }

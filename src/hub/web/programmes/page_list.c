@@ -172,6 +172,16 @@ static void put_actions(const struct programme_page *page, struct html *html, co
     html_write(html, "</span>");
 }
 
+/* An event on working days takes place on all of them, whoever is at the desk. */
+static bool has_timetable(const struct installed *one)
+{
+    bool has = false;
+    for (size_t i = 0; i < one->objects_len; i++) {
+        has = has || json_object_get(one->objects[i].json, "repeat") != NULL;
+    }
+    return has;
+}
+
 static void put_row(const struct programme_page *page, struct html *html, const struct row *row)
 {
     const struct installed *one = row->installed;
@@ -190,10 +200,8 @@ static void put_row(const struct programme_page *page, struct html *html, const 
     put_tag(html, first != NULL && one->is_own, "", MSG_PROGRAMMES_IS_OWN);
     put_tag(html, first && first->is_shared && store_catalogue(html->store)->stations_len > 1, "",
             MSG_EDITOR_IS_SHARED);
-    const struct station *station =
-        catalogue_find_station(store_catalogue(html->store), page->adoption.station);
     html_write(html, "<small>%s",
-               opening_say_promise(html->arena, station != NULL ? station->week : NULL,
+               opening_say_promise(html->arena, has_timetable(one) ? NULL : page->week,
                                    say_line(page, html, row)));
     if (row->untold > 0) {
         html_write(

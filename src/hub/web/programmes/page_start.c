@@ -43,6 +43,7 @@ static struct start make_start(const struct programme_page *page, const struct s
     struct start start = {stopping_start(&page->adoption, page->key), .is_answered = true};
     if (page->row == NULL) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
+        start.questions.week = page->week;
         bool is_sent = question_fields_take(page->turn, &start.questions);
         start.is_answered = questions_fill(&start.questions, start.addition.content);
         fit_to_hours(page, kinds, start.addition.content);
@@ -124,6 +125,10 @@ static enum counter_next show(const struct programme_page *page, const struct st
         bool can_add = !programme_put_obstacles(page, &html, after);
         if (can_add && programme_take_field(page, "seen") && !programme_take_field(page, "look")) {
             html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_AGAIN));
+        }
+        if (copy_menu(page->adoption.content, "resident") == NULL &&
+            copy_menu(after, "resident") != NULL) {
+            html_notice(&html, "warn", html_say(&html, MSG_PROGRAMMES_NEW_HOME));
         }
         (void)programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
         html_write(&html, "<div class=\"split wide\"><div class=\"stack\">");

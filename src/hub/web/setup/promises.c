@@ -2,8 +2,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/week_json.h"
 #include "core/content/diff/words.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/opening_words.h"
 
 /* No visitor reads these keys, and they decide nothing that is promised. */
 static const char technical_keys[] =
@@ -150,19 +152,33 @@ static bool has_entry(const json_t *list, const json_t *entry)
     return has;
 }
 
+/* A form's time limits are counted in staffed days. The copy has one station. */
+static const char *fit_to_week(const struct wording *wording, struct slot slot, const char *words)
+{
+    struct opening_week week;
+    json_t *stations = key_list_has("request service", slot.shape->word) &&
+                               !str_equal(slot.key, "repeat") && !str_equal(slot.key, "fields")
+                           ? copy_list(wording->copy, "station")
+                           : NULL;
+    bool has_week = week_read_json(json_object_get(json_array_get(stations, 0), "week"), &week);
+    json_decref(stations);
+    return opening_say_promise(wording->arena, has_week ? &week : NULL, words);
+}
+
 static void put_key(struct html *html, const struct wording *wording, struct slot slot,
                     const json_t *was, const json_t *now)
 {
     const struct rule *item = slot.rule->item;
     if (item == NULL || item->type != VALUE_OBJECT) {
-        html_fact(html, find_label(wording, slot), say_value(wording, slot, now));
+        html_fact(html, find_label(wording, slot),
+                  fit_to_week(wording, slot, say_value(wording, slot, now)));
         return;
     }
     size_t mark = html_mark(html);
     for (size_t i = 0; i < json_array_size(now); i++) {
         const json_t *entry = json_array_get(now, i);
         const char *line = has_entry(was, entry) ? "" : say_members(wording, item->shape, entry);
-        html_write(html, "%s", html_some(html, "<li>%s</li>", line));
+        html_write(html, "%s", html_some(html, "<li>%s</li>", fit_to_week(wording, slot, line)));
     }
     struct markup lines = html_cut(html, mark);
     if (!markup_is_empty(lines)) {

@@ -1,6 +1,7 @@
 #include "hub/web/setup/question_fields.h"
 
 #include "base/str.h"
+#include "core/i18n/opening_words.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 #include "service/setup/rhythm_codes.h"
@@ -38,7 +39,7 @@ static void put_ticks(struct html *html, const struct question *question)
 }
 
 static void put_list(struct html *html, const struct question *question,
-                     const struct web_field *field)
+                     const struct web_field *field, const struct opening_week *week)
 {
     const struct question_choice *all = NULL;
     size_t n = question_list_choices(question, &all);
@@ -53,7 +54,9 @@ static void put_list(struct html *html, const struct question *question,
         if (is_rhythm && (i == 0 || !str_equal(all[i].group, all[i - 1].group))) {
             html_write(html, "<optgroup label=\"%s\">", all[i].group);
         }
-        html_option(html, all[i].value, all[i].label, str_equal(all[i].value, field->value));
+        html_option(html, all[i].value,
+                    opening_say_promise(html->arena, is_rhythm ? NULL : week, all[i].label),
+                    str_equal(all[i].value, field->value));
         if (is_rhythm && (i + 1 == n || !str_equal(all[i].group, all[i + 1].group))) {
             html_write(html, "</optgroup>");
         }
@@ -64,7 +67,8 @@ static void put_list(struct html *html, const struct question *question,
     }
 }
 
-static void put_question(struct html *html, const struct question *question)
+static void put_question(struct html *html, const struct question *question,
+                         const struct opening_week *week)
 {
     struct web_field field = {question->label, question->name, get_typed(question),
                               .id = question->name, .error = question->problem};
@@ -79,7 +83,7 @@ static void put_question(struct html *html, const struct question *question)
     case QUESTION_RHYTHM:
     case QUESTION_LIMIT:
     case QUESTION_PERIOD:
-        put_list(html, question, &field);
+        put_list(html, question, &field, week);
         break;
     default:
         field.more = html_attribute(html, "placeholder", question->hint);
@@ -91,7 +95,7 @@ static void put_some(struct html *html, const struct questions *questions, bool 
 {
     for (size_t i = 0; i < questions->n; i++) {
         if (questions->all[i].is_folded == are_folded) {
-            put_question(html, &questions->all[i]);
+            put_question(html, &questions->all[i], questions->week);
         }
     }
 }

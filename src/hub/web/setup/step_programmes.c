@@ -123,7 +123,9 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
     } else if (row->members != NULL) {
         put_members(html, row);
     } else if (row->questions.n > 0) {
-        question_fields_put(html, &row->questions);
+        struct questions questions = row->questions;
+        questions.week = &trial->wizard->hours.week;
+        question_fields_put(html, &questions);
     }
     html_write(html, "</div></li>\n");
 }

@@ -81,7 +81,10 @@ static size_t service_row(const struct canvas *canvas, const struct service_way 
         kind != NULL ? urgency_due_words(canvas, &kind->urgencies[kind->urgencies_len - 1]) : NULL;
     *row = (struct row){.tap = {.id = arena_printf(canvas->arena, "item.%s", service->id),
                                 .action = {ACT_GO, SCREEN_SERVICE, service->id}},
-                        .title = due != NULL ? due : canvas_text(canvas, service->line),
+                        .title = due != NULL
+                                     ? due
+                                     : canvas_text(canvas, services_read_line(catalogue, service,
+                                                                              app->setup.station)),
                         .line = canvas_text(canvas, service->facts.whom),
                         .end = ROW_CHEVRON};
     return 1;

@@ -193,11 +193,14 @@ static void view_service(const struct app *app, struct canvas *canvas)
                *neutral = service_disguise(canvas, service);
     const char *name =
         neutral != NULL ? neutral : menu_title(canvas, MENU_SERVICE, service->id, own);
-    chrome_hero(canvas, &rest,
-                &(struct page_hero){.eyebrow = neutral != NULL ? own : NULL,
-                                    .title = name,
-                                    .line = canvas_text(canvas, service->line),
-                                    .icon = service->icon});
+    chrome_hero(
+        canvas, &rest,
+        &(struct page_hero){
+            .eyebrow = neutral != NULL ? own : NULL,
+            .title = name,
+            .line = canvas_text(canvas, services_read_line(canvas->app->setup.catalogue, service,
+                                                           canvas->app->setup.station)),
+            .icon = service->icon});
     chrome_column(canvas, rest, "list.service", name, body_service);
 }
 
@@ -412,10 +415,13 @@ static void put_grids(const struct canvas *canvas, struct column *column)
         }
         const char *reach[] = {canvas_text(canvas, grid->steward),
                                canvas_text(canvas, grid->steward_hours), grid->steward_phone};
+        const char *portrait = canvas_text(canvas, grid->portrait),
+                   *plan = canvas_text(canvas, grid->plan);
         column_card(canvas, column, canvas_text(canvas, grid->name),
-                    arena_printf(canvas->arena, "%s\n%s\n%s", canvas_text(canvas, grid->portrait),
-                                 canvas_text(canvas, grid->plan),
-                                 text_join(canvas->arena, canvas->lang, reach, 3)));
+                    arena_printf(canvas->arena, "%s%s%s%s%s", portrait,
+                                 portrait[0] != '\0' ? "\n" : "", plan, plan[0] != '\0' ? "\n" : "",
+                                 text_join(canvas->arena, canvas->lang, reach,
+                                           grid->steward_phone[0] != '\0' ? 3 : 2)));
     }
 }
 

@@ -45,7 +45,7 @@ static void list_services(const struct app *app, struct listing *listing)
             .icon = service->icon,
             .visitors = service->visitors,
             .name = service->name,
-            .line = service->line,
+            .line = services_read_line(catalogue, service, app->setup.station),
             .side = services_read_facts(catalogue, service, app->setup.station).cost,
             .service = service,
         };

@@ -78,8 +78,11 @@ static void body_grid(const struct canvas *canvas, struct column *column)
          .value = canvas_text(canvas, grid->steward_hours)},
     };
     column_facts(column, FACTS_BESIDE, facts, sizeof facts / sizeof facts[0]);
-    column_banner_if_room(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STEWARD_PLAN),
-                                                   canvas_text(canvas, grid->plan)});
+    if (!text_is_empty(grid->plan)) {
+        column_banner_if_room(column,
+                              &(struct banner){TONE_BLUE, "info", T(canvas, MSG_STEWARD_PLAN),
+                                               canvas_text(canvas, grid->plan)});
+    }
     portrait_put(canvas, column, app->model.portrait);
 }
 
