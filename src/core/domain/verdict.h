@@ -109,7 +109,10 @@ struct verdict {
     /* A party that was given its places found no free turns in a row, and so has no turn. */
     bool has_no_turn;
     bool is_danger; /* The op has raised or moved an alarm (features/emergency/life.h). */
-    instant due_at; /* file, reopen: when it will be settled; else 0 */
+    /* The op also concerns a job's party or merged neighbours (features/jobs/changes.h). The ops
+     * of earlier releases lack this, and so keep their effects. */
+    bool concerns_others;
+    instant due_at;             /* file, reopen: when it will be settled; else 0 */
     char next[CONTENT_ID_SIZE]; /* FULL: the next session of the series with room, or ""; TO_…, of
                                    all at once: the first ticket that cannot go; card: the one that
                                    is in force no more by this, perhaps itself, or "" */

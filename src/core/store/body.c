@@ -221,6 +221,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
     if (v->has_no_turn) {
         put_int(out, "no_turn", 1);
     }
+    if (v->concerns_others) {
+        put_int(out, "others", 1);
+    }
     if (v->is_danger) {
         put_int(out, "danger", 1);
     }
@@ -286,6 +289,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
     }
     v.left = (int32_t)left;
     v.has_no_turn = row_int(object, "no_turn") != 0;
+    v.concerns_others = row_int(object, "others") != 0;
     v.is_danger = row_int(object, "danger") != 0;
     *out = v;
     return OK;

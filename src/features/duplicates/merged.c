@@ -4,6 +4,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/text.h"
 #include "core/staff/right.h"
 #include "core/store/counted_changes.h"
 #include "core/store/internal.h"
@@ -157,6 +158,26 @@ static void tell_party(struct application *a, const struct slip *other)
     arena_fini(&arena);
 }
 
+/* Typed words and the reasons for refusing or reopening are about one resident. The others get a
+ * general sentence, unless staff have addressed the words to all. */
+static const char *choose_note(struct application *a, const struct slip *moved, const char *event)
+{
+    bool is_same = str_equal(event, moved->event);
+    const char *ready =
+        is_same && !typed_is_event_note(a->store, event, moved->note) ? moved->note : "";
+    if (!a->verdict.concerns_others || !is_same) {
+        return ready;
+    }
+    if (row_int(a->body.json, MERGED_FOR_GROUP) == 1 && a->kind != OP_REOPEN) {
+        return moved->note;
+    }
+    bool is_referral = row_int(a->body.json, "referred") == 1;
+    return a->kind == OP_REOPEN   ? text_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED)
+           : a->kind == OP_REFUSE ? text_get(LANG_ZH, is_referral ? MSG_REGROUP_TOLD_REFERRED
+                                                                  : MSG_REGROUP_TOLD_REFUSED)
+                                  : ready;
+}
+
 static void follow(struct application *a, const struct slip *moved, const struct slip *other)
 {
     bool is_open = request_is_open(moved->state), was_open = request_is_open(other->state);
@@ -178,10 +199,8 @@ static void follow(struct application *a, const struct slip *moved, const struct
             "UPDATE job SET reopened_at = ?2 WHERE ticket = ?1 AND state = 'confirmed' AND reopened_at = 0",
             "si", other->ticket, a->judged_at);
     }
-    bool is_for_all =
-        str_equal(event, moved->event) && !typed_is_event_note(a->store, event, moved->note);
     if (event[0] != '\0') {
-        tell(a, other->ticket, event, is_for_all ? moved->note : "");
+        tell(a, other->ticket, event, choose_note(a, moved, event));
     } else if (is_changed && (a->kind == OP_JOB_PASS || a->kind == OP_JOB_FINISH ||
                               a->kind == OP_REOPEN || a->kind == OP_REDO)) {
         tell_party(a, other);
@@ -264,9 +283,13 @@ static void vet(struct application *a)
     bool ends_job = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_TRANSFER ||
                     (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
     bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
-    if (is_hub(a->store) && (ends_job || needs_lead) && has_any_group(a->store) &&
-        request_ties_read(a->store, a->body.ticket, &ties) &&
-        !str_equal(ties.lead, a->body.ticket) && (needs_lead || ties.has_job)) {
+    bool has_words = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_REOPEN;
+    if (!is_hub(a->store) || !(ends_job || needs_lead || has_words) || !has_any_group(a->store) ||
+        !request_ties_read(a->store, a->body.ticket, &ties) || !ties.is_merged) {
+        return;
+    }
+    a->verdict.concerns_others = a->verdict.concerns_others || has_words;
+    if (!str_equal(ties.lead, a->body.ticket) && (needs_lead || (ends_job && ties.has_job))) {
         verdict_set(a, VERDICT_REFUSED, needs_lead ? REASON_NOT_ALLOWED_NOW : REASON_WITH_OUTSIDER);
     }
 }

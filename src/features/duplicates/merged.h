@@ -30,6 +30,9 @@ struct query;
 #define MERGED_IS_IN_GROUP                                                                         \
     "(r.merged_into <> '' OR EXISTS (SELECT 1 FROM request g WHERE g.merged_into = r.ticket AND g.merged_into <> ''))"
 
+/* A member of `done` and `refuse`: every resident of the group may read the note. */
+#define MERGED_FOR_GROUP "for_group"
+
 /* The event of those who stay when the lead's resident has withdrawn. */
 #define MERGED_EVENT_CARRIED_ON "carried_on"
 

@@ -99,7 +99,10 @@ static enum reason decide_at_hub(struct application *a)
     instant due_at = station != NULL
                          ? catalogue_due(catalogue, station, &urgency->term, a->judged_at)
                          : ties.due_at;
-    due_at = due_at > ties.agreed_until ? due_at : ties.agreed_until;
+    instant last_visit = db_int(
+        a->store->db, 0, "SELECT max(r.agreed_until) FROM request r WHERE " MERGED_GROUP("?1"), "s",
+        a->body.ticket);
+    due_at = due_at > last_visit ? due_at : last_visit;
     a->verdict.due_at = due_at < ties.due_at ? due_at : ties.due_at;
     return reclassify_find_objection(a->store, a->body.ticket, to);
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/job_standing.h"
@@ -25,6 +26,7 @@ struct telling {
     const char *key, *phone_key;
     char phone[PHONE_SIZE];
     instant at;
+    int64_t serial; /* It tells apart two messages with the same word. */
 };
 
 /* ---- what there is to tell ---- */
@@ -33,20 +35,23 @@ static void choose(struct telling *telling, const char *word, const char *templa
 {
     telling->word = word;
     telling->template_name = template_name;
-    telling->at = at;
+    telling->at = telling->serial = at;
 }
 
 static void choose_for_live(struct telling *telling)
 {
     const struct job *job = &telling->job;
     bool is_reminded =
-        db_int(
-            telling->context.store->db, 0,
-            "SELECT CAST(kind = 'job_remind' AS INTEGER) FROM job_step WHERE job = ?1"
-            " AND kind IN('job_remind', 'job_accept', 'job_time', 'job_finish') ORDER BY op DESC LIMIT 1",
-            "i", job->op) != 0;
+        db_int(telling->context.store->db, 0,
+               "SELECT CAST(kind = 'job_remind' AS INTEGER) FROM job_step WHERE job = ?1"
+               " AND kind IN('job_remind', 'job_accept', 'job_time', 'job_finish') AND op > ?2"
+               " ORDER BY op DESC LIMIT 1",
+               "ii", job->op, job->untold_op) != 0;
     if (is_reminded) {
         choose(telling, "remind", "party_reminder", job->reminded_at);
+    } else if (job->untold_op != 0) {
+        choose(telling, "changed", NULL, job->changed_at);
+        telling->serial = job->untold_op; /* JOB_UNTOLD_CHANGE looks for this key. */
     } else if (job->state == JOB_PASSED && job->disputes > 0) {
         choose(telling, "again", "party_reminder", job->answer_by);
     } else if (job->state == JOB_PASSED) {
@@ -64,8 +69,10 @@ static void choose_for_ended(struct telling *telling)
                "SELECT 1" JOB_MESSAGES
                " AND (state IN('sending', 'sent', 'unknown') OR unknown_tries > 0) LIMIT 1",
                "ss", job->ticket, job_standing_make_key(telling->context.arena, job)) != 0;
-    if (job->state == JOB_CONFIRMED) {
+    if (job->state == JOB_CONFIRMED && job->finish_op != 0) {
         choose(telling, "confirmed", NULL, job->ended_at);
+    } else if (may_know && job_was_done(telling->context.store, job)) {
+        choose(telling, "done", "party_off", job->ended_at);
     } else if (may_know && job->state != JOB_DECLINED) {
         /* That a kind has become confidential is not theirs to learn. */
         choose(telling, job->state == JOB_ENDED ? "ended" : "recalled", "party_off", job->ended_at);
@@ -94,8 +101,8 @@ static bool find_telling(struct store *store, const char *id, struct arena *aren
     if (partner == NULL || !phone_dial(partner->phone, out->phone)) {
         out->phone[0] = '\0';
     }
-    out->key =
-        arena_printf(arena, "%s%s.%" PRId64, job_standing_make_key(arena, job), out->word, out->at);
+    out->key = arena_printf(arena, "%s%s.%" PRId64, job_standing_make_key(arena, job), out->word,
+                            out->serial);
     out->phone_key = arena_printf(arena, "%s/%s", out->key, out->phone);
     /* The slip's number is the resident's, and opens her request at a kiosk. */
     out->incident.number = "";
@@ -135,6 +142,33 @@ static const char *ask_for_answer(const struct telling *telling)
                : text_fmt(context->arena, lang, MSG_PARTY_DO_NEW, say_date_and_time(context, by));
 }
 
+/* Each line ends with a line break. A group chat never gets the words for the door. */
+static const char *say_visits(const struct telling *telling)
+{
+    const struct message_context *context = &telling->context;
+    const struct job *job = &telling->job;
+    enum lang lang = context->settings->lang;
+    const char *lines = "";
+    if (!job_state_is_with_party(job->state)) {
+        return "";
+    }
+    for (const struct job_visit *visit = job_list_visits(context->store, job, context->arena);
+         visit != NULL; visit = visit->next) {
+        const char *when = job_name_visit(visit, lang, context->arena);
+        if (visit->until > context->now) {
+            lines = arena_printf(context->arena, "%s%s\n", lines,
+                                 text_fmt(context->arena, lang, MSG_PARTY_VISIT, when));
+        }
+    }
+    bool is_off = lines[0] == '\0' && job->untold_op != 0 &&
+                  db_int(context->store->db, 0,
+                         "SELECT 1 FROM ticket_event WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
+                         " AND kind = 'agree' LIMIT 1",
+                         "s", job->ticket) != 0;
+    return is_off ? arena_printf(context->arena, "%s\n", text_get(lang, MSG_PARTY_VISIT_OFF))
+                  : lines;
+}
+
 /* It stays true if the robot refuses the link, or if the hub has no public address. */
 static const char *write_post(const struct telling *telling)
 {
@@ -145,14 +179,14 @@ static const char *write_post(const struct telling *telling)
     const char *advice = str_equal(telling->word, "new")
                              ? ask_for_answer(telling)
                              : text_word(lang, "party_do", telling->word);
-    const char *text = arena_printf(arena, "%s\n%s\n%s\n%s",
+    const char *text = arena_printf(arena, "%s\n%s\n%s\n%s%s",
                                     text_fmt(arena, lang, MSG_ESCALATION_HEAD,
                                              text_word(lang, "party_tag", telling->word),
                                              message_station_name(context, lang)),
                                     message_line_with_estate(context, &telling->incident),
                                     text_fmt(arena, lang, MSG_PARTY_PASSED_AT,
                                              say_date_and_time(context, telling->job.passed_at)),
-                                    advice);
+                                    say_visits(telling), advice);
     return station == NULL ? text
                            : arena_printf(arena, "%s\n%s", text,
                                           text_fmt(arena, lang, MSG_PARTY_PHONE, station->phone));

@@ -5,9 +5,12 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
+#include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/consent/agreement.h"
+#include "features/jobs/job_sql.h"
 #include "features/matching/content.h"
 #include "features/requests/passed.h"
 
@@ -17,7 +20,9 @@
     "SELECT j.op, lower(hex(o.id)), j.ticket, coalesce(k.station, ''), r.kind, r.grid, r.owner,"   \
     " r.due_at, j.party, j.name, j.name_en, j.desk, j.state, j.is_current, j.passed_by,"           \
     " j.passed_at, j.answer_by, j.accepted_at, j.comes_at, j.finished_at, j.ended_at,"             \
-    " j.reminded_at, j.reminders, j.disputes, j.words, j.photos, j.note, j.finish_op"              \
+    " j.reminded_at, j.reminders, j.disputes, j.words, j.photos, j.note, j.finish_op,"             \
+    " r.agreed_until, (SELECT max(s.at) FROM job_step s WHERE s.job = j.op"                        \
+    " AND s.kind = '" JOB_STEP_CHANGED "'), " JOB_UNTOLD_CHANGE                                    \
     " FROM job j JOIN op o ON o.n = j.op JOIN request r ON r.ticket = j.ticket"                    \
     " LEFT JOIN kiosk k ON k.id = r.kiosk"
 
@@ -71,6 +76,9 @@ static bool take_job(struct query *row, struct arena *arena, struct job *out)
     out->photos = next_text(&columns);
     out->note = next_text(&columns);
     out->finish_op = next_int(&columns);
+    out->agreed_until = next_int(&columns);
+    out->changed_at = next_int(&columns);
+    out->untold_op = next_int(&columns);
     query_end(row);
     return true;
 }
@@ -125,14 +133,15 @@ bool job_has_released_photo(const struct job *job, const char *photo)
 
 struct job_return job_find_return(const struct job *job)
 {
-    bool has_own_time = job->comes_at != 0 && job->comes_at <= job->due_at;
+    bool has_visit = job->comes_at == 0 && job->agreed_until >= job->accepted_at;
+    instant comes_at = has_visit ? job->agreed_until : job->comes_at;
+    bool has_own_time = comes_at != 0 && comes_at <= job->due_at;
     switch (job->is_current ? job->state : JOB_ENDED) {
     case JOB_PASSED:
         return (struct job_return){job->disputes > 0 ? JOB_WHY_NOT_MENDED : JOB_WHY_SILENT,
                                    job->answer_by};
     case JOB_ACCEPTED:
-        return (struct job_return){JOB_WHY_OVERDUE,
-                                   (has_own_time ? job->comes_at : job->due_at) + 1};
+        return (struct job_return){JOB_WHY_OVERDUE, (has_own_time ? comes_at : job->due_at) + 1};
     case JOB_FINISHED:
         return (struct job_return){JOB_WHY_TO_CONFIRM, job->finished_at};
     case JOB_DECLINED:
@@ -142,6 +151,60 @@ struct job_return job_find_return(const struct job *job)
     default:
         return (struct job_return){JOB_WHY_NONE, 0};
     }
+}
+
+enum job_why job_find_why(const struct job *job, instant now)
+{
+    struct job_return back = job_find_return(job);
+    return back.at <= now ? back.why : job->untold_op != 0 ? JOB_WHY_UNTOLD : JOB_WHY_NONE;
+}
+
+bool job_may_name_time(const struct job *job, instant now)
+{
+    return job->agreed_until <= now;
+}
+
+/* The request may have been reopened since, so this asks the event of the job's last step. */
+bool job_was_done(struct store *store, const struct job *job)
+{
+    return job->state == JOB_CONFIRMED ||
+           (job->state == JOB_ENDED &&
+            db_int(store->db, 0,
+                   "SELECT 1 FROM op o JOIN ticket_event e ON e.ticket = ?2 AND e.turn = o.turn"
+                   " WHERE o.n = (SELECT max(op) FROM job_step WHERE job = ?1) AND e.kind = 'done'",
+                   "is", job->op, job->ticket) != 0);
+}
+
+const struct job_visit *job_list_visits(struct store *store, const struct job *job,
+                                        struct arena *arena)
+{
+    const struct job_visit *first = NULL;
+    struct query *row =
+        db_query(store->db,
+                 "SELECT v.agreed_at, v.agreed_until, v.door_word, v.ticket FROM request v"
+                 " WHERE v.ticket IN (" REQUEST_GROUP_TICKETS ") AND v.agreed_at <> 0"
+                 " ORDER BY v.agreed_at DESC, v.op DESC",
+                 "s", job->ticket);
+    while (query_next(row)) {
+        struct job_visit *visit = arena_alloc(arena, sizeof *visit);
+        *visit = (struct job_visit){query_int(row, 0), query_int(row, 1),
+                                    arena_strdup(arena, query_text(row, 2)),
+                                    !str_equal(query_text(row, 3), job->ticket), first};
+        first = visit;
+    }
+    return first;
+}
+
+const char *job_say_visit(const struct job_visit *visit, enum lang lang, struct arena *arena)
+{
+    return arena_printf(arena, "%s %s", text_day(arena, lang, visit->from),
+                        text_span(arena, visit->from, visit->until));
+}
+
+const char *job_name_visit(const struct job_visit *visit, enum lang lang, struct arena *arena)
+{
+    const char *when = job_say_visit(visit, lang, arena);
+    return visit->is_neighbours ? text_fmt(arena, lang, MSG_PASSED_VISIT_WHOSE, when) : when;
 }
 
 bool job_may_pass(struct store *store, const char *ticket)
@@ -196,6 +259,9 @@ void job_put_body(struct store *store, const struct job_body *body, struct buf *
     put_some(out, "note", body->note);
     if (body->answer_s != 0) {
         put_int(out, "answer_s", body->answer_s);
+    }
+    if (body->has_told) {
+        put_int(out, "told", 1);
     }
     if (body->until != 0) {
         put_int(out, "until", body->until);

@@ -8,10 +8,10 @@
  *                is the current job, which this one replaces. Whoever passes a waiting request on
  *                takes it. A routing rule has no `by`, and may name the responsible member in `to`.
  *   job_show     ticket op by [words*] [photos]   replaces what the party may see
- *   job_remind   ticket op by
+ *   job_remind   ticket op by [told]              `told`: staff have only passed a change on
  *   job_recall   ticket op by                     takes it back, also after it was declined
  *   job_accept   ticket op [by] [until]           `until`: by when they will have come
- *   job_time     ticket op [by] until
+ *   job_time     ticket op [by] until             not while a visit is agreed
  *   job_decline  ticket op [by] note*             Only staff read the reason.
  *   job_finish   ticket op [by] [note*]           The resident reads the note.
  *   job_photo    ticket op                        after job_finish; the envelope is a JPEG
@@ -25,6 +25,7 @@
  * A finished job is settled by the request's own moves. `confirm` by the resident or `done` by
  * staff closes the request as of the time of finishing. `reopen` or `redo` says that it is not
  * mended: the party must accept again, and the due time stays. Silence confirms nothing.
+ * `done` on an accepted job finishes and confirms it at once.
  *
  * A request is referred by `refuse` with "referred": 1, which sets request.is_referred. */
 #ifndef FEATURES_JOBS_JOB_H
@@ -50,7 +51,7 @@ struct job {
     int64_t op;
     char id[JOB_ID_SIZE];
     const char *ticket, *station, *kind, *grid, *owner; /* of the request */
-    instant due_at;                                     /* of the request */
+    instant due_at, agreed_until;                       /* of the request */
     const char *party;                                  /* "": it is with `desk` */
     struct text name;                                   /* of the partner, when it was passed on */
     const char *desk;                                   /* * */
@@ -67,6 +68,8 @@ struct job {
     const char *photos; /* the ids of the released photos, with a space between them */
     const char *note;   /* * the reason for declining, or the words that came with finishing */
     int64_t finish_op;  /* the row of the latest job_finish, or 0 */
+    instant changed_at; /* the latest change of its terms (features/jobs/changes.h), or 0 */
+    int64_t untold_op;  /* the row of that change while the party has yet to learn of it, or 0 */
 };
 
 /* ---- reading (hub) ---- */
@@ -85,6 +88,29 @@ bool job_has_released_photo(const struct job *job, const char *photo);
 /* Why and since when it needs its responsible member. `at` may be in the future, with `why` as it
  * will be then. JOB_BACK_AT in features/jobs/job_sql.h is the same time. */
 struct job_return job_find_return(const struct job *job);
+/* Why staff's lists show it now. JOB_IS_BACK agrees with this. */
+enum job_why job_find_why(const struct job *job, instant now);
+/* Whether the party may name a time of its own, which it may not while a visit is agreed. */
+bool job_may_name_time(const struct job *job, instant now);
+/* Whether a job that is over has ended with the work done, by its party or by others. */
+bool job_was_done(struct store *store, const struct job *job);
+
+/* A visit that staff have agreed with the job's resident or with a merged neighbour. */
+struct job_visit {
+    instant from, until;
+    const char *word; /* * */
+    bool is_neighbours;
+    const struct job_visit *next;
+};
+/* Returns the earliest, or NULL. A missed visit is listed, because its words still open the door.
+ */
+const struct job_visit *job_list_visits(struct store *store, const struct job *job,
+                                        struct arena *arena);
+/* Its date and hours, in words that stay true on another day. */
+const char *job_say_visit(const struct job_visit *visit, enum lang lang, struct arena *arena);
+/* The same for a sentence, where it also marks a neighbour's visit. */
+const char *job_name_visit(const struct job_visit *visit, enum lang lang, struct arena *arena);
+
 /* Whether the content has this partner for the station. */
 bool job_has_partner(struct store *store, const char *party, const char *station);
 /* Whether this request could be passed on now by somebody who has the right. */
@@ -101,6 +127,7 @@ struct job_body {
     int64_t answer_s;              /* job_pass: the time to accept in; 0: job_answer_by decides */
     const char *words, *photos, *note;
     instant until;
+    bool has_told; /* job_remind */
 };
 /* Appends the body of any op of this file, with its typed texts still plain (see typed_move). */
 void job_put_body(struct store *store, const struct job_body *body, struct buf *out);

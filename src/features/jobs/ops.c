@@ -10,7 +10,9 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
+#include "features/jobs/changes.h"
 #include "features/jobs/job.h"
+#include "features/jobs/job_sql.h"
 #include "features/requests/passed.h"
 #include "features/requests/photos.h"
 #include "features/requests/words.h"
@@ -105,6 +107,11 @@ static enum reason object_to_step(struct application *a, struct arena *arena)
         return until > 0 && until <= a->judged_at ? REASON_TOO_LATE : REASON_BAD_BODY;
     }
     switch (a->kind) {
+    case OP_JOB_ACCEPT: /* The form may be older than the visit. */
+        a->verdict.concerns_others = until != 0 && !job_may_name_time(&job, a->judged_at);
+        return REASON_NONE;
+    case OP_JOB_TIME:
+        return job_may_name_time(&job, a->judged_at) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
     case OP_JOB_DECLINE:
         return a->body.note[0] == '\0' ? REASON_NEEDS_NOTE : REASON_NONE;
     case OP_JOB_LOOK:
@@ -254,7 +261,7 @@ static void change_state(struct application *a, const struct job *job, instant u
 
 static void take_step(struct application *a, const struct job *job)
 {
-    instant until = row_int(a->body.json, "until");
+    instant until = a->verdict.concerns_others ? 0 : row_int(a->body.json, "until");
     if (a->kind == OP_JOB_PHOTO) {
         add_photo(a, job);
         return;
@@ -264,6 +271,9 @@ static void take_step(struct application *a, const struct job *job)
     if (a->kind == OP_JOB_SHOW) {
         db_run(a->store->db, "UPDATE job SET words = ?2, photos = ?3 WHERE op = ?1", "iss", job->op,
                text_of(a, "words"), text_of(a, "photos"));
+    } else if (a->kind == OP_JOB_REMIND && row_int(a->body.json, "told") == 1) {
+        db_run(a->store->db, "UPDATE job_step SET kind = ?2 WHERE op = ?1", "is", a->n,
+               JOB_STEP_TOLD);
     } else if (a->kind == OP_JOB_REMIND) {
         db_run(a->store->db,
                "UPDATE job SET reminded_at = ?2, reminders = reminders + 1 WHERE op = ?1", "ii",
@@ -378,5 +388,10 @@ static const struct derived_row derived[] = {
     {0},
 };
 static const struct due_kind due[] = {{DUE_STOP, run_stop, due_run_by}, {0}};
-const struct mechanism mechanism_jobs = {
-    .ops = ops, .typed = typed, .derived = derived, .due = due, .heard = watch_bars};
+const struct mechanism mechanism_jobs = {.ops = ops,
+                                         .typed = typed,
+                                         .derived = derived,
+                                         .due = due,
+                                         .vet = job_changes_mark,
+                                         .attend = job_changes_record,
+                                         .heard = watch_bars};

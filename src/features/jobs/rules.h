@@ -48,9 +48,10 @@ enum job_why {
     JOB_WHY_SILENT,
     JOB_WHY_DECLINED,
     JOB_WHY_STOPPED,
-    JOB_WHY_OVERDUE, /* after the party's own time, or the request's */
+    JOB_WHY_OVERDUE, /* after the party's own time, the agreed visit or the due time */
     JOB_WHY_TO_CONFIRM,
     JOB_WHY_NOT_MENDED,
+    JOB_WHY_UNTOLD, /* Only job_find_why gives it. */
 };
 struct job_return {
     enum job_why why;

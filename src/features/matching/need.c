@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/passed.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/matching/content.h"
@@ -38,7 +39,8 @@ static enum reason judge_order(struct application *a, struct arena *arena)
     }
     bool has_taker = need_taker(&reader, need.ticket)[0] != '\0';
     if (!is_order) {
-        return has_taker ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+        return need_helper(a->store, need.ticket, arena)[0] != '\0' ? REASON_NONE
+                                                                    : REASON_NOT_ALLOWED_NOW;
     }
     const struct offer *offer = offer_by_id(a->store, reader.catalogue, id, arena);
     bool is_offered = offer != NULL && offer->sort != OFFER_JOB &&
@@ -77,6 +79,29 @@ static void order_effect(struct application *a)
     arena_fini(&arena);
 }
 
+/* A helper gets no message, so staff must take the order back before another party has the work. */
+static void vet_second_party(struct application *a)
+{
+    bool is_job = a->kind == OP_JOB_PASS;
+    bool is_passing = is_job || (a->kind == OP_TRANSFER && passed_measure_system(a->body.to) > 0);
+    if (!is_hub(a->store) || !is_passing) {
+        return;
+    }
+    if (!need_allows_party(a->store, a->body.ticket,
+                           is_job ? row_text(a->body.json, "party") : "")) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NEED_ORDERED);
+    } else if (is_job) {
+        a->verdict.concerns_others = true;
+    }
+}
+
+static void replace_order(struct application *a)
+{
+    if (a->kind == OP_JOB_PASS && a->verdict.concerns_others) {
+        db_run(a->store->db, "DELETE FROM need_order WHERE ticket = ?1", "s", a->body.ticket);
+    }
+}
+
 static const struct op_row ops[] = {
     {OP_NEED_ORDER, BY_STAFF, "by ticket offer", order_judge, order_effect},
     {OP_NEED_RECALL, BY_STAFF, "by ticket", order_judge, order_effect},
@@ -91,13 +116,17 @@ static void put_taker(struct store *store, const char *ticket, const struct requ
                       struct buf *out)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct query *query = db_query(store->db,
-                                   "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
-                                   " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
-                                   "s", ticket);
-    bool was_ordered = query_next(query);
-    put_text(out, "taker", was_ordered ? query_text(query, 0) : "");
-    query_end(query);
+    struct arena arena = {0};
+    bool was_ordered =
+        db_int(store->db, 0,
+               "SELECT 1 FROM ticket_event WHERE ticket = ?1 AND kind = 'need_order' LIMIT 1", "s",
+               ticket) != 0;
+    /* A party's name could tell what a discreet request is about. */
+    put_text(out, "taker",
+             kind == NULL || request_is_discreet(catalogue, kind)
+                 ? need_helper(store, ticket, &arena)
+                 : need_taker(&(struct need_reader){store, catalogue, "", &arena}, ticket));
+    arena_fini(&arena);
     put_int(out, "is_need",
             kind != NULL &&
                 (catalogue_has_needs(catalogue, kind->id) ||
@@ -105,5 +134,9 @@ static void put_taker(struct store *store, const char *ticket, const struct requ
                 !request_is_discreet(catalogue, kind));
 }
 
-const struct mechanism mechanism_need = {
-    .describe_request = put_taker, .ops = ops, .derived = derived, .ledger = &matching_ledger};
+const struct mechanism mechanism_need = {.describe_request = put_taker,
+                                         .vet = vet_second_party,
+                                         .attend = replace_order,
+                                         .ops = ops,
+                                         .derived = derived,
+                                         .ledger = &matching_ledger};

@@ -52,7 +52,11 @@ bool need_find(const struct need_reader *reader, const char *ticket, struct need
 /* The form by which this kind of request offers something, or NULL. */
 const struct matching_form *need_offering(const struct need_reader *reader, const char *request);
 
-/* The taker's public name, in Chinese; "": there is none. */
+/* The public name of the helper who has an order for it, in Chinese, or "". */
+const char *need_helper(struct store *store, const char *ticket, struct arena *arena);
+/* Hub: whether an order leaves room for a job of this partner. "" is any other office or system. */
+bool need_allows_party(struct store *store, const char *ticket, const char *party);
+/* The Chinese name of the party, system or helper who does the work, or did it. "": the station. */
 const char *need_taker(const struct need_reader *reader, const char *ticket);
 /* Hub: the id of the offer by which they took it, or "". */
 const char *need_taker_offer(const struct need_reader *reader, const char *ticket);

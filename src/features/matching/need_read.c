@@ -7,12 +7,14 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 #include "features/matching/content.h"
+#include "features/matching/measure_sql.h"
 #include "features/requests/agreed.h"
 
 /* One answer of a filed form, which may have several to a question. */
@@ -237,8 +239,8 @@ struct needs need_list_ordered(const struct need_reader *reader, const char *par
                                const char *offer)
 {
 #define ORDERED_BY(column)                                                                         \
-    NEED_COLUMNS " JOIN need_order d ON d.ticket = r.ticket WHERE d." column " = ?1"               \
-                 " ORDER BY d.ordered_at DESC"
+    NEED_COLUMNS " JOIN " NEED_ASSIGNMENTS " AS d ON d.ticket = r.ticket WHERE d." column " = ?1"  \
+                 " ORDER BY d.ordered_at DESC, r.op DESC"
     struct db *db = reader->store->db;
     return read_all(reader,
                     partner != NULL ? db_query(db, ORDERED_BY("partner"), "s", partner)
@@ -259,10 +261,10 @@ bool need_find(const struct need_reader *reader, const char *ticket, struct need
 /* ---- what became of one ---- */
 
 /* What was done at this terminal counts, though the hub has not heard. NULL: nothing was. */
-static const char *pending_taker(const struct need_reader *reader, const char *ticket)
+static const char *pending_helper(struct store *store, const char *ticket, struct arena *arena)
 {
     struct query *query =
-        db_query(reader->store->db,
+        db_query(store->db,
                  "SELECT body FROM op WHERE acked = 0 AND ticket = ?1 AND code = 'provisional'"
                  " AND kind IN('need_order','need_recall') ORDER BY n DESC LIMIT 1",
                  "s", ticket);
@@ -271,10 +273,10 @@ static const char *pending_taker(const struct need_reader *reader, const char *t
     }
     json_t *body = json_loads(query_text(query, 0), 0, NULL);
     query_end(query);
-    const struct offer *offer =
-        offer_by_id(reader->store, reader->catalogue, row_text(body, "offer"), reader->arena);
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    const struct offer *offer = offer_by_id(store, catalogue, row_text(body, "offer"), arena);
     json_decref(body);
-    return offer != NULL ? offer_from_words(reader->catalogue, offer, LANG_ZH, reader->arena) : "";
+    return offer != NULL ? offer_from_words(catalogue, offer, LANG_ZH, arena) : "";
 }
 
 static const char *first_text(struct query *query, struct arena *arena)
@@ -284,16 +286,81 @@ static const char *first_text(struct query *query, struct arena *arena)
     return text;
 }
 
-const char *need_taker(const struct need_reader *reader, const char *ticket)
+/* A job replaces an earlier order. */
+const char *need_helper(struct store *store, const char *ticket, struct arena *arena)
 {
-    const char *pending = is_hub(reader->store) ? NULL : pending_taker(reader, ticket);
+    const char *pending = is_hub(store) ? NULL : pending_helper(store, ticket, arena);
     return pending != NULL
                ? pending
-               : first_text(db_query(reader->store->db,
-                                     "SELECT note FROM ticket_event WHERE ticket = ?1 AND kind"
-                                     " IN('need_order','need_recall') ORDER BY turn DESC LIMIT 1",
-                                     "s", ticket),
-                            reader->arena);
+               : first_text(
+                     db_query(
+                         store->db,
+                         "SELECT CASE kind WHEN 'need_order' THEN note ELSE '' END FROM ticket_event"
+                         " WHERE ticket = ?1 AND kind IN('need_order', 'need_recall', 'job_passed')"
+                         " ORDER BY turn DESC LIMIT 1",
+                         "s", ticket),
+                     arena);
+}
+
+bool need_allows_party(struct store *store, const char *ticket, const char *party)
+{
+    struct arena arena = {0};
+    bool is_barred =
+        db_int(store->db, 0,
+               "SELECT 1 FROM need_order WHERE ticket = ?1 AND (partner = '' OR partner <> ?2)",
+               "ss", ticket, party) != 0 &&
+        need_helper(store, ticket, &arena)[0] != '\0';
+    arena_fini(&arena);
+    return !is_barred;
+}
+
+/* The party that had the work in hand when it was closed, or NULL. A kiosk has only the events. */
+static const char *find_last_party(const struct need_reader *reader, const char *ticket)
+{
+    const char *name = "";
+    bool has_it = false;
+    struct query *row = db_query(
+        reader->store->db,
+        "SELECT kind, note FROM ticket_event WHERE ticket = ?1 AND kind IN('job_passed',"
+        " 'job_accepted', 'job_finished', 'job_not_mended', 'job_back', 'reopen', 'carried_on')"
+        " AND coalesce((SELECT state FROM job WHERE ticket = ?1 ORDER BY op DESC LIMIT 1), '')"
+        " <> 'recalled' ORDER BY turn",
+        "s", ticket);
+    while (query_next(row)) {
+        bool is_finish = str_equal(query_text(row, 0), JOB_EVENT_FINISHED);
+        bool is_acceptance = str_equal(query_text(row, 0), JOB_EVENT_ACCEPTED);
+        if (is_acceptance || str_equal(query_text(row, 0), JOB_EVENT_PASSED)) {
+            name = arena_strdup(reader->arena, query_text(row, 1));
+        }
+        has_it = is_finish || is_acceptance;
+    }
+    return has_it ? name : NULL;
+}
+
+const char *need_taker(const struct need_reader *reader, const char *ticket)
+{
+    enum { LEAD, STATE, OWNER, PASSED, PARTY };
+    const char *party = NULL;
+    struct query *row =
+        db_query(reader->store->db,
+                 "SELECT " MERGED_LEAD ", r.state, r.owner, r.passed, r.party_name FROM request r"
+                 " WHERE r.ticket = ?1",
+                 "s", ticket);
+    if (query_next(row)) {
+        size_t system_len = passed_measure_system(query_text(row, OWNER));
+        ticket = arena_strdup(reader->arena, query_text(row, LEAD));
+        if (system_len > 0) {
+            party = arena_strndup(reader->arena, query_text(row, OWNER), system_len);
+        } else if (passed_of(query_text(row, PASSED)) != PASSED_NO) {
+            party = arena_strdup(reader->arena, query_text(row, PARTY));
+        } else if (request_is_completed(request_state_of(query_text(row, STATE)))) {
+            party = find_last_party(reader, ticket);
+        }
+        query_end(row);
+    }
+    return party == NULL      ? need_helper(reader->store, ticket, reader->arena)
+           : party[0] != '\0' ? party
+                              : text_get(LANG_ZH, MSG_PASSED_SOMEBODY);
 }
 
 const char *need_taker_offer(const struct need_reader *reader, const char *ticket)

@@ -65,7 +65,8 @@ bool matching_show_need(struct ledger_call *call)
     }
     if (!need.is_closed && taker[0] == '\0') {
         add_helpers(call, &need);
-    } else if (!need.is_closed && may_settle(call, &need)) {
+    } else if (!need.is_closed && may_settle(call, &need) &&
+               need_helper(call->store, need.ticket, call->arena)[0] != '\0') {
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .id = "need.recall",

@@ -80,6 +80,12 @@ void request_passed_dispute(struct application *a)
            "UPDATE job SET state = 'passed', disputes = disputes + 1, answer_by = ?2,"
            " comes_at = 0, finished_at = 0, note = '' WHERE op = ?1",
            "ii", job, a->judged_at);
+    if (a->verdict.concerns_others) { /* The party has been there, so that visit is over. */
+        db_run(a->store->db,
+               "UPDATE request SET agreed_at = 0, agreed_until = 0, door_word = ''"
+               " WHERE ticket = ?1 AND agreed_at <= ?2",
+               "si", a->body.ticket, a->judged_at);
+    }
     request_passed_add_step(a, job, 0, "");
     request_passed_update(a->store, a->body.ticket);
     ticket_event_add(a, a->body.ticket, JOB_EVENT_NOT_MENDED, a->body.note);
@@ -91,6 +97,12 @@ void request_passed_follow(struct application *a, enum request_state to)
 {
     const char *ticket = a->body.ticket;
     const char *owner = a->kind == OP_TAKE ? a->body.by : a->kind == OP_TRANSFER ? a->body.to : "";
+    if (a->kind == OP_DONE && a->verdict.concerns_others) { /* The party has not reported it. */
+        db_run(a->store->db,
+               "UPDATE job SET state = 'finished', finished_at = ?2, finish_op = 0"
+               " WHERE ticket = ?1 AND is_current = 1 AND state = 'accepted'",
+               "si", ticket, a->judged_at);
+    }
     if (!request_is_open(to)) {
         bool is_confirmed =
             request_is_completed(to) && request_passed_find_finish(a->store, ticket) != 0;

@@ -211,7 +211,7 @@ static bool believes_it_is_taken(const struct gathering *g, const struct asked *
     return held_at != 0 && (passed_at <= held_at || passed_at == r->passed.at);
 }
 
-/* Nobody has the request any more, so nobody is bound by an agreed time. */
+/* Nobody has the request any more, so only an outside party is bound by an agreed time. */
 static struct news news_of_waiting(const struct gathering *g, const struct asked *r)
 {
     struct news news = {.happened_at = 0};
@@ -219,7 +219,9 @@ static struct news news_of_waiting(const struct gathering *g, const struct asked
         return news;
     }
     if (r->from != 0 && r->until > r->passed.at) {
-        news = news_of(g, r, NEWS_VISIT_OFF, "passed", r->passed.at);
+        bool has_party = r->status.passed != PASSED_NO && !r->status.has_system;
+        news = has_party ? news_of(g, r, NEWS_VISIT_AGREED, "agreed", r->agreed.at)
+                         : news_of(g, r, NEWS_VISIT_OFF, "passed", r->passed.at);
         news.useful_until = r->until;
     } else if (believes_it_is_taken(g, r)) {
         news = news_of(g, r, NEWS_REQUEST_PASSED, "passed", r->passed.at);
@@ -237,7 +239,8 @@ static struct news news_of_taken(const struct gathering *g, const struct asked *
         bool is_renewed = passed_at >= r->agreed.at && r->taken.turn > r->agreed.turn;
         news = news_of(g, r, NEWS_VISIT_AGREED, "agreed", is_renewed ? r->taken.at : r->agreed.at);
         news.useful_until = r->until;
-    } else if (r->delayed.turn > r->taken.turn && r->from == 0) {
+    } else if (r->delayed.turn > r->taken.turn && r->delayed.turn > r->agreed.turn &&
+               r->from == 0) {
         /* It is not enough to hear of a second delay if the first one has called the visit off. */
         bool is_off =
             r->visit_off.turn > r->taken.turn &&

@@ -6,7 +6,10 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/retired.h"
+#include "core/store/typed.h"
 #include "features/consent/agreement.h"
+#include "features/jobs/job_sql.h"
+#include "features/requests/agreed.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"
 #include "service/api/values.h"
@@ -76,7 +79,7 @@ static bool is_internal(const char *step)
 {
     return str_equal(step, op_kind_word(OP_REQUEST_NOTE)) ||
            str_equal(step, op_kind_word(OP_REPRINT)) ||
-           str_equal(step, op_kind_word(OP_JOB_REMIND)) ||
+           str_equal(step, op_kind_word(OP_JOB_REMIND)) || str_equal(step, JOB_STEP_TOLD) ||
            str_equal(step, op_kind_word(OP_JOB_SHOW)) ||
            str_equal(step, op_kind_word(OP_JOB_LOOK)) ||
            str_starts(step, op_kind_word(OP_CALL_BACK));
@@ -154,6 +157,19 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
     }
 }
 
+/* The words open the resident's door, so only the system that has the request gets them. */
+static void add_visit(const struct api_call *call, const char *ticket, bool is_own, json_t *request)
+{
+    struct agreed agreed;
+    agreed_read(call->store, ticket, &agreed);
+    api_set_time(request, "visit_from", agreed.at);
+    api_set_time(request, "visit_until", agreed.until);
+    if (is_own) {
+        api_set_string(request, "door_words",
+                       typed_read(call->store, call->keys, agreed.word, call->arena).text);
+    }
+}
+
 /* The reader has no keys, so none of the encrypted answers can get in here. */
 json_t *api_request_json(const struct api_call *call, const char *ticket)
 {
@@ -192,6 +208,7 @@ json_t *api_request_json(const struct api_call *call, const char *ticket)
                                    ? api_find_withheld(call, ticket)
                                    : NULL;
         api_set_string(request, "personal_withheld", withheld != NULL ? withheld : "");
+        add_visit(call, ticket, zh.is_own, request);
         add_filed(call, ticket, request);
         json_object_set_new(request, "history", make_history(call, reader, ticket, false));
     }

@@ -464,6 +464,65 @@ static void test_confirmed_work_is_reported_as_done_once(struct stage *stage)
     }
 }
 
+/* ---- changes and endings ---- */
+
+/* Returns whether staff must still tell the party. */
+static bool change(struct stage *stage, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct arena arena = {0};
+    struct job job;
+    stage_clear(stage);
+    CHECK_INT(world_do(hub(stage), &stage->world.hub.env, kind, ticket,
+                       arena_printf(&arena, ",\"by\":\"liu\",%s", more), PROOF_GENUINE)
+                  .reason,
+              REASON_NONE);
+    stage_pass(stage, MINUTE_S);
+    bool is_untold = job_find_current(hub(stage), ticket, &arena, &job) && job.untold_op != 0;
+    arena_fini(&arena);
+    return is_untold;
+}
+
+static void test_each_change_reaches_the_party_or_staff(struct stage *stage)
+{
+    char ticket[TICKET_SIZE], visit[200];
+    long long from = instant_of_day(day_of_instant(stage->world.clock.wall) + 1, 14 * HOUR_S);
+    (void)snprintf(visit, sizeof visit,
+                   "\"number\":%lld,\"until\":%lld,\"word\":\"apple moon\",\"note\":\"N\"", from,
+                   from + HOUR_S);
+    pass_leak(stage, "firm", "usual", ticket);
+    step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
+    CHECK(!change(stage, OP_AGREE, ticket, visit));
+    CHECK_SENT(stage, "firm job.changed");
+    CHECK(stage_has_said(stage, "15:00") && stage_has_said(stage, "/J/") &&
+          !stage_has_said(stage, "apple"));
+    CHECK(!change(stage, OP_DELAY, ticket, visit));
+    CHECK(stage_has_said(stage, "no longer applies"));
+    CHECK(!change(stage, OP_RECLASSIFY, ticket, "\"request\":\"damp\",\"urgency\":\"usual\""));
+    CHECK_SENT(stage, "firm job.changed");
+    CHECK(stage_has_said(stage, "Damp") && stage_has_said(stage, "14:00"));
+    CHECK(!change(stage, OP_REPLY, ticket, "\"note\":\"N\""));
+    CHECK_SENT(stage, "");
+    stage->failing = "firm";
+    CHECK(change(stage, OP_AGREE, ticket, visit));
+    CHECK(world_holds(&stage->world));
+}
+
+static void test_an_ending_says_whether_it_was_done(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    add_provider(stage);
+    pass_leak(stage, "firm", "usual", ticket);
+    (void)change(stage, OP_DONE, ticket, "\"note\":\"N\"");
+    CHECK(stage_has_said(stage, "has been done"));
+    pass_leak(stage, "firm", "usual", ticket);
+    (void)change(stage, OP_REFUSE, ticket, "\"note\":\"N\"");
+    CHECK(stage_has_said(stage, "was called off"));
+    pass_leak(stage, "plumber", "usual", ticket);
+    step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
+    (void)change(stage, OP_DONE, ticket, "\"note\":\"N\"");
+    CHECK_SENT(stage, "text " PLUMBER_MOBILE);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -481,6 +540,8 @@ int main(void)
         test_confirmed_work_is_reported_as_done_once,
         test_an_urgent_job_climbs_the_ladder_again,
         test_the_group_hears_who_has_an_urgent_job,
+        test_each_change_reaches_the_party_or_staff,
+        test_an_ending_says_whether_it_was_done,
         test_no_answer_is_asked_for_in_the_night};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;

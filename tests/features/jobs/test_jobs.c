@@ -98,8 +98,7 @@ static enum job_why why_back(struct stage *s)
 {
     instant now = s->world.clock.wall;
     read_job(s);
-    struct job_return back = job_find_return(&s->job);
-    enum job_why why = back.at <= now ? back.why : JOB_WHY_NONE;
+    enum job_why why = job_find_why(&s->job, now);
     CHECK_INT(db_int(store_db(hub_of(s)), 0,
                      "SELECT count(*) FROM request r WHERE " JOB_IS_BACK("?1"), "i", now),
               why != JOB_WHY_NONE);
@@ -334,6 +333,92 @@ static void test_texts_go_with_the_request(struct stage *s)
     CHECK_STR(s->job.note, TYPED_ERASED_MARK);
 }
 
+static void agree(struct stage *s, instant from, instant until)
+{
+    const char *more =
+        arena_printf(&s->arena, ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
+                     (long long)from, (long long)until);
+    CHECK_INT(world_do(hub_of(s), &s->world.hub.env, OP_AGREE, s->ticket, more, PROOF_GENUINE).code,
+              VERDICT_ACCEPTED);
+    world_settle(&s->world);
+}
+
+static void test_a_visit_replaces_the_time_of_the_party(struct stage *s)
+{
+    instant now = s->world.clock.wall;
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+    STEP(s, OP_JOB_ACCEPT, .until = now + MINUTE_S);
+    agree(s, now, now + HOUR_S);
+    CHECK_INT(at_kiosk(s).party_comes_at, 0);
+    CHECK_INT(why_back(s), JOB_WHY_UNTOLD);
+    REFUSED(s, OP_JOB_TIME, REASON_NOT_ALLOWED_NOW, .until = now + DAY_S);
+    STEP(s, OP_JOB_REMIND, .by = "li", .has_told = true);
+    CHECK_INT(s->job.reminders, 0);
+    let_pass(s, HOUR_S);
+    CHECK_INT(why_back(s), JOB_WHY_NONE);
+    let_pass(s, 1);
+    CHECK_INT(why_back(s), JOB_WHY_OVERDUE);
+    STEP(s, OP_JOB_TIME, .until = now + DAY_S);
+    STEP(s, OP_JOB_FINISH, BY_LINK);
+    CHECK_INT(at_kiosk(s).agreed_at, now);
+    resident(s, OP_REOPEN, "");
+    CHECK_INT(at_kiosk(s).agreed_at, 0);
+}
+
+static void test_accepting_by_the_link_shows_the_visit(struct stage *s)
+{
+    instant now = s->world.clock.wall;
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+    agree(s, now, now + HOUR_S);
+    STEP(s, OP_JOB_ACCEPT, .until = now + DAY_S);
+    CHECK_INT(s->job.comes_at, 0);
+    CHECK_INT(why_back(s), JOB_WHY_NONE);
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "plumber", .job = s->job.id);
+    agree(s, now, now + MINUTE_S);
+    STEP(s, OP_JOB_ACCEPT, .by = "li");
+    CHECK_INT(why_back(s), JOB_WHY_UNTOLD);
+}
+
+static void test_a_visit_gives_time_unless_the_party_is_late(struct stage *s)
+{
+    instant tomorrow = s->world.clock.wall + DAY_S;
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+    agree(s, tomorrow, tomorrow + HOUR_S);
+    let_pass(s, DAY_S + HOUR_S + 1);
+    agree(s, tomorrow + DAY_S, tomorrow + DAY_S + HOUR_S);
+    CHECK_INT(world_int(hub_of(s), "SELECT due_at FROM job"), tomorrow + HOUR_S);
+}
+
+static void test_closing_credits_only_a_party_that_has_accepted(struct stage *s)
+{
+    for (int has_accepted = 0; has_accepted < 2; has_accepted++) {
+        STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+        if (has_accepted) {
+            STEP(s, OP_JOB_ACCEPT, BY_LINK);
+        }
+        CHECK_INT(work(&s->world, &s->head, OP_DONE, s->ticket, "seen").code, VERDICT_ACCEPTED);
+        resident(s, OP_RATE, ",\"rating\":4");
+        CHECK_INT(s->job.state, has_accepted ? JOB_CONFIRMED : JOB_ENDED);
+        CHECK_INT(s->job.finished_at, has_accepted ? s->world.clock.wall : 0);
+        CHECK_INT(world_int(hub_of(s), "SELECT max(rating) FROM job"), has_accepted ? 4 : 0);
+        resident(s, OP_REOPEN, "");
+        CHECK(job_was_done(hub_of(s), &s->job));
+    }
+}
+
+static void test_a_closing_of_an_earlier_release_keeps_its_effect(struct stage *s)
+{
+    bool is_same = true;
+    char difference[100];
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+    STEP(s, OP_JOB_ACCEPT, BY_LINK);
+    CHECK_INT(work(&s->world, &s->head, OP_DONE, s->ticket, "seen").code, VERDICT_ACCEPTED);
+    db_run(store_db(hub_of(s)), "UPDATE op SET data = replace(data, ?1, '')", "s", ",\"others\":1");
+    db_run(store_db(hub_of(s)), "UPDATE job SET state = 'ended', finished_at = 0", "");
+    CHECK_INT(store_rebuild(hub_of(s), &is_same, difference, sizeof difference), OK);
+    CHECK(is_same);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -350,6 +435,11 @@ int main(void)
         test_referring_is_apart_from_refusing,
         test_a_system_replaces_the_party_and_is_shown_alike,
         test_texts_go_with_the_request,
+        test_a_visit_gives_time_unless_the_party_is_late,
+        test_a_visit_replaces_the_time_of_the_party,
+        test_accepting_by_the_link_shows_the_visit,
+        test_closing_credits_only_a_party_that_has_accepted,
+        test_a_closing_of_an_earlier_release_keeps_its_effect,
     };
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {

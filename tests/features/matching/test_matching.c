@@ -320,11 +320,55 @@ static void test_a_need_that_is_put_off_offline(struct stage *s)
     CHECK_INT(settle(s), REASON_NONE);
 }
 
+static void check_taker(struct stage *s, const char *ticket, const char *name, size_t given_to_firm)
+{
+    struct store *hub = s->world.hub.store;
+    struct need_reader reader = {hub, store_catalogue(hub), "demo", &s->arena};
+    CHECK_STR(taker(s, hub, ticket), name);
+    CHECK_STR(taker(s, s->world.kiosks[0].store, ticket), name);
+    CHECK_INT(need_list_ordered(&reader, "firm", NULL).len, given_to_firm);
+}
+
+static void test_only_one_party_does_it(struct stage *s)
+{
+    char ticket[TICKET_SIZE];
+    file(&s->world, ticket);
+    const char *it = TEXT("'ticket':'%s'", ticket), *order = TEXT("%s,'offer':'firm.van'", it);
+    const char *to_firm = TEXT("%s,'party':'firm','name':'Firm'", it);
+    const char *to_system = TEXT("%s,'to':'City (API)','note':'N'", it);
+    work(&s->world, &s->li, OP_TAKE, ticket, "");
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NONE);
+    CHECK_INT(act(s, &s->li, OP_JOB_PASS, TEXT("%s,'desk':'Other'", it)), REASON_NEED_ORDERED);
+    CHECK_INT(act(s, &s->li, OP_TRANSFER, to_system), REASON_NEED_ORDERED);
+    CHECK_INT(act(s, &s->li, OP_JOB_PASS, to_firm), REASON_NONE);
+    const char *job = s->id;
+    check_taker(s, ticket, "Firm", 1);
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, order), REASON_NEED_ORDERED);
+    CHECK(shows(s, &s->li, "matching/delivery/working", "Firm"));
+    CHECK(shows(s, &s->li, TEXT("matching/need/%s", ticket), "Firm"));
+    CHECK(!shows(s, &s->li, TEXT("matching/need/%s", ticket), "need.recall"));
+    CHECK_INT(act(s, &s->li, OP_JOB_DECLINE, TEXT("%s,'op':'%s','note':'N'", it, job)),
+              REASON_NONE);
+    check_taker(s, ticket, "", 0);
+    CHECK_INT(act(s, &s->li, OP_JOB_PASS, TEXT("%s,'op':'%s'", to_firm, job)), REASON_NONE);
+    CHECK_INT(act(s, &s->li, OP_JOB_ACCEPT, TEXT("%s,'op':'%s'", it, s->id)), REASON_NONE);
+    work(&s->world, &s->li, OP_DONE, ticket, "Dry");
+    check_taker(s, ticket, "Firm", 1);
+    work(&s->world, &s->li, OP_REDO, ticket, "Wet");
+    check_taker(s, ticket, "", 1);
+    CHECK_INT(act(s, &s->li, OP_TRANSFER, to_system), REASON_NONE);
+    check_taker(s, ticket, "City", 1);
+}
+
 int main(void)
 {
-    void (*const tests[])(struct stage *) = {
-        test_what_is_refused, test_a_job,  test_ended_meanwhile,
-        test_handed_in,       test_orders, test_a_need_that_is_put_off_offline};
+    void (*const tests[])(struct stage *) = {test_what_is_refused,
+                                             test_a_job,
+                                             test_ended_meanwhile,
+                                             test_handed_in,
+                                             test_orders,
+                                             test_only_one_party_does_it,
+                                             test_a_need_that_is_put_off_offline};
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         start(&stage);

@@ -339,6 +339,73 @@ static void test_staff_reopen_what_was_confirmed(struct stage *s)
     CHECK_INT(READ(s, HAS_BOX, s->a), 1);
 }
 
+static void test_a_neighbour_reads_why_and_who_reopened(struct stage *s)
+{
+    struct store *kiosk = s->world.kiosks[0].store;
+    const char *referral = ",\"by\":\"li\",\"referred\":1,\"note\":\"" WORDS "\"";
+    const char *by_neighbour = text_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED);
+    const char *unreached = text_get(LANG_ZH, ready_words(OP_REFUSE, 2));
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_REFUSE, s->a, referral).reason, REASON_NONE);
+    CHECK(strstr(told(s, kiosk, s->b), text_get(LANG_ZH, MSG_REGROUP_TOLD_REFERRED)));
+    CHECK(!strstr(told(s, hub_of(s), s->b), WORDS));
+    CHECK_INT(say(s, OP_REOPEN, s->b, "").reason, REASON_NONE);
+    CHECK(strstr(told(s, kiosk, s->a), by_neighbour) &&
+          !strstr(told(s, kiosk, s->b), by_neighbour));
+    move(s, OP_REFUSE, s->a, unreached);
+    CHECK(strstr(told(s, kiosk, s->a), unreached) && !strstr(told(s, kiosk, s->b), unreached));
+    CHECK(strstr(told(s, kiosk, s->b), text_get(LANG_ZH, MSG_REGROUP_TOLD_REFUSED)));
+    CHECK_INT(say(s, OP_REOPEN, s->a, "").reason, REASON_NONE);
+    CHECK_INT(
+        say(s, OP_REFUSE, s->a, arena_printf(&s->arena, "%s,\"for_group\":1", referral)).reason,
+        REASON_NONE);
+    CHECK(strstr(told(s, hub_of(s), s->b), WORDS));
+    let_days_pass(s, 31);
+    CHECK(!strstr(told(s, hub_of(s), s->b), WORDS));
+}
+
+/* Returns whether the party of a's job had to be told of a change, and notes that it was. */
+static bool tell_party(struct stage *s)
+{
+    struct job job;
+    CHECK(job_find_current(hub_of(s), s->a, &s->arena, &job));
+    const char *more = arena_printf(&s->arena, ",\"by\":\"li\",\"op\":\"%s\",\"told\":1", job.id);
+    CHECK_INT(say(s, OP_JOB_REMIND, s->a, more).reason, REASON_NONE);
+    return job.untold_op != 0;
+}
+
+static void test_the_party_hears_only_what_a_neighbour_changes(struct stage *s)
+{
+    char later[TICKET_SIZE];
+    struct job job;
+    long long from = (long long)s->world.clock.wall + DAY_S;
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, ",\"by\":\"li\",\"desk\":\"plumber\"").reason, REASON_NONE);
+    CHECK(job_find_current(hub_of(s), s->a, &s->arena, &job));
+    CHECK_INT(say(s, OP_JOB_ACCEPT, s->a, arena_printf(&s->arena, ",\"op\":\"%s\"", job.id)).reason,
+              REASON_NONE);
+    file_as(&s->world, "leak", "", "", later);
+    CHECK_INT(merge(s, later, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_WITHDRAW, later, "").reason, REASON_NONE);
+    CHECK(!tell_party(s));
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE); /* It is due an hour earlier. */
+    CHECK(tell_party(s));
+    CHECK_INT(say(s, OP_AGREE, s->b,
+                  arena_printf(&s->arena,
+                               ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
+                               from, from + HOUR_S))
+                  .reason,
+              REASON_NONE);
+    CHECK(tell_party(s));
+    const struct job_visit *visit = job_list_visits(hub_of(s), &job, &s->arena);
+    CHECK(visit != NULL && visit->is_neighbours && visit->from == from && visit->next == NULL);
+    CHECK_INT(reclassify(s, s->a, "hazard", "urgent"), REASON_NONE);
+    CHECK_INT(READ(s, "due_at", s->a), from + HOUR_S);
+    CHECK(tell_party(s));
+    CHECK_INT(say(s, OP_WITHDRAW, s->b, "").reason, REASON_NONE);
+    CHECK(tell_party(s));
+    CHECK(job_list_visits(hub_of(s), &job, &s->arena) == NULL);
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage * s) = {
@@ -357,6 +424,8 @@ int main(void)
         test_a_confidential_request_stays_so,
         test_a_group_changes_its_kind_together,
         test_staff_reopen_what_was_confirmed,
+        test_a_neighbour_reads_why_and_who_reopened,
+        test_the_party_hears_only_what_a_neighbour_changes,
     };
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {

@@ -93,11 +93,28 @@ static void test_another_kind_is_announced(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " neutral_news");
 }
 
+static void test_another_clerk_does_not_call_off_the_repairer(struct stage *s)
+{
+    const char *ticket = request(s, "repair", MOBILE, "");
+    act(s, OP_JOB_PASS, ticket, ",\"desk\":\"Waterworks\"");
+    act_on_job(s, OP_JOB_ACCEPT, ticket);
+    act(s, OP_AGREE, ticket,
+        arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"1234\"",
+                     (long long)at(1, 14), (long long)at(1, 16)));
+    CHECK(strstr(send_now(s), "visit_agreed") != NULL);
+    s->world.clock.wall += 10L * MINUTE_S;
+    act(s, OP_TRANSFER, ticket, ",\"note\":\"Off duty\"");
+    CHECK_STR(send_now(s), "");
+    act_on_job(s, OP_JOB_RECALL, ticket);
+    CHECK_STR(send_now(s), "text " MOBILE " visit_off 报修");
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *
                                  s) = {test_a_step_on_either_is_told_to_both,
                                        test_both_hear_that_it_is_referred,
+                                       test_another_clerk_does_not_call_off_the_repairer,
                                        test_only_the_lead_is_asked_about_a_finished_job,
                                        test_she_who_has_withdrawn_hears_no_more,
                                        test_a_kind_that_becomes_confidential_is_not_named,

@@ -192,6 +192,22 @@ static void test_a_system_takes_a_job_only_by_the_lead(struct scene *s, struct m
     catch_up(s, mirror);
 }
 
+static void test_only_the_system_that_comes_gets_the_words(struct scene *s, struct mirror *mirror)
+{
+    const char *ticket = scene_file_at_kiosk(s, "property");
+    long long now = (long long)s->world.clock.wall;
+    step(s, mirror, OP_TAKE, ticket, "");
+    step(s, mirror, OP_AGREE, ticket,
+         arena_printf(&s->arena, ",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"", now,
+                      now + HOUR_S));
+    expect_course(s, ticket, "taken", "-", "-");
+    CHECK(strcmp(scene_find(s, "visit_from"), scene_find(s, "visit_until")) < 0);
+    EXPECT(s, "door_words", "-");
+    step(s, mirror, OP_TRANSFER, ticket, ",\"to\":\"城运 (API)\",\"note\":\"Yours\"");
+    expect_course(s, ticket, "filed", "passed", "城运");
+    EXPECT(s, "door_words", "A B");
+}
+
 static void test_merged_requests_end(struct scene *s, struct mirror *mirror)
 {
     const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
@@ -306,6 +322,7 @@ int main(void)
     add_partner(&scene);
     test_a_job_of_merged_requests(&scene, &mirror);
     test_a_system_takes_a_job_only_by_the_lead(&scene, &mirror);
+    test_only_the_system_that_comes_gets_the_words(&scene, &mirror);
     test_merged_requests_end(&scene, &mirror);
     if (!postgres_is_engine_of(store_db(scene.world.hub.store))) {
         test_a_restore_with_the_journal(&scene, &mirror);

@@ -134,7 +134,8 @@ class Books:
             "promised": op["due_at"], "closed": None, "posted": math.inf, "was_delayed": False,
             "earlier_ratings": [], "urgencies": kind["urgencies"], "urgency": body["urgency"],
             "duplicates": [], "place": self.filed,
-            "is_taken": False, "filed": op["at"], "due": op["due_at"], "rating": None, "ordered": None}
+            "is_taken": False, "filed": op["at"], "due": op["due_at"], "rating": None, "ordered": None,
+            "passed_on": None}
 
     def _reclassify(self, op, body):
         kind, request = self.content["request"][body["request"]], self.requests[body["ticket"]]
@@ -154,7 +155,8 @@ class Books:
         if not lead["duplicates"]:
             return self._refuse(op, body)
         heir = min(lead["duplicates"], key=lambda one: one["place"])
-        lead.update({key: heir[key] for key in ("item", "filed", "was_delayed", "earlier_ratings", "ordered")})
+        lead.update({key: heir[key] for key in ("item", "filed", "was_delayed", "earlier_ratings", "ordered",
+                                                "passed_on")})
 
     def _take(self, op, body):
         self.requests[body["ticket"]]["is_taken"] = True
@@ -383,7 +385,7 @@ class Books:
 
     def _flows_of_matters(self):
         for request in self.requests.values():
-            moments = {"filed": request["filed"], "ordered": request["ordered"]}
+            moments = {"filed": request["filed"], "ordered": request["ordered"] or request["passed_on"]}
             promised = request["promised"]
             if promised < min(request["closed"] or math.inf, request["posted"], self.now):
                 moments.update(late=promised, delayed=request["was_delayed"] and request["due"] > promised and promised)

@@ -27,7 +27,7 @@ class JobBooks(Books):
     def _job_pass(self, op, body):
         self._end_job(op, body)
         request = self.requests[body["ticket"]]
-        request["is_taken"] = True
+        request.update(is_taken=True, ordered=None, passed_on=op["at"])
         self.jobs.append({"name": body.get("name", OTHERS), "state": "passed", "passed": op["at"],
                           "due": request["due"], "accepted": None, "finished": None, "ended": None,
                           "came_back": False, "rating": None})
@@ -42,11 +42,16 @@ class JobBooks(Books):
 
     def _job_decline(self, op, body):
         self._end_job(op, body, "declined")
+        self.requests[body["ticket"]]["passed_on"] = None
 
-    _job_recall = _end_job
+    def _job_recall(self, op, body):
+        self._end_job(op, body)
+        self.requests[body["ticket"]]["passed_on"] = None
 
     def _done(self, op, body):
         """Confirmed work counts from the time at which the party finished it."""
+        if self._job_in(body, "accepted"):
+            self._job_finish(op, body)
         job = self._job_in(body, "finished")
         self._end_job(op, body, "confirmed" if job else "ended")
         super()._done(dict(op, at=job["finished"]) if job else op, body)

@@ -231,7 +231,10 @@ static void check_done(struct world *world, struct db *db)
     expect_no_rows(world, db,
         "SELECT j.ticket, 'by ' || j.party FROM job j JOIN op p ON p.n = j.op"
         " WHERE j.state = 'confirmed' AND NOT EXISTS (SELECT 1 FROM op f WHERE f.ticket = j.ticket"
-        "  AND" ACCEPTED("f", "'job_finish'") " AND f.body ->> 'op' = lower(hex(p.id)))",
+        "  AND" ACCEPTED("f", "'job_finish'") " AND f.body ->> 'op' = lower(hex(p.id)))"
+        " AND NOT EXISTS (SELECT 1 FROM op f JOIN op d ON d.ticket = f.ticket AND d.turn > f.turn"
+        "  WHERE f.ticket = j.ticket AND" ACCEPTED("f", "'job_accept'")
+        "  AND f.body ->> 'op' = lower(hex(p.id)) AND" ACCEPTED("d", "'done'") ")",
         "a job counts as done that its party never finished");
     expect_no_rows(world, db,
         "SELECT ticket, state FROM request WHERE is_referred = 1 AND state <> 'refused'",

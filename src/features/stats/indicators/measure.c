@@ -17,6 +17,7 @@
 #include "features/emergency/measure_sql.h"
 #include "features/lending/measure_sql.h"
 #include "features/matching/content.h"
+#include "features/matching/measure_sql.h"
 #include "features/matching/offer.h"
 #include "features/riders/measure_sql.h"
 #include "features/roster/card.h"
@@ -225,9 +226,10 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     REQUESTS("r.filed_at")                                                                         \
     " WHERE r.kiosk" KIOSKS WITHIN("r.filed_at") " AND r.state <> 'provisional'"                   \
                                                  " AND " REQUEST_IS_COUNTED
-#define ORDERED                                                                                                   \
-    REQUESTS("o.ordered_at")                                                                                      \
-    " JOIN need_order o ON o.ticket = r.ticket WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN( \
+#define ORDERED                                                                                    \
+    REQUESTS("o.ordered_at")                                                                       \
+    " JOIN " NEED_ASSIGNMENTS " AS o ON o.ticket = r.ticket"                                       \
+    " WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN(                           \
         "o.ordered_at") " AND " REQUEST_IS_COUNTED
 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")

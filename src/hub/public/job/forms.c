@@ -83,7 +83,9 @@ static void put_note(struct job_work *work, enum msg label)
 void job_page_put_acceptance(struct job_work *work)
 {
     begin_form(work, OP_JOB_ACCEPT, job_page_path(work, ""));
-    put_times(&work->visit.html, FIRST_TIMES, false);
+    if (job_may_name_time(&work->job, work->visit.html.now)) {
+        put_times(&work->visit.html, FIRST_TIMES, false);
+    }
     end_form(
         &work->visit.html,
         format_link(work, make_short_path(work, OP_JOB_DECLINE), MSG_JOB_PAGE_DECLINE, "large"),
@@ -111,7 +113,9 @@ void job_page_put_finish(struct job_work *work)
     put_note(work, MSG_JOB_PAGE_HOW);
     html_write(html, "<p class=\"small\">%s</p></div><div class=\"choices two\">%s%s</div>",
                html_say(html, MSG_JOB_PAGE_FINISH_HINT),
-               format_link(work, make_short_path(work, OP_JOB_TIME), retime, ""),
+               job_may_name_time(&work->job, html->now)
+                   ? format_link(work, make_short_path(work, OP_JOB_TIME), retime, "")
+                   : MARKUP(""),
                format_link(work, make_short_path(work, OP_JOB_DECLINE), MSG_JOB_PAGE_DECLINE, ""));
     end_form(html, MARKUP(""), MSG_JOB_PAGE_FINISH, "check");
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/door.h"
 #include "core/store/typed.h"
 #include "features/requests/photos.h"
 #include "hub/public/files.h"
@@ -104,6 +105,30 @@ static void put_task(struct job_work *work, const struct job_sheet *sheet)
 
 /* ---- the resident ---- */
 
+static void put_visit(struct job_work *work, const struct job_visit *visit)
+{
+    struct html *html = &work->visit.html;
+    enum msg title = visit->is_neighbours ? MSG_JOB_PAGE_VISIT_OTHER : MSG_JOB_PAGE_VISIT;
+    const char *word =
+        work->job.state == JOB_ACCEPTED
+            ? door_word_in(
+                  html->arena, html->lang,
+                  typed_read(html->store, work->reader.keys, visit->word, html->arena).text)
+            : html_say(html, MSG_JOB_PAGE_WORD_LATER);
+    html_card_begin(html, (struct web_card){.title = html_say(html, title)});
+    html_write(html, "<div class=\"body stack close\"><p><b>%s</b>%s</p><dl class=\"facts\">",
+               job_say_visit(visit, html->lang, html->arena),
+               html_some(html, " <span class=\"tag red\">%s</span>",
+                         visit->until < html->now ? html_say(html, MSG_JOB_PAGE_LATE) : NULL));
+    html_fact(html, html_say(html, MSG_JOB_PAGE_WORD), word);
+    html_write(
+        html, "</dl><p class=\"small\">%s%s</p></div>",
+        html_some(html, "%s ",
+                  visit->is_neighbours ? html_say(html, MSG_JOB_PAGE_VISIT_OTHER_HINT) : NULL),
+        html_say(html, MSG_JOB_PAGE_VISIT_HINT));
+    html_card_end(html);
+}
+
 static void put_locked(struct html *html, enum msg why)
 {
     html_write(html, "<p class=\"locked\">%s<span>%s</span></p>\n", markup_icon(html, "lock"),
@@ -178,6 +203,16 @@ static void put_main(struct job_work *work, const struct job_sheet *sheet)
     if (state == JOB_PASSED && work->job.disputes > 0) {
         html_notice(html, "warn", html_say(html, MSG_JOB_PAGE_NOT_MENDED));
     }
+    if (work->job.changed_at != 0) {
+        html_notice(
+            html, "warn",
+            html_say(html, MSG_JOB_PAGE_TERMS_CHANGED,
+                     text_moment(html->arena, html->lang, work->job.changed_at, html->now)));
+    }
+    for (const struct job_visit *visit = job_list_visits(html->store, &work->job, html->arena);
+         visit != NULL; visit = visit->next) {
+        put_visit(work, visit);
+    }
     put_task(work, sheet);
     put_contact(work);
     if (work->visit.is_on) {
@@ -209,7 +244,7 @@ enum route_next job_page_write(struct job_work *work, int status)
     html_outcome(html, "bad", work->error != NULL ? work->error : work->photos.error);
     if (asks_for(work, OP_JOB_DECLINE)) {
         job_page_put_decline(work);
-    } else if (asks_for(work, OP_JOB_TIME)) {
+    } else if (asks_for(work, OP_JOB_TIME) && job_may_name_time(&work->job, html->now)) {
         job_page_put_time(work);
     } else {
         put_main(work, &sheet);
@@ -229,5 +264,8 @@ enum route_next job_page_write_closed(struct job_work *work)
     return public_notice_with(&work->visit, GONE, MSG_JOB_PAGE_ENDED,
                               work->job.state == JOB_DECLINED    ? MSG_JOB_PAGE_ENDED_DECLINED
                               : work->job.state == JOB_CONFIRMED ? MSG_JOB_PAGE_ENDED_CONFIRMED
-                                                                 : MSG_JOB_PAGE_ENDED_OTHER);
+                              : job_was_done(work->reader.store, &work->job)
+                                  ? MSG_JOB_PAGE_ENDED_DONE
+                              : work->job.state == JOB_ENDED ? MSG_JOB_PAGE_ENDED_OFF
+                                                             : MSG_JOB_PAGE_ENDED_OTHER);
 }

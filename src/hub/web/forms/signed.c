@@ -12,6 +12,7 @@
 #include "core/store/submit.h"
 #include "core/store/typed.h"
 #include "features/booking/party.h"
+#include "features/duplicates/merged.h"
 #include "features/requests/words.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
@@ -137,6 +138,9 @@ void signed_move(struct turn *turn, const struct draft *draft, const char *call)
     /* A page that an earlier release made has neither the notice nor this field. */
     if (take_number(turn, "system_notice", 1) == 1) {
         request_words_address(turn->job->kind, draft->to, said);
+    }
+    if (take_number(turn, MERGED_FOR_GROUP, 1) == 1) {
+        put_int(said, MERGED_FOR_GROUP, 1);
     }
     add_times(turn, said);
     add_party(turn, said);

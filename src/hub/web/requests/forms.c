@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/ready.h"
+#include "features/jobs/job_sql.h"
 #include "features/requests/notes.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
@@ -167,6 +168,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     bool is_accepted = is_judged && job->verdict.code == VERDICT_ACCEPTED;
     enum op_kind kind = job->kind == OP_JOB_PASS ? OP_TRANSFER : job->kind;
     bool goes_back = !is_accepted && request_has_move_page(kind);
+    bool has_told = kind == OP_JOB_REMIND && strstr(job->said.data, ",\"told\":1") != NULL;
     bool is_referral = kind == OP_REFUSE && strstr(job->said.data, ",\"referred\":1") != NULL;
     const char *page = is_referral ? REQUEST_REFER : op_kind_word(kind);
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
@@ -178,6 +180,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         str_copy(session->outcome_word, sizeof session->outcome_word,
                  !is_accepted  ? reason_word(job->verdict.reason)
                  : is_referral ? REQUEST_REFER
+                 : has_told    ? JOB_STEP_TOLD
                                : op_kind_word(job->kind));
     }
 }

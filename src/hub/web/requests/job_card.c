@@ -16,9 +16,11 @@ bool request_job_allows(const struct request_view *view, enum op_kind kind)
     if (!member_may(view->turn->member.role, job_right(kind), &view->rights)) {
         return false;
     }
-    return kind == OP_JOB_PASS ? job_may_pass(store, view->summary.ticket)
-                               : job != NULL && job_allows(job->state, kind, true) &&
-                                     (kind == OP_JOB_RECALL || job_is_live(store, job));
+    return kind == OP_JOB_PASS
+               ? job_may_pass(store, view->summary.ticket)
+               : job != NULL && job_allows(job->state, kind, true) &&
+                     (kind != OP_JOB_TIME || job_may_name_time(job, view->html->now)) &&
+                     (kind == OP_JOB_RECALL || job_is_live(store, job));
 }
 
 const char *request_job_read(const struct request_view *view, const char *stored)
@@ -96,12 +98,47 @@ static void put_clock(const struct request_view *view)
                html_say(html, MSG_PASSED_PROMISED, request_row_say_time(html, summary->due_at)));
 }
 
+void request_put_job_visits(struct html *html, const struct job *job)
+{
+    enum msg words = job_state_is_with_party(job->state) ? MSG_PASSED_VISIT : MSG_PASSED_VISIT_LEFT;
+    for (const struct job_visit *visit = job_list_visits(html->store, job, html->arena);
+         visit != NULL; visit = visit->next) {
+        if (visit->until > html->now) {
+            html_write(html, "<p>%s</p>",
+                       html_say(html, words, job_name_visit(visit, html->lang, html->arena)));
+            /* A merged neighbour may have brought an earlier due time. */
+            html_notice(html, "warn",
+                        request_is_late(job->due_at, visit->until)
+                            ? html_say(html, MSG_PASSED_VISIT_LATE)
+                            : NULL);
+        }
+    }
+}
+
+static void put_untold(const struct request_view *view)
+{
+    struct html *html = view->html;
+    html_notice(html, "warn", html_say(html, MSG_PASSED_NEXT_UNTOLD));
+    if (request_job_allows(view, OP_JOB_REMIND)) {
+        request_view_begin_form(view, OP_JOB_REMIND, "");
+        html_hidden(html, "job", view->job->id);
+        html_hidden(html, "told", "1");
+        html_submit(html, html_say(html, MSG_PASSED_HAVE_TOLD), "");
+    }
+}
+
 static void put_news(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct job *job = view->job;
     enum job_why why = view->summary.back;
-    if (why != JOB_WHY_NONE) {
+    if (job->state != JOB_FINISHED && !view->summary.is_discreet) {
+        request_put_job_visits(html, job);
+    }
+    if (job->untold_op != 0) {
+        put_untold(view);
+    }
+    if (why != JOB_WHY_NONE && why != JOB_WHY_UNTOLD) {
         html_notice(html, "warn", html_say(html, MSG_PASSED_NEXT_SILENT + (why - JOB_WHY_SILENT)));
     }
     html_write(html, "%s",
@@ -207,6 +244,16 @@ void request_put_job(const struct request_view *view)
     (view->job != NULL ? put_job_actions : put_system_actions)(view);
     html_write(html, "</footer>");
     html_card_end(html);
+}
+
+void request_put_job_credit(const struct request_view *view)
+{
+    const struct job *job = view->job;
+    if (job != NULL && (job->state == JOB_PASSED || job->state == JOB_ACCEPTED)) {
+        enum msg words =
+            job->state == JOB_ACCEPTED ? MSG_PASSED_DONE_THEIRS : MSG_PASSED_DONE_NOT_THEIRS;
+        html_notice(view->html, "", html_say(view->html, words, name_party(view)));
+    }
 }
 
 /* ---- what they can see ---- */

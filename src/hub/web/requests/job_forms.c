@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "features/jobs/route.h"
+#include "features/matching/need.h"
 #include "features/requests/photos.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
@@ -95,7 +96,8 @@ static void put_partners(const struct request_view *view, const char *present, c
             i < n ? matches[i].partner : &catalogue_partners(catalogue)[i - n];
         const char *name = text_in(partner->name, html->lang);
         if (catalogue_is_for(partner->station, view->summary.station) &&
-            !id_set_has(skipped, partner->id)) {
+            !id_set_has(skipped, partner->id) &&
+            need_allows_party(html->store, view->summary.ticket, partner->id)) {
             put_party(html, partner->id, i < n ? html_say(html, MSG_PARTY_SUGGESTED, name) : name,
                       chosen);
             skipped = i < n ? id_set_with(html->arena, skipped, partner->id) : skipped;
@@ -116,7 +118,12 @@ void request_put_parties(const struct request_view *view, const struct web_draft
     html_write(html, "<fieldset class=\"parties\"><legend>%s</legend><div class=\"choices\">\n",
                html_say(html, MSG_PASSED_OUTSIDE));
     put_partners(view, present, chosen);
-    put_party(html, "", text_get(html->lang, MSG_PASSED_OTHER_OFFICE), chosen);
+    if (need_allows_party(html->store, view->summary.ticket, "")) {
+        put_party(html, "", text_get(html->lang, MSG_PASSED_OTHER_OFFICE), chosen);
+    } else {
+        const char *helper = need_helper(html->store, view->summary.ticket, html->arena);
+        html_notice(html, "", html_say(html, MSG_PASSED_HAS_HELPER, text_said(html->lang, helper)));
+    }
     html_write(html, "</div></fieldset>\n<div class=\"stack for-party\">");
     html_input(html, (struct web_field){
                          html_say(html, MSG_PASSED_OTHER_NAME), "desk",
@@ -167,6 +174,8 @@ void request_put_job_fields(const struct request_view *view, enum op_kind kind,
     html_hidden(html, "job", view->job->id);
     if (kind == OP_JOB_SHOW) {
         put_released(view, view->job, draft);
+    } else if (kind == OP_JOB_ACCEPT && !job_may_name_time(view->job, html->now)) {
+        request_put_job_visits(html, view->job);
     } else if (kind == OP_JOB_ACCEPT || kind == OP_JOB_TIME) {
         put_times(html, kind == OP_JOB_ACCEPT);
     } else {
@@ -197,12 +206,13 @@ bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
 {
     bool releases = kind == OP_JOB_PASS || kind == OP_JOB_SHOW;
     bool has_note = kind == OP_JOB_DECLINE || kind == OP_JOB_FINISH;
-    const char *until = request_take_words(turn, "until");
+    const char *until = request_take_words(turn, "until"), *told = request_take_words(turn, "told");
     struct job_body body = {
         .ticket = turn->job->ticket,
         .job = request_take_words(turn, "job"),
         .by = turn->member.id,
         .party = party,
+        .has_told = kind == OP_JOB_REMIND && told != NULL && told[0] != '\0',
         .desk = kind == OP_JOB_PASS && party[0] == '\0' ? request_take_words(turn, "desk") : "",
         .words = releases ? request_take_words(turn, "words") : "",
         .photos = releases ? take_photos(turn) : "",

@@ -26,5 +26,8 @@ void request_put_job_fields(const struct request_view *view, enum op_kind kind,
                             const struct web_draft *draft);
 /* … signs the op of one of these forms. False: a field is too long. */
 bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party);
+/* On the form that closes a request as done: whether that will count as the party's work. */
+void request_put_job_credit(const struct request_view *view);
+void request_put_job_visits(struct html *html, const struct job *job);
 
 #endif

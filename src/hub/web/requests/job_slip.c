@@ -75,6 +75,15 @@ static void put_facts(struct html *html, const struct job *job, const struct job
     html_fact(html, html_say(html, MSG_JOB_PAGE_DUE),
               job->due_at != 0 ? html_say(html, MSG_JOB_PAGE_BY, say_moment(html, job->due_at))
                                : NULL);
+    const struct job_visit *visits = job_list_visits(html->store, job, html->arena);
+    for (const struct job_visit *visit = visits; visit != NULL; visit = visit->next) {
+        html_fact(
+            html,
+            html_say(html, visit->is_neighbours ? MSG_JOB_PAGE_VISIT_OTHER : MSG_JOB_PAGE_VISIT),
+            job_say_visit(visit, html->lang, html->arena));
+    }
+    html_fact(html, html_say(html, MSG_JOB_PAGE_WORD),
+              visits != NULL ? html_say(html, MSG_JOB_PAGE_SLIP_WORD) : NULL);
     html_fact(html, html_say(html, MSG_JOB_PAGE_STATION), station != NULL ? station->phone : NULL);
     html_write(html, "</dl><hr>");
 }

@@ -4,6 +4,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/api_keys/api_key.h"
+#include "features/matching/need.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
@@ -47,9 +48,10 @@ static void end_choices(struct html *html)
 static size_t list_systems(const struct request_view *view, const char ***out)
 {
     struct html *html = view->html;
-    size_t all = view->summary.is_discreet
-                     ? 0
-                     : api_key_list_handlers(html->store, view->summary.station, html->arena, out);
+    size_t all =
+        view->summary.is_discreet || !need_allows_party(html->store, view->summary.ticket, "")
+            ? 0
+            : api_key_list_handlers(html->store, view->summary.station, html->arena, out);
     size_t n = 0;
     for (size_t i = 0; i < all; i++) {
         if (!str_equal((*out)[i], row_text(view->details, "owner"))) {
@@ -193,8 +195,13 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
         } else if (view->is_referral) {
             html_hidden(html, "referred", "1");
             html_notice(html, "", html_say(html, MSG_PASSED_REFER_HINT));
+        } else if (kind == OP_DONE) {
+            request_put_job_credit(view);
         }
         put_sentences(view, kind, draft);
+        if (kind == OP_DONE || kind == OP_REFUSE) {
+            regroup_put_sharing(view, draft);
+        }
     }
 }
 

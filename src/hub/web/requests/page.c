@@ -241,7 +241,9 @@ static void put_facts(const struct request_view *view)
     put_line(html, MSG_COUNTER_GRID, summary->grid);
     /* Those who may open a confidential request learn its true kind here. */
     put_line(html, MSG_REQUESTS_KIND, has_other_kind ? title : "");
-    put_line(html, MSG_MATCHING_TAKER, text_said(html->lang, row_text(details, "taker")));
+    if (view->job == NULL || summary->status.passed == PASSED_NO) { /* Else its card says so. */
+        put_line(html, MSG_MATCHING_TAKER, text_said(html->lang, row_text(details, "taker")));
+    }
     put_agreed(html, details);
     put_line(html, MSG_STAFF_PROMISED,
              row_text(details, html->lang == LANG_EN ? "promise_en" : "promise"));

@@ -173,6 +173,24 @@ static void put_other(const struct request_view *view, const char *ticket, bool 
                                      request_say(html->lang, &other.status, TOLD_STAFF)));
 }
 
+/* Everybody needs to know where a referred request must go, so that is shared by default. */
+void regroup_put_sharing(const struct request_view *view, const struct web_draft *draft)
+{
+    struct html *html = view->html;
+    struct request_ties ties;
+    if (!request_ties_read(html->store, view->summary.ticket, &ties) || !ties.is_merged) {
+        return;
+    }
+    bool has_draft = draft_field(draft, "why", html->arena)[0] != '\0';
+    bool is_chosen = has_draft ? draft_field(draft, MERGED_FOR_GROUP, html->arena)[0] != '\0'
+                               : view->is_referral;
+    html_notice(html, "", html_say(html, MSG_REGROUP_CLOSES_ALL));
+    html_write(html,
+               "<label class=\"check\"><input type=\"checkbox\" name=\"" MERGED_FOR_GROUP
+               "\" value=\"1\"%a>%s</label>",
+               html_flag(is_chosen, "checked"), html_say(html, MSG_REGROUP_FOR_GROUP));
+}
+
 void regroup_put_card(const struct request_view *view)
 {
     struct html *html = view->html;

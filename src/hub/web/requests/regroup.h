@@ -13,5 +13,7 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind);
 void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice);
 /* The card that lists the requests which were merged with this one, or nothing. */
 void regroup_put_card(const struct request_view *view);
+/* On a form that closes a merged request: whether the other residents read the words too. */
+void regroup_put_sharing(const struct request_view *view, const struct web_draft *draft);
 
 #endif

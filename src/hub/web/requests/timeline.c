@@ -39,6 +39,7 @@ static const struct step_look {
     {"visitor_photo", "camera", BY_RESIDENT},
     {"job_pass", "send", BY_STAFF_MEMBER},
     {"job_show", "eye", BY_STAFF_MEMBER},
+    {"job_told", "phone", BY_STAFF_MEMBER},
     {"job_remind", "bell", BY_STAFF_MEMBER},
     {"job_recall", "undo", BY_STAFF_MEMBER},
     {"job_accept", "user", BY_PARTY},

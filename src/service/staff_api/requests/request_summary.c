@@ -320,9 +320,8 @@ static void read_party(const struct request_reader *reader, struct query *row,
     struct text name = {query_text(row, AT_PARTY), query_text(row, AT_PARTY_EN)};
     if (query_int(row, AT_HAS_JOB) != 0 &&
         job_find_current(reader->store, out->ticket, reader->arena, &job)) {
-        struct job_return back = job_find_return(&job);
         name = job.name;
-        out->back = back.at <= reader->now ? back.why : JOB_WHY_NONE;
+        out->back = job_find_why(&job, reader->now);
     }
     out->party = out->status.has_system
                      ? arena_strndup(reader->arena, owner, passed_measure_system(owner))

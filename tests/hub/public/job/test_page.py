@@ -205,6 +205,39 @@ class LinkTest(JobTest):
         self.assertEqual(self.get("?photo=" + photo).status, 410)
         self.assert_closed(410)
 
+    def test_a_visit_and_the_endings(self):
+        self.post("accept")
+        tomorrow = (int(self.stage.clocks.now().timestamp()) + 8 * 3600) // 86400 + 1
+        self.act("/agree", "agree", day=str(tomorrow), time="1")
+        desk = text(self.staff.get("/counter/matter/" + self.ticket))
+        when, words = re.search("约好上门(.+?)到门口先说(....)说不出", text(self.get())).groups()
+        for told in (when, words, "对方还不知道"):
+            self.assertIn(told, desk)
+        self.assertNotIn("job_time", self.get().body.decode())
+        slip = text(self.staff.get("/counter/job_slip/" + self.ticket))
+        self.assertEqual((when in slip, words in slip), (True, False))
+        desk = text(self.act("", "job_remind"))
+        self.assertIn("把变动告诉了" + PLUMBER, desk)
+        self.assertNotIn("对方还不知道", desk)
+
+        self.post("decline", why=4)
+        self.assertIn("居民还等着" + when, text(self.staff.get("/counter/matter/" + self.ticket)))
+        self.path = self.pass_on()
+        self.assertEqual((when in text(self.get()), words in text(self.get())), (True, False))
+        self.act("/done", "done")
+        self.assertIn("已经办好了，不用再去", text(self.get()))
+
+        other, self.ticket = self.file_leak(), self.file_leak()
+        self.path = self.pass_on()
+        self.act("/agree", "agree", day=str(tomorrow), time="1")
+        lead, self.ticket = self.ticket, other
+        self.act("/merge", "merge", result=lead)
+        self.ticket = lead
+        self.assertIn("已经超过时限", text(self.staff.get("/counter/matter/" + lead)))
+        self.act("/refer", "refuse", why="0", note="请找自来水公司")
+        self.assertIn("取消了，不用再去", text(self.get()))
+        self.assertIn("请找自来水公司", text(self.staff.get("/counter/matter/" + other)))
+
     def test_a_removed_partner_and_phones_off(self):
         self.hub.stop()
         self.hub.options = ["--phones", "off"]

@@ -1,0 +1,16 @@
+/* Moves of a request that change the terms of its job: the visit, the due time or the kind.
+ *
+ * Such a move becomes a step of the job. An accepted job then needs staff until its party knows:
+ * its robot has got a message, it has accepted by its link since, or staff have noted a call. */
+#ifndef FEATURES_JOBS_CHANGES_H
+#define FEATURES_JOBS_CHANGES_H
+
+struct application;
+
+/* The mechanism's `vet`. Sets the verdict's concerns_others, which also selects how closing and
+ * disputing settle a job (features/requests/passed.h). */
+void job_changes_mark(struct application *a);
+/* The mechanism's `attend`. */
+void job_changes_record(struct application *a);
+
+#endif
