@@ -148,6 +148,21 @@ static void test_reopened_is_in_time(struct world *world, struct db *db)
     CHECK(is_drawn(world, "mark-yellow"));
 }
 
+static void test_a_rating_goes_with_the_reopening(struct world *world, struct db *db)
+{
+    struct intent_answer ticket = file(world);
+    put(db, &ticket, &(struct situation){.state = "done"});
+    scan(world, &ticket);
+    CHECK(world_tap(world, "#rating.2") && world_tap(world, "#ticket.reopen") &&
+          world_tap(world, "#why.2") && world_tap(world, "#submit"));
+    CHECK_INT(db_int(db, 0,
+                     "SELECT body ->> 'rating' FROM op WHERE ticket = ?1 AND kind = 'reopen'", "s",
+                     ticket.ticket),
+              2);
+    CHECK_INT(world->app.visit.lookup.ticket.status.state, REQUEST_FILED);
+    CHECK(!world->app.visit.lookup.ticket.status.is_rated); /* She can rate the new work. */
+}
+
 static void test_requests(struct world *world, struct db *db)
 {
     struct intent_answer ticket = file(world);
@@ -222,6 +237,7 @@ int main(void)
     test_requests(world, db);
     test_bookings(world, db);
     test_two_take_it_back(world);
+    test_a_rating_goes_with_the_reopening(world, db);
     test_reopened_is_in_time(world, db);
     db_close(db);
     world_close(world);

@@ -101,7 +101,8 @@ bool world_dispute(struct world *world, const char *ticket, const char *reason);
 /* The hub gets a working "channel". Its message about this kiosk's alarm, or else about the last
  * request, is "trying", "sent" or "failed". The staff member `officer` takes the alarm by "link",
  * or signs in to "take", "arrive" at or "close" it, or raises and takes a "crowd" of other
- * alarms. False: that was refused. */
+ * alarms, or enters that an outside party has "finished" the last request. False: that was refused.
+ */
 bool world_escalate(struct world *world, const char *word);
 
 /* An event at the world's time, and everything that follows from it. */

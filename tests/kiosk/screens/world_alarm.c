@@ -3,7 +3,9 @@
 
 #include "base/str.h"
 #include "features/escalation/reach.h"
+#include "features/jobs/job.h"
 #include "kiosk/screens/world.h"
+#include "lib/db/db.h"
 
 static bool submit(struct world *world, enum op_kind kind, const char *fields)
 {
@@ -100,9 +102,35 @@ static bool carry_out(struct world *world, const char *word)
            submit(world, OP_ALARM_CLOSE, "\"by\":\"officer\",\"result\":\"" ALARM_SETTLED "\"");
 }
 
+static bool finish_job(struct world *world)
+{
+    struct arena arena = {0};
+    struct job job = {0};
+    struct query *row =
+        db_query(store_db(world->store), "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
+    const char *ticket = arena_strdup(&arena, query_next(row) ? query_text(row, 0) : "");
+    query_end(row);
+    bool is_done = true;
+    for (int i = 0; is_done && i < 2; i++) {
+        struct buf body = {0};
+        struct verdict verdict;
+        struct apply_context context = {.arrived_at = world->now, .by_staff = true};
+        job_put_body(world->store,
+                     &(struct job_body){ticket, job.id, "officer", .desk = i == 0 ? "物业" : NULL},
+                     &body);
+        is_done = store_submit(world->store, i == 0 ? OP_JOB_PASS : OP_JOB_FINISH, body.data, NULL,
+                               &context, NULL, &verdict) == OK &&
+                  verdict.code == VERDICT_ACCEPTED &&
+                  job_find_current(world->store, ticket, &arena, &job);
+        buf_fini(&body);
+    }
+    arena_fini(&arena);
+    return is_done;
+}
+
 bool world_escalate(struct world *world, const char *word)
 {
-    bool is_done = carry_out(world, word);
+    bool is_done = str_equal(word, "finished") ? finish_job(world) : carry_out(world, word);
     world_event(world, (struct event){.kind = EVENT_DATA});
     return is_done;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/store/internal.h"
 #include "hub/web/requests/job_parts.h"
 #include "system/moves/walk.h"
 
@@ -12,6 +13,22 @@
 static const char content[] = PARTNER("estate") PARTNER(
     "plumber") ",[\"request\",\"leak\",{\"id\":\"leak\",\"station\":\"demo\",\"name\":\"Leak\","
                "\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}]";
+
+/* Staff give the request to another system, which then makes the ops that the API would. */
+static bool press_for_system(struct walk *walk, const struct walk_move *move, int slip)
+{
+    struct request_status status = walk_read_slip(walk, walk->hub, slip).status;
+    bool is_transfer = move->kind == OP_TRANSFER;
+    if (!request_offers(&status, move->kind, MOVER_STAFF) || is_transfer == status.has_system ||
+        apply_find_veto(walk->hub, move->kind, walk->tickets[slip]) != REASON_NONE) {
+        return false;
+    }
+    (void)world_do(walk->hub, &walk->phone.env, move->kind, walk->tickets[slip],
+                   is_transfer ? ",\"by\":\"wang\",\"to\":\"Hotline (API)\",\"note\":\"yours\""
+                               : ",\"by\":\"Hotline (API)\"",
+                   PROOF_NONE);
+    return true;
+}
 
 static const struct walk_move moves[] = {
     {"withdraw", ON_PHONE, .kind = OP_WITHDRAW},
@@ -61,6 +78,9 @@ static const struct walk_move moves[] = {
     {"kiosk_refuse", ON_STAFF_KIOSK, OP_REFUSE, .fields = "note=#"},
     {"kiosk_redo", ON_STAFF_KIOSK, OP_REDO, .fields = "note=#"},
     {"kiosk_transfer", ON_STAFF_KIOSK, OP_TRANSFER, .fields = "note=#&to=zhao"},
+
+    {"to_system", ON_WEB, OP_TRANSFER, .press = press_for_system},
+    {"system_take", ON_WEB, OP_TAKE, .press = press_for_system},
     {0},
 };
 
@@ -73,6 +93,7 @@ static const char *const starts[] = {
     "merge:1 job accept finish",
     "merge:1 take done",
     "merge:1 refer",
+    "merge:1 to_system",
     "job accept finish confirm",
     "take done confirm_rated",
     NULL,
@@ -106,7 +127,9 @@ static void check_words(struct walk *walk, int slip)
     struct arena *arena = &walk->phone.arena;
     struct query *row = db_query(
         store_db(walk->hub),
-        "SELECT r.state, coalesce((SELECT CASE WHEN j.state = 'finished' AND j.ticket <> r.ticket"
+        "SELECT r.state = 'filed' AND r.owner NOT LIKE 'Hotline%', coalesce(CASE WHEN r.closed_at IS NULL"
+        " AND r.owner LIKE 'Hotline%' THEN CASE r.state WHEN 'filed' THEN 'passed' ELSE 'accepted' END END,"
+        " (SELECT CASE WHEN j.state = 'finished' AND j.ticket <> r.ticket"
         " THEN 'accepted' ELSE j.state END FROM job j WHERE j.ticket = " MERGED_LEAD
         " AND r.state <> 'withdrawn' AND j.state IN('passed', 'accepted', 'finished')),"
         " (SELECT CASE WHEN o.body ->> 'referred' IS NOT NULL THEN 'referred' END FROM op o"
@@ -114,7 +137,7 @@ static void check_words(struct walk *walk, int slip)
         ") ORDER BY o.n DESC LIMIT 1), r.state) FROM request r WHERE r.ticket = ?1",
         "s", walk->tickets[slip]);
     const char *facts = query_next(row) ? arena_strdup(arena, query_text(row, 1)) : "";
-    bool is_untaken = str_equal(query_text(row, 0), "filed"), is_told = false;
+    bool is_untaken = query_int(row, 0) != 0, is_told = false;
     query_end(row);
     const char *tag = strstr(walk_read(walk, ON_WEB, slip), "class=\"tag state");
     for (size_t i = 0; tag != NULL && i < sizeof words / sizeof words[0]; i++) {
@@ -144,6 +167,13 @@ static void compare(struct walk *walk, int slip)
         {"an open request has a rating", WHERE("r.closed_at IS NULL AND r.rating IS NOT NULL")},
     };
     check_words(walk, slip);
+    bool has_rated =
+        db_int(store_db(walk->hub), 0,
+               "SELECT count(*) FROM op WHERE ticket = ?1 AND body ->> 'rating' IS NOT NULL", "s",
+               walk->tickets[slip]) != 0;
+    if (has_rated != (strstr(walk_read(walk, ON_WEB, slip), "<b>不好</b>") != NULL)) {
+        walk_fail(walk, slip, "the staff web page", "it shows another rating than this resident's");
+    }
     for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
         if (db_int(store_db(walk->hub), 0, rules[i].sql, "s", walk->tickets[slip]) != 0) {
             walk_fail(walk, slip, "the hub's rows", rules[i].fault);

@@ -186,19 +186,25 @@ static void put_taker(const struct canvas *canvas, struct column *column)
     }
 }
 
-/* Where there is nothing to do: whose turn it is. */
+/* Says whose turn it is, if this member can do nothing or an outside party has the work. */
 static void put_turn(const struct canvas *canvas, struct column *column)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     const struct clerk_matter *one = &clerk->one;
     bool is_anothers = !one->is_own && request_is_in_hand(one->status.state);
-    const char *next = text_word(canvas->lang, "counter_next", request_told_word(&one->status));
+    const char *next =
+        text_word(canvas->lang, "counter_next",
+                  one->status.state == REQUEST_FILED ? "filed" : request_told_word(&one->status));
     if (clerk->moves == 0) {
         next = is_anothers ? TF(canvas, MSG_COUNTER_ANOTHERS, one->owner_name)
-               : next == NULL || one->status.is_unrated
+               : next == NULL || (one->status.is_unrated && !request_is_open(one->status.state))
                    ? request_say(canvas->lang, &one->status, TOLD_STAFF)
                    : next;
         column_banner(column, &(struct banner){TONE_BLUE, "info", next, NULL});
+    } else if (one->status.passed != PASSED_NO) {
+        struct passed_words words =
+            passed_say(canvas->arena, canvas->lang, one->status.passed, "", 0, 0);
+        column_banner(column, &(struct banner){TONE_BLUE, "info", words.title, NULL});
     }
 }
 
@@ -208,11 +214,11 @@ static void put_others(const struct canvas *canvas, struct column *column)
     static const struct {
         enum op_kind kind;
         const char *icon;
-    } all[] = {{OP_AGREE, "calendar"},
+    } all[] = {{OP_REDO, "redo"},
+               {OP_AGREE, "calendar"},
                {OP_DELAY, "clock"},
                {OP_TRANSFER, "swap"},
-               {OP_REFUSE, "close"},
-               {OP_REDO, "redo"}};
+               {OP_REFUSE, "close"}};
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     struct row *rows = arena_array(canvas->arena, sizeof all / sizeof all[0] + 1, sizeof *rows);
     size_t n = 0;

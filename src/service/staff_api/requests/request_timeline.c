@@ -144,6 +144,7 @@ static struct request_step read_step(const struct reading *reading, struct query
 {
     const struct request_reader *reader = reading->reader;
     json_t *body = json_loads(query_text(row, AT_BODY), 0, NULL);
+    bool is_own = str_equal(row_text(body, "ticket"), reading->ticket); /* not a duplicate's */
     struct request_step step = {.at = query_int(row, AT_TIME),
                                 .kind = find_kind(reading, row, body),
                                 .staff = find_name(reader, row_text(body, "by")),
@@ -153,7 +154,7 @@ static struct request_step read_step(const struct reading *reading, struct query
                                 .via = arena_strdup(reader->arena, row_text(body, "via")),
                                 .words = {.text = {TYPED_NONE, ""}},
                                 .note = "",
-                                .rating = (int)row_int(body, "rating")};
+                                .rating = is_own ? (int)row_int(body, "rating") : 0};
     if (str_equal(step.kind, op_kind_word(OP_FILE)) && step.via[0] == '\0') {
         const char *id = arena_strdup(reader->arena, query_text(row, AT_KIOSK));
         step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);

@@ -161,6 +161,9 @@ static void test_on_time_rate(void)
     CHECK_INT(world_do(hub, &scene.world.hub.env, OP_REOPEN, delayed, "", PROOF_GENUINE).code,
               VERDICT_ACCEPTED);
     CHECK_INT(amount_of(&scene, "satisfied"), 500);
+    move(&scene, OP_DONE, open, 0);
+    world_do(hub, &scene.world.hub.env, OP_REOPEN, open, ",\"rating\":2", PROOF_GENUINE);
+    CHECK_INT(amount_of(&scene, "satisfied"), 333);
     end(&scene);
 }
 
