@@ -9,7 +9,7 @@ add_custom_command(OUTPUT ${empty_database}
 add_custom_target(empty_database DEPENDS ${empty_database})
 
 # A hub and its kiosks in one process, with a clock that the test sets.
-add_library(store_fixture STATIC fixture.c hire.c link.c steps.c world.c)
+add_library(store_fixture STATIC bystanders.c fixture.c hire.c link.c steps.c world.c)
 target_include_directories(store_fixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(store_fixture PRIVATE flags PUBLIC service)
 add_dependencies(store_fixture empty_database)

@@ -14,6 +14,7 @@
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
 
+#include "support/bystanders.h"
 #include "support/check.h"
 
 const char large[] = "large.2026-11-25";
@@ -43,6 +44,9 @@ void world_stop(struct world *world)
 {
     if (world->hub.store != NULL && !world_holds(world)) {
         abort();
+    }
+    if (world->hub.store != NULL) {
+        bystanders_check_pages(world->hub.store, &world->hub.keys);
     }
     for (int i = 0; i < world->kiosks_len; i++) {
         link_kiosk_stop(&world->kiosks[i]);
@@ -219,8 +223,8 @@ bool world_holds(struct world *world)
                         "  (i.detail = p.session OR i.ref = p.session))",
                         "more was promised than there is and staff do not know") &&
             holds;
-    if (store_rebuild(world->hub.store, &same, difference, sizeof difference) != OK || !same) {
-        fprintf(stderr, "rebuild: %s\n", difference);
+    if (bystanders_rebuild(world->hub.store, &same, difference, sizeof difference) != OK || !same) {
+        fprintf(stderr, "rebuild among bystanders (support/bystanders.h): %s\n", difference);
         holds = false;
     }
     return holds;

@@ -22,7 +22,7 @@ extern const char small[];
 void world_start(struct world *world, int kiosks);
 /* With more content: [KIND, ID, OBJECT], … */
 void world_start_with(struct world *world, int kiosks, const char *objects);
-/* Checks world_holds first when the hub is open. */
+/* Checks world_holds and the pages (support/bystanders.h) first when the hub is open. */
 void world_stop(struct world *world);
 /* Everybody exchanges until there is nothing more to say. */
 void world_settle(struct world *world);

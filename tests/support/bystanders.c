@@ -1,0 +1,375 @@
+#include "support/bystanders.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include <jansson.h>
+#include <sqlite3.h>
+
+#include "base/str.h"
+#include "core/pages/ledger.h"
+#include "core/store/internal.h"
+#include "lib/postgres/postgres.h"
+#include "lib/sqlite/db.h"
+#include "support/check.h"
+
+/* A long history stays quick, because only the first ops of each kind have bystanders. */
+enum { OPS_OF_A_KIND = 6, MECHANISMS_MAX = 200, TABLES_MAX = 200 };
+
+/* Every look-alike has other values in these columns, and its rows still refer to each other. */
+static const char id_columns[] =
+    " id op ticket number lead merged_into job person new_person kept other own_op sealed thing"
+    " posting claim source offer volunteer event import subject channel device alarm session badge"
+    " attempt card former target made_op was_op ";
+/* Those at other stations also differ in these. */
+static const char station_columns[] =
+    " station origin kiosk estate grid grp wall map programme member owner steward batch item ";
+/* An op with one of these fields is about a single record. */
+static const char *const naming_fields[] = {"ticket", "op", "person", "posting", "thing", "event"};
+/* The catalogue is made from these tables, and all stations share it. */
+static const char content_tables[] =
+    " content content_privacy content_version picture publication retired_content session_off"
+    " timeline ";
+
+/* These ops change the content of all stations, or only set up the world. */
+static const char shared_ops[] =
+    " publish edit edit_back edit_begin edit_end timelines enroll grant ";
+
+/* Each look-alike has the first character of its texts, and a shift of its numbers. */
+#define LOOK_ALIKES                                                                                \
+    "(SELECT '!' AS mark, -2000000 AS shift, 1 AS is_far UNION ALL VALUES('~', 2000000, 1),"       \
+    " ('#', -1000000, 0), ('}', 1000000, 0))"
+
+struct table_copy {
+    const char *name;
+    sqlite3_stmt *add, *remove; /* Both return the bystanders' rows. */
+    uint64_t digest;            /* 0: the table has no bystanders now */
+};
+
+struct bystanders {
+    const struct mechanism *mechanisms[MECHANISMS_MAX]; /* first, so that the store leads here */
+    struct mechanism copies[MECHANISMS_MAX];
+    struct derived_row derived[MECHANISMS_MAX + TABLES_MAX];
+    sqlite3 *db;
+    bool has_deferred_keys;
+    sqlite3_stmt *filled; /* lists the tables that have rows */
+    struct table_copy tables[TABLES_MAX];
+    size_t tables_len;
+    int ops[OP_KIND_COUNT];
+};
+
+static bool is_listed(const char *list, const char *name)
+{
+    char word[64];
+    (void)snprintf(word, sizeof word, " %s ", name);
+    return strstr(list, word) != NULL;
+}
+
+/* Frees the text. */
+static sqlite3_stmt *prepare(sqlite3 *db, struct buf *sql)
+{
+    sqlite3_stmt *statement = NULL;
+    if (sqlite3_prepare_v2(db, sql->data, -1, &statement, NULL) != SQLITE_OK) {
+        check_fail("%s: %s", sql->data, sqlite3_errmsg(db));
+        exit(check_done());
+    }
+    buf_fini(sql);
+    return statement;
+}
+
+static void put_column(const char *name, const char *type, struct buf *add, struct buf *remove)
+{
+    const char *differs = is_listed(id_columns, name)        ? "1"
+                          : is_listed(station_columns, name) ? "l.is_far"
+                                                             : NULL;
+    if (differs != NULL && str_equal(type, "TEXT")) {
+        /* An empty station means all stations, and any other empty text means none. */
+        buf_printf(add, "iif(%s AND t.%s NOT IN(%s), l.mark || substr(t.%s, 2), t.%s)", differs,
+                   name, str_equal(name, "station") ? "" : "'', 'hub'", name, name);
+        buf_printf(remove, " OR %s GLOB '[!~#}]*'", name);
+    } else if (differs != NULL && str_equal(type, "INTEGER")) {
+        buf_printf(add, "t.%s + l.shift * (%s AND t.%s <> 0)", name, differs, name);
+        buf_printf(remove, " OR abs(%s) > 500000", name);
+    } else if (str_equal(name, "contact") && str_equal(type, "BLOB")) {
+        buf_puts(add, "CAST(l.mark || t.contact AS BLOB)");
+    } else {
+        buf_printf(add, "t.\"%s\"", name);
+    }
+}
+
+static void prepare_table(sqlite3 *db, struct table_copy *table)
+{
+    struct buf sql = {0}, add = {0}, remove = {0};
+    buf_printf(&sql, "PRAGMA table_info(%s)", table->name);
+    buf_printf(&add, "INSERT OR IGNORE INTO %s SELECT ", table->name);
+    buf_printf(&remove, "DELETE FROM %s WHERE 0", table->name);
+    sqlite3_stmt *column = prepare(db, &sql);
+    for (int i = 0; sqlite3_step(column) == SQLITE_ROW; i++) {
+        buf_puts(&add, i > 0 ? ", " : "");
+        put_column((const char *)sqlite3_column_text(column, 1),
+                   (const char *)sqlite3_column_text(column, 2), &add, &remove);
+    }
+    sqlite3_finalize(column);
+    buf_printf(&add, " FROM %s t, " LOOK_ALIKES " l WHERE (l.is_far OR ?1)", table->name);
+    /* Every world has a week of sessions, and only the booked ones are worth the time. */
+    if (is_listed(" session session_place pool ", table->name)) {
+        buf_printf(&add, " AND t.%s IN (SELECT session FROM booking)",
+                   str_equal(table->name, "session") ? "id" : "session");
+    }
+    buf_puts(&add, " RETURNING *");
+    buf_puts(&remove, " RETURNING *");
+    table->add = prepare(db, &add);
+    table->remove = prepare(db, &remove);
+}
+
+static void list_table(struct bystanders *all, const char *name, struct buf *sql)
+{
+    assert(all->tables_len < TABLES_MAX);
+    buf_printf(sql, "%sSELECT %zu WHERE EXISTS (SELECT 1 FROM %s)",
+               sql->len > 0 ? " UNION ALL " : "", all->tables_len, name);
+    all->tables[all->tables_len++].name = name;
+}
+
+static void list_tables(struct bystanders *all, const struct store *hub)
+{
+    struct buf sql = {0};
+    list_table(all, "kiosk", &sql);
+    list_table(all, "envelope", &sql);
+    for (size_t m = 0; hub->mechanisms[m] != NULL; m++) {
+        const struct derived_row *row = hub->mechanisms[m]->derived;
+        for (; row != NULL && row->table != NULL; row++) {
+            if (!is_listed(content_tables, row->table)) {
+                list_table(all, row->table, &sql);
+            }
+        }
+    }
+    all->filled = prepare(all->db, &sql);
+}
+
+/* Runs the statement, and returns a hash of its rows that does not depend on their order. */
+static uint64_t digest_rows(sqlite3_stmt *rows)
+{
+    static const uint64_t prime = 1099511628211U;
+    uint64_t sum = 0;
+    while (sqlite3_step(rows) == SQLITE_ROW) {
+        uint64_t hash = 1;
+        for (int i = 0; i < sqlite3_column_count(rows); i++) {
+            int type = sqlite3_column_type(rows, i);
+            hash = (hash ^ (uint64_t)type) * prime;
+            if (type == SQLITE_INTEGER) {
+                hash = (hash ^ (uint64_t)sqlite3_column_int64(rows, i)) * prime;
+                continue;
+            }
+            const unsigned char *bytes = sqlite3_column_blob(rows, i);
+            for (int at = sqlite3_column_bytes(rows, i); at-- > 0;) {
+                hash = (hash ^ bytes[at]) * prime;
+            }
+        }
+        sum += hash ^ (hash >> 32);
+    }
+    CHECK_INT(sqlite3_reset(rows), SQLITE_OK);
+    return sum;
+}
+
+static void add_rows(struct bystanders *all, bool has_near)
+{
+    if (!all->has_deferred_keys) {
+        /* The look-alikes' ops are not in the log. This holds until the transaction ends. */
+        CHECK_INT(sqlite3_exec(all->db, "PRAGMA defer_foreign_keys = ON", NULL, NULL, NULL),
+                  SQLITE_OK);
+        all->has_deferred_keys = true;
+    }
+    while (sqlite3_step(all->filled) == SQLITE_ROW) {
+        struct table_copy *table = &all->tables[sqlite3_column_int(all->filled, 0)];
+        if (table->add == NULL) {
+            prepare_table(all->db, table);
+        }
+        sqlite3_bind_int(table->add, 1, has_near && !is_listed(" kiosk member ", table->name));
+        table->digest = digest_rows(table->add);
+    }
+    CHECK_INT(sqlite3_reset(all->filled), SQLITE_OK);
+}
+
+static void free_statements(struct bystanders *all)
+{
+    for (size_t i = 0; i < all->tables_len; i++) {
+        sqlite3_finalize(all->tables[i].add);
+        sqlite3_finalize(all->tables[i].remove);
+    }
+    sqlite3_finalize(all->filled);
+}
+
+/* ---- effects ---- */
+
+static bool names_its_record(const struct application *a)
+{
+    bool is_named = false;
+    for (size_t i = 0; i < sizeof naming_fields / sizeof naming_fields[0]; i++) {
+        is_named = is_named || row_text(a->body.json, naming_fields[i])[0] != '\0';
+    }
+    return is_named && !op_makes_ticket(a->kind);
+}
+
+static void add_bystanders(struct application *a)
+{
+    struct bystanders *all = (struct bystanders *)a->store->mechanisms;
+    if (is_listed(shared_ops, a->op->kind) || all->ops[a->kind]++ >= OPS_OF_A_KIND) {
+        return;
+    }
+    add_rows(all, names_its_record(a));
+}
+
+static void remove_bystanders(struct application *a)
+{
+    struct bystanders *all = (struct bystanders *)a->store->mechanisms;
+    for (struct table_copy *table = all->tables; table < all->tables + all->tables_len; table++) {
+        if (table->digest != 0 && digest_rows(table->remove) != table->digest) {
+            check_fail(
+                "the op %s changed a bystander in the table %s (support/bystanders.h): %.200s",
+                a->op->kind, table->name, a->op->body);
+        }
+        table->digest = 0;
+    }
+}
+
+static void put_filled_tables(struct bystanders *all, struct buf *out)
+{
+    buf_putc(out, ' ');
+    while (sqlite3_step(all->filled) == SQLITE_ROW) {
+        buf_printf(out, "%s ", all->tables[sqlite3_column_int(all->filled, 0)].name);
+    }
+    CHECK_INT(sqlite3_reset(all->filled), SQLITE_OK);
+}
+
+/* Adds the hooks to the features. Most tables are empty, and the rebuild would spend half its time
+ * on copying and comparing them, so it is not told of them. */
+static void copy_mechanisms(struct bystanders *all, const struct mechanism *const *own,
+                            const char *filled)
+{
+    static const struct mechanism hooks = {.redirect = add_bystanders, .attend = remove_bystanders};
+    size_t n = 0, rows = 0;
+    for (; own[n] != NULL; n++, rows++) {
+        assert(n + 2 < MECHANISMS_MAX);
+        all->mechanisms[n] = &all->copies[n];
+        all->copies[n] = *own[n];
+        all->copies[n].derived = &all->derived[rows];
+        for (const struct derived_row *row = own[n]->derived; row != NULL && row->table != NULL;
+             row++) {
+            if (is_listed(filled, row->table) || is_listed(content_tables, row->table)) {
+                all->derived[rows++] = *row;
+            }
+        }
+    }
+    all->mechanisms[n] = &hooks;
+}
+
+enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, size_t size)
+{
+    if (postgres_is_engine_of(hub->db)) {
+        return store_rebuild(hub, same, difference, size);
+    }
+    struct bystanders all = {.db = db_handle(hub->db)};
+    const struct mechanism *const *own = hub->mechanisms;
+    struct buf before = {0}, after = {0};
+    list_tables(&all, hub);
+    put_filled_tables(&all, &before);
+    copy_mechanisms(&all, own, before.data);
+    hub->mechanisms = all.mechanisms;
+    enum status status = store_rebuild(hub, same, difference, size);
+    hub->mechanisms = own;
+    catalogue_forget(hub); /* It was made with the longer list. */
+    put_filled_tables(&all, &after);
+    if (status == OK && *same && !str_equal(before.data, after.data)) {
+        *same = false;
+        (void)snprintf(difference, size, "one of these tables was empty:%s", after.data);
+    }
+    buf_fini(&before);
+    buf_fini(&after);
+    free_statements(&all);
+    return status;
+}
+
+/* ---- pages ---- */
+
+enum { PAGES_MAX = 60, LINKS_OF_A_PAGE = 4, DEPTH_MAX = 3 };
+
+struct crawl {
+    struct ledger_asker asker;
+    struct arena arena;
+    struct crawled_page {
+        const char *path, *text;
+        int depth;
+    } pages[PAGES_MAX];
+    size_t len;
+};
+
+static void add_link(struct crawl *crawl, const char *path, int depth)
+{
+    for (size_t i = 0; i < crawl->len; i++) {
+        if (str_equal(crawl->pages[i].path, path)) {
+            return;
+        }
+    }
+    /* The pages of posts rightly look for namesakes at other stations. */
+    if (crawl->len < PAGES_MAX && !str_equal(path, "posts") && strncmp(path, "out/", 4) != 0) {
+        crawl->pages[crawl->len++] = (struct crawled_page){.path = path, .depth = depth};
+    }
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+/* Returns the page's words. The first reading also notes where its rows and tabs lead. */
+static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
+{
+    struct buf words = {0};
+    struct ledger_place place = {.station = "demo"};
+    str_copy(place.path, sizeof place.path, at->path);
+    struct outline page = ledger_make(&crawl->asker, &place, &crawl->arena).outline;
+    int links = at->text != NULL || at->depth == DEPTH_MAX ? 0
+                : at->depth == 0                           ? PAGES_MAX
+                                                           : LINKS_OF_A_PAGE;
+    for (size_t i = 0; i < page.n; i++) {
+        const struct outline_part *part = &page.parts[i];
+        buf_printf(&words, "%s %s %s; ", or_empty(part->label), or_empty(part->line),
+                   or_empty(part->tag));
+        if (part->go != NULL && (part->kind == OUTLINE_ROW || part->kind == OUTLINE_TAB) &&
+            links-- > 0) {
+            add_link(crawl, arena_strdup(&crawl->arena, part->go), at->depth + 1);
+        }
+    }
+    const char *text = arena_strdup(&crawl->arena, or_empty(words.data));
+    buf_fini(&words);
+    return text;
+}
+
+void bystanders_check_pages(struct store *hub, const struct hub_keys *keys)
+{
+    static const struct member manager = {
+        .id = "head", .station = "demo", .role = MEMBER_HEAD, .is_active = true};
+    if (postgres_is_engine_of(hub->db)) {
+        return;
+    }
+    struct bystanders all = {.db = db_handle(hub->db)};
+    struct crawl crawl = {.asker = {hub, keys, &manager, hub->env->wall(hub->env->ctx), LANG_EN}};
+    db_script(hub->db, "BEGIN");
+    add_link(&crawl, "", 0);
+    for (size_t i = 0; i < crawl.len; i++) {
+        crawl.pages[i].text = read_page(&crawl, &crawl.pages[i]);
+    }
+    list_tables(&all, hub);
+    add_rows(&all, false);
+    for (const struct crawled_page *page = crawl.pages; page < crawl.pages + crawl.len; page++) {
+        const char *text = read_page(&crawl, page);
+        if (!str_equal(text, page->text)) {
+            check_fail(
+                "bystanders (support/bystanders.h) change the page \"%s\"\n  from %s\n  to   %s",
+                page->path, page->text, text);
+        }
+    }
+    free_statements(&all);
+    db_script(hub->db, "ROLLBACK");
+    arena_fini(&crawl.arena);
+}

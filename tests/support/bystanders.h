@@ -1,0 +1,21 @@
+/* Shows that ops leave other records alone, also in a test that has only one record of each kind.
+ *
+ * While the hub's log is replayed, every record gets an older and a newer look-alike at other
+ * stations. If the op names its record, there are two more at the same station, which differ only
+ * in their ids. They are made just before the op's effect, and must be unchanged after it. An
+ * effect that reads one of them makes the rebuilt tables differ from the live ones.
+ *
+ * The test itself never sees them, so they do not check rules, timers or a kiosk. A hub on
+ * PostgreSQL has none. */
+#ifndef SUPPORT_BYSTANDERS_H
+#define SUPPORT_BYSTANDERS_H
+
+#include "core/crypto/keys.h"
+#include "core/store/store.h"
+
+/* store_rebuild among bystanders. It fails the test if one is changed. */
+enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, size_t size);
+/* Fails the test if the other stations' look-alikes change a ledger page of the station demo. */
+void bystanders_check_pages(struct store *hub, const struct hub_keys *keys);
+
+#endif
