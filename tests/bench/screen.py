@@ -20,7 +20,7 @@ import tempfile
 import time
 
 from members import MemberTest
-from stage import BIN, CONTENT, Stage, wait_until  # noqa: E402  after the path is set
+from stage import BIN, CONTENT, Stage, wait_until
 from uibench import peers
 
 HERE = os.path.dirname(os.path.abspath(__file__))
