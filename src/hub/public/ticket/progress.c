@@ -115,7 +115,7 @@ static struct steps list_steps(const struct html *html, const struct public_tick
         &steps,
         name_step(html, done, MSG_PHONES_STEP_DONE, MSG_PHONES_STEP_DO, find_time(ticket, OP_DONE)),
         reached >= 3);
-    if (!wording->is_unrated && done == NULL) {
+    if (!ticket->view.status.is_unrated && done == NULL) {
         add_step(&steps,
                  name_step(html, NULL, MSG_PHONES_STEP_CONFIRMED, MSG_PHONES_STEP_CONFIRM,
                            find_time(ticket, OP_CONFIRM)),
