@@ -24,7 +24,7 @@ static void gather_open(struct application *a, struct call_facts *facts)
     struct query *query =
         db_query(a->store->db,
                  "SELECT called_at FROM call WHERE kiosk = ?1 AND closed_at IS NULL"
-                 " ORDER BY called_at DESC, id DESC LIMIT 1",
+                 " AND answered_at IS NULL ORDER BY called_at DESC, id DESC LIMIT 1",
                  "s", a->op->kiosk);
     if (query_next(query)) {
         facts->has_open = true;
@@ -189,9 +189,10 @@ static void read_call(struct query *query, struct call_row *out)
 
 bool call_last(struct store *store, const char *kiosk, struct call_row *out)
 {
-    struct query *query = db_query(
-        store->db, CALL_COLUMNS "WHERE c.kiosk = ?1 ORDER BY c.called_at DESC, c.id LIMIT 1", "s",
-        kiosk);
+    struct query *query = db_query(store->db,
+                                   CALL_COLUMNS "WHERE c.kiosk = ?1 ORDER BY c.called_at DESC,"
+                                                " c.closed_at DESC NULLS FIRST, c.id LIMIT 1",
+                                   "s", kiosk);
     bool is_there = query_next(query);
     if (is_there) {
         read_call(query, out);

@@ -12,7 +12,7 @@
 #include "core/domain/verdict.h"
 
 enum {
-    CALL_AGAIN_S = 5 * MINUTE_S, /* so long after a call that stands another one says nothing new */
+    CALL_AGAIN_S = 5 * MINUTE_S, /* an unanswered call is not repeated for this long */
     CALL_LATE_S = 10 * MINUTE_S, /* heard of later than this nobody is sent: whoever called left */
 };
 
@@ -23,7 +23,7 @@ struct call_facts {
     bool is_closed;
     bool by_staff;
     bool lacks_right; /* they may not answer this terminal's calls */
-    bool has_open;    /* call: one of this kiosk stands … */
+    bool has_open;    /* call: one of this kiosk is unanswered … */
     instant opened;   /* … since then */
     instant heard;    /* when this node learned of the op */
 };

@@ -17,6 +17,12 @@ void call_load(struct app *app)
     struct store *store = app->setup.store;
     app->visit.call.has_last = store && store_meta_get(store, "kiosk", kiosk, sizeof kiosk) &&
                                call_last(store, kiosk, &app->visit.call.last);
+    struct call *call = &app->visit.call;
+    if (call->has_last && call->last.answered_at == 0 && call->last.closed_at == 0) {
+        call->awaited = call->last.id;
+    }
+    /* The answer to an earlier visitor's call promises this one nothing. */
+    call->has_last = call->has_last && op_id_equal(&call->awaited, &call->last.id);
     staff_read_name(app, app->visit.call.has_last ? app->visit.call.last.by : "",
                     app->visit.call.by_name);
     app->visit.call.is_unanswered =
@@ -92,7 +98,10 @@ static void send(struct app *app, struct effects *effects)
 void call_desk(struct app *app, const char *screen, struct effects *effects)
 {
     enum call_state state = call_state_of(app);
-    bool stands = state == CALL_SENDING || state == CALL_TOLD || state == CALL_COMING ||
+    /* The next visitor may have walked up before the last one's visit ended. */
+    bool is_on_the_way =
+        state == CALL_COMING && app->setup.now - app->visit.call.last.answered_at < CALL_PATIENCE_S;
+    bool stands = state == CALL_SENDING || state == CALL_TOLD || is_on_the_way ||
                   (state == CALL_UNTOLD && !app->visit.call.has_failed) || app->link.is_refused;
     if (stands) {
         return;
@@ -162,6 +171,9 @@ void call_answered(struct app *app, const struct event *event, struct effects *e
     }
     call->is_sending = false;
     call->has_failed = event->answer->status != OK;
+    if (call->intent.kind == OP_CALL) {
+        call->awaited = event->answer->op;
+    }
     if (app_location(app)->screen == SCREEN_CALL) {
         app_load(app);
     }

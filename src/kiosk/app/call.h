@@ -1,8 +1,8 @@
 /* 叫人帮我: calling the desk to this terminal. The tool on every screen leads to screen “call”,
  * which calls at once and says honestly what became of it; back leads to exactly where one was,
  * with everything entered. What stands is read from the database, so it outlives visit and restart:
- * who taps again within CALL_AGAIN_S is told that the desk knows already. A call that did not get
- * through is taken back when its visitor leaves. Main thread. */
+ * who taps again within CALL_AGAIN_S is told that the desk knows already, unless that call was
+ * answered. A call that did not get through is taken back when its visitor leaves. Main thread. */
 #ifndef KIOSK_APP_CALL_H
 #define KIOSK_APP_CALL_H
 
@@ -26,6 +26,7 @@ struct call {
     bool is_unanswered; /* the desk knows, and for CALL_PATIENCE_S nobody has said anything */
     bool has_last;      /* screen “call”: this terminal's last call */
     struct call_row last;
+    struct op_id awaited;           /* the call that this visitor has made or found unanswered */
     char by_name[MEMBER_NAME_SIZE]; /* who comes, if they sign in; others have theirs in content */
     char focus[CONTENT_ID_SIZE];    /* of the screen one came from */
 };

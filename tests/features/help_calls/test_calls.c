@@ -118,9 +118,18 @@ static void test_again(void)
     world_settle(&world);
     CHECK_INT(call_open(world.hub.store, "demo", open, 4), 0);
     CHECK_INT(desk(&world, OP_CALL_ANSWER, &next).reason, REASON_NOT_ALLOWED_NOW);
-    CHECK_INT(call(&world, 0, NULL).code, VERDICT_PROVISIONAL);
+    CHECK_INT(call(&world, 0, &id).code, VERDICT_PROVISIONAL);
     world_settle(&world);
     CHECK_INT(call_open(world.hub.store, "demo", open, 4), 1);
+
+    /* An answered call does not hold back the next visitor's. */
+    CHECK_INT(desk(&world, OP_CALL_ANSWER, &id).code, VERDICT_ACCEPTED);
+    world_settle(&world);
+    world.clock.wall += 2 * MINUTE_S;
+    CHECK_INT(call(&world, 0, &next).code, VERDICT_PROVISIONAL);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 1);
+    CHECK(op_id_equal(&open[0].id, &next) && open[0].answered_at == 0);
     world_stop(&world);
 }
 
