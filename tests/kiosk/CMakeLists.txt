@@ -33,6 +33,7 @@ yizhan_test(test_discreet SOURCES test_discreet.c LINKS screens_world public_pho
 yizhan_test(test_forms SOURCES test_forms.c LINKS screens_world)
 yizhan_test(test_unreached SOURCES test_unreached.c LINKS screens_world public_phone)
 yizhan_test(test_part_time SOURCES test_part_time.c LINKS screens_world public_phone)
+yizhan_test(test_queue_calls SOURCES test_queue_calls.c LINKS screens_world)
 yizhan_test(test_evacuation SOURCES test_evacuation.c LINKS screens_world)
 yizhan_test(test_scan SOURCES test_scan.c LINKS screens_world)
 yizhan_test(test_lookup SOURCES test_lookup.c LINKS screens_world)

@@ -22,6 +22,8 @@ struct json_t;
 /* The hub writes down every ten minutes whom it hears; a line that is away for less mends itself.
  */
 enum { KIOSK_SILENT_S = 30 * MINUTE_S };
+/* The hub notes a contact without ops every ten minutes. */
+enum { KIOSK_IN_CONTACT_S = 12 * MINUTE_S };
 
 enum { TROUBLES_OF_ONE_MAX = 7, TROUBLES_MAX = 12, TROUBLE_PLACE_SIZE = 96 };
 

@@ -9,24 +9,29 @@
     " AND b.state = 'missed' AND EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket = b.ticket"   \
     " AND e.kind = 'miss' AND e.at > ?2)"
 
+instant absence_find_heard_at(struct store *store, const char *station, instant now)
+{
+    char own[META_VALUE_MAX];
+    if (!store_meta_get(store, "kiosk", own, sizeof own)) {
+        own[0] = '\0'; /* Only a kiosk that is its own hub has one, and it never syncs. */
+    }
+    instant synced_at = db_int(store->db, now,
+                               "SELECT last_contact FROM kiosk WHERE (?1 = '' OR station = ?1)"
+                               " AND state = 'active' AND id <> ?2 AND last_contact > ?3"
+                               " ORDER BY last_contact LIMIT 1",
+                               "ssi", station, own, now - KIOSK_IN_USE_S);
+    return synced_at < now ? synced_at : now;
+}
+
 instant absence_find_synced_at(struct store *store, const char *session, instant now)
 {
     struct arena arena = {0};
     struct session_ref ref;
-    char own[META_VALUE_MAX];
     const struct series *series =
         session_id_parse(session, &ref) ? retired_find_bookable(store, ref.bookable, &arena) : NULL;
-    if (!store_meta_get(store, "kiosk", own, sizeof own)) {
-        own[0] = '\0'; /* Only a kiosk that is its own hub has one, and it never syncs. */
-    }
-    instant synced_at =
-        db_int(store->db, now,
-               "SELECT last_contact FROM kiosk WHERE (?1 = '' OR station = ?1)"
-               " AND state = 'active' AND id <> ?2 AND last_contact > ?3"
-               " ORDER BY last_contact LIMIT 1",
-               "ssi", series != NULL ? series->station : "", own, now - KIOSK_IN_USE_S);
+    instant synced_at = absence_find_heard_at(store, series != NULL ? series->station : "", now);
     arena_fini(&arena);
-    return synced_at < now ? synced_at : now;
+    return synced_at;
 }
 
 int32_t absence_count_held(struct store *store, const char *session, instant now)

@@ -15,6 +15,8 @@
 
 enum { KIOSK_IN_USE_S = 7 * DAY_S };
 
+/* Returns the earliest last contact among the station's kiosks that are in use; at most `now`. */
+instant absence_find_heard_at(struct store *store, const char *station, instant now);
 /* Returns the time up to which the hub has all scans for this session; at most `now`. */
 instant absence_find_synced_at(struct store *store, const char *session, instant now);
 /* Returns the seats of the session's absentees that are held back. */

@@ -125,21 +125,20 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 
 #define COLUMNS "SELECT id, queue, number, called_at, at FROM queue_number"
 
-static bool read_number(struct query *query, struct queue_number *out)
+/* Fills all `n`; those for which there is no row have the number 0. */
+static void read_numbers(struct query *query, struct queue_number *out, size_t n)
 {
-    size_t len = 0;
-    *out = (struct queue_number){.number = 0};
-    if (!query_next(query)) {
-        return false;
+    memset(out, 0, n * sizeof *out);
+    for (; n > 0 && query_next(query); n--, out++) {
+        size_t len = 0;
+        const void *id = query_blob(query, 0, &len);
+        memcpy(out->op.bytes, id, len < OP_ID_SIZE ? len : OP_ID_SIZE);
+        str_copy(out->queue, sizeof out->queue, query_text(query, 1));
+        out->number = (int32_t)query_int(query, 2);
+        out->called_at = query_int(query, 3);
+        out->taken_at = query_int(query, 4);
     }
-    const void *id = query_blob(query, 0, &len);
-    memcpy(out->op.bytes, id, len < OP_ID_SIZE ? len : OP_ID_SIZE);
-    str_copy(out->queue, sizeof out->queue, query_text(query, 1));
-    out->number = (int32_t)query_int(query, 2);
-    out->called_at = query_int(query, 3);
-    out->taken_at = query_int(query, 4);
     query_end(query);
-    return true;
 }
 
 void queue_read(struct store *store, const char *queue, instant now, struct queue_state *out)
@@ -149,16 +148,16 @@ void queue_read(struct store *store, const char *queue, instant now, struct queu
         store->db, 0,
         "SELECT count(*) FROM queue_number WHERE queue = ?1 AND at >= ?2 AND called_at = 0", "si",
         queue, midnight);
-    (void)read_number(db_query(store->db,
-                               COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at = 0"
-                                       " ORDER BY at, place LIMIT 1",
-                               "si", queue, midnight),
-                      &out->next);
-    (void)read_number(db_query(store->db,
-                               COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at > 0"
-                                       " ORDER BY called_at DESC, at DESC, place DESC LIMIT 1",
-                               "si", queue, midnight),
-                      &out->called);
+    read_numbers(db_query(store->db,
+                          COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at = 0"
+                                  " ORDER BY at, place LIMIT 1",
+                          "si", queue, midnight),
+                 &out->next, 1);
+    read_numbers(db_query(store->db,
+                          COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at > 0"
+                                  " ORDER BY called_at DESC, at DESC, place DESC LIMIT ?3",
+                          "sii", queue, midnight, (int64_t)QUEUE_CALLS_MAX),
+                 out->called, QUEUE_CALLS_MAX);
 }
 
 int32_t queue_ahead(struct store *store, const struct op_id *op)
@@ -180,14 +179,15 @@ bool queue_was_taken_here(struct store *store, const struct op_id *op)
 }
 
 /* Clocks of terminals and hub agree within seconds. */
-bool queue_just_called(struct store *store, const char *station, instant now,
-                       struct queue_number *out)
+void queue_just_called(struct store *store, const char *station, instant now,
+                       struct queue_number out[QUEUE_CALLS_MAX])
 {
-    return read_number(db_query(store->db,
-                                COLUMNS " WHERE called_at > ?2 AND called_at < ?3 AND station = ?1"
-                                        " ORDER BY called_at DESC, at DESC, place DESC LIMIT 1",
-                                "sii", station, now - QUEUE_CALL_SHOWN_S, now + MINUTE_S),
-                       out);
+    read_numbers(db_query(store->db,
+                          COLUMNS " WHERE called_at > ?2 AND called_at < ?3 AND station = ?1"
+                                  " ORDER BY called_at DESC, at DESC, place DESC LIMIT ?4",
+                          "siii", station, now - QUEUE_CALL_SHOWN_S, now + MINUTE_S,
+                          (int64_t)QUEUE_CALLS_MAX),
+                 out, QUEUE_CALLS_MAX);
 }
 
 /* ---- replication ---- */

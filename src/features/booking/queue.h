@@ -16,6 +16,8 @@
 #define QUEUE_TO_NEXT "next"
 
 enum { QUEUE_NUMBERS = 99, QUEUE_CALL_SHOWN_S = 2 * MINUTE_S };
+/* Several clerks may call at once, so this many of the last calls are shown and can be repeated. */
+enum { QUEUE_CALLS_MAX = 4 };
 
 struct queue_number {
     struct op_id op; /* that took it */
@@ -27,15 +29,16 @@ struct queue_number {
 /* On the day of `now`. */
 struct queue_state {
     int32_t waiting;
-    struct queue_number called, next; /* last, and to be */
+    struct queue_number called[QUEUE_CALLS_MAX]; /* the latest first */
+    struct queue_number next;
 };
 void queue_read(struct store *store, const char *queue, instant now, struct queue_state *out);
 /* How many are called before the number that this op took; -1: it has been called. */
 int32_t queue_ahead(struct store *store, const struct op_id *op);
 /* Whether this kiosk gave out the number; a kiosk stores only its own ops. */
 bool queue_was_taken_here(struct store *store, const struct op_id *op);
-/* What was called last at the station, if that was a moment ago. */
-bool queue_just_called(struct store *store, const char *station, instant now,
-                       struct queue_number *out);
+/* Lists the numbers that were called at the station a moment ago, the latest first. */
+void queue_just_called(struct store *store, const char *station, instant now,
+                       struct queue_number out[QUEUE_CALLS_MAX]);
 
 #endif

@@ -459,9 +459,9 @@ struct model {
     struct agenda agenda;
     struct session_info session;
     bool has_session;
-    const struct queue_state *queues; /* by the catalogue's; NULL: not read */
-    int32_t ahead;                    /* of the number that was taken (queue_ahead) */
-    struct queue_number called;       /* a moment ago; every screen tells it */
+    const struct queue_state *queues;            /* by the catalogue's; NULL: not read */
+    int32_t ahead;                               /* of the number that was taken (queue_ahead) */
+    struct queue_number called[QUEUE_CALLS_MAX]; /* a moment ago; every screen shows them */
     struct lending lending;
     struct boards boards;
     const char *unpublished[LANG_COUNT]; /* studio_reminder */
@@ -504,7 +504,7 @@ struct lasting {
     int64_t speech_id;          /* of what was handed to the voice last, */
     const char *speech;         /* … which is this; NULL: nothing was */
     char passing[PASSING_SIZE]; /* what is said outside a visit */
-    struct queue_number called; /* the call that was dealt with last */
+    struct queue_number called[QUEUE_CALLS_MAX]; /* the calls that were dealt with last */
     /* Queue numbers that were taken in another language than Chinese. */
     struct awaited {
         struct op_id op;

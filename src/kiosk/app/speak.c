@@ -41,7 +41,7 @@ struct listener speak_listener(const struct app *app)
                              .style = &app->style,
                              .lang = app->visit.lang,
                              .has_headphones = app->visit.speaking.has_headphones,
-                             .is_called = app->model.called.number != 0};
+                             .is_called = app->model.called[0].number != 0};
 }
 
 struct listener speak_page_listener(const struct app *app)

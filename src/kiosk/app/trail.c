@@ -17,10 +17,9 @@ void app_load(struct app *app)
     app->model.agenda = (struct agenda){0};
     app->model.has_session = false;
     app->model.queues = NULL;
-    app->model.called.number = 0;
+    memset(app->model.called, 0, sizeof app->model.called);
     if (app->setup.store && app->setup.catalogue && app->setup.catalogue->queues_len > 0) {
-        (void)queue_just_called(app->setup.store, app->setup.station, app->setup.now,
-                                &app->model.called);
+        queue_just_called(app->setup.store, app->setup.station, app->setup.now, app->model.called);
     }
     app->model.alert = (struct alert){.response = NULL};
     app->model.evacuation = NULL;

@@ -46,6 +46,9 @@ const char *series_small_words(const struct canvas *canvas, const struct series 
 /* “A12”; and of the one that was called a moment ago “请 A12 到服务窗口”, else NULL. */
 const char *queue_number_words(const struct canvas *canvas, const struct queue_number *number);
 const char *queue_call_words(const struct canvas *canvas);
+/* Calls the first `n` of these numbers; NULL if there is none. */
+const char *queue_say_calls(const struct canvas *canvas, const struct queue_number *called,
+                            size_t n);
 /* The i-th notice shown at this station today, those first that are new or that something falls out
  * or changes; NULL past the last. */
 const struct notice *notice_shown(const struct app *app, size_t i);

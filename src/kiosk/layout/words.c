@@ -106,15 +106,29 @@ const char *queue_number_words(const struct canvas *canvas, const struct queue_n
     return arena_printf(canvas->arena, "%s%d", queue ? queue->letter : "", (int)number->number);
 }
 
+const char *queue_say_calls(const struct canvas *canvas, const struct queue_number *called,
+                            size_t n)
+{
+    const struct queue *queue =
+        n > 0 && called->number > 0
+            ? catalogue_find_queue(canvas->app->setup.catalogue, called->queue)
+            : NULL;
+    if (queue == NULL) {
+        return NULL;
+    }
+    const char *numbers = queue_number_words(canvas, called);
+    for (size_t i = 1; i < n && called[i].number > 0; i++) {
+        numbers =
+            arena_printf(canvas->arena, "%s %s", numbers, queue_number_words(canvas, &called[i]));
+        queue = str_equal(called[i].queue, called->queue) ? queue : NULL;
+    }
+    return queue != NULL ? TF(canvas, MSG_QUEUE_COME, numbers, canvas_text(canvas, queue->name))
+                         : TF(canvas, MSG_QUEUE_COME_ALL, numbers);
+}
+
 const char *queue_call_words(const struct canvas *canvas)
 {
-    const struct queue_number *called = &canvas->app->model.called;
-    const struct queue *queue =
-        called->number > 0 ? catalogue_find_queue(canvas->app->setup.catalogue, called->queue)
-                           : NULL;
-    return queue ? TF(canvas, MSG_QUEUE_COME, queue_number_words(canvas, called),
-                      canvas_text(canvas, queue->name))
-                 : NULL;
+    return queue_say_calls(canvas, canvas->app->model.called, QUEUE_CALLS_MAX);
 }
 
 const struct notice *notice_shown(const struct app *app, size_t i)

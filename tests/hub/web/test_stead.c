@@ -65,6 +65,39 @@ static void test_there(void)
     stop(&home);
 }
 
+/* Each of the last numbers can be called again, and the desk learns that a kiosk is cut off. */
+static void test_queue(void)
+{
+    static struct counter_world home;
+    struct browser li = {.home = &home};
+    struct verdict verdict;
+    start(&home);
+    fixture_publish_changed(
+        home.world.hub.store, 2, NULL, NULL,
+        ",[\"queue\",\"q\",{\"id\":\"q\",\"station\":\"demo\",\"letter\":\"A\","
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"08:00\",\"ends\":\"18:00\"}]");
+    world_settle(&home.world);
+    sign_in(&li, home.badge, pin);
+    for (int i = 0; i < 2; i++) {
+        CHECK_INT(store_submit(home.world.kiosks[0].store, OP_QUEUE, "{\"queue\":\"q\"}", NULL,
+                               &(struct apply_context){.arrived_at = home.world.clock.wall}, NULL,
+                               &verdict),
+                  OK);
+        world_settle(&home.world);
+        look(&li, "/guests");
+        submit(&li, "叫下一位", "");
+        follow(&li);
+    }
+    CHECK(says(&li, "再叫 A1") && says(&li, "再叫 A2") &&
+          strstr(li.html, "有驿站机没联网") == NULL);
+    home.world.clock.wall += 12 * MINUTE_S;
+    submit(&li, "再叫 A1", "");
+    follow(&li);
+    CHECK(says(&li, "<span class=\"number\">A1<") && says(&li, "有驿站机没联网"));
+    close_browser(&li);
+    stop(&home);
+}
+
 /* Another slip, and cancelling for who holds none. */
 static void test_slip(void)
 {
@@ -440,5 +473,6 @@ int main(void)
     test_slip_of_request();
     test_waiting_slip();
     test_there();
+    test_queue();
     return check_done();
 }

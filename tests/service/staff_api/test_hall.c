@@ -62,7 +62,7 @@ static void test_numbers_without_a_network(void)
     struct world world;
     struct clerk clerk;
     struct queue_state state;
-    struct queue_number called;
+    struct queue_number called[QUEUE_CALLS_MAX];
     const struct intent take = {.kind = OP_QUEUE, .queue.id = "desk"};
     start(&world, &clerk);
     struct intent_answer first = submit(&world, 1, &take);
@@ -78,11 +78,13 @@ static void test_numbers_without_a_network(void)
     CHECK_INT(state.next.number, 101);
     struct intent call = of_staff(&clerk, OP_QUEUE_CALL, "", &state.next.op);
     submit(&world, 0, &call);
-    CHECK(queue_just_called(world.kiosks[0].store, "demo", world.clock.wall, &called));
-    CHECK(!queue_just_called(world.kiosks[1].store, "demo", world.clock.wall, &called));
+    queue_just_called(world.kiosks[0].store, "demo", world.clock.wall, called);
+    CHECK_INT(called[0].number, 101);
+    queue_just_called(world.kiosks[1].store, "demo", world.clock.wall, called);
+    CHECK_INT(called[0].number, 0);
     world_settle(&world);
-    CHECK(queue_just_called(world.kiosks[1].store, "demo", world.clock.wall, &called));
-    CHECK_INT(called.number, 101);
+    queue_just_called(world.kiosks[1].store, "demo", world.clock.wall, called);
+    CHECK_INT(called[0].number, 101);
     CHECK_INT(queue_ahead(world.kiosks[1].store, &first.op), -1);
     /* No number is out twice. */
     for (int i = 2; i < QUEUE_NUMBERS; i++) {
@@ -131,7 +133,7 @@ static void test_numbers_after_a_restore(void)
         queue_read(stores[i], "desk", world.clock.wall, &state);
         CHECK_INT(state.waiting, 1);
         CHECK_INT(state.next.number, first.verdict.rank);
-        CHECK_INT(state.called.number, called.verdict.rank);
+        CHECK_INT(state.called[0].number, called.verdict.rank);
     }
     world_stop(&world);
 }
@@ -152,7 +154,7 @@ static void test_two_clerks_call_one_number(void)
     world.clock.wall += 2;
     CHECK_INT(decide(&world, &call).verdict.reason, REASON_ALREADY_CALLED);
     queue_read(world.kiosks[0].store, "desk", world.clock.wall, &state);
-    CHECK_INT(state.called.called_at, first_at);
+    CHECK_INT(state.called[0].called_at, first_at);
     CHECK_INT(decide(&world, &again).verdict.code, VERDICT_ACCEPTED);
     world_stop(&world);
 }

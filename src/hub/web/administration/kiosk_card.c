@@ -1,14 +1,12 @@
 /* The overview's card of the kiosks. */
 #include "core/fleet/manage.h"
+#include "core/fleet/trouble.h"
 #include "features/updates/offers.h"
 #include "hub/web/administration/parts.h"
 
-/* The hub writes down a kiosk's contact only every ten minutes. */
-enum { IN_CONTACT_S = 12 * MINUTE_S };
-
 static bool is_in_contact(const struct html *html, const struct kiosk_health *kiosk)
 {
-    return html->now - kiosk->status.last_contact < IN_CONTACT_S;
+    return html->now - kiosk->status.last_contact < KIOSK_IN_CONTACT_S;
 }
 
 static void put_facts(struct html *html, const struct kiosk_health *kiosk)

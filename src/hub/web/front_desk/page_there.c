@@ -3,7 +3,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/fleet/trouble.h"
 #include "core/store/body.h"
+#include "features/booking/absence_hold.h"
 #include "features/booking/queue.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -98,19 +100,25 @@ static void put_queue(struct html *html, const struct queue *queue, const struct
                                    text_clock(html->arena, state->next.taken_at)));
     html_card_begin(html, (struct web_card){text_in(queue->name, html->lang), .classes = "queue",
                                             .beside = waiting});
-    if (state->waiting > 0 || state->called.number != 0) {
+    if (state->waiting > 0 || state->called[0].number != 0) {
         html_write(html, "<div class=\"body stack close\">");
-        if (state->called.number != 0) {
+        if (state->called[0].number != 0) {
             html_write(html,
                        "<div class=\"line\"><p class=\"grow\"><span class=\"number\">%s</span> "
                        "<span class=\"small\">%s</span></p>",
-                       name_number(html, queue, &state->called),
+                       name_number(html, queue, state->called),
                        html_say(html, MSG_WEB_QUEUE_CALLED,
-                                text_clock(html->arena, state->called.called_at)));
-            put_call(html, queue, &state->called, MSG_QUEUE_CALL_AGAIN, is_on_today);
+                                text_clock(html->arena, state->called[0].called_at)));
+            put_call(html, queue, state->called, MSG_QUEUE_CALL_AGAIN, is_on_today);
             html_write(html, "</div>");
         }
         put_call(html, queue, &state->next, MSG_WEB_QUEUE_NEXT, is_on_today);
+        size_t mark = html_mark(html);
+        for (size_t i = 1; i < QUEUE_CALLS_MAX; i++) {
+            put_call(html, queue, &state->called[i], MSG_QUEUE_CALL_AGAIN, is_on_today);
+        }
+        struct markup earlier = html_cut(html, mark);
+        html_write(html, "%s", html_some(html, "<div class=\"line\">%s</div>", earlier));
         html_write(html, "</div>");
     }
     html_card_end(html);
@@ -122,6 +130,7 @@ void page_queues(struct html *html, const char *station, bool is_on_today)
     const struct catalogue *catalogue = store_catalogue(html->store);
     html_write(html, "<div class=\"stack\" id=\"queues\" data-live>");
     size_t queues = 0, shown = 0;
+    bool is_cut_off = false;
     for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         struct queue_state state;
@@ -130,12 +139,18 @@ void page_queues(struct html *html, const char *station, bool is_on_today)
         }
         queue_read(html->store, queue->id, html->now, &state);
         queues++;
-        if (state.waiting > 0 || state.called.number != 0) {
+        if (!is_cut_off && catalogue_queue_is_open(catalogue, queue, html->now)) {
+            const char *where = station[0] != '\0' ? station : queue->station;
+            is_cut_off = html->now - absence_find_heard_at(html->store, where, html->now) >=
+                         KIOSK_IN_CONTACT_S;
+            html_notice(html, "warn", is_cut_off ? html_say(html, MSG_QUEUE_KIOSK_SILENT) : NULL);
+        }
+        if (state.waiting > 0 || state.called[0].number != 0) {
             put_queue(html, queue, &state, is_on_today);
             shown++;
         }
     }
-    if (queues > 0 && shown == 0 && !is_on_today) {
+    if (queues > 0 && shown == 0 && !is_cut_off && !is_on_today) {
         html_card_begin(html, (struct web_card){.title = html_say(html, MSG_QUEUE_CALL)});
         html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_WEB_QUEUE_NONE));
         html_card_end(html);

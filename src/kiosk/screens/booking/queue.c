@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "kiosk/app/speak.h"
+#include "kiosk/layout/written.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/staff/work.h"
 
@@ -35,9 +36,10 @@ static const char *state_words(const struct canvas *canvas, size_t i)
     const struct queue_state *state = &canvas->app->model.queues[i];
     const char *parts[] = {
         state->waiting > 0 ? TF(canvas, MSG_QUEUE_WAITING, TN(canvas, state->waiting))
-                           : T(canvas, MSG_QUEUE_NOBODY),
-        TF(canvas, MSG_QUEUE_CALLED, queue_number_words(canvas, &state->called))};
-    return text_join(canvas->arena, canvas->lang, parts, state->called.number > 0 ? 2 : 1);
+                           : T(canvas, canvas->app->link.state == LINK_OFFLINE ? MSG_QUEUE_UNKNOWN
+                                                                               : MSG_QUEUE_NOBODY),
+        TF(canvas, MSG_QUEUE_CALLED, queue_number_words(canvas, state->called))};
+    return text_join(canvas->arena, canvas->lang, parts, state->called[0].number > 0 ? 2 : 1);
 }
 
 static struct button *button_of(const struct canvas *canvas, const char *id, struct action action,
@@ -157,11 +159,33 @@ static const char *own_number(const struct canvas *canvas)
     return queue_number_words(canvas, &own);
 }
 
+/* The desk may not know the number, or this kiosk would not hear it called. */
+static bool is_cut_off(const struct app *app)
+{
+    const struct submission *submission = &app->visit.submission;
+    return app->link.state == LINK_OFFLINE ||
+           (app->link.state != LINK_NONE && !submission->answer.hub_answered);
+}
+
+/* A stall at an event has its own people, and without a week the queue's hours are all that is
+ * known. */
+static bool is_unstaffed(const struct app *app)
+{
+    const struct queue *queue = queue_taken(app);
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    return queue != NULL && queue->during[0] == '\0' && station != NULL && station->week != NULL &&
+           written_find_desk(app) == DESK_EMPTY;
+}
+
 static const char *ahead_words(const struct canvas *canvas)
 {
     int32_t ahead = canvas->app->model.ahead;
-    if (ahead >= 0 && canvas->app->link.state == LINK_OFFLINE) {
+    if (ahead >= 0 && is_cut_off(canvas->app)) {
         return NULL; /* other terminals give numbers, too */
+    }
+    if (ahead == 0 && is_unstaffed(canvas->app)) {
+        return NULL;
     }
     return ahead < 0    ? T(canvas, MSG_QUEUE_NOW)
            : ahead == 0 ? T(canvas, MSG_QUEUE_NEXT)
@@ -187,12 +211,16 @@ static void body_number(const struct canvas *canvas, struct column *column)
                                             .side = ahead_words(canvas),
                                             .value = own_number(canvas),
                                             .type = TYPE_CLOCK});
+    if (is_unstaffed(canvas->app)) {
+        written_put_desk(canvas, column);
+    }
     bool has_paper =
         submission->job_state != PRINTER_JOB_FAILED && submission->job_state != PRINTER_JOB_WAITING;
-    column_banner(column,
-                  &(struct banner){has_paper ? TONE_GOOD : TONE_YELLOW, "print",
-                                   T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
-                                   T(canvas, canvas->app->setup.can_speak ? MSG_QUEUE_LISTEN
+    column_banner(
+        column, &(struct banner){has_paper && !is_cut_off(canvas->app) ? TONE_GOOD : TONE_YELLOW,
+                                 "print", T(canvas, has_paper ? MSG_QUEUE_SLIP : MSG_QUEUE_NO_SLIP),
+                                 T(canvas, is_cut_off(canvas->app)        ? MSG_QUEUE_TELL_STAFF
+                                           : canvas->app->setup.can_speak ? MSG_QUEUE_LISTEN
                                                                           : MSG_QUEUE_WATCH)});
 }
 
@@ -237,26 +265,52 @@ static void follow_number(struct app *app, struct effects *effects)
     }
 }
 
+static bool is_among(const struct queue_number *call, const struct queue_number *calls)
+{
+    for (size_t i = 0; i < QUEUE_CALLS_MAX; i++) {
+        if (calls[i].called_at == call->called_at && op_id_equal(&calls[i].op, &call->op)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the earliest call that this kiosk has yet to say, and notes it; NULL if there is none. */
+static const struct queue_number *take_unsaid(struct app *app)
+{
+    struct queue_number said[QUEUE_CALLS_MAX] = {0};
+    const struct queue_number *next = NULL;
+    for (size_t i = QUEUE_CALLS_MAX; i-- > 0;) {
+        const struct queue_number *call = &app->model.called[i];
+        if (call->number == 0 || is_among(call, app->lasting.called) ||
+            !queue_was_taken_here(app->setup.store, &call->op)) {
+            said[i] = *call;
+        } else if (next == NULL) {
+            said[i] = *call;
+            next = call;
+        }
+    }
+    memcpy(app->lasting.called, said, sizeof said);
+    return next;
+}
+
 /* Every kiosk of the station shows a call, and the one that gave out the number also says it. It
  * waits until it is neither reading aloud nor recording. */
 void queue_follow(struct app *app, struct effects *effects)
 {
-    const struct queue_number *called = &app->model.called, *told = &app->lasting.called;
-    bool is_told = told->called_at == called->called_at &&
-                   memcmp(&told->op, &called->op, sizeof told->op) == 0;
-    if (called->number == 0 || is_told || app->is_speaking ||
+    if (app->model.called[0].number == 0 || app->is_speaking ||
         app->visit.note.state == NOTE_LISTENS || app->setup.store == NULL) {
         return;
     }
-    app->lasting.called = *called;
-    if (!queue_was_taken_here(app->setup.store, &called->op)) {
+    const struct queue_number *called = take_unsaid(app);
+    if (called == NULL) {
         return;
     }
     const struct awaited *awaited = awaited_of(app, &called->op);
     enum lang lang = awaited ? awaited->lang : LANG_ZH;
     struct arena arena = {0};
     const char *words =
-        queue_call_words(&(struct canvas){.app = app, .arena = &arena, .lang = lang});
+        queue_say_calls(&(struct canvas){.app = app, .arena = &arena, .lang = lang}, called, 1);
     if (words) {
         speak_passing(app, arena_printf(&arena, "%s\n%s\n", words, words), lang, effects);
     }
@@ -276,15 +330,43 @@ void queue_slip_fill(const struct app *app, struct arena *arena, struct slip_dat
         .station = station ? slip_place_words(arena, canvas.lang, station->name) : NULL,
         .title = queue ? canvas_text(&canvas, queue->name) : T(&canvas, MSG_QUEUE_TAKE),
         .when = {T(&canvas, MSG_QUEUE_YOURS), own_number(&canvas)},
-        .remark = ahead_words(&canvas),
+        .remark = is_cut_off(app) ? T(&canvas, MSG_QUEUE_TELL_STAFF) : ahead_words(&canvas),
         .where = {T(&canvas, MSG_FIELD_WHERE),
                   queue ? slip_place_words(arena, canvas.lang, queue->line) : NULL},
-        .uses = {T(&canvas, MSG_QUEUE_WATCH), T(&canvas, MSG_QUEUE_TODAY)},
+        .uses = {is_cut_off(app) ? NULL : T(&canvas, MSG_QUEUE_WATCH), T(&canvas, MSG_QUEUE_TODAY)},
         .printed_at = slip_printed_at(&canvas),
     };
+    if (is_unstaffed(app)) {
+        struct banner desk = written_tell_desk(&canvas);
+        out->warning =
+            arena_printf(arena, "%s\n%s", desk.title, desk.line != NULL ? desk.line : "");
+    }
 }
 
 /* ---- 叫号 ---- */
+
+/* They come below the queues, so that no button moves when a number is called. */
+static void put_earlier_calls(const struct canvas *canvas, struct column *column)
+{
+    const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    size_t n = 0, all = catalogue->queues_len * QUEUE_CALLS_MAX;
+    struct row *rows = arena_array(canvas->arena, all + 1, sizeof *rows);
+    for (size_t k = 0; k < all; k++) {
+        size_t i = k / QUEUE_CALLS_MAX, nth = k % QUEUE_CALLS_MAX;
+        const struct queue_number *number = &canvas->app->model.queues[i].called[nth];
+        if (nth > 0 && number->number > 0 && is_here(canvas->app, &catalogue->queues[i])) {
+            rows[n++] = (struct row){
+                .tap = {.id = arena_printf(canvas->arena, "again.%s.%d", number->queue,
+                                           (int)number->number),
+                        .action = {ACT_REPRINT, (int64_t)k, NULL}},
+                .icon = "speaker",
+                .title = TF(canvas, MSG_QUEUE_CALL_AGAIN, queue_number_words(canvas, number))};
+        }
+    }
+    if (n > 0) {
+        column_rows(column, rows, n);
+    }
+}
 
 static void body_calling(const struct canvas *canvas, struct column *column)
 {
@@ -292,7 +374,9 @@ static void body_calling(const struct canvas *canvas, struct column *column)
     const struct catalogue *catalogue = app->setup.catalogue;
     struct row *rows = arena_array(canvas->arena, catalogue->queues_len + 1, sizeof *rows);
     size_t n = 0;
-    column_title(column, T(canvas, MSG_QUEUE_CALL), T(canvas, MSG_QUEUE_CALL_HINT));
+    column_title(
+        column, T(canvas, MSG_QUEUE_CALL),
+        T(canvas, app->link.state == LINK_OFFLINE ? MSG_QUEUE_CALL_OFFLINE : MSG_QUEUE_CALL_HINT));
     for (size_t i = 0; i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         const struct queue_state *state = &app->model.queues[i];
@@ -302,14 +386,14 @@ static void body_calling(const struct canvas *canvas, struct column *column)
         rows[n] = (struct row){.icon = queue->icon,
                                .title = canvas_text(canvas, queue->name),
                                .line = state_words(canvas, i)};
-        if (state->called.number > 0) {
+        if (state->called[0].number > 0) {
             rows[n].tap = (struct tap){.id = arena_printf(canvas->arena, "again.%s", queue->id),
-                                       .action = {ACT_REPRINT, (int64_t)i, NULL}};
+                                       .action = {ACT_REPRINT, (int64_t)i * QUEUE_CALLS_MAX, NULL}};
         }
         if (state->next.number > 0) {
             rows[n].button =
                 button_of(canvas, arena_printf(canvas->arena, "next.%s", queue->id),
-                          (struct action){ACT_NEXT, (int64_t)i, NULL},
+                          (struct action){ACT_NEXT, (int64_t)i * QUEUE_CALLS_MAX, NULL},
                           TF(canvas, MSG_QUEUE_CALL_ONE, queue_number_words(canvas, &state->next)));
         }
         n++;
@@ -321,6 +405,7 @@ static void body_calling(const struct canvas *canvas, struct column *column)
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_QUEUE_CLOSED), NULL});
     }
     work_put_news(canvas, column); /* below: the button stays under the finger */
+    put_earlier_calls(canvas, column);
 }
 
 static void view_calling(const struct app *app, struct canvas *canvas)
@@ -335,11 +420,12 @@ static bool act_calling(struct app *app, const struct action *action, struct eff
 {
     struct intent intent = {.kind = OP_QUEUE_CALL, .is_signed = true};
     if ((action->kind != ACT_NEXT && action->kind != ACT_REPRINT) ||
-        (size_t)action->arg >= app->setup.catalogue->queues_len) {
+        (size_t)action->arg / QUEUE_CALLS_MAX >= app->setup.catalogue->queues_len) {
         return false;
     }
-    const struct queue_state *state = &app->model.queues[action->arg];
-    const struct queue_number *number = action->kind == ACT_NEXT ? &state->next : &state->called;
+    const struct queue_state *state = &app->model.queues[action->arg / QUEUE_CALLS_MAX];
+    const struct queue_number *number =
+        action->kind == ACT_NEXT ? &state->next : &state->called[action->arg % QUEUE_CALLS_MAX];
     hex_encode(number->op.bytes, sizeof number->op.bytes, intent.work.op);
     str_copy(intent.work.to, sizeof intent.work.to, action->kind == ACT_NEXT ? QUEUE_TO_NEXT : "");
     str_copy(intent.work.by, sizeof intent.work.by, app->visit.staff.clerk.member.id);

@@ -128,7 +128,7 @@ static int view_head(const struct canvas *canvas, const struct ui *ui, struct bo
                            : T(canvas, MSG_NAV_NO_CLOCK),
                   TYPE_TILE, FACE_REGULAR);
     if (queue_call_words(canvas)) { /* what is largest and seen from afar */
-        clock.utf8 = queue_number_words(canvas, &app->model.called);
+        clock.utf8 = queue_number_words(canvas, app->model.called);
         day.utf8 = queue_call_words(canvas);
     }
     struct ui quiet = widget_dry(ui);
