@@ -271,7 +271,8 @@
     X(WARDEN_PASS, "warden_pass")                                                                  \
     X(EDIT_DISMISS, "edit_dismiss")                                                                \
     X(WARNING_DISMISS, "warning_dismiss")                                                          \
-    X(WARNING_RESTORE, "warning_restore")
+    X(WARNING_RESTORE, "warning_restore")                                                          \
+    X(CONTACT, "contact")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -363,3 +363,10 @@ struct ledger_page ledger_page_take(const json_t *object, struct arena *arena)
         .paper = take_paper(json_object_get(object, "paper"), arena),
         .keeps_typed = row_int(object, "keeps") != 0};
 }
+
+void ledger_deed_find_phone(enum op_kind kind, const char *personal, char out[PHONE_SIZE])
+{
+    json_t *person = kind == OP_CONTACT ? json_loads(personal, 0, NULL) : NULL;
+    (void)phone_dial(row_text(person, "phone"), out);
+    json_decref(person);
+}

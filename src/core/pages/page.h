@@ -14,6 +14,7 @@
 #include "base/status.h"
 #include "core/content/catalogue/text.h"
 #include "core/domain/op.h"
+#include "core/domain/phone.h"
 #include "core/pages/outline.h"
 
 struct json_t;
@@ -32,6 +33,7 @@ enum {
 
 /* Paths that lead out of the ledgers, to the desk's own pages. */
 #define LEDGER_TO_DESK "out/desk"
+#define LEDGER_TO_GUESTS "out/web/guests"
 #define LEDGER_TO_JOT "out/jot"
 #define LEDGER_TO_HAND_OVER "out/hand_over"
 #define LEDGER_TO_CONTENT "out/content/" /* and a page of the content editor, in a browser */
@@ -66,6 +68,9 @@ struct ledger_deed {
     const char *said;         /* one sentence that tells what was done */
     struct ledger_deed *next; /* see ledger_deed_join */
 };
+
+/* Copies the phone number whose contact key the deed's envelope gets, or "". */
+void ledger_deed_find_phone(enum op_kind kind, const char *personal, char out[PHONE_SIZE]);
 
 /* LEDGER_SECRET is for browsers only: a text that is hidden and never shown again. */
 enum ledger_input_kind { LEDGER_NO_INPUT, LEDGER_TEXT, LEDGER_NUMBER, LEDGER_PHONE, LEDGER_SECRET };

@@ -99,6 +99,7 @@ void audit_hear(struct application *a)
     case OP_REMOTE_ASK:
         add_change(a);
         break;
+    case OP_CONTACT:
     case OP_WARNING_DISMISS:
     case OP_WARNING_RESTORE:
         add_look(a);

@@ -22,10 +22,21 @@ int32_t party_count_bits(int64_t bits)
 
 /* ---- names ---- */
 
-/* The names of a booking are one text (draft_join_children). */
+static const char enumeration_comma[] = "\xe3\x80\x81";
+
+void party_append_name(char *names, size_t size, const char *name, size_t len)
+{
+    size_t used = strlen(names);
+    const char *comma = used == 0                               ? ""
+                        : (unsigned char)names[used - 1] < 0x80 ? ", "
+                                                                : enumeration_comma;
+    if (len > 0) {
+        (void)snprintf(names + used, size - used, "%s%.*s", comma, (int)len, name);
+    }
+}
+
 size_t party_split_name(const char *names, const char **next)
 {
-    static const char enumeration_comma[] = "\xe3\x80\x81";
     size_t len = 0;
     while (names[len] != '\0' && !str_starts(names + len, ", ") &&
            !str_starts(names + len, enumeration_comma)) {

@@ -49,6 +49,8 @@ struct json_t;
 void party_take(const struct json_t *object, struct party *out);
 /* Returns the length of the first name in a booking's text of names, and where the next begins. */
 size_t party_split_name(const char *names, const char **next);
+/* Adds a name to such a text, unless `len` is 0. */
+void party_append_name(char *names, size_t size, const char *name, size_t len);
 int32_t party_count_bits(int64_t bits);
 
 /* ---- party_words.c ---- */

@@ -111,14 +111,18 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
     }
 }
 
+/* A text to a number that staff have corrected since did not arrive either. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
     struct arena arena = {0};
     struct query *query = db_query(
         store->db,
         "SELECT t.number, n.happened_at FROM notification n JOIN ticket t ON t.op = n.envelope_op"
-        " WHERE n.topic = ?1 AND n.ref = ?2 AND n.code = ?3 ORDER BY n.id",
-        "sss", NEWS_TOPIC, slip, NOTIFICATION_UNDELIVERED);
+        " WHERE n.topic = ?2 AND n.ref = ?1 AND (n.code = ?3 OR (n.state = 'sent' AND EXISTS"
+        " (SELECT 1 FROM typed_text x JOIN op o ON o.n = x.op JOIN envelope e ON e.op = x.op"
+        "  WHERE x.record IN " SLIP_OPS_SQL " AND o.kind = 'contact' AND o.code = 'accepted'"
+        "  AND e.contact IS NOT NULL AND o.arrived_at > n.state_at))) ORDER BY n.id",
+        "sss", slip, NEWS_TOPIC, NOTIFICATION_UNDELIVERED);
     while (query_next(query)) {
         take_back(store, arena_strdup(&arena, query_text(query, 0)), query_int(query, 1), &arena,
                   now);

@@ -85,6 +85,7 @@ static const struct {
     unsigned needs; /* as above; most ledgers offer themselves only where they are used */
 } ledgers[] = {
     {"check-ins", NAV_ARRIVALS, USES_CHECK_INS},
+    {"contact", NAV_ARRIVALS, 0},
     {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS},
     {"loans", NAV_LENDING, 0},
     {"cards", NAV_LENDING, USES_STOCK}, /* of riders */

@@ -108,6 +108,8 @@ void staff_jot(struct app *app, const char *request);
 void staff_show(struct app *app, const char *ticket, struct effects *effects);
 /* A page of a ledger (core/pages/ledger.h); "": the page of all of them. */
 void staff_turn_to(struct app *app, const char *path, struct effects *effects);
+/* Opens the page on which the ticket's contact details are corrected or added. */
+void staff_edit_contact(struct app *app, const char *ticket, struct effects *effects);
 /* False: the answer is to somebody else's question. */
 bool staff_answered(struct app *app, const struct event *event, struct effects *effects);
 /* Something changed, or a minute has gone by: what is shown is asked for again. */

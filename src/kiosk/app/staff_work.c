@@ -1,9 +1,11 @@
 /* What staff who are signed in ask and do (kiosk/app/staff.h). */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
 #include "core/store/query.h"
+#include "features/contacts/contact.h"
 #include "kiosk/app/screen.h"
 #include "service/staff_api/times.h"
 
@@ -142,6 +144,16 @@ void staff_turn_to(struct app *app, const char *path, struct effects *effects)
         app_go(app, SCREEN_LEDGER, "");
     }
     staff_ask(app, CLERK_ASKED_LEDGER, "", "", effects);
+}
+
+void staff_edit_contact(struct app *app, const char *ticket, struct effects *effects)
+{
+    char path[sizeof CONTACT_PATH + TICKET_SIZE];
+    struct clerk *clerk = clerk_of(app);
+    (void)snprintf(path, sizeof path, CONTACT_PATH "%s", ticket);
+    keys_wipe(&clerk->person, sizeof clerk->person);
+    keys_wipe(clerk->ledger.place.typed, sizeof clerk->ledger.place.typed); /* of another ticket */
+    staff_turn_to(app, path, effects);
 }
 
 bool staff_answered(struct app *app, const struct event *event, struct effects *effects)
@@ -403,6 +415,12 @@ bool staff_submitted(struct app *app, const struct event *event, struct effects 
     }
     if (staff->move.is_whole) {
         follow_deed(app, effects);
+        return true;
+    }
+    if (staff->move.kind == OP_BOOK && app_location(app)->screen == SCREEN_GUESTS &&
+        app_can_send(app, OP_CONTACT) && staff->verdict.code != VERDICT_REFUSED &&
+        contact_is_missing(app->setup.store, event->answer->ticket)) {
+        staff_edit_contact(app, event->answer->ticket, effects);
         return true;
     }
     lookup_refresh(app, effects);

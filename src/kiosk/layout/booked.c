@@ -246,16 +246,6 @@ const char *booked_use(const struct canvas *canvas, const struct series *room, i
 }
 
 /* A room that one party has to itself is not given on (core/domain/booking.h). */
-const char *booked_arrival(const struct canvas *canvas, const struct series *series, instant at)
-{
-    int32_t minutes = series->bookable.capacity > 1 ? series->bookable.no_show_minutes : 0;
-    return !series->bookable.has_check_in ? NULL
-           : minutes == 0                 ? T(canvas, MSG_BOOKED_CHECK_IN)
-           : at == 0 ? TF(canvas, MSG_BOOKED_CHECK_IN_WITHIN, TN(canvas, minutes))
-                     : TF(canvas, MSG_BOOKED_CHECK_IN_BY,
-                          text_clock(canvas->arena, at + (instant)minutes * MINUTE_S));
-}
-
 static instant next_of(const struct canvas *canvas, const char *id, instant sooner)
 {
     const struct app *app = canvas->app;

@@ -26,9 +26,6 @@ struct facts booked_find_facts(const struct canvas *canvas, const struct series 
 /* “8 位，过生日”; NULL: neither was asked. */
 const char *booked_use(const struct canvas *canvas, const struct series *room, int32_t guests,
                        const char *purpose);
-/* By when who has booked must be there, and how they say so; NULL: nobody checks. The day aside
- * with `at` 0. */
-const char *booked_arrival(const struct canvas *canvas, const struct series *series, instant at);
 
 /* When it is next, “明天 8:30”; NULL: not within months. */
 const char *series_next_words(const struct canvas *canvas, const char *series);

@@ -22,6 +22,7 @@
 
 #define LOG_MODULE "step"
 #include "base/log.h"
+#include "features/contacts/contact.h"
 
 struct hub {
     struct store *store;
@@ -261,6 +262,7 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             handle_one(hub, arena, &requests[i], &answers[i]);
         }
         if (status == OK) {
+            contact_catch_up(hub->store, hub->keys);
             /* What these requests made due, places to promote to for one, is done with them. */
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);
         }

@@ -1,7 +1,7 @@
 /* The children's names in a draft (draft.h). */
-#include <stdio.h>
 #include <string.h>
 
+#include "features/booking/party.h"
 #include "service/intent/draft.h"
 
 struct trimmed {
@@ -55,16 +55,9 @@ int draft_find_unnamed_child(const struct draft *draft)
 
 void draft_join_children(const struct draft *draft, char out[DRAFT_CHILDREN_SIZE])
 {
-    static const char enumeration_comma[] = "\xe3\x80\x81";
-    size_t len = 0;
     out[0] = '\0';
     for (size_t i = 0; i < draft_count_children(draft); i++) {
         struct trimmed name = trim(draft->children[i]);
-        bool is_latin = len > 0 && (unsigned char)out[len - 1] < 0x80;
-        const char *comma = len == 0 ? "" : is_latin ? ", " : enumeration_comma;
-        if (name.len > 0) {
-            len += (size_t)snprintf(out + len, DRAFT_CHILDREN_SIZE - len, "%s%.*s", comma,
-                                    (int)name.len, name.text);
-        }
+        party_append_name(out, DRAFT_CHILDREN_SIZE, name.text, name.len);
     }
 }

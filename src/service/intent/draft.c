@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "features/booking/collect.h"
+#include "features/contacts/contact.h"
 #include "features/lending/content.h"
 #include "service/intent/field_limits.h"
 
@@ -352,12 +353,9 @@ bool contact_is_asked(const struct contact_policy *policy)
 bool draft_name_is_complete(const struct draft_contact *contact,
                             const struct contact_policy *policy)
 {
-    /* Whoever is not to be called need not be called anything, either. */
-    if (policy->name == NAME_SURNAME && contact->choice == PHONE_CHOICE_NONE &&
-        contact->way != NOTIFY_NEIGHBOUR) {
-        return true;
-    }
-    return policy->name == NAME_NONE || contact->name[0] != '\0';
+    return contact->name[0] != '\0' ||
+           !contact_needs_name(policy, contact->choice != PHONE_CHOICE_NONE ||
+                                           contact->way == NOTIFY_NEIGHBOUR);
 }
 
 bool draft_cannot_be_texted(const struct draft_contact *contact)

@@ -20,6 +20,7 @@
 #include "core/store/submit.h"
 #include "core/store/typed.h"
 #include "core/store/vault.h"
+#include "features/contacts/contact.h"
 #include "features/riders/rules.h"
 #include "service/intent/body.h"
 #include "service/intent/stricter.h"
@@ -355,6 +356,9 @@ static enum status submit_with_copy(struct op_maker *maker, const struct intent 
         copy_keep(maker->store, maker->env, &answer->op, personal.data, personal.len);
         keys_wipe(personal.data, personal.len);
         buf_fini(&personal);
+    }
+    if (intent->kind == OP_CONTACT && maker->hub_keys != NULL) {
+        contact_catch_up(maker->store, maker->hub_keys);
     }
     if (status != OK) {
         store_rollback(maker->store);

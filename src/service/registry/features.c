@@ -111,6 +111,7 @@
     X(strike)                                                                                      \
     X(data_rights)                                                                                 \
     X(rota)                                                                                        \
+    X(contact)                                                                                     \
     X(correction)                                                                                  \
     X(ticket)                                                                                      \
     X(erasure)                                                                                     \

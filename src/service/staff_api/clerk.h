@@ -71,7 +71,7 @@ struct clerk_guest {
     char state[16];
     instant starts_at, ends_at;
     int32_t seats;
-    bool is_request, is_known, has_room, may_have_scanned;
+    bool is_request, is_known, has_room, may_have_scanned, lacks_contact;
     instant turn_at;
     int32_t guests;
     char purpose_zh[32], purpose_en[32];

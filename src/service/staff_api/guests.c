@@ -18,6 +18,7 @@
 #include "features/booking/collect.h"
 #include "features/booking/guest.h"
 #include "features/booking/party.h"
+#include "features/contacts/contact.h"
 #include "service/staff_api/token.h"
 
 enum { SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
@@ -169,6 +170,9 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
     put_int(out, "has_room", row->has_room);
     if (row->may_have_scanned) {
         put_int(out, "may_have_scanned", 1);
+    }
+    if (guest->is_known && row->box == NULL && contact_is_missing(desk->store, row->ticket)) {
+        put_int(out, "lacks_contact", 1);
     }
     put_int(out, "is_known", guest->is_known);
     put_text(out, "state", row->state);

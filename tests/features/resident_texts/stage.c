@@ -106,7 +106,7 @@ void submit(struct stage *s, enum op_kind kind, const char *body, const struct e
     struct apply_context context = {.arrived_at = ++s->world.clock.wall,
                                     .by_staff = !op_is_of_kiosks(s->store, kind),
                                     .proof = PROOF_GENUINE};
-    bool is_at_kiosk = envelope != NULL || kind == OP_RETURN;
+    bool is_at_kiosk = (envelope != NULL && kind != OP_CONTACT) || kind == OP_RETURN;
     struct store *store = is_at_kiosk ? s->world.kiosks[0].store : s->store;
     if (is_at_kiosk) {
         world_settle(&s->world);

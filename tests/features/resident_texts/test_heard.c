@@ -1,4 +1,6 @@
 /* The list of people to tell compares with what each person was last told. */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/migrations/migrations.h"
 #include "core/store/internal.h"
@@ -60,6 +62,23 @@ static void test_a_move_is_taken_back(struct stage *s)
     set_session(s, OP_SESSION_ON, YOGA);
     act(s, OP_TELL, ticket, UNREACHED);
     CHECK(!the_one(s).is_called_off);
+}
+
+static void test_a_text_to_a_mistyped_number_tells_nobody(struct stage *s)
+{
+    (void)book(s, YOGA, MOBILE, "");
+    plan(s, "15:00", "大厅", "");
+    CHECK(strstr(send_now(s), MOBILE) != NULL);
+    CHECK_INT(to_phone(s), 0);
+    s->world.clock.wall++;
+    s->tickets--; /* The next op is about the same ticket. */
+    (void)visit(s, OP_CONTACT, "\"by\":\"li\"", "13900000002", "");
+    world_hub_time(&s->world);
+    CHECK_INT(the_one(s).starts_at, at(3, 15));
+    set_session(s, OP_SESSION_OFF, YOGA);
+    const char *sent = send_now(s);
+    CHECK(strstr(sent, "13900000002") != NULL && strstr(sent, MOBILE) == NULL);
+    CHECK_INT(to_phone(s), 0);
 }
 
 static void test_a_call_from_an_old_page(struct stage *s)
@@ -209,6 +228,7 @@ int main(void)
                  {test_a_place_after_a_move, 0},
                  {test_the_session_passes, 0},
                  {test_another_place, TEXTS},
+                 {test_a_text_to_a_mistyped_number_tells_nobody, TEXTS},
                  {test_an_undelivered_text_tells_nobody, TEXTS},
                  {test_the_place_changes_while_it_is_off, 0},
                  {test_a_kiosk_that_shows_the_usual_place, 0},

@@ -23,7 +23,7 @@ class HallTest(PageTest):
         with open(path, encoding="utf-8") as file:
             series = file.read().replace("phone: none", "phone: required")
         with open(path, "w", encoding="utf-8") as file:
-            file.write(series + ALL_DAY)
+            file.write(series.replace("capacity: 2", "capacity: 3") + ALL_DAY)
         house = os.path.join(content, "demo", "house.yaml")
         with open(house, encoding="utf-8") as file:
             menus = file.read().replace("target: queue, ref: counter", "target: queue, ref: always")
@@ -64,7 +64,21 @@ class HallTest(PageTest):
         browser.click("[value=collect] ~ button")
         wait_until(lambda: self.hub.rows("SELECT 1 FROM ticket_event WHERE kind = 'collect'"),
                    "the child to be signed out")
+        self.a_child_walks_in(browser)
         self.an_alarm_appears_and_the_login_ends(browser)
+
+    def a_child_walks_in(self, browser):
+        browser.go("/guests")
+        browser.follow("[name=session][value^='small.'] ~ button")
+        self.check_page(browser, "walk-in")
+        browser.go("/guests")
+        self.show(browser, "walk-in-later")
+        browser.follow("a[href*='/ledger/contact/']")
+        for name, value in (("child_1", "周小满"), ("phone", "13900004321"), ("name", "周敏")):
+            browser.click("[name='f.%s']" % name)
+            browser.type(value)
+        browser.follow("button.primary[value='contact.save']")
+        self.assertRegex(browser.text(), "周敏 · 尾号 4321[^周]+周小满")
 
     def one_child_comes(self, browser):
         ticket, session = self.hub.rows("SELECT ticket, session FROM booking")[0].values()

@@ -17,6 +17,7 @@
 #include "core/store/fleet.h"
 #include "core/store/revision.h"
 #include "features/booking/advice.h"
+#include "features/contacts/contact.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/screens.h"
 #include "lib/sqlite/db.h"
@@ -336,6 +337,9 @@ static void submit(struct world *world, const struct intent *intent)
     /* What it made due is done with it: whoever has booked follows a session that is called off. */
     instant next_at;
     if (world->store != NULL) {
+        if (intent->kind == OP_CONTACT && world->maker.hub_keys == NULL) {
+            contact_catch_up(world->store, &world->hub_keys);
+        }
         must(store_run_due(world->store, world->now, &next_at), "doing what is due");
     }
     order(world, &answer, slip);

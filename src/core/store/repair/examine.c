@@ -87,6 +87,19 @@ static bool are_chains_whole(struct store *store, char *reason)
     return is_whole;
 }
 
+/* The hub rewrites the envelopes of a slip whose contact details staff correct. A database without
+ * such an op may be too old for the second statement. */
+static bool was_corrected(struct store *store, int64_t op)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM op WHERE kind = 'contact' LIMIT 1", "") != 0 &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM op o JOIN ticket t ON t.number = o.ticket"
+                  " JOIN ticket s ON s.number = t.lead OR (s.lead = t.lead AND s.lead <> s.number)"
+                  " JOIN typed_text x ON x.record = s.op JOIN op c ON c.n = x.op"
+                  " WHERE o.n = ?1 AND c.kind = 'contact' LIMIT 1",
+                  "i", op) != 0;
+}
+
 /* An envelope is skipped if it may differ from its hash for a good reason: a kiosk erases contact
  * keys, the hub may replace the keys that it made, and a large box may have arrived only in part.
  */
@@ -109,7 +122,8 @@ static bool are_envelopes_whole(struct store *store, char *reason)
         envelope.box = query_blob(query, 3, &envelope.box_len);
         copy_bytes(query, 4, envelope.contact, sizeof envelope.contact);
         envelope_hash(store->env, &envelope, expected);
-        if (memcmp(expected, stored, sizeof expected) != 0) {
+        if (memcmp(expected, stored, sizeof expected) != 0 &&
+            !was_corrected(store, query_int(query, 0))) {
             (void)snprintf(reason, DAMAGE_REASON_SIZE,
                            "the envelope of op %lld does not match its hash",
                            (long long)query_int(query, 0));

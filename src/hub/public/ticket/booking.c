@@ -1,5 +1,6 @@
 /* The cards of a booking on its page: its time and place, and the dates of its slip. */
 #include "base/str.h"
+#include "hub/form/told.h"
 #include "hub/public/ticket/parts.h"
 
 /* The hours that the booking had at first if it has another length now; otherwise NULL. */
@@ -63,12 +64,8 @@ void ticket_put_booking(struct ticket_work *work)
                                                              html_say(html, MSG_PHONES_BOOKING))});
     html_write(html, "<div class=\"body stack close\"><dl class=\"facts\">");
     put_times(html, view);
-    if (series != NULL && !series->is_confidential && !str_equal(view->state, "called_off")) {
-        html_fact(
-            html, html_say(html, MSG_PHONES_WHERE),
-            text_in(catalogue_session_where(store_catalogue(html->store), series, view->session),
-                    html->lang));
-        html_fact(html, html_say(html, MSG_PHONES_BRING), text_in(series->facts.bring, html->lang));
+    if (series != NULL && !str_equal(view->state, "called_off")) {
+        (void)told_put_facts(html, view);
     }
     html_fact(html, html_say(html, MSG_PAGE_SEATS),
               text_fmt(html->arena, html->lang, MSG_PAGE_SEATS_N, seats));

@@ -10,6 +10,7 @@
 #include "features/emergency/life.h"
 #include "features/requests/photos.h"
 #include "features/wall/content.h"
+#include "hub/form/told.h"
 #include "hub/public/ticket/parts.h"
 
 /* ---- progress ---- */
@@ -229,6 +230,9 @@ static void put_facts(struct html *html, const struct public_ticket *ticket)
                   door_word_in(html->arena, html->lang, view->door_word));
     }
     put_due(html, ticket);
+    const char *warning = ticket->kind != NULL && public_ticket_is_open(ticket, html->now)
+                              ? told_put_facts(html, view)
+                              : "";
     if (has_code && view->rating >= 1 && view->rating <= TICKET_RATINGS) {
         html_fact(html, html_say(html, MSG_PHONES_YOUR_RATING),
                   text_get(html->lang, (enum msg)(MSG_RATING_1 + view->rating - 1)));
@@ -237,10 +241,12 @@ static void put_facts(struct html *html, const struct public_ticket *ticket)
     if (has_word) {
         html_notice(html, "warn", html_say(html, MSG_TICKET_DOOR_WORD_HINT));
     }
+    const char *danger = html_say(html, MSG_DANGER_WARNING);
+    html_notice(html, "bad", str_equal(warning, danger) ? NULL : warning);
     struct alarm *alarms = NULL;
     if (has_code && life_list(html->store, ticket->number, html->arena, &alarms) > 0 &&
         alarms[0].closed_at == 0 && !alarms[0].is_discreet) {
-        html_notice(html, "bad", html_say(html, MSG_DANGER_WARNING));
+        html_notice(html, "bad", danger);
     }
     if (ticket->phone_to_call != NULL && ticket->station != NULL &&
         staffing_find_phone(store_catalogue(html->store), ticket->station, html->now)

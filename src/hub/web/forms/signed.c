@@ -12,6 +12,7 @@
 #include "core/store/submit.h"
 #include "core/store/typed.h"
 #include "features/booking/party.h"
+#include "features/contacts/contact.h"
 #include "features/duplicates/merged.h"
 #include "features/requests/words.h"
 #include "hub/form/form.h"
@@ -190,6 +191,11 @@ bool signed_there(struct turn *turn)
                        &job->op, job->ticket);
         there_put_body(job->ticket, session, row_int(one, "starts_at"), (int32_t)seats,
                        turn->member.id, &job->said);
+        if (contact_is_required(turn->store, session)) {
+            (void)snprintf(job->link, sizeof job->link, COUNTER_LEDGER "/" CONTACT_PATH "%s",
+                           job->ticket);
+            (void)str_copy(job->onward, sizeof job->onward, "/guests");
+        }
     }
     json_decref(answer);
     return job->said.len > 0;

@@ -8,6 +8,7 @@
 #include "core/domain/number.h"
 #include "core/store/body.h"
 #include "features/booking/party.h"
+#include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -105,6 +106,13 @@ void guest_put_end(struct html *html, const json_t *guest, bool may_correct)
                             row_int(guest, "ends_at"));
     struct verdict verdict = booking_judge_check_in(&facts, html->now);
     bool has_children = row_int(guest, "is_collected") != 0 && facts.state == BOOKING_CHECKED_IN;
+    if (row_int(guest, "lacks_contact") != 0) {
+        html_button(html, (struct web_button){
+                              html_say(html, MSG_DETAILS_ADD), .classes = "primary little",
+                              .href = html_address(
+                                  html->arena, COUNTER_ROOT COUNTER_LEDGER "/" CONTACT_PATH "%s",
+                                  row_text(guest, "ticket"))});
+    }
     if (has_children) {
         put_party(html, guest, may_correct);
     }

@@ -13,6 +13,7 @@
 #include "core/staff/standing.h"
 #include "core/store/body.h"
 #include "core/store/query.h"
+#include "hub/form/told.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
@@ -54,18 +55,11 @@ static void put_when(struct html *html, const json_t *guest, const json_t *matte
         if (row_int(guest, "turn_at") != 0) {
             put_line(html, MSG_BOOKED_TURN, text_clock(html->arena, row_int(guest, "turn_at")));
         }
-        put_line(html, MSG_PAGE_SEATS, html_say(html, MSG_PAGE_SEATS_N, row_int(guest, "seats")));
+        put_line(html, MSG_PAGE_SEATS,
+                 html_say(html, MSG_PAGE_SEATS_N,
+                          row_int(guest, row_int(guest, "guests") > 0 ? "guests" : "seats")));
     } else if (due_at != 0) {
         put_line(html, MSG_PAGE_DUE, html_say(html, MSG_PAGE_DUE_BY, say_in_full(html, due_at)));
-    }
-}
-
-static void put_station(struct html *html, const char *number)
-{
-    struct public_ticket ticket;
-    public_ticket_find(html->store, html->arena, number, "", html->now, &ticket);
-    if (ticket.station != NULL) {
-        html_write(html, "<p>%s</p>\n", ticket.station->name);
     }
 }
 
@@ -111,10 +105,20 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
     number_show(ticket, shown);
     token_qr_text(html->store, ticket, row_text(slip, "token"), qr);
     html_write(html, "<div class=\"card slip\">");
-    put_station(html, ticket);
+    struct public_ticket found;
+    public_ticket_find(html->store, html->arena, ticket, "", html->now, &found);
+    if (found.station != NULL) {
+        html_write(html, "<p>%s</p>\n", found.station->name);
+    }
     html_write(html, "<h2>%s</h2>\n", matter_title(guest, html->lang));
     put_standing(html, ticket, qr);
-    html_write(html, "<dl>");
+    size_t mark = html_mark(html);
+    const char *warning = told_put_facts(html, &found.view);
+    if (found.station != NULL) {
+        html_fact(html, html_say(html, MSG_SLIP_PHONE), found.station->phone);
+    }
+    struct markup facts = html_cut(html, mark);
+    html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
     put_when(html, guest, matter);
     put_line(html, MSG_PAGE_NUMBER, shown);
     bool is_request = row_int(guest, "is_request") != 0;
@@ -123,8 +127,9 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
         use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
     }
     use = is_request && read_status(html, guest).is_unrated ? MSG_WORDING_FOOTER : use;
-    html_write(html, "</dl>\n%s<p class=\"use\">%s</p></div>\n",
-               markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)), html_say(html, use));
+    html_write(html, "</dl>\n%s<dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
+               markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)), facts,
+               html_say(html, use));
 }
 
 /* ---- what else can be done for them ---- */
@@ -165,6 +170,9 @@ static void put_side(struct html *html, const struct member *member, const json_
                    row_text(guest, "ticket"), html_say(html, MSG_COUNTER_SLIP_MATTER));
     } else {
         guest_put_end(html, guest, true);
+    }
+    if (row_text(guest, "phone_end")[0] != '\0') {
+        html_write(html, "%s", markup_correct_phone(html, row_text(guest, "ticket")));
     }
     if (admin_may(member, member->station)) {
         html_write(html, "<a href=\"" COUNTER_ROOT ADMIN_ROOT "/log?about=%s\">%s</a>",

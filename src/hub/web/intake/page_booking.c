@@ -1,9 +1,9 @@
 /* The pages on which staff book a session for a caller. */
 #include "base/str.h"
-#include "core/content/catalogue/timetable.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
 #include "core/store/query.h"
+#include "hub/form/told.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
 #include "hub/web/intake/intake.h"
@@ -143,15 +143,7 @@ enum counter_next intake_show_booked(struct turn *turn)
               view.rank > 0 ? text_number(turn->arena, view.rank) : NULL);
     html_fact(html, html_say(html, MSG_SESSION_PARTY_SHORT),
               text_number(turn->arena, view.guests > 0 ? view.guests : view.seats));
-    if (series != NULL && !series->is_confidential) {
-        html_fact(
-            html, html_say(html, MSG_INTAKE_WHERE),
-            text_in(catalogue_session_where(intake.catalogue, series, view.session), turn->lang));
-        html_fact(html, html_say(html, MSG_INTAKE_COST),
-                  text_in(timetable_series_of(intake.catalogue, series, view.session)->facts.cost,
-                          turn->lang));
-        html_fact(html, html_say(html, MSG_INTAKE_BRING), text_in(series->facts.bring, turn->lang));
-    }
+    (void)told_put_facts(html, &view);
     html_fact(html, html_say(html, MSG_INTAKE_NUMBER), number);
     html_write(html, "</dl><p class=\"small\">%s</p></div><footer>",
                html_say(html, MSG_INTAKE_READ_OUT));

@@ -119,9 +119,11 @@ struct markup lending_describe_borrower(struct lending_place *place, const struc
         access_add_shown(&place->shown, loan->ticket);
     }
     struct markup words =
-        html_format(html, "%s <small>%s</small>", name,
+        html_format(html, "%s <small>%s %s</small>", name,
                     len > TAIL ? html_say(html, MSG_LOAN_DESK_TAIL, phone + len - TAIL)
-                               : html_say(html, MSG_LOAN_DESK_NO_PHONE));
+                               : html_say(html, MSG_LOAN_DESK_NO_PHONE),
+                    len > TAIL && loan->returned_at == 0 ? markup_correct_phone(html, loan->ticket)
+                                                         : MARKUP(""));
     json_decref(person);
     return words;
 }

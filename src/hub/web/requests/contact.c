@@ -64,6 +64,10 @@ static void put_person(const struct request_view *view, const json_t *person)
                          row_text(person, "home")));
     put_places(view);
     put_phone(view, row_text(person, "phone"));
+    if (row_text(person, "phone")[0] != '\0') {
+        html_write(html, "<p class=\"small\">%s</p>",
+                   markup_correct_phone(html, view->summary.ticket));
+    }
 }
 
 static void begin_opening(const struct request_view *view, const char *classes)

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/pages/page.h"
+#include "features/contacts/contact.h"
 #include "features/residents/pages.h"
 #include "features/rota/pages.h"
 
@@ -85,4 +86,11 @@ void html_badge_fields(struct html *html)
 void html_begin_head(struct html *html, const char *title)
 {
     html_write(html, "<div class=\"head\"><h1>%s</h1>", title);
+}
+
+struct markup markup_correct_phone(struct html *html, const char *ticket)
+{
+    return html_format(html,
+                       "<a href=\"" COUNTER_ROOT COUNTER_LEDGER "/" CONTACT_PATH "%s\">%s</a>",
+                       ticket, html_say(html, MSG_DETAILS_CORRECT));
 }

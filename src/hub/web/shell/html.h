@@ -36,6 +36,8 @@ static inline enum msg open_why(int why)
 
 /* The address of a ledger's path. */
 const char *ledger_link(struct arena *arena, const char *path);
+/* A link to the page on which the ticket's phone number is corrected. */
+struct markup markup_correct_phone(struct html *html, const char *ticket);
 /* One of the reasons or results to choose from; 0 is one's own, in the field `note`. */
 void html_choice(struct html *html, int value, bool is_chosen, enum msg label);
 /* The beginning of a form that changes something, or that says what no address should keep; path is

@@ -8,6 +8,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/promise_text.h"
+#include "service/public/instructions.h"
 
 /* Everything once more before it is sent; each line can be changed. Only here is anything sent. */
 
@@ -281,8 +282,9 @@ static void put_after(const struct canvas *canvas, struct column *column,
         }
     } else {
         const struct series *series = app->model.has_session ? app->model.session.series : NULL;
-        const char *arrival =
-            series && mark_of(app) == SESSION_OPEN ? booked_arrival(canvas, series, 0) : NULL;
+        const char *arrival = series && mark_of(app) == SESSION_OPEN
+                                  ? instructions_say_arrival(canvas->arena, canvas->lang, series, 0)
+                                  : NULL;
         if (series && series->bookable.turn_s > 0) {
             lines[n++] = T(canvas, MSG_SESSION_TURN);
         }

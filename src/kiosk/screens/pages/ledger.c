@@ -203,6 +203,11 @@ static void go(struct app *app, const char *path, struct effects *effects)
         app->visit.staff.words = 0;
         app_go(app, SCREEN_HAND_OVER, "");
         staff_follow(app, effects);
+    } else if (str_equal(path, LEDGER_TO_GUESTS)) {
+        staff_home(app, effects);
+        app->visit.staff.looked_for[0] = '\0';
+        app_go(app, SCREEN_GUESTS, "");
+        staff_follow(app, effects);
     } else if (str_starts(path, "out/")) {
         staff_home(app, effects);
     } else {
@@ -223,6 +228,7 @@ static void send(struct app *app, const struct ledger_deed *deed, struct effects
     bool fits = str_copy(intent->whole.body, sizeof intent->whole.body, deed->body) &&
                 str_copy(intent->person.json, sizeof intent->person.json,
                          deed->personal != NULL ? deed->personal : "");
+    ledger_deed_find_phone(deed->kind, intent->person.json, intent->person.phone);
     if (fits && app_can_send(app, deed->kind)) {
         staff_submit(app, intent, effects);
     } else {

@@ -8,6 +8,7 @@
 #include "core/domain/booking.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "features/contacts/contact.h"
 #include "features/corrections/correction.h"
 #include "kiosk/layout/who_came.h"
 
@@ -130,6 +131,27 @@ static struct row print_row(const struct canvas *canvas)
                         .end = ROW_CHEVRON};
 }
 
+/* Makes the row lead to the ticket's contact details, if the hub can change them. */
+static bool lead_to_contact(const struct app *app, struct row *row)
+{
+    if (!app_can_send(app, OP_CONTACT)) {
+        return false;
+    }
+    row->tap.id = "guest.contact";
+    row->tap.action.kind = ACT_NAME;
+    row->end = ROW_CHEVRON;
+    return true;
+}
+
+/* Offline, the kiosk knows this only of its own walk-ins. */
+static bool lacks_contact(const struct app *app, const struct clerk_guest *guest)
+{
+    const char *ticket = app->visit.lookup.ticket.number;
+    return guest->is_known && str_equal(guest->ticket, ticket)
+               ? guest->lacks_contact
+               : contact_is_missing(app->setup.store, ticket);
+}
+
 /* They are signed in, and nobody has signed them out. */
 static bool may_collect(const struct app *app)
 {
@@ -165,7 +187,8 @@ static void put_collectors(const struct canvas *canvas, struct column *column)
             .icon = "user",
             .title = i > 0 ? clerk->named[i - 1].name
                            : T(canvas, is_known ? MSG_NAMED_BOOKER : MSG_NAMED_BEARER),
-            .line = i > 0      ? NULL
+            .line = i > 0                                    ? NULL
+                    : is_known && clerk->guest.lacks_contact ? T(canvas, MSG_DETAILS_MISSING)
                     : is_known ? TF(canvas, MSG_STAFF_PHONE_END, clerk->guest.phone_end)
                                : T(canvas, MSG_NAMED_UNKNOWN),
             .button = &buttons[i]};
@@ -192,7 +215,7 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
     const struct lookup *lookup = &canvas->app->visit.lookup;
     struct clerk_guest guest = guest_shown(canvas->app);
-    struct row *rows = arena_array(canvas->arena, 3, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, 4, sizeof *rows);
     size_t n = 0;
     if (!clerk_is_in(clerk)) {
         return;
@@ -209,7 +232,14 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         if (why) {
             rows[n].tag = (struct tag){.label = why, .icon = "clock", .tone = TONE_GREY};
         }
+        if (guest.phone_end[0] != '\0') {
+            (void)lead_to_contact(canvas->app, &rows[n]);
+        }
         n++;
+    }
+    if (lacks_contact(canvas->app, &guest)) {
+        rows[n] = (struct row){.icon = "phone", .title = T(canvas, MSG_DETAILS_ADD)};
+        n += lead_to_contact(canvas->app, &rows[n]);
     }
     if (has_slip) {
         rows[n++] = print_row(canvas);
@@ -271,6 +301,9 @@ bool work_ticket_act(struct app *app, const struct action *action, struct effect
         return true;
     case ACT_COLLECT:
         collect(app, action->arg, effects);
+        return true;
+    case ACT_NAME:
+        staff_edit_contact(app, app->visit.lookup.ticket.number, effects);
         return true;
     case ACT_LEDGER: {
         char path[sizeof CORRECTION_CHECK_IN_PATH + TICKET_SIZE];

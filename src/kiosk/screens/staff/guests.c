@@ -39,6 +39,7 @@ static const char *say_more(const struct canvas *canvas, const struct clerk_gues
 {
     const char *children = work_say_children(canvas, guest);
     return guest->may_have_scanned ? T(canvas, MSG_ARRIVE_UNSURE)
+           : guest->lacks_contact  ? T(canvas, MSG_DETAILS_MISSING)
            : guest->has_room && str_equal(guest->state, booking_state_word(BOOKING_WAITING))
                ? T(canvas, MSG_BOOKING_STATE_WAITING)
            : children != NULL

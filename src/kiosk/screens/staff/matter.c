@@ -220,7 +220,7 @@ static void put_others(const struct canvas *canvas, struct column *column)
                {OP_TRANSFER, "swap"},
                {OP_REFUSE, "close"}};
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    struct row *rows = arena_array(canvas->arena, sizeof all / sizeof all[0] + 1, sizeof *rows);
+    struct row *rows = arena_array(canvas->arena, sizeof all / sizeof all[0] + 2, sizeof *rows);
     size_t n = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         /* Where somebody is to ask how it went, it has its button. */
@@ -237,6 +237,13 @@ static void put_others(const struct canvas *canvas, struct column *column)
         rows[n++] = (struct row){.tap = {.id = "matter.helper", .action = {.kind = ACT_LEDGER}},
                                  .icon = "puzzle",
                                  .title = T(canvas, MSG_MATCHING_FIND),
+                                 .end = ROW_CHEVRON};
+    }
+    if (clerk->person.is_open && clerk->person.phone[0] != '\0' &&
+        app_can_send(canvas->app, OP_CONTACT)) {
+        rows[n++] = (struct row){.tap = {.id = "matter.contact", .action = {.kind = ACT_NAME}},
+                                 .icon = "phone",
+                                 .title = T(canvas, MSG_DETAILS_CORRECT),
                                  .end = ROW_CHEVRON};
     }
     if (n > 0) {
@@ -494,6 +501,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     switch ((enum action_kind)action->kind) {
     case ACT_OPEN:
         staff_open(app, staff->clerk.one.ticket, why_words(LANG_ZH, action->arg), effects);
+        return true;
+    case ACT_NAME:
+        staff_edit_contact(app, staff->clerk.one.ticket, effects);
         return true;
     case ACT_LEDGER: {
         char path[LEDGER_PATH_SIZE];

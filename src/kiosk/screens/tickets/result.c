@@ -479,6 +479,46 @@ static void put_parts(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* A visitor who gets no slip reads its instructions here. */
+static void put_unprinted(const struct canvas *canvas, struct column *column)
+{
+    const struct submission *submission = &canvas->app->visit.submission;
+    const struct verdict *verdict = &submission->answer.verdict;
+    bool is_unprinted =
+        submission->job_state == PRINTER_JOB_WAITING || submission->job_state == PRINTER_JOB_FAILED;
+    struct slip_data slip;
+    if (!is_unprinted || !submission_slip(canvas->app, canvas->arena, &slip)) {
+        return;
+    }
+    bool has_place = submission->intent.kind == OP_BOOK && verdict->code == VERDICT_ACCEPTED;
+    const struct slip_field all[] = {
+        slip.where,
+        slip.bring,
+        slip.cost,
+        {T(canvas, MSG_SLIP_ARRIVAL), has_place ? slip.remark : NULL},
+        {T(canvas, MSG_SLIP_COLLECTING), has_place && !verdict->has_no_turn ? slip.uses[1] : NULL}};
+    const char *words = NULL;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if (all[i].text != NULL && all[i].text[0] != '\0') {
+            const char *one = TF(canvas, MSG_REQUESTS_PAIR, all[i].label, all[i].text);
+            words = words != NULL ? arena_printf(canvas->arena, "%s\n%s", words, one) : one;
+        }
+    }
+    if (words == NULL) {
+        return;
+    }
+    struct text_block block = {
+        .utf8 = words, .type = TYPE_BODY, .role = ROLE_TEXT, .back = canvas->app->style.bg};
+    struct column trial = column_trial(column);
+    column_space(&trial);
+    column_text(&trial, &block);
+    /* She has read them before she sent the form. They may tighten the page, but add no other. */
+    if (column->air == AIR_WIDE || column_page(&trial) == column_page(column)) {
+        column_space(column);
+        column_text(column, &block);
+    }
+}
+
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct submission *submission = &canvas->app->visit.submission;
@@ -496,9 +536,11 @@ static void body(const struct canvas *canvas, struct column *column)
         put_waiting(canvas, column);
         put_when(canvas, column);
         put_offline(canvas, column);
+        put_unprinted(canvas, column);
         put_trouble(canvas, column);
     } else {
         put_parts(canvas, column);
+        put_unprinted(canvas, column);
     }
 }
 

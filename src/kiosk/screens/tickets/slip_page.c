@@ -18,11 +18,22 @@
 #include "kiosk/screens/tickets/ticket_asked.h"
 #include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_wording.h"
+#include "service/public/instructions.h"
 #include "service/public/switch.h"
 
 static const char *words(enum lang lang, struct text text)
 {
     return text_in(text, lang);
+}
+
+static void fill_instructions(struct arena *arena, enum lang lang, struct instructions told,
+                              struct slip_data *out)
+{
+    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
+                                     slip_place_words(arena, lang, told.where)};
+    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, told.who)};
+    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, told.bring)};
+    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, told.cost)};
 }
 
 static const struct date_answer *first_date(const struct intent_answer *answer)
@@ -75,8 +86,9 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     if (series == NULL) {
         return;
     }
-    out->remark = booked_arrival(
-        canvas, series, submission->turn_at != 0 ? submission->turn_at : submission->starts_at);
+    out->remark = instructions_say_arrival(canvas->arena, canvas->lang, series,
+                                           submission->turn_at != 0 ? submission->turn_at
+                                                                    : submission->starts_at);
     out->asked[n] = (struct slip_field){
         T(canvas, MSG_HOURS_USE),
         booked_use(canvas, series, intent->book.extras.guests, intent->book.extras.purpose)};
@@ -84,22 +96,14 @@ static void fill_booking(const struct canvas *canvas, const struct intent *inten
     out->uses[1] = series->is_collected ? T(canvas, MSG_SLIP_COLLECTED)
                    : has_no_turn        ? T(canvas, MSG_BOOKED_NO_TURN)
                                         : NULL;
-    /* Where it is and who comes would tell what it is. */
-    if (series->is_confidential) {
-        return;
+    struct instructions told =
+        instructions_for_booking(canvas->app->setup.catalogue, series, intent->book.session);
+    if (submission->answer.dates_n > 0 && !series->is_confidential) {
+        struct facts first = booked_find_facts(canvas, series, first_date(&submission->answer));
+        told =
+            (struct instructions){.where = first.where, .bring = first.bring, .cost = first.cost};
     }
-    struct facts facts = series->facts;
-    enum lang lang = canvas->lang;
-    if (submission->answer.dates_n > 0) {
-        facts = booked_find_facts(canvas, series, first_date(&submission->answer));
-    } else {
-        facts.where =
-            catalogue_session_where(canvas->app->setup.catalogue, series, intent->book.session);
-    }
-    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
-                                     slip_place_words(canvas->arena, lang, facts.where)};
-    out->bring = (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, facts.bring)};
-    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, facts.cost)};
+    fill_instructions(canvas->arena, canvas->lang, told, out);
 }
 
 /* What was ordered, as the visitor read it, as far as everybody may read it. */
@@ -152,12 +156,7 @@ static void fill_request(const struct app *app, const struct intent *intent,
     if (submission_warning(app, &warning) && warning.field->class == FIELD_CLASS_OPEN) {
         out->warning = words(lang, warning.option->warning);
     }
-    out->where = (struct slip_field){text_get(lang, MSG_FIELD_WHERE),
-                                     slip_place_words(arena, lang, kind->facts.where)};
-    out->who = (struct slip_field){text_get(lang, MSG_SLIP_BY), words(lang, kind->facts.who)};
-    out->bring =
-        (struct slip_field){text_get(lang, MSG_SLIP_BRING), words(lang, kind->facts.bring)};
-    out->cost = (struct slip_field){text_get(lang, MSG_SLIP_COST), words(lang, kind->facts.cost)};
+    fill_instructions(arena, lang, instructions_for_request(app->setup.catalogue, kind), out);
 }
 
 /* The slip of a place off the waiting list that is printed anew before they have said that they

@@ -1,0 +1,237 @@
+#include "features/contacts/contact.h"
+
+#include <stdlib.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/staff/envelope.h"
+#include "core/staff/member.h"
+#include "core/staff/right.h"
+#include "core/store/erasure.h"
+#include "core/store/internal.h"
+#include "core/store/search_block.h"
+#include "core/store/typed.h"
+
+/* The row of the first correction that has yet to be written into its ticket, or 0. */
+#define META_DUE "contacts_due_from"
+
+/* A hub that is restored from a backup needs the op's own envelope again. */
+enum { KEPT_FOR_RESTORE_S = 31 * DAY_S };
+
+bool contact_needs_name(const struct contact_policy *policy, bool is_reachable)
+{
+    return policy->name == NAME_FULL || (policy->name == NAME_SURNAME && is_reachable);
+}
+
+bool contact_is_required(struct store *store, const char *session)
+{
+    struct session_plan plan;
+    return catalogue_find_session(store_catalogue(store), session, &plan) &&
+           (plan.series->contact.phone == PHONE_REQUIRED ||
+            contact_needs_name(&plan.series->contact, false));
+}
+
+bool contact_is_missing(struct store *store, const char *ticket)
+{
+    char session[CONTENT_ID_SIZE];
+    struct query *query = db_query(store->db,
+                                   "SELECT b.session FROM booking b WHERE b.ticket = ?1"
+                                   " AND b.state IN('checked_in', 'provisional')"
+                                   " AND NOT EXISTS (SELECT 1 FROM envelope e WHERE e.op = b.op)",
+                                   "s", ticket);
+    bool is_bare = query_next(query) && str_copy(session, sizeof session, query_text(query, 0));
+    query_end(query);
+    return is_bare && contact_is_required(store, session);
+}
+
+bool contact_may_correct(struct store *store, const struct member *member, const char *ticket)
+{
+    struct right_matter matter;
+    if (member_matter(store, member, ticket, &matter)) {
+        return member_may(member->role, matter.is_booking ? RIGHT_OPEN_BOOKING : RIGHT_OPEN_REQUEST,
+                          &matter);
+    }
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM loan WHERE ticket = ?1 AND (?2 = '' OR station = ?2)", "ss",
+                  ticket, member->station) != 0 &&
+           member_may(member->role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true});
+}
+
+/* ---- the op ---- */
+
+static enum reason find_objection(struct application *a)
+{
+    struct member member;
+    if (a->context->member != NULL &&
+        !(right_signer(a, &member) && contact_may_correct(a->store, &member, a->body.ticket))) {
+        return REASON_NO_RIGHT;
+    }
+    if (a->envelope == NULL) {
+        return REASON_BAD_BODY;
+    }
+    /* Erased details stay erased, and an anonymous request stays anonymous. */
+    return db_int(a->store->db, 0,
+                  "SELECT 1 FROM ticket t LEFT JOIN envelope e ON e.op = t.op"
+                  " LEFT JOIN booking b ON b.op = t.op WHERE t.number = ?1"
+                  " AND (e.box IS NOT NULL OR (e.op IS NULL AND b.op IS NOT NULL))",
+                  "s", a->body.ticket) != 0
+               ? REASON_NONE
+               : REASON_NOT_ALLOWED_NOW;
+}
+
+static void decide(struct application *a)
+{
+    verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a) : REASON_NONE);
+}
+
+static void apply(struct application *a)
+{
+    int64_t due = store_meta_int(a->store, META_DUE, 0);
+    a->over_at = a->judged_at + KEPT_FOR_RESTORE_S;
+    if (is_hub(a->store) && !a->store->is_rebuilding && (due == 0 || a->n < due)) {
+        store_meta_int_set(a->store, META_DUE, a->n);
+    }
+}
+
+/* ---- writing it into the tickets ---- */
+
+/* The names of collectors and earlier corrections are found by the ticket's contact key too. */
+static void replace_key(struct store *store, int64_t record, int64_t correction)
+{
+    db_run(store->db,
+           "UPDATE envelope SET contact = (SELECT c.contact FROM envelope c WHERE c.op = ?2)"
+           " WHERE op IN (SELECT op FROM ticket WHERE op = ?1 UNION SELECT e.op FROM envelope own"
+           "  JOIN envelope e ON e.contact = own.contact JOIN op o ON o.n = e.op"
+           "  JOIN ticket t ON t.number = o.ticket WHERE own.op = ?1"
+           "  AND t.lead = (SELECT lead FROM ticket WHERE op = ?1)"
+           "  AND o.kind IN('entrust', 'contact')"
+           "  AND o.judged_at <= (SELECT judged_at FROM op WHERE n = ?2))",
+           "ii", record, correction);
+}
+
+/* The kiosk that took a request keeps a copy for staff, which has the wrong number. */
+static void recall_copy(struct store *store, int64_t record)
+{
+    struct query *query =
+        db_query(store->db,
+                 "SELECT r.ticket, 'kiosk:' || o.kiosk FROM request r JOIN op o ON o.n = r.op"
+                 " WHERE r.op = ?1 AND o.kiosk <> 'hub'",
+                 "i", record);
+    while (query_next(query)) {
+        feed_put(store, "corrected", query_text(query, 0), query_text(query, 1), "{}");
+    }
+}
+
+static void store_person(struct store *store, int64_t record, int64_t correction,
+                         const json_t *person)
+{
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    struct buf plain = {0};
+    char *text = json_dumps(person, JSON_COMPACT);
+    buf_puts(&plain, text);
+    if (envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK) {
+        db_run(store->db,
+               "INSERT INTO envelope(op, key_id, box, erase_days, erase_at)"
+               " SELECT ?1, ?3, ?4, c.erase_days,"
+               " (SELECT ends_at FROM booking WHERE op = ?1) + c.erase_days * 86400"
+               " FROM envelope c WHERE c.op = ?2"
+               " ON CONFLICT(op) DO UPDATE SET key_id = excluded.key_id, box = excluded.box",
+               "iisb", record, correction, envelope.key_id, envelope.box, envelope.box_len);
+    }
+    xfree_wiped(text, plain.len);
+    buf_wipe(&plain);
+    free(box);
+}
+
+/* Returns false if the ticket's envelope has not arrived whole yet. */
+static bool amend(struct ledger_call *reader, int64_t record, int64_t correction)
+{
+    static const char *const names[] = {"phone", "name", "children"};
+    struct store *store = reader->store;
+    int64_t len = db_int(
+        store->db, -1, "SELECT coalesce(length(box), -2) FROM envelope WHERE op = ?1", "i", record);
+    json_t *person = len == -1 ? json_object() : ledger_open(reader, record);
+    json_t *changes = ledger_open(reader, correction);
+    if (json_is_object(person) && changes != NULL) {
+        for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+            if (row_text(changes, names[i])[0] != '\0') {
+                json_object_set(person, names[i], json_object_get(changes, names[i]));
+            }
+        }
+        store_person(store, record, correction, person);
+        if (row_text(changes, "phone")[0] != '\0') {
+            replace_key(store, record, correction);
+            recall_copy(store, record);
+        }
+        search_block_drop_texts(store, record);
+        erasure_plan_to_empty_log(store);
+    }
+    bool is_arriving = person == NULL && len >= 0 &&
+                       db_int(store->db, 0, "SELECT 1 FROM stage WHERE tbl = 'envelope'", "") != 0;
+    json_decref(person);
+    json_decref(changes);
+    return !is_arriving;
+}
+
+/* An offline kiosk may deliver a correction late, so the newer ones are written again after it. */
+static bool amend_slip(struct ledger_call *reader, const char *ticket, instant since)
+{
+    bool is_done = true;
+    struct query *query =
+        db_query(reader->store->db,
+                 "SELECT t.op, o.n FROM ticket t, typed_text x, op o WHERE t.op IN " SLIP_OPS_SQL
+                 " AND x.record IN " SLIP_OPS_SQL " AND o.n = x.op AND o.kind = 'contact'"
+                 " AND o.code = 'accepted' AND o.judged_at >= ?2 ORDER BY o.judged_at, o.n, t.op",
+                 "si", ticket, since);
+    while (query_next(query)) {
+        is_done = amend(reader, query_int(query, 0), query_int(query, 1)) && is_done;
+    }
+    return is_done;
+}
+
+void contact_catch_up(struct store *store, const struct hub_keys *keys)
+{
+    int64_t due = store_meta_int(store, META_DUE, 0), still_due = 0;
+    if (due == 0) {
+        return;
+    }
+    struct arena arena = {0};
+    struct ledger_call reader = {.store = store, .keys = keys, .arena = &arena};
+    struct query *query = db_query(store->db,
+                                   "SELECT n, ticket, judged_at FROM op WHERE n >= ?1"
+                                   " AND kind = 'contact' AND code = 'accepted' ORDER BY n",
+                                   "i", due);
+    while (query_next(query)) {
+        if (!amend_slip(&reader, query_text(query, 1), query_int(query, 2)) && still_due == 0) {
+            still_due = query_int(query, 0);
+        }
+    }
+    store_meta_int_set(store, META_DUE, still_due);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
+static void drop_copy(struct store *store, const char *ticket, const char *text, const json_t *body)
+{
+    (void)text;
+    (void)body;
+    db_run(store->db, "DELETE FROM desk_copy WHERE op IN (SELECT op FROM ticket WHERE number = ?1)",
+           "s", ticket);
+}
+
+static bool is_closed(struct store *store, const char *ticket, instant before)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at < ?2", "si",
+                  ticket, before) != 0;
+}
+
+static const struct op_row ops[] = {{OP_CONTACT, BY_STAFF, "ticket by", decide, apply}, {0}};
+static const struct typed_row typed[] = {{.kind = OP_CONTACT, .members = ""}, {0}};
+static const struct replica_row rows[] = {
+    {"corrected", PHASE_LAST, NULL, drop_copy, NULL, is_closed, NULL},
+    {0},
+};
+const struct mechanism mechanism_contact = {
+    .ops = ops, .typed = typed, .rows = rows, .ledger = &contact_page};

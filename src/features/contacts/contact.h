@@ -1,0 +1,31 @@
+/* Staff correct the phone number on a ticket, or add the names and number of a walk-in.
+ *
+ *   contact  ticket by   The envelope has the changed ones of "phone", "name" and "children", and
+ *                        the contact key of a new number.
+ *
+ * The hub writes them into the envelope of every ticket on the slip, so look-ups, lists and texts
+ * follow without knowing of corrections. A walk-in's booking gets its envelope in this way. */
+#ifndef FEATURES_CONTACTS_CONTACT_H
+#define FEATURES_CONTACTS_CONTACT_H
+
+#include "core/pages/ledger.h"
+
+/* The staff page; the ticket follows. */
+#define CONTACT_PATH "contact/"
+
+/* A surname serves to address the visitor, so only a visitor who can be reached must give one. */
+bool contact_needs_name(const struct contact_policy *policy, bool is_reachable);
+/* Whether the ticket is a walk-in's that still lacks details which its event requires. A kiosk
+ * does not learn that they were added. */
+bool contact_is_missing(struct store *store, const char *ticket);
+/* Whether a walk-in's booking of this session will lack them. */
+bool contact_is_required(struct store *store, const char *session);
+/* Whether the member may read the booking, request or loan, and so correct it. */
+bool contact_may_correct(struct store *store, const struct member *member, const char *ticket);
+
+/* Hub: writes the new corrections into their tickets. An op's effect lacks the keys to do that. */
+void contact_catch_up(struct store *store, const struct hub_keys *keys);
+
+extern const struct ledger contact_page;
+
+#endif

@@ -1,0 +1,216 @@
+/* The staff page contact/TICKET. It shows only the end of the stored phone number. */
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "core/domain/number.h"
+#include "core/domain/phone.h"
+#include "core/pages/form.h"
+#include "core/store/internal.h"
+#include "core/store/retired.h"
+#include "features/booking/party.h"
+#include "features/contacts/contact.h"
+
+enum { PHONE_END = 4, NAME_MOST = 20 };
+
+struct holder {
+    char ticket[TICKET_SIZE];
+    const struct series *series; /* NULL unless it is a booking */
+    int32_t seats;
+    bool is_request, has_envelope;
+    json_t *person, *changes;
+    const char *hint; /* for the first question */
+};
+
+static bool find_holder(struct ledger_call *call, struct holder *out)
+{
+    if (!number_parse(call->args[0], out->ticket) ||
+        !contact_may_correct(call->store, call->member, out->ticket)) {
+        return false;
+    }
+    struct query *query =
+        db_query(call->store->db,
+                 "SELECT t.op, b.programme, b.seats, e.op, r.op FROM ticket t"
+                 " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
+                 " LEFT JOIN request r ON r.op = t.op WHERE t.number = ?1",
+                 "s", out->ticket);
+    if (!query_next(query)) {
+        return false;
+    }
+    out->person = ledger_open(call, query_int(query, 0));
+    out->series = retired_find_bookable(call->store, query_text(query, 1), call->arena);
+    out->seats = (int32_t)query_int(query, 2);
+    out->has_envelope = !query_is_null(query, 3);
+    out->is_request = !query_is_null(query, 4);
+    query_end(query);
+    return true;
+}
+
+static const char *ask(struct ledger_call *call, struct holder *holder, struct ledger_field field)
+{
+    field.hint = field.hint != NULL ? field.hint : holder->hint;
+    holder->hint = NULL;
+    return ledger_field(call, field);
+}
+
+static void note_change(struct holder *holder, const char *name, const char *value)
+{
+    if (value[0] != '\0' && !str_equal(value, row_text(holder->person, name))) {
+        json_object_set_new(holder->changes, name, json_string(value));
+    }
+}
+
+/* Children who were added later are named on the slip's list (features/booking/collect.h). */
+static void ask_children(struct ledger_call *call, struct holder *holder)
+{
+    const char *names[PARTY_BOOKED_MAX], *rest = row_text(holder->person, "children");
+    size_t n = 0, unnamed = holder->has_envelope ? 0 : (size_t)holder->seats;
+    for (; n < PARTY_BOOKED_MAX && (n < unnamed || *rest != '\0'); n++) {
+        const char *stored = rest, *field = LP(call, "child_%zu", n + 1);
+        stored = arena_strndup(call->arena, stored, party_split_name(stored, &rest));
+        const char *label = holder->seats > 1 ? LF(call, MSG_CHILDREN_NTH, LN(call, (int64_t)n + 1))
+                                              : LT(call, MSG_DETAILS_CHILD);
+        names[n] = ask(call, holder,
+                       (struct ledger_field){
+                           .name = field, .label = label, .stored = stored, .most = NAME_MOST});
+        for (size_t i = 0; i < n; i++) {
+            if (names[n][0] != '\0' && str_equal(names[i], names[n])) {
+                ledger_field_error(call, field, LT(call, MSG_CHILDREN_REPEATED));
+            }
+        }
+    }
+    char joined[PARTY_BOOKED_MAX * (4 * NAME_MOST + 3) + 1] = "";
+    for (size_t i = 0; i < n; i++) {
+        party_append_name(joined, sizeof joined, names[i], strlen(names[i]));
+    }
+    note_change(holder, "children", joined);
+    keys_wipe(joined, sizeof joined);
+}
+
+/* Returns whether the ticket will have a phone number. */
+static bool ask_phone(struct ledger_call *call, struct holder *holder, bool is_optional)
+{
+    const char *stored = row_text(holder->person, "phone");
+    size_t len = strlen(stored);
+    char *dialled = arena_alloc(call->arena, PHONE_SIZE);
+    const char *typed = ask(
+        call, holder,
+        (struct ledger_field){
+            .kind = LEDGER_FIELD_PHONE,
+            .name = "phone",
+            .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
+            .hint = len > PHONE_END ? LF(call, MSG_DETAILS_STORED, stored + len - PHONE_END) : NULL,
+            .is_optional = is_optional});
+    if (typed[0] == '\0') {
+        return len > 0 || !is_optional;
+    }
+    if (!phone_dial(typed, dialled)) {
+        ledger_field_error(call, "phone", LT(call, MSG_INTAKE_BAD_PHONE));
+    } else if (str_equal(row_text(holder->person, "notify"), "text") && !phone_is_mobile(dialled)) {
+        ledger_field_error(call, "phone", LT(call, MSG_NOTIFY_TEXT_MOBILE));
+    }
+    /* It is sent even if it is the same, so that the form tells nobody what is stored. */
+    json_object_set_new(holder->changes, "phone", json_string(dialled));
+    return true;
+}
+
+static void ask_booker(struct ledger_call *call, struct holder *holder)
+{
+    const struct contact_policy *policy = &holder->series->contact;
+    bool has_phone = row_text(holder->person, "phone")[0] != '\0';
+    bool is_collected = holder->series->is_collected;
+    if (is_collected) {
+        ask_children(call, holder);
+    }
+    if (has_phone || policy->phone != PHONE_NONE) {
+        has_phone = ask_phone(call, holder, has_phone || policy->phone == PHONE_OPTIONAL);
+    }
+    enum msg label = is_collected                ? MSG_DETAILS_PARENT
+                     : policy->name == NAME_FULL ? MSG_DETAILS_NAME
+                                                 : MSG_INTAKE_SURNAME;
+    note_change(
+        holder, "name",
+        ask(call, holder,
+            (struct ledger_field){.name = "name",
+                                  .label = LT(call, label),
+                                  .stored = LP(call, "%s", row_text(holder->person, "name")),
+                                  .most = NAME_MOST,
+                                  .is_optional = !contact_needs_name(policy, has_phone)}));
+}
+
+static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum msg label)
+{
+    ledger_add(call, (struct outline_part){.kind = kind,
+                                           .id = "contact.leave",
+                                           .label = LT(call, label),
+                                           .go = call->page.up});
+}
+
+static void show_form(struct ledger_call *call, struct holder *holder)
+{
+    const struct series *series = holder->series;
+    bool is_new = series != NULL && !holder->has_envelope;
+    bool is_missing = contact_is_missing(call->store, holder->ticket);
+    ledger_form(call, MSG_DETAILS_CORRECT, LP(call, CONTACT_PATH "%s", holder->ticket));
+    if (is_missing && call->is_browser) {
+        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_DETAILS_ADMITTED), LT(call, MSG_DETAILS_WHY));
+    } else if (is_missing) {
+        holder->hint = LT(call, MSG_DETAILS_GO_BACK);
+    }
+    if (series != NULL && series->contact.name != NAME_NONE && (is_new || holder->person != NULL)) {
+        ask_booker(call, holder);
+    } else if (is_new ? series->contact.phone != PHONE_NONE
+                      : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {
+        (void)ask_phone(call, holder, false);
+    } else {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_NO_PHONE), NULL);
+        return;
+    }
+    const char *then = is_missing && call->is_browser
+                           ? call->page.up
+                           : LP(call, CONTACT_PATH "%s/saved", holder->ticket);
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", holder->ticket),
+                    json_incref(holder->changes), then, LT(call, MSG_DETAILS_SAVED));
+    deed->erase_days = series != NULL ? series->contact.erase_days : 1;
+    ledger_submit(call, "contact.save", LT(call, MSG_FIELDS_SAVE), deed);
+    if (is_missing) {
+        add_exit(call, OUTLINE_BUTTON, MSG_DETAILS_LATER);
+    }
+}
+
+static bool show(struct ledger_call *call)
+{
+    char number[NUMBER_SHOWN_SIZE];
+    struct holder holder = {.series = NULL};
+    if (!find_holder(call, &holder)) {
+        return false;
+    }
+    number_show(holder.ticket, number);
+    const char *line = LF(call, MSG_STAFF_SLIP_NUMBER, number);
+    if (holder.series != NULL) {
+        line = LP(call, "%s · %s", text_in(holder.series->shown, call->lang), line);
+    }
+    ledger_title(call, LT(call, MSG_DETAILS_TITLE), line);
+    call->page.up = holder.is_request       ? LP(call, LEDGER_TO_MATTER "%s", holder.ticket)
+                    : holder.series != NULL ? LEDGER_TO_GUESTS
+                                            : LEDGER_TO_WEB "/shelf";
+    holder.changes = json_object();
+    if (str_equal(call->args[1], "saved")) {
+        add_exit(call, OUTLINE_MAIN, MSG_HELP_NOTED);
+    } else {
+        show_form(call, &holder);
+    }
+    json_decref(holder.changes);
+    json_decref(holder.person);
+    return true;
+}
+
+/* The page is reached only from a ticket. */
+static void offer(struct ledger_call *call)
+{
+    (void)call;
+}
+
+const struct ledger contact_page = {"contact", offer, NULL, show};

@@ -1,0 +1,1 @@
+yizhan_test(test_contacts SOURCES test_contacts.c LINKS store_fixture)

@@ -1,0 +1,173 @@
+/* After a correction the new phone number finds the ticket, and the old one finds nothing. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/envelope.h"
+#include "core/store/internal.h"
+#include "core/store/repair/examine.h"
+#include "core/store/search_block.h"
+#include "features/record_search/find.h"
+#include "support/check.h"
+#include "support/hire.h"
+
+#define WRONG "13800000001"
+#define RIGHT "13900000002"
+#define OTHER "13700000003"
+#define PERSON                                                                                     \
+    {                                                                                              \
+        .json = "{\"name\":\"Zhao\",\"phone\":\"" WRONG "\"}", .phone = WRONG, .erase_days = 2     \
+    }
+
+static struct world world;
+static struct clerk head;
+
+static struct intent_answer submit(int kiosk, const struct intent *intent)
+{
+    struct op_maker maker = maker_of(&world.kiosks[kiosk]);
+    struct intent_answer answer;
+    world.clock.wall++;
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    return answer;
+}
+
+static enum reason settle(struct intent_answer answer)
+{
+    world_settle(&world);
+    CHECK(intent_read_verdict(world.kiosks[0].store, &answer));
+    return answer.verdict.reason;
+}
+
+static struct intent_answer correct(int kiosk, const char *ticket, const char *phone)
+{
+    struct intent intent = {.kind = OP_CONTACT,
+                            .is_signed = true,
+                            .is_whole = true,
+                            .signer = head.keys,
+                            .whole.by = "li",
+                            .person.erase_days = 2};
+    (void)snprintf(intent.whole.body, sizeof intent.whole.body, "{\"ticket\":\"%s\",\"by\":\"li\"}",
+                   ticket);
+    (void)snprintf(intent.person.json, sizeof intent.person.json, "{\"phone\":\"%s\"}", phone);
+    (void)str_copy(intent.person.phone, sizeof intent.person.phone, phone);
+    return submit(kiosk, &intent);
+}
+
+static size_t count_found(const char *words)
+{
+    struct arena arena = {0};
+    struct record_search search = {world.hub.store, &world.hub.keys,
+                                   &head.member,    world.clock.wall,
+                                   &arena,          {[RECORD_BOOKING] = 9, [RECORD_REQUEST] = 9}};
+    struct record_results results = record_search_run(&search, words);
+    arena_fini(&arena);
+    return results.of[RECORD_BOOKING].n + results.of[RECORD_REQUEST].n;
+}
+
+/* Look-ups at kiosks and on phones, limits and a resident's history all go by the contact key. */
+static int64_t count_keyed(const char *phone)
+{
+    unsigned char key[HASH_SIZE];
+    CHECK_INT(envelope_contact(world.hub.store, &contact_cost_least, phone, key), OK);
+    return db_int(world.hub.store->db, 0, "SELECT count(*) FROM envelope WHERE contact = ?1", "b",
+                  key, sizeof key);
+}
+
+static void check_erased_in_time(const char *ticket)
+{
+    static const char kept[] = "SELECT count(*) FROM envelope WHERE box IS NOT NULL";
+    CHECK(world_int(world.hub.store, kept) > 0);
+    world.clock.wall += 6 * DAY_S;
+    world_settle(&world);
+    CHECK_INT(world_int(world.hub.store, kept), 0);
+    CHECK_INT(settle(correct(0, ticket, RIGHT)), REASON_NOT_ALLOWED_NOW);
+    CHECK_INT(count_found(RIGHT), 0);
+}
+
+static void test_every_date_follows(void)
+{
+    struct intent book = {
+        .kind = OP_BOOK,
+        .book = {.session = "large.2026-11-25",
+                 .seats = 1,
+                 .extras = {.dates = {{.day = day_of_instant(world.clock.wall) + 2}},
+                            .dates_n = 1}},
+        .person = PERSON};
+    struct intent entrust = {.kind = OP_ENTRUST, .move.who = "adult", .person = PERSON};
+    struct intent_answer slip = submit(0, &book);
+    (void)str_copy(entrust.move.ticket, sizeof entrust.move.ticket, slip.ticket);
+    CHECK_INT(settle(submit(0, &entrust)), REASON_NONE);
+    /* Further ops fill a block of the search index, which is then stored. */
+    CHECK_INT(store_begin(world.hub.store), OK);
+    for (int i = 0; i < SEARCH_BLOCK_OPS; i++) {
+        (void)world_do(world.hub.store, &world.hub.env, OP_CONFIRM, slip.ticket, "", PROOF_GENUINE);
+    }
+    CHECK_INT(store_commit(world.hub.store), OK);
+    world_hub_time(&world);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(box) FROM search_block"), 1);
+    CHECK_INT(count_found(WRONG), 2);
+
+    /* The older of two corrections arrives last. */
+    (void)correct(1, slip.ticket, OTHER);
+    CHECK_INT(settle(correct(0, slip.ticket, RIGHT)), REASON_NONE);
+    CHECK_INT(count_found(RIGHT), 2);
+    CHECK_INT(count_found("Zhao"), 2);
+    CHECK_INT(count_found(WRONG) + count_found(OTHER), 0);
+    CHECK_INT(count_keyed(WRONG) + count_keyed(OTHER), 0);
+    CHECK_INT(world_int(world.hub.store, "SELECT count(*) FROM audit a JOIN op o ON o.n = a.op"
+                                         " WHERE o.kind = 'contact' AND a.member = 'li'"),
+              2);
+    char damage[DAMAGE_REASON_SIZE];
+    CHECK_INT(examine_store(world.hub.store, damage), OK);
+    CHECK_INT(settle(submit(0, &entrust)), REASON_OTHER_PHONE);
+    (void)str_copy(entrust.person.phone, sizeof entrust.person.phone, RIGHT);
+    CHECK_INT(settle(submit(0, &entrust)), REASON_NONE);
+    check_erased_in_time(slip.ticket);
+}
+
+static void test_an_offline_walk_in(void)
+{
+    struct intent_answer slip = submit(
+        0, &(struct intent){.kind = OP_BOOK,
+                            .helper = "li",
+                            .book = {.session = "small.2026-11-24", .seats = 1, .is_there = true}});
+    CHECK_INT(settle(correct(0, slip.ticket, RIGHT)), REASON_NONE);
+    CHECK_STR(world_state(world.hub.store, slip.ticket), "checked_in");
+    CHECK_INT(count_found(RIGHT), 1);
+    check_erased_in_time(slip.ticket);
+}
+
+static void test_a_request_and_a_restore(void)
+{
+    struct intent_answer slip = submit(
+        0, &(struct intent){
+               .kind = OP_FILE,
+               .file = {.request = "hazard", .grid = "g1", .urgency = "urgent", .fields = "{}"},
+               .person = PERSON});
+    CHECK_INT(settle(slip), REASON_NONE);
+    CHECK_INT(world_int(world.kiosks[0].store, "SELECT count(*) FROM desk_copy"), 1);
+    world_copy(&world, "hub");
+    CHECK_INT(settle(correct(0, slip.ticket, RIGHT)), REASON_NONE);
+    CHECK_INT(world_int(world.kiosks[0].store, "SELECT count(*) FROM desk_copy"), 0);
+    link_hub_stop(&world.hub);
+    world_put_back(&world, "hub");
+    link_hub_start(&world.hub, world.folder, &world.clock);
+    CHECK_INT(count_found(WRONG), 1);
+    world_settle(&world);
+    CHECK_INT(count_found(RIGHT), 1);
+    CHECK_INT(count_keyed(WRONG), 0);
+}
+
+int main(void)
+{
+    void (*const tests[])(void) = {test_every_date_follows, test_an_offline_walk_in,
+                                   test_a_request_and_a_restore};
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        world_start(&world, 2);
+        hire(&world, "li", MEMBER_HEAD, "demo", &head);
+        tests[i]();
+        world_stop(&world);
+    }
+    return check_done();
+}
