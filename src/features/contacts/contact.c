@@ -10,6 +10,7 @@
 #include "core/staff/right.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
+#include "core/store/open_envelope.h"
 #include "core/store/search_block.h"
 #include "core/store/typed.h"
 
@@ -146,14 +147,14 @@ static void store_person(struct store *store, int64_t record, int64_t correction
 }
 
 /* Returns false if the ticket's envelope has not arrived whole yet. */
-static bool amend(struct ledger_call *reader, int64_t record, int64_t correction)
+static bool amend(struct store *store, const struct hub_keys *keys, int64_t record,
+                  int64_t correction)
 {
     static const char *const names[] = {"phone", "name", "children"};
-    struct store *store = reader->store;
     int64_t len = db_int(
         store->db, -1, "SELECT coalesce(length(box), -2) FROM envelope WHERE op = ?1", "i", record);
-    json_t *person = len == -1 ? json_object() : ledger_open(reader, record);
-    json_t *changes = ledger_open(reader, correction);
+    json_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, NULL);
+    json_t *changes = envelope_open(store, keys, correction, NULL);
     if (json_is_object(person) && changes != NULL) {
         for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
             if (row_text(changes, names[i])[0] != '\0') {
@@ -176,17 +177,18 @@ static bool amend(struct ledger_call *reader, int64_t record, int64_t correction
 }
 
 /* An offline kiosk may deliver a correction late, so the newer ones are written again after it. */
-static bool amend_slip(struct ledger_call *reader, const char *ticket, instant since)
+static bool amend_slip(struct store *store, const struct hub_keys *keys, const char *ticket,
+                       instant since)
 {
     bool is_done = true;
     struct query *query =
-        db_query(reader->store->db,
+        db_query(store->db,
                  "SELECT t.op, o.n FROM ticket t, typed_text x, op o WHERE t.op IN " SLIP_OPS_SQL
                  " AND x.record IN " SLIP_OPS_SQL " AND o.n = x.op AND o.kind = 'contact'"
                  " AND o.code = 'accepted' AND o.judged_at >= ?2 ORDER BY o.judged_at, o.n, t.op",
                  "si", ticket, since);
     while (query_next(query)) {
-        is_done = amend(reader, query_int(query, 0), query_int(query, 1)) && is_done;
+        is_done = amend(store, keys, query_int(query, 0), query_int(query, 1)) && is_done;
     }
     return is_done;
 }
@@ -197,20 +199,16 @@ void contact_catch_up(struct store *store, const struct hub_keys *keys)
     if (due == 0) {
         return;
     }
-    struct arena arena = {0};
-    struct ledger_call reader = {.store = store, .keys = keys, .arena = &arena};
     struct query *query = db_query(store->db,
                                    "SELECT n, ticket, judged_at FROM op WHERE n >= ?1"
                                    " AND kind = 'contact' AND code = 'accepted' ORDER BY n",
                                    "i", due);
     while (query_next(query)) {
-        if (!amend_slip(&reader, query_text(query, 1), query_int(query, 2)) && still_due == 0) {
+        if (!amend_slip(store, keys, query_text(query, 1), query_int(query, 2)) && still_due == 0) {
             still_due = query_int(query, 0);
         }
     }
     store_meta_int_set(store, META_DUE, still_due);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 static void drop_copy(struct store *store, const char *ticket, const char *text, const json_t *body)

@@ -3,15 +3,14 @@
 #include <stdlib.h>
 
 #include "base/str.h"
-#include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/staffing.h"
-#include "core/content/catalogue/timetable.h"
 #include "core/domain/number.h"
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"
 #include "features/booking/party.h"
 #include "lib/db/db.h"
+#include "service/public/instructions.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
@@ -114,15 +113,9 @@ static void put_facts(const struct catalogue *catalogue, const struct ticket_vie
 {
     const struct request_kind *kind = catalogue_find_request(catalogue, view->programme);
     const struct series *series = catalogue_find_bookable(catalogue, view->programme);
-    struct facts facts;
-    if (view->is_request && kind != NULL && !request_is_discreet(catalogue, kind)) {
-        facts = kind->facts;
-    } else if (!view->is_request && series != NULL && !series->is_confidential) {
-        facts = timetable_series_of(catalogue, series, view->session)->facts;
-        facts.where = catalogue_session_where(catalogue, series, view->session);
-    } else {
-        return;
-    }
+    struct instructions facts = view->is_request
+                                    ? instructions_for_request(catalogue, kind)
+                                    : instructions_for_booking(catalogue, series, view->session);
     put_words(out, "where", facts.where);
     put_words(out, "bring", facts.bring);
     put_words(out, "cost", facts.cost);
