@@ -25,16 +25,42 @@ size_t kept_find_entry(const json_t *list, const char *name)
     return i;
 }
 
+static void undo_row(json_t *copy, const struct publication_row *row)
+{
+    json_t *inverse = edits_inverse(row->edits);
+    json_decref(edits_merge(copy, inverse));
+    json_decref(inverse);
+}
+
+/* A large edit carries only the digest of its base. This undoes publications, the newest first,
+ * until the digest fits. Returns NULL if it never does. The caller owns the result. */
+static json_t *find_base(const struct edit *edit, struct publication_rows others,
+                         const json_t *before)
+{
+    json_t *copy = json_copy((json_t *)before);
+    for (size_t r = others.n; r-- > 0 && edit_fit(copy, edit) != EDIT_FITS;) {
+        if (others.all[r].state == PUBLICATION_IN_FORCE) {
+            undo_row(copy, &others.all[r]);
+        }
+    }
+    json_t *base = edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : NULL;
+    json_decref(copy);
+    return base;
+}
+
 /* Returns the content as the row's author saw it, as far as the edits tell. The caller owns it. */
-static json_t *make_drafted(const struct publication_row *row, const json_t *before)
+static json_t *make_drafted(const struct publication_row *row, struct publication_rows others,
+                            const json_t *before)
 {
     json_t *copy = json_copy((json_t *)before);
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         if (!edit_is_shortened(&edit)) {
             (void)copy_set(copy, &edit.thing, edit.was);
-        } else if (edit_fit(before, &edit) != EDIT_FITS) {
-            (void)copy_set(copy, &edit.thing, NULL);
+        } else {
+            json_t *base = find_base(&edit, others, before);
+            (void)copy_set(copy, &edit.thing, base);
+            json_decref(base);
         }
     }
     return copy;
@@ -49,9 +75,7 @@ static json_t *make_lasting(const struct publication_row *row, struct publicatio
         const struct publication_row *other = &others.all[r];
         if (other->state == PUBLICATION_IN_FORCE && other->ends_at != 0 &&
             !str_equal(other->id, row->id) && str_equal(other->station, row->station)) {
-            json_t *inverse = edits_inverse(other->edits);
-            json_decref(edits_merge(copy, inverse));
-            json_decref(inverse);
+            undo_row(copy, other);
         }
     }
     return copy;
@@ -166,7 +190,7 @@ void kept_follow(const struct publication_row *row, struct publication_rows othe
         }
         bool is_first = drafted == NULL;
         if (is_first) {
-            drafted = make_drafted(row, before);
+            drafted = make_drafted(row, others, before);
             lasting = make_lasting(row, others, before);
         }
         json_t *updated = update_pieces(

@@ -2,6 +2,7 @@
  * It tries one of each section alone, or with the argument `all` every one. */
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/content/diff/digest.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/shared.h"
 #include "core/store/revision.h"
@@ -209,25 +210,35 @@ static void set_word(struct thing thing, const char *word)
     json_decref(value);
 }
 
-static void test_edits_before_a_dated_stop_return(void)
+static void test_edits_before_a_dated_stop_return(bool is_large)
 {
     struct publication_row rows[] = {
         {.id = "stop", .station = "demo", .state = PUBLICATION_PLANNED},
         {.id = "dated",
          .station = "demo",
          .state = PUBLICATION_IN_FORCE,
-         .ends_at = TEST_NOW + DAY_S}};
+         .ends_at = TEST_NOW + DAY_S},
+        {.id = "later", .station = "demo", .state = PUBLICATION_IN_FORCE}};
     /* The draft that stops it has an edit of its own. */
     set_word((struct thing){"service", "haircut", "", "who"}, "王师傅");
     struct adoption adoption = begin(content);
     struct addition change = stopping_stop(&adoption, "services.haircut", "Li");
     rows[0].edits = edits_between(mechanisms, demo, change.content);
+    if (is_large) {
+        struct thing whole = {"service", "haircut", "", ""};
+        json_t *removal = json_array_get(rows[0].edits, edits_find(rows[0].edits, &whole));
+        CHECK_INT(json_object_set_new(removal, "was", digest_make(json_object_get(removal, "was"))),
+                  0);
+    }
     addition_fini(&change);
     reset();
 
     set_word((struct thing){"service", "haircut", "", "bring"}, "本周带毛巾");
     rows[1].edits = edits_between(mechanisms, demo, content);
+    json_t *earlier = json_copy(content);
     set_word((struct thing){"service", "haircut", "", "line"}, "也能刮脸");
+    rows[2].edits = edits_between(mechanisms, earlier, content);
+    json_decref(earlier);
     set_word((struct thing){"menu", "demo-resident", "haircut", "name"}, "剪头");
     json_t *tile = json_deep_copy(find_tile("haircut"));
     json_object_set_new(tile, "id", json_string("shave"));
@@ -235,7 +246,7 @@ static void test_edits_before_a_dated_stop_return(void)
     CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "shave", ""}, tile));
     json_t *before = content;
     content =
-        turn_foresee(mechanisms, rows, (struct publication_rows){rows, 2}, before, examples.today);
+        turn_foresee(mechanisms, rows, (struct publication_rows){rows, 3}, before, examples.today);
     CHECK(!runs("services.haircut") && find_tile("shave") == NULL);
 
     CHECK_INT(turn(START, "services.haircut"), 0);
@@ -247,6 +258,7 @@ static void test_edits_before_a_dated_stop_return(void)
     json_decref(rows[0].edits);
     json_decref(rows[0].leftovers);
     json_decref(rows[1].edits);
+    json_decref(rows[2].edits);
     json_decref(tile);
     json_decref(before);
     reset();
@@ -284,7 +296,8 @@ int main(int argc, char **argv)
     test_any_order(is_all ? 60 : 14);
     test_a_tile_of_several_programmes();
     test_what_goes_with_a_programme();
-    test_edits_before_a_dated_stop_return();
+    test_edits_before_a_dated_stop_return(false);
+    test_edits_before_a_dated_stop_return(true);
     test_a_damaged_record_loses_nothing();
     json_decref(content);
     json_decref(demo);
