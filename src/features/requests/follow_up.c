@@ -1,5 +1,7 @@
 #include "features/requests/follow_up.h"
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/counted_changes.h"
@@ -35,6 +37,35 @@ bool follow_up_awaits_contact(struct store *store, const char *ticket)
     return find_days(store, ticket) > 0;
 }
 
+/* Returns the day for which the resident asked, such as that of a show, or 0. */
+static day_number find_chosen_day(struct store *store, const char *ticket)
+{
+    struct query *row =
+        db_query(store->db,
+                 "SELECT " REQUEST_FIRST_KIND ", o.body FROM request r JOIN op o ON o.n = r.op"
+                 " WHERE r.ticket = ?1",
+                 "s", ticket);
+    if (!query_next(row)) {
+        return 0;
+    }
+    struct arena arena = {0};
+    struct date date;
+    day_number day = 0;
+    const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
+    json_t *body = json_loads(query_text(row, 1), 0, NULL);
+    query_end(row);
+    /* A due time that differs from its twin's would tell a confidential request. */
+    bool is_plain = kind != NULL && !retired_is_discreet(store, true, kind->id);
+    for (size_t i = 0; is_plain && day == 0 && i < kind->fields_len; i++) {
+        const char *answer = row_text(json_object_get(body, "fields"), kind->fields[i].id);
+        day =
+            kind->fields[i].kind == FIELD_DATE && date_parse(answer, &date) ? day_of_date(date) : 0;
+    }
+    json_decref(body);
+    arena_fini(&arena);
+    return day;
+}
+
 static void judge_contact(struct application *a, const struct station *station)
 {
     struct term term = {.unit = TERM_WORKING_DAYS, .n = find_days(a->store, a->body.ticket)};
@@ -42,8 +73,14 @@ static void judge_contact(struct application *a, const struct station *station)
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
         return;
     }
-    a->verdict.due_at =
-        catalogue_due(store_catalogue_locked(a->store), station, &term, a->judged_at);
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    day_number day = find_chosen_day(a->store, a->body.ticket);
+    a->verdict.due_at = catalogue_due(catalogue, station, &term, a->judged_at);
+    if (day >= day_of_instant(a->verdict.due_at)) {
+        term.n = 1;
+        a->verdict.due_at =
+            catalogue_due(catalogue, station, &term, instant_of_day(day, DAY_S / 2));
+    }
 }
 
 void follow_up_judge(struct application *a, enum request_state state, const struct station *station)

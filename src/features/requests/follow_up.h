@@ -3,7 +3,8 @@
  *   unreached  Nobody answered.
  *   satisfied  The request is done, and the resident is content.
  *   reached    The request is in hand, and the contact that was promised has been made. The verdict
- *              has the new due time, which is the urgency's `days_after_contact` from now. */
+ *              has the new due time, which is the urgency's `days_after_contact` from now,
+ *              and at the earliest the working day after a date that the resident chose. */
 #ifndef FEATURES_REQUESTS_FOLLOW_UP_H
 #define FEATURES_REQUESTS_FOLLOW_UP_H
 
