@@ -119,6 +119,9 @@ struct verdict {
     char pool[KIOSK_ID_SIZE];   /* book, accepted: the pool it was promised from; else "" */
     int32_t promoted_count;     /* cancel, miss: who moved up from the waiting list, in order */
     char promoted[VERDICT_PROMOTED_MAX][TICKET_SIZE];
+    /* A posting or an offer follows this op by today's rules. The ops of the releases lack this,
+     * and so keep their effects. */
+    bool is_followed;
 };
 
 /* Stored words: "accepted" … "parked" and the words above. */

@@ -234,6 +234,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
         buf_puts(out, ",\"next\":");
         buf_put_json(out, v->next);
     }
+    if (v->is_followed) {
+        put_int(out, "followed", 1);
+    }
     if (v->pool[0] != '\0') {
         buf_puts(out, ",\"pool\":");
         buf_put_json(out, v->pool);
@@ -287,6 +290,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
         !take_text(object, "pool", v.pool, sizeof v.pool) || !take_promoted(object, &v)) {
         return ERR_PARSE;
     }
+    v.is_followed = row_int(object, "followed") != 0;
     v.left = (int32_t)left;
     v.has_no_turn = row_int(object, "no_turn") != 0;
     v.concerns_others = row_int(object, "others") != 0;

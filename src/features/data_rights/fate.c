@@ -114,7 +114,7 @@ static enum rights_fate find_of_entry(struct store *store, int64_t op, instant n
     struct query *query =
         db_query(store_db(store),
                  "SELECT 'offer_end', 'op', id, station FROM offer"
-                 " WHERE contact = ?1 AND is_ended = 0 AND until > ?2"
+                 " WHERE contact = ?1 AND is_ended <> 1 AND until > ?2"
                  " UNION ALL SELECT 'volunteer_end', 'op', id, station FROM volunteer WHERE op = ?1"
                  " UNION ALL SELECT 'roster_end', 'person', id, station FROM roster_card"
                  " WHERE sealed = ?1 AND ended_at = 0",

@@ -132,7 +132,8 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
         db_query(store_db(call->store),
                  "SELECT lower(hex(o.id)), coalesce(t.kind, nullif(o.kind, 'resident'), 'former'),"
                  " coalesce(t.number, ''), o.judged_at, o.body, coalesce(k.station, ''),"
-                 " EXISTS (SELECT 1 FROM posting p WHERE p.source = t.number AND p.is_removed = 0)"
+                 " EXISTS (SELECT 1 FROM posting p WHERE p.source = t.number"
+                 " AND (p.is_removed = 0 OR instr(p.said, '_outcome') > 0))"
                  " FROM op o LEFT JOIN ticket t ON t.op = o.n"
                  " LEFT JOIN kiosk k ON k.id = coalesce(t.kiosk, o.kiosk) WHERE o.n = ?1",
                  "i", op);

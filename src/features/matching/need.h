@@ -18,6 +18,7 @@
 struct need {
     const char *ticket, *station;
     const struct request_kind *request;
+    int64_t count;                     /* the answer to a question for a number, or 0 */
     const char *kinds, *grids, *times; /* sets; kinds "": it is of no kind of help */
     struct text what; /* the answers that make it of these kinds, else the request's name */
     struct request_status status;
@@ -47,6 +48,8 @@ struct needs need_list_handed_in(const struct need_reader *reader);
 /* Hub: what a partner, or else one offer, has been given; the last one first. */
 struct needs need_list_ordered(const struct need_reader *reader, const char *partner,
                                const char *offer);
+/* Hub: how many items of a donation nobody has been given; -1: nobody counted them. */
+int64_t need_count_left(const struct need_reader *reader, const struct offer *offer);
 /* Any request of the station that is not discreet; false: there is none. */
 bool need_find(const struct need_reader *reader, const char *ticket, struct need *out);
 /* The form by which this kind of request offers something, or NULL. */

@@ -121,6 +121,11 @@ static void read_meaning(const struct need_reader *reader, const char *filed, st
             en[n++] = text_in(answers.all[i].option->name, LANG_EN);
         }
     }
+    need->count = answers.count;
+    if (is_offering && need->kinds[0] == '\0' && answers.len > 0 && answers.all[0].option != NULL) {
+        zh[n] = text_in(answers.all[0].option->name, LANG_ZH);
+        en[n++] = text_in(answers.all[0].option->name, LANG_EN);
+    }
     need->what = n == 0 ? need->request->name
                         : (struct text){text_join(reader->arena, LANG_ZH, zh, n),
                                         text_join(reader->arena, LANG_EN, en, n)};
@@ -246,6 +251,21 @@ struct needs need_list_ordered(const struct need_reader *reader, const char *par
                     partner != NULL ? db_query(db, ORDERED_BY("partner"), "s", partner)
                                     : db_query(db, ORDERED_BY("offer"), "s", offer),
                     WANTED_ANY);
+}
+
+int64_t need_count_left(const struct need_reader *reader, const struct offer *offer)
+{
+    struct need handed;
+    if (!is_hub(reader->store) || offer->sort != OFFER_RESOURCE ||
+        !need_find(reader, offer->ticket, &handed) || handed.count <= 0) {
+        return -1;
+    }
+    int64_t given = db_int(
+        reader->store->db, 0,
+        "SELECT count(*) FROM need_order d JOIN request r ON r.ticket = d.ticket"
+        " WHERE d.offer IN (SELECT id FROM offer WHERE ticket = ?1) AND NOT " REQUEST_IS_GIVEN_UP,
+        "s", offer->ticket);
+    return handed.count > given ? handed.count - given : 0;
 }
 
 bool need_find(const struct need_reader *reader, const char *ticket, struct need *out)

@@ -12,8 +12,10 @@
 #include "core/domain/request.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "features/matching/content.h"
+#include "features/matching/need.h"
 #include "features/requests/attachments.h"
 #include "features/requests/passed.h"
 
@@ -125,7 +127,8 @@ static instant until_of(const struct application *a, int32_t days)
 
 static bool is_gone(const struct application *a, const struct offer *offer)
 {
-    return offer == NULL || offer->is_ended || offer->until + OFFER_LAPSED_S <= a->judged_at;
+    return offer == NULL || (offer->is_ended && !offer->is_given) ||
+           offer->until + OFFER_LAPSED_S <= a->judged_at;
 }
 
 static enum reason judge_entry(struct application *a, const struct offer *old, struct arena *arena)
@@ -149,7 +152,9 @@ static enum reason judge_entry(struct application *a, const struct offer *old, s
     if (is_correction && (old->sort != sort || !str_equal(old->station, a->body.station))) {
         return REASON_BAD_BODY;
     }
-    a->verdict.due_at = until_of(a, offer_days(matching, sort));
+    a->verdict.due_at = is_correction && old->until > a->judged_at
+                            ? old->until
+                            : until_of(a, offer_days(matching, sort));
     enum reason reason = judge_words(a->body.json, sort);
     return reason == REASON_NONE && is_handed_in ? judge_ticket(a, matching) : reason;
 }
@@ -209,7 +214,7 @@ static void keep_contact(struct application *a, const char *id, instant over_at)
            "si", id, over_at);
 }
 
-static void close_request(struct application *a, const char *id)
+static void close_request(struct application *a)
 {
     db_run(a->store->db,
            "UPDATE request SET state = 'done', closed_at = ?2, agreed_at = 0, agreed_until = 0,"
@@ -218,12 +223,28 @@ static void close_request(struct application *a, const char *id)
            "sis", a->body.ticket, a->judged_at, a->body.by);
     request_attachments_schedule(a->store, a->body.ticket);
     request_passed_end(a, a->body.ticket, "ended");
+    ticket_event_add(a, a->body.ticket, op_kind_word(OP_DONE),
+                     text_get(LANG_ZH, MSG_MATCHING_THANKS));
+}
+
+static void set_ended(struct application *a, const char *id, int64_t how)
+{
+    db_run(a->store->db, "UPDATE offer SET is_ended = ?2 WHERE id = ?1", "si", id, how);
+    feed_mark(a->store, "offer", id);
+}
+
+/* The offer gets the request's contact. A reopened donation may have been given away already. */
+static void adopt_request(struct application *a, const char *id, const char *station)
+{
+    struct arena arena = {0};
+    struct need_reader reader = {a->store, store_catalogue_locked(a->store), station, &arena};
+    const struct offer *offer = offer_by_id(a->store, reader.catalogue, id, &arena);
+    set_ended(a, id, offer != NULL && need_count_left(&reader, offer) == 0 ? OFFER_GIVEN : 0);
+    arena_fini(&arena);
     db_run(a->store->db,
            "UPDATE offer SET contact = coalesce((SELECT op FROM request WHERE ticket = ?2), 0)"
            " WHERE id = ?1",
            "ss", id, a->body.ticket);
-    ticket_event_add(a, a->body.ticket, op_kind_word(OP_DONE),
-                     text_get(LANG_ZH, MSG_MATCHING_THANKS));
 }
 
 static void enter_effect(struct application *a)
@@ -235,7 +256,8 @@ static void enter_effect(struct application *a)
         return;
     }
     if (a->body.ticket[0] != '\0') {
-        close_request(a, id);
+        close_request(a);
+        adopt_request(a, id, a->body.station);
     } else if (a->op->has_envelope) {
         keep_contact(a, id, a->judged_at);
         db_run(a->store->db, "UPDATE offer SET contact = ?2 WHERE id = ?1", "si", id, a->n);
@@ -264,6 +286,148 @@ static void move_effect(struct application *a)
 static void look_effect(struct application *a)
 {
     (void)a;
+}
+
+/* ---- following requests ---- */
+
+/* False: the op's request neither offers anything nor has an order. */
+static bool read_request(struct application *a, struct arena *arena, struct need_reader *reader,
+                         struct need *out)
+{
+    struct query *row =
+        db_query(a->store->db,
+                 "SELECT k.station, r.kind, EXISTS (SELECT 1 FROM need_order WHERE ticket = ?1)"
+                 " FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1",
+                 "s", a->body.ticket);
+    if (!query_next(row)) {
+        return false;
+    }
+    *reader = (struct need_reader){a->store, store_catalogue_locked(a->store),
+                                   arena_strdup(arena, query_text(row, 0)), arena};
+    bool is_tied = a->kind == OP_NEED_ORDER || query_int(row, 2) != 0 ||
+                   need_offering(reader, query_text(row, 1)) != NULL;
+    query_end(row);
+    return is_tied && need_find(reader, a->body.ticket, out);
+}
+
+static bool is_followable(const struct application *a)
+{
+    return is_hub(a->store) &&
+           (a->kind == OP_DONE || a->kind == OP_CONFIRM || a->kind == OP_REFUSE ||
+            a->kind == OP_WITHDRAW || a->kind == OP_REOPEN || a->kind == OP_REDO ||
+            a->kind == OP_NEED_ORDER || a->kind == OP_NEED_RECALL);
+}
+
+/* A donation that was reopened and entered again has a later offer than its order names. */
+static const char *find_ordered(const struct need_reader *reader, const char *ticket)
+{
+    const char *id = need_taker_offer(reader, ticket);
+    struct query *later =
+        db_query(reader->store->db,
+                 "SELECT l.id FROM offer o JOIN offer l ON l.ticket = o.ticket"
+                 " WHERE o.id = ?1 AND o.ticket <> '' AND l.is_ended <> 1 LIMIT 1",
+                 "s", id);
+    id = query_next(later) ? arena_strdup(reader->arena, query_text(later, 0)) : id;
+    query_end(later);
+    return id;
+}
+
+/* Returns the id of the resource whose stock this op on a need changes, or "". */
+static const char *find_resource(const struct application *a, const struct need_reader *reader,
+                                 const struct need *need)
+{
+    bool is_order = a->kind == OP_NEED_ORDER;
+    const char *id =
+        is_order ? row_text(a->body.json, "offer") : find_ordered(reader, need->ticket);
+    const struct offer *offer = offer_by_id(a->store, reader->catalogue, id, reader->arena);
+    if (offer == NULL || offer->sort != OFFER_RESOURCE || offer->until == 0 || a->kind == OP_DONE ||
+        a->kind == OP_CONFIRM) {
+        return "";
+    }
+    int64_t left = is_order ? need_count_left(reader, offer) : -1;
+    bool changes = is_order ? left == 0 || left == 1 || row_int(a->body.json, "last") != 0
+                   : a->kind == OP_REOPEN || a->kind == OP_REDO
+                       ? need->status.state == REQUEST_REFUSED
+                       : offer->is_given;
+    return changes ? id : "";
+}
+
+/* The verdict's `next` names the resource, because a recall deletes its order. */
+static void mark_verdict(struct application *a)
+{
+    struct arena arena = {0};
+    struct need_reader reader;
+    struct need need;
+    /* A confirmation completes a request only after a party's job. */
+    if (is_followable(a) && read_request(a, &arena, &reader, &need) &&
+        (a->kind != OP_CONFIRM || request_is_open(need.status.state))) {
+        str_copy(a->verdict.next, sizeof a->verdict.next, find_resource(a, &reader, &need));
+        a->verdict.is_followed |=
+            a->verdict.next[0] != '\0' || need_offering(&reader, need.request->id) != NULL;
+    }
+    arena_fini(&arena);
+}
+
+static void follow_need(struct application *a, const char *id)
+{
+    if (a->kind == OP_REOPEN) {
+        /* The item went back on the list when the need was refused. */
+        struct application recall = *a;
+        recall.kind = OP_NEED_RECALL;
+        recall.turn += TURN_STEP / 2;
+        recall.body.json = NULL;
+        op_row_of(a->store, recall.kind)->effect(&recall);
+        return;
+    }
+    set_ended(a, id, a->kind == OP_NEED_ORDER ? OFFER_GIVEN : 0);
+}
+
+/* The words are those of the form's options, so nothing that the giver typed becomes public. */
+static void follow_giver(struct application *a, const struct need_reader *reader,
+                         const struct need *given)
+{
+    const struct matching_form *form = need_offering(reader, given->request->id);
+    char id[ID_SIZE];
+    hex_encode(a->op->id.bytes, OP_ID_SIZE, id);
+    struct query *earlier = db_query(
+        a->store->db,
+        "SELECT id FROM offer WHERE ticket = ?1 ORDER BY is_ended = 1, checked_at DESC, id LIMIT 1",
+        "s", given->ticket);
+    if (query_next(earlier)) {
+        str_copy(id, sizeof id, query_text(earlier, 0));
+        query_end(earlier);
+        set_ended(a, id, 1);
+    }
+    if (form == NULL || !request_is_completed(given->status.state)) {
+        return;
+    }
+    enum offer_sort sort = form->is_skill ? OFFER_SKILL : OFFER_RESOURCE;
+    instant until =
+        until_of(a, offer_days(catalogue_find_matching(reader->catalogue, reader->station), sort));
+    json_t *body = json_pack("{ss ss ss ss ss ss ss ss}", "station", given->station, "sort",
+                             offer_sort_word(sort), "kinds", given->kinds, "grids", given->grids,
+                             "times", given->times, "what", given->what.zh, "what_en",
+                             text_in(given->what, LANG_EN), "ticket", given->ticket);
+    write_offer(a->store->db, id, body, a->judged_at, until);
+    json_decref(body);
+    adopt_request(a, id, given->station);
+    keep_contact(a, id, until);
+}
+
+static void after_apply(struct application *a)
+{
+    struct arena arena = {0};
+    struct need_reader reader;
+    struct need need;
+    if (!a->verdict.is_followed || !is_followable(a)) {
+        return;
+    }
+    if (a->verdict.next[0] != '\0') {
+        follow_need(a, a->verdict.next);
+    } else if (read_request(a, &arena, &reader, &need)) {
+        follow_giver(a, &reader, &need);
+    }
+    arena_fini(&arena);
 }
 
 /* ---- replication ---- */
@@ -382,4 +546,6 @@ const struct mechanism mechanism_resource = {.schema = &matching_schema,
                                              .ops = ops,
                                              .rows = rows,
                                              .derived = derived,
+                                             .vet = mark_verdict,
+                                             .attend = after_apply,
                                              .follow = follow_verdict};

@@ -11,6 +11,10 @@
  *   offer_end    by op
  *   offer_look   by op      puts on record who read whom to ring
  *
+ * An offer follows the request that handed it in: `done` enters it as it was filed, and a reopening
+ * ends it. A `need_order` for its last item, or with "last", takes it off the list. It returns when
+ * that order is recalled or its need is given up, or by offer_renew.
+ *
  * All need RIGHT_EDIT at its station. A terminal shows its own at once, and takes them back if the
  * hub refuses. Any thread that has a store. */
 #ifndef FEATURES_MATCHING_OFFER_H
@@ -48,7 +52,10 @@ struct offer {
     int64_t contact;                    /* hub: the op with its envelope; 0: there is none */
     instant checked_at, until;          /* 0: it is content's */
     bool is_ended;
+    bool is_given;      /* It has ended because its last item was ordered, and may come back. */
+    const char *ticket; /* of the request that handed it in */
 };
+enum { OFFER_GIVEN = 2 }; /* in the column is_ended */
 
 /* Those of the station that are not ended and had not lapsed at `since`: content's, then the one
  * checked last first. In the arena. */

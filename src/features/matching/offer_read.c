@@ -28,14 +28,16 @@ bool offer_sort_parse(const char *word, enum offer_sort *out)
 
 #define OFFER_COLUMNS                                                                              \
     "SELECT id, station, kinds, grids, times, partner, what, what_en, employer, place, pay,"       \
-    " sort, contact, checked_at, until, is_ended FROM offer"
+    " sort, contact, checked_at, until, is_ended, ticket FROM offer"
 
 static struct offer offer_of_row(struct query *query, struct arena *arena)
 {
     struct offer offer = {.contact = query_int(query, 12),
                           .checked_at = query_int(query, 13),
                           .until = query_int(query, 14),
-                          .is_ended = query_int(query, 15) != 0};
+                          .is_ended = query_int(query, 15) != 0,
+                          .is_given = query_int(query, 15) == OFFER_GIVEN,
+                          .ticket = arena_strdup(arena, query_text(query, 16))};
     const char **texts[] = {&offer.id,       &offer.station, &offer.kinds,   &offer.grids,
                             &offer.times,    &offer.partner, &offer.what.zh, &offer.what.en,
                             &offer.employer, &offer.place,   &offer.pay};
@@ -58,7 +60,8 @@ static struct offer offer_of_content(const struct partner *partner, const struct
                           .what = one->name,
                           .employer = "",
                           .place = "",
-                          .pay = ""};
+                          .pay = "",
+                          .ticket = ""};
 }
 
 const struct offer *offer_list_at(struct store *store, const struct catalogue *catalogue,
@@ -124,7 +127,8 @@ int32_t offer_days(const struct matching *matching, enum offer_sort sort)
 
 bool offer_is_entered(struct store *store, const char *ticket)
 {
-    return db_int(store->db, 0, "SELECT 1 FROM offer WHERE ticket = ?1 LIMIT 1", "s", ticket) != 0;
+    return db_int(store->db, 0, "SELECT 1 FROM offer WHERE ticket = ?1 AND is_ended <> 1 LIMIT 1",
+                  "s", ticket) != 0;
 }
 
 /* ---- in words ---- */

@@ -84,6 +84,27 @@ bool matching_show_need(struct ledger_call *call)
     return true;
 }
 
+/* Nobody counted what staff entered, and one family may get several items. */
+static void ask_whether_last(struct ledger_call *call, const struct offer *offer, json_t *order)
+{
+    int64_t left = matching_add_left(call, offer);
+    if (offer->sort != OFFER_RESOURCE || offer->until == 0 || left == 0 || left == 1) {
+        return;
+    }
+    bool is_last = str_equal(call->args[3], "last");
+    json_object_set_new(order, "last", json_integer(is_last));
+    ledger_heading(call, LT(call, MSG_MATCHING_AFTERWARDS));
+    for (int i = 0; i <= 1; i++) {
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_CHOICE,
+                             .id = i ? "pair.last" : "pair.more",
+                             .label = LT(call, i ? MSG_MATCHING_IS_LAST : MSG_MATCHING_HAS_MORE),
+                             .state = i == is_last ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                             .go = LP(call, "matching/pair/%s/%s%s", call->args[1], offer->id,
+                                      i ? "/last" : "")});
+    }
+}
+
 bool matching_show_pair(struct ledger_call *call)
 {
     struct need_reader reader = matching_reader(call);
@@ -103,6 +124,7 @@ bool matching_show_pair(struct ledger_call *call)
     ledger_add(call, matching_offer_row(call, offer, 1));
     add_owner(call, &need);
     json_t *order = json_pack("{ssss}", "ticket", need.ticket, "offer", offer->id);
+    ask_whether_last(call, offer, order);
     struct ledger_deed *ordered = ledger_deed(call, OP_NEED_ORDER, order, NULL, call->page.up,
                                               LF(call, MSG_MATCHING_ORDER_SAID, from));
     if (need.owner[0] == '\0' && call->is_browser) {

@@ -49,6 +49,19 @@ static void add_contact(struct ledger_call *call, const struct offer *offer)
 
 /* ---- an offer ---- */
 
+int64_t matching_add_left(struct ledger_call *call, const struct offer *offer)
+{
+    struct need_reader reader = matching_reader(call);
+    int64_t left = offer->is_ended ? -1 : need_count_left(&reader, offer);
+    if (left >= 0) {
+        ledger_note(call, left > 0 ? OUTLINE_INFO : OUTLINE_CAUTION,
+                    left > 0 ? LF(call, MSG_MATCHING_LEFT, LN(call, left))
+                             : LT(call, MSG_MATCHING_NONE_LEFT),
+                    NULL);
+    }
+    return left;
+}
+
 static void add_facts(struct ledger_call *call, const struct offer *offer)
 {
     const struct partner *partner = catalogue_recall_partner(call->catalogue, offer->partner);
@@ -60,8 +73,10 @@ static void add_facts(struct ledger_call *call, const struct offer *offer)
         ledger_fact(call, LT(call, MSG_MATCHING_TIME),
                     offer_when_words(offer, call->lang, call->arena));
     }
+    (void)matching_add_left(call, offer);
     if (offer->is_ended) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MATCHING_END_SAID), NULL);
+        ledger_note(call, OUTLINE_INFO,
+                    LT(call, offer->is_given ? MSG_MATCHING_GIVEN : MSG_MATCHING_END_SAID), NULL);
     } else if (offer->until != 0) {
         ledger_fact(call,
                     LT(call, offer->until > call->now ? MSG_MATCHING_UNTIL : MSG_MATCHING_LAPSED),
@@ -83,7 +98,7 @@ static void add_tools(struct ledger_call *call, const struct offer *offer, const
                                                             LP(call, "%s/look/" LEDGER_OP, path),
                                                             LT(call, MSG_MATCHING_LOOK_SAID))});
     }
-    if (offer->is_ended || offer->until + OFFER_LAPSED_S <= call->now) {
+    if ((offer->is_ended && !offer->is_given) || offer->until + OFFER_LAPSED_S <= call->now) {
         return;
     }
     if (term > 0) {
@@ -175,7 +190,7 @@ bool matching_show_offer(struct ledger_call *call)
         return false;
     }
     bool may_edit = offer->until != 0 && matching_may_edit(call);
-    if (may_edit && !offer->is_ended && str_equal(call->args[2], "end")) {
+    if (may_edit && (!offer->is_ended || offer->is_given) && str_equal(call->args[2], "end")) {
         show_end(call, offer);
         return true;
     }

@@ -1,7 +1,7 @@
 /* What the pages of the ledger share. Its paths, behind "matching/"; "-" stands for none, or all:
  *
  *   list/WHICH   needs, resource, skill or partners
- *   need/TICKET   offer/ID[/end, /look/OP]   partner/ID   pair/TICKET/ID
+ *   need/TICKET   offer/ID[/end, /look/OP]   partner/ID   pair/TICKET/ID[/last]
  *   enter/SORT/SOURCE/KINDS/GRIDS/TIMES/PARTNER   SOURCE: a ticket, or an offer to correct
  *   incoming   jobs   confirm   council   delivery/WHICH */
 #ifndef FEATURES_MATCHING_PAGES_H
@@ -71,6 +71,8 @@ void matching_add_need(struct ledger_call *call, const struct need *need, struct
                        bool is_first);
 void matching_add_offer(struct ledger_call *call, const struct offer *offer,
                         struct outline_part row, bool is_first);
+/* Says how much of a donation is left, and returns that as need_count_left does. */
+int64_t matching_add_left(struct ledger_call *call, const struct offer *offer);
 /* The buttons of an offer's row in a list of offers. */
 void matching_add_offer_actions(struct ledger_call *call, const struct offer *offer,
                                 const struct outline_part *row);

@@ -137,7 +137,7 @@ const char *matching_entry_path(struct ledger_call *call, const struct offer *li
 bool matching_is_of_kind(struct ledger_call *call, const struct need *need,
                          const struct offer *offer)
 {
-    return offer->sort != OFFER_JOB && need->kinds[0] != '\0' &&
+    return offer->sort != OFFER_JOB && need->kinds[0] != '\0' && offer->kinds[0] != '\0' &&
            id_sets_meet(call->arena, need->kinds, offer->kinds);
 }
 

@@ -56,6 +56,9 @@ void volunteer_put_form(struct ledger_call *call, struct volunteer known, const 
 const struct ledger_deed *volunteer_hours_deed(struct ledger_call *call, const char *id,
                                                const char *event, int32_t minutes,
                                                const char *then);
+/* Says what else is noted for the day, so that staff do not note the same work twice; or NULL. */
+const char *volunteer_say_other_hours(struct ledger_call *call, const char *id, const char *event,
+                                      day_number day);
 /* Who helped at the event, with commas between them; "": nobody. */
 const char *volunteers_at(struct ledger_call *call, const char *event);
 

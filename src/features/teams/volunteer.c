@@ -184,11 +184,15 @@ static void hours_effect(struct application *a)
     }
     int64_t day =
         db_int(db, hours.ref.day, "SELECT day FROM recap WHERE event = ?1", "s", hours.event);
-    /* By hand and at that day's event of the same kind is the same work: the later word counts. */
-    db_run(db,
-           "DELETE FROM volunteer_hours WHERE volunteer = ?1 AND day = ?2 AND event LIKE ?3 || '.%'"
-           " AND (?4 = 0 OR event LIKE '%.0000')",
-           "sisi", id, day, hours.ref.bookable, (int64_t)hours.ref.start_s);
+    /* For the releases, hours by hand and at that day's event of the same kind replaced each other.
+     */
+    if (row_int(a->body.json, "alone") == 0) {
+        db_run(
+            db,
+            "DELETE FROM volunteer_hours WHERE volunteer = ?1 AND day = ?2 AND event LIKE ?3 || '.%'"
+            " AND (?4 = 0 OR event LIKE '%.0000')",
+            "sisi", id, day, hours.ref.bookable, (int64_t)hours.ref.start_s);
+    }
     db_run(db, "INSERT INTO volunteer_hours(volunteer, event, day, minutes) VALUES(?1, ?2, ?3, ?4)",
            "ssii", id, hours.event, day, hours.minutes);
     erase_name(a, id, a->context->arrived_at + VOLUNTEER_KEPT_DAYS * (instant)DAY_S);

@@ -74,9 +74,20 @@ static const struct ledger_deed *volunteer_deed(struct ledger_call *call,
 const struct ledger_deed *volunteer_hours_deed(struct ledger_call *call, const char *id,
                                                const char *event, int32_t minutes, const char *then)
 {
-    return ledger_deed(call, OP_VOLUNTEER_HOURS,
-                       json_pack("{ss ss si}", "op", id, "event", event, "minutes", minutes), NULL,
-                       then, LT(call, minutes > 0 ? MSG_RECAP_SAVED : MSG_VOLUNTEER_HOURS_GONE));
+    return ledger_deed(
+        call, OP_VOLUNTEER_HOURS,
+        json_pack("{ss ss si si}", "op", id, "event", event, "minutes", minutes, "alone", 1), NULL,
+        then, LT(call, minutes > 0 ? MSG_RECAP_SAVED : MSG_VOLUNTEER_HOURS_GONE));
+}
+
+const char *volunteer_say_other_hours(struct ledger_call *call, const char *id, const char *event,
+                                      day_number day)
+{
+    int64_t minutes = db_int(
+        call->store->db, 0,
+        "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1 AND day = ?2 AND event <> ?3",
+        "sis", id, (int64_t)day, event);
+    return minutes > 0 ? LF(call, MSG_VOLUNTEER_OTHER_HOURS, teams_hours(call, minutes)) : NULL;
 }
 
 /* ---- the list ---- */
@@ -120,6 +131,11 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
                "ss", one->id, list->event->event);
     row.tag = minutes > 0 ? teams_hours(call, minutes) : LT(call, MSG_VOLUNTEER_ABSENT);
     row.tone = minutes > 0 ? OUTLINE_GOOD : OUTLINE_INFO;
+    const char *other =
+        volunteer_say_other_hours(call, one->id, list->event->event, list->event->day);
+    if (other != NULL) {
+        row.line = kind = LP(call, "%s · %s", kind, other);
+    }
     row.deed = volunteer_hours_deed(call, one->id, list->event->event,
                                     minutes > 0 ? 0 : list->event->minutes, NULL);
     row_add_doing(call, row, LT(call, minutes > 0 ? MSG_ROSTER_UNDO : MSG_ROSTER_CAME), &kind, 1);

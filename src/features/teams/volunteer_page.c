@@ -138,6 +138,10 @@ static bool show_add(struct ledger_call *call, const struct page_of *page)
             ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_RECAP_WAS_NOTED),
                         teams_hours(call, was));
         }
+        const char *other = volunteer_say_other_hours(call, page->who.id, event, day);
+        if (other != NULL) {
+            ledger_note(call, OUTLINE_INFO, other, LT(call, MSG_VOLUNTEER_OTHER_HOURS_LINE));
+        }
         ledger_submit(call, "hours.save", LT(call, MSG_RECAP_SAVE),
                       volunteer_hours_deed(call, page->who.id, event, minutes, page->path));
     }

@@ -2,7 +2,21 @@
 
 #include <jansson.h>
 
+#include "base/str.h"
 #include "core/store/query.h"
+#include "features/wall/posting.h"
+
+struct answered_posting answered_make(const struct catalogue *catalogue, const struct wall *wall,
+                                      const struct posting *posting, enum lang lang)
+{
+    const struct page *page = catalogue_find_page(catalogue, wall->page);
+    struct answered_posting made = {.id = ""};
+    str_copy(made.id, sizeof made.id, posting->id);
+    str_copy(made.wall, sizeof made.wall, page != NULL ? page->name.zh : wall->id);
+    str_copy(made.words, sizeof made.words, posting->words.zh);
+    str_copy(made.shown, sizeof made.shown, text_in(posting->words, lang));
+    return made;
+}
 
 void answered_put_shown(const struct answered_posting *posting, struct buf *out)
 {

@@ -102,6 +102,17 @@ const struct wall *catalogue_wall_answered_by(const struct catalogue *catalogue,
     return NULL;
 }
 
+bool wall_is_claimed_by(const struct catalogue *catalogue, const char *request)
+{
+    for (size_t i = 0; i < catalogue_len_ever(catalogue, CONTENT_WALL); i++) {
+        const struct wall *wall = catalogue_wall_ever(catalogue, i);
+        if (wall->manner == WALL_CLAIM && str_equal(wall->answers, request)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *translate_phrase(struct wall_phrases phrases, enum lang lang, const char *words)
 {
     for (size_t i = 0; i < phrases.len; i++) {

@@ -53,6 +53,8 @@ const struct wall *catalogue_wall_of_page(const struct catalogue *catalogue, con
 /* The wall without whose posting this request means nothing, such as a claim; or NULL. */
 const struct wall *catalogue_wall_answered_by(const struct catalogue *catalogue,
                                               const char *station, const char *request);
+/* Whether this kind of request is a neighbour's claim, also on a retired wall. */
+bool wall_is_claimed_by(const struct catalogue *catalogue, const char *request);
 /* Tickets keep a wall's words in Chinese. This translates its steps and ready phrases, and notes
  * that the program wrote. Anything else is returned as it is. */
 const char *wall_translate(const struct catalogue *catalogue, struct arena *arena, enum lang lang,

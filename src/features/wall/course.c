@@ -6,6 +6,7 @@
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "features/wall/content.h"
 
@@ -29,6 +30,17 @@ static int state_of(struct store *store, const char *ticket)
     return state;
 }
 
+/* The due time for a request that is opened again. It keeps its own, or else the time that it had
+ * left, and a day at least. */
+static instant find_kept_due(struct application *a, const char *ticket)
+{
+    return db_int(a->store->db, 0,
+                  "SELECT CASE WHEN due_at = 0 OR due_at > ?2 THEN due_at"
+                  " WHEN due_at - closed_at > 86400 THEN due_at - closed_at + ?2"
+                  " ELSE ?2 + 86400 END FROM request WHERE ticket = ?1",
+                  "si", ticket, a->judged_at);
+}
+
 /* As if staff had made this move, where the rule allows it. The op is about no ticket, or about
  * another one, so the turns right after its own are free for the ticket's history. */
 static void move(struct application *a, const char *ticket, enum op_kind kind, const char *note)
@@ -41,7 +53,7 @@ static void move(struct application *a, const char *ticket, enum op_kind kind, c
     made.kind = kind;
     made.body = (struct op_body){.json = a->body.json, .note = note};
     made.turn = a->turn + (kind == OP_DONE);
-    made.verdict.due_at = a->judged_at + DUE_S;
+    made.verdict.due_at = a->verdict.is_followed ? find_kept_due(a, ticket) : a->judged_at + DUE_S;
     str_copy(made.body.ticket, sizeof made.body.ticket, ticket);
     str_copy(made.body.by, sizeof made.body.by, a->body.by);
     op_row_of(a->store, kind)->effect(&made);
@@ -51,6 +63,45 @@ static void settle(struct application *a, const char *ticket, const char *note)
 {
     move(a, ticket, OP_TAKE, "");
     move(a, ticket, OP_DONE, note);
+}
+
+/* Returns the turn in which `settle` completed the request, or 0 if that is not its last move. */
+static int64_t find_settling(struct store *store, const char *ticket)
+{
+    return db_int(store->db, 0,
+                  "SELECT CASE WHEN e.kind = 'done' AND coalesce(o.ticket, '') <> ?1 THEN e.turn"
+                  " ELSE 0 END FROM ticket_event e JOIN op o ON o.n = e.turn / 1024"
+                  " WHERE e.ticket = ?1"
+                  " AND e.kind IN('done', 'confirm', 'rate', 'reopen', 'refuse', 'withdraw')"
+                  " ORDER BY e.turn DESC LIMIT 1",
+                  "s", ticket);
+}
+
+/* Takes `settle` back, or returns false. Nobody asked for the work again, so this is no reopening:
+ * the history keeps the mistake and its correction as two events of the kind `news`. */
+static bool unsettle(struct application *a, const char *ticket, enum op_kind news, enum msg note)
+{
+    struct db *db = a->store->db;
+    int64_t turn = a->verdict.is_followed ? find_settling(a->store, ticket) : 0;
+    if (turn == 0) {
+        return false;
+    }
+    db_run(db, "UPDATE ticket_event SET kind = ?3 WHERE ticket = ?1 AND turn = ?2", "sis", ticket,
+           turn, op_kind_word(news));
+    ticket_event_add(a, ticket, op_kind_word(news), NOTE(note));
+    move(a, ticket, OP_REDO, NOTE(note)); /* Its own event finds the turn taken. */
+    db_run(db, "DELETE FROM ticket_event WHERE ticket = ?1 AND turn = ?2 AND kind = 'take'", "si",
+           ticket, turn - 1);
+    if (db_changes(db) > 0) {
+        db_run(db, "UPDATE request SET owner = '' WHERE ticket = ?1", "s", ticket);
+        return true;
+    }
+    db_run(db,
+           "UPDATE request SET state = CASE (SELECT kind FROM ticket_event WHERE ticket = ?1"
+           " AND kind IN('take', 'work') ORDER BY turn DESC LIMIT 1)"
+           " WHEN 'work' THEN 'working' ELSE 'taken' END WHERE ticket = ?1",
+           "s", ticket);
+    return true;
 }
 
 static const struct wall *wall_of(struct application *a, const struct posting *posting)
@@ -105,13 +156,27 @@ void course_write(struct application *a, const struct posting *posting)
     }
 }
 
+static void mark_posted(struct application *a, const char *ticket, const char *words)
+{
+    db_run(a->store->db,
+           "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at BETWEEN 1 AND ?2", "si",
+           ticket, a->judged_at + DUE_S);
+    ticket_event_add(a, ticket, EVENT_POSTED, words);
+}
+
 void course_begin(struct application *a, const struct posting *posting)
 {
+    struct arena arena = {0};
+    struct posting earlier;
+    /* A release left a posting fulfilled when its request was reopened. */
+    if (a->verdict.is_followed &&
+        posting_find_latest(a->store, posting->source, &arena, &earlier) && earlier.ended_at != 0) {
+        earlier.is_removed = true;
+        posting_write(a->store, &earlier);
+    }
+    arena_fini(&arena);
     if (posting->source[0] != '\0') {
-        db_run(a->store->db,
-               "UPDATE request SET due_at = ?2 WHERE ticket = ?1 AND due_at BETWEEN 1 AND ?2", "si",
-               posting->source, a->judged_at + DUE_S);
-        ticket_event_add(a, posting->source, EVENT_POSTED, posting->words.zh);
+        mark_posted(a, posting->source, posting->words.zh);
     }
 }
 
@@ -138,8 +203,26 @@ void course_step(struct application *a, const struct wall *wall, struct posting 
             tell_followers(a, posting, note);
         }
         posting->ended_at = step.at;
+        posting->task = "";
     }
     arena_fini(&arena);
+}
+
+/* Takes the last step back. A claim that the desk has completed by itself stays so. */
+static void resume(struct application *a, const struct wall *wall, struct posting *posting,
+                   enum msg note)
+{
+    posting_set_step(posting, (struct posting_step){.id = wall->steps[wall->steps_len - 1].id});
+    posting->ended_at = 0;
+    posting->task = "";
+    if (!unsettle(a, posting->source, OP_POSTING_STEP, note)) {
+        move(a, posting->source, OP_REDO, NOTE(note));
+    }
+    /* A step of the wall would hide the claim's due time on its slip. */
+    if (!unsettle(a, posting->claim, OP_REPLY, note) && !a->verdict.is_followed) {
+        move(a, posting->claim, OP_REDO, NOTE(note));
+    }
+    tell_followers(a, posting, NOTE(note));
 }
 
 void course_undo(struct application *a, const struct wall *wall, struct posting *posting,
@@ -147,15 +230,10 @@ void course_undo(struct application *a, const struct wall *wall, struct posting 
 {
     if (wall->manner == WALL_CLAIM && wall_find_step(wall, step) == WALL_STEP_CLAIM) {
         course_release(a, wall, posting, NOTE(MSG_WALL_NOTE_RELEASED));
-        return;
-    }
-    posting_set_step(posting, (struct posting_step){.id = step});
-    if (is_last(wall, step)) {
-        posting->ended_at = 0;
-        move(a, posting->source, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
-        move(a, posting->claim, OP_REDO, NOTE(MSG_WALL_NOTE_UNDONE));
-        tell_followers(a, posting, NOTE(MSG_WALL_NOTE_UNDONE));
+    } else if (is_last(wall, step)) {
+        resume(a, wall, posting, MSG_WALL_NOTE_UNDONE);
     } else {
+        posting_set_step(posting, (struct posting_step){.id = step});
         tell_source(a, posting, NOTE(MSG_WALL_NOTE_UNDONE));
     }
 }
@@ -173,6 +251,9 @@ void course_release(struct application *a, const struct wall *wall, struct posti
 
 void course_remove(struct application *a, struct posting *posting, const char *note)
 {
+    int claim = a->verdict.is_followed ? state_of(a->store, posting->claim) : -1;
+    posting->task =
+        claim >= 0 && request_is_open((enum request_state)claim) ? POSTING_TASK_CALL : "";
     move(a, posting->source, OP_REFUSE, note);
     move(a, posting->claim, OP_REFUSE, NOTE(MSG_WALL_NOTE_REMOVED));
     tell_followers(a, posting, NOTE(MSG_WALL_NOTE_TAKEN_DOWN));
@@ -180,18 +261,16 @@ void course_remove(struct application *a, struct posting *posting, const char *n
     posting->ended_at = a->judged_at;
 }
 
-/* ---- what is done with requests ---- */
-
-static bool is_claimed_by(const struct catalogue *catalogue, const char *request)
+bool course_takes_outcome(struct store *store, const struct wall *wall,
+                          const struct posting *posting)
 {
-    for (size_t i = 0; i < catalogue_len_ever(catalogue, CONTENT_WALL); i++) {
-        const struct wall *wall = catalogue_wall_ever(catalogue, i);
-        if (wall->manner == WALL_CLAIM && str_equal(wall->answers, request)) {
-            return true;
-        }
-    }
-    return false;
+    int source = state_of(store, posting->source);
+    return posting->is_removed && wall->manner != WALL_CLAIM &&
+           posting_reached(posting, wall) + 1 < wall->steps_len &&
+           (source < 0 || request_is_given_up((enum request_state)source));
 }
+
+/* ---- what is done with requests ---- */
 
 /* An opinion reaches staff whatever has become of its topic. */
 static void vet_filed(struct application *a, struct arena *arena)
@@ -202,7 +281,7 @@ static void vet_filed(struct application *a, struct arena *arena)
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
         return;
     }
-    if (id[0] == '\0' || !is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
+    if (id[0] == '\0' || !wall_is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
         return;
     }
     if (!is_hub(a->store)) {
@@ -230,6 +309,11 @@ static const struct wall *find_answered(struct application *a, struct arena *are
     return posting_of_answer(a->store, a->body.ticket, arena, out) ? wall_of(a, out) : NULL;
 }
 
+static bool is_move(enum op_kind kind)
+{
+    return request_is_move_of(kind, MOVER_STAFF) || request_is_move_of(kind, MOVER_VISITOR);
+}
+
 void course_vet(struct application *a)
 {
     struct arena arena = {0};
@@ -241,6 +325,10 @@ void course_vet(struct application *a)
         if (wall != NULL && posting_is_claim_over(&posting, wall, a->body.ticket)) {
             verdict_set(a, VERDICT_REFUSED, REASON_POSTING_CLAIM_OVER);
         }
+    }
+    if (is_hub(a->store) && is_move(a->kind) &&
+        posting_find_latest(a->store, a->body.ticket, &arena, &posting)) {
+        a->verdict.is_followed = true;
     }
     arena_fini(&arena);
 }
@@ -280,7 +368,7 @@ static void attend_unchosen(struct application *a)
         }
     }
     /* Content of the releases has no wording, and their ops must replay to the same history. */
-    if (wording->is_unrated && is_claimed_by(catalogue, a->body.request)) {
+    if (wording->is_unrated && wall_is_claimed_by(catalogue, a->body.request)) {
         ticket_event_add(a, a->body.ticket, op_kind_word(OP_POSTING_STEP),
                          NOTE(MSG_WALL_NOTE_UNCHOSEN));
     }
@@ -293,7 +381,7 @@ static void attend_filed(struct application *a, struct arena *arena)
     const struct wall *wall =
         id[0] != '\0' && posting_find(a->store, id, arena, &posting) ? wall_of(a, &posting) : NULL;
     if (wall == NULL && id[0] != '\0' && a->verdict.code == VERDICT_ACCEPTED &&
-        is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
+        wall_is_claimed_by(store_catalogue_locked(a->store), a->body.request)) {
         /* Promised before the hub went back to a copy that lacks the posting. */
         staff_add(a, "excess", a->body.ticket, op_kind_word(a->kind));
     }
@@ -331,29 +419,66 @@ static bool confirms_job(struct application *a)
            db_int(a->store->db, 0, "SELECT 1 FROM job_step WHERE op = ?1", "i", a->n) != 0;
 }
 
+/* A reopened request is on the wall again for its proposer once staff have accepted it. */
+static void follow_taking(struct application *a, const char *ticket)
+{
+    struct application next = *a;
+    next.turn += TURN_STEP / 2;
+    if (db_int(a->store->db, 0,
+               "SELECT CAST(kind = 'reopen' AS INTEGER) FROM ticket_event WHERE ticket = ?1"
+               " AND kind IN('reopen', 'posted') ORDER BY turn DESC LIMIT 1",
+               "s", ticket) != 0) {
+        mark_posted(&next, ticket, "");
+    }
+}
+
+/* The desk's reply was written for one reader, so staff are asked for a public sentence. */
+static void follow_source(struct application *a, const struct wall *wall, struct posting *posting,
+                          enum request_state state)
+{
+    const char *task = a->verdict.is_followed ? POSTING_TASK_WORDS : "";
+    bool is_wish = wall->manner == WALL_CLAIM;
+    bool has_begun = !is_wish && posting_reached(posting, wall) > 0;
+    if (posting->is_removed) {
+        posting_set_step(posting, (struct posting_step){.id = POSTING_OUTCOME});
+        posting->task = is_wish ? posting->task : "";
+    } else if (request_is_open(state)) {
+        if (posting->ended_at != 0) {
+            resume(a, wall, posting, MSG_WALL_NOTE_RESUMED);
+        }
+        if (request_is_in_hand(state) && a->verdict.is_followed) {
+            follow_taking(a, posting->source);
+        }
+    } else if (request_is_given_up(state) && (state == REQUEST_REFUSED || !has_begun)) {
+        course_remove(a, posting, "");
+        posting->task = is_wish || state == REQUEST_WITHDRAWN ? posting->task : task;
+    } else if (posting->ended_at == 0 && (a->kind == OP_DONE || confirms_job(a))) {
+        course_step(
+            a, wall, posting,
+            (struct posting_step){wall->steps[wall->steps_len - 1].id, a->judged_at, {"", ""}});
+        posting->task = task;
+    }
+}
+
 static void attend_moved(struct application *a, struct arena *arena)
 {
     struct posting posting;
     const struct wall *wall = find_answered(a, arena, &posting);
     bool is_claim = wall != NULL && str_equal(posting.claim, a->body.ticket);
     if (!is_claim) {
-        wall = posting_of_source(a->store, a->body.ticket, arena, &posting) ? wall_of(a, &posting)
-                                                                            : NULL;
+        wall = posting_find_latest(a->store, a->body.ticket, arena, &posting) ? wall_of(a, &posting)
+                                                                              : NULL;
     }
-    if (wall == NULL || wall->manner != WALL_CLAIM || posting.ended_at != 0) {
+    int state = wall != NULL ? state_of(a->store, a->body.ticket) : -1;
+    /* The releases followed only a wish that was still open. */
+    if (state < 0 ||
+        (!a->verdict.is_followed && (wall->manner != WALL_CLAIM || posting.ended_at != 0))) {
         return;
     }
-    int state = state_of(a->store, a->body.ticket);
-    bool is_given_up = state >= 0 && request_is_given_up((enum request_state)state);
-    if (is_given_up && is_claim) {
+    if (!is_claim) {
+        follow_source(a, wall, &posting, (enum request_state)state);
+    } else if (request_is_given_up((enum request_state)state)) {
         course_release(a, wall, &posting, "");
-    } else if (is_given_up) {
-        course_remove(a, &posting, "");
-    } else if (!is_claim && (a->kind == OP_DONE || confirms_job(a))) {
-        /* Not the note of the desk: that was written for one reader. */
-        course_step(
-            a, wall, &posting,
-            (struct posting_step){wall->steps[wall->steps_len - 1].id, a->judged_at, {"", ""}});
     }
     course_write(a, &posting);
 }
@@ -363,8 +488,7 @@ void course_attend(struct application *a)
     struct arena arena = {0};
     if (a->kind == OP_FILE) {
         attend_filed(a, &arena);
-    } else if (request_is_move_of(a->kind, MOVER_STAFF) ||
-               request_is_move_of(a->kind, MOVER_VISITOR)) {
+    } else if (is_move(a->kind)) {
         attend_moved(a, &arena);
     }
     arena_fini(&arena);

@@ -19,6 +19,9 @@ void course_undo(struct application *a, const struct wall *wall, struct posting 
 void course_release(struct application *a, const struct wall *wall, struct posting *posting,
                     const char *note);
 void course_remove(struct application *a, struct posting *posting, const char *note);
+/* Whether staff may tell the neighbours why this posting was not done. A wish concerns only one. */
+bool course_takes_outcome(struct store *store, const struct wall *wall,
+                          const struct posting *posting);
 
 /* As in struct mechanism: requests that answer a posting, or have proposed one. */
 void course_vet(struct application *a);

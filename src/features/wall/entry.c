@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/pages/form.h"
+#include "features/wall/course.h"
 #include "features/wall/pages.h"
 
 enum { DAYS_OFFERED = 4 };
@@ -43,6 +44,14 @@ static bool find_entry(struct ledger_call *call, struct entry *entry)
 {
     const char *what = call->args[ARG_WHAT];
     const struct posting *posting = entry->posting;
+    if (posting != NULL && posting->is_removed) {
+        entry->title = LT(call, MSG_WALL_DESK_OUTCOME);
+        entry->kind = OP_POSTING_CHANGE;
+        entry->was = posting_outcome(posting);
+        entry->may_be_empty = true;
+        return str_equal(what, "outcome") &&
+               course_takes_outcome(call->store, entry->wall, posting);
+    }
     if (str_equal(what, "words")) {
         entry->title = LT(call, MSG_WALL_DESK_WORDS);
         entry->kind = posting != NULL ? OP_POSTING_CHANGE : OP_POST;
@@ -131,7 +140,7 @@ static const char *ask_phrase(struct ledger_call *call, const struct entry *entr
         options[n++] =
             (struct ledger_option){.id = "none", .label = LT(call, MSG_WALL_DESK_NO_WORDS)};
     }
-    return n == 1
+    return n == 1 || (entry->posting != NULL && entry->posting->is_removed)
                ? "write"
                : ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                           .name = "phrase",
@@ -176,12 +185,13 @@ static struct text ask_words(struct ledger_call *call, const struct entry *entry
     return words;
 }
 
-/* An earlier day's step is dated at noon. */
+/* An earlier day's step is dated at noon. A correction keeps the day unless staff choose another.
+ */
 static void ask_day(struct ledger_call *call, const struct entry *entry, json_t *body)
 {
-    struct ledger_option days[DAYS_OFFERED];
+    struct ledger_option days[DAYS_OFFERED + 1];
+    instant was = posting_step(entry->posting, entry->wall, (size_t)entry->step).at;
     day_number today = day_of_instant(call->now);
-    int64_t ago = 0;
     int n = 0;
     for (; n < DAYS_OFFERED && (n == 0 || today - n >= day_of_instant(entry->posting->posted_at));
          n++) {
@@ -190,15 +200,25 @@ static void ask_day(struct ledger_call *call, const struct entry *entry, json_t 
                                    .label = text_day_near(call->arena, call->lang,
                                                           instant_of_day(today - n, 0), call->now)};
     }
+    int64_t kept = was != 0 ? today - day_of_instant(was) : 0;
+    if (kept < 0 || kept >= n) {
+        kept = n;
+        days[n] =
+            (struct ledger_option){.id = "kept", .label = text_date(call->arena, call->lang, was)};
+    }
+    int64_t ago = kept;
     (void)str_to_int(call->args[ARG_DAYS], 0, n - 1, &ago);
-    const char *chosen = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
-                                                                  .name = "day",
-                                                                  .label = LT(call, MSG_RECAP_WHEN),
-                                                                  .stored = days[ago].id,
-                                                                  .is_default = true,
-                                                                  .options = days,
-                                                                  .options_len = (size_t)n});
-    if (str_to_int(chosen, 1, n - 1, &ago)) {
+    const char *chosen =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                                 .name = "day",
+                                                 .label = LT(call, MSG_RECAP_WHEN),
+                                                 .stored = days[ago].id,
+                                                 .is_default = true,
+                                                 .options = days,
+                                                 .options_len = (size_t)n + (kept == n)});
+    if (was != 0 && str_equal(chosen, days[kept].id)) {
+        json_object_set_new(body, "keeps_day", json_integer(1));
+    } else if (str_to_int(chosen, 1, n - 1, &ago)) {
         json_object_set_new(body, "at",
                             json_integer(instant_of_day(today - (day_number)ago, DAY_S / 2)));
     }
@@ -227,6 +247,8 @@ static void show_form(struct ledger_call *call, const struct entry *entry)
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_WALL_DESK_CLOSES), NULL);
     } else if (is_removal) {
         ledger_note(call, OUTLINE_CAUTION, caution(call, entry), NULL);
+    } else if (!is_post && entry->posting->is_removed) {
+        ledger_note(call, OUTLINE_INFO, LT(call, MSG_WALL_DESK_OUTCOME_LINE), NULL);
     }
     const char *then = is_post ? LP(call, "walls/%s/" LEDGER_OP, entry->wall->id) : entry->home;
     const struct ledger_deed *deed =
@@ -301,7 +323,7 @@ bool wall_show_entry(struct ledger_call *call, const struct wall *wall,
         .home = posting != NULL || source[0] != '\0' ? about : LP(call, "walls/%s", wall->id)};
     ledger_form(call, MSG_WALL_FORM, posting != NULL || source[0] != '\0' ? entry.path : NULL);
     call->page.up = entry.home;
-    if (posting != NULL && str_equal(call->args[ARG_WHAT], "photo")) {
+    if (posting != NULL && !posting->is_removed && str_equal(call->args[ARG_WHAT], "photo")) {
         show_photos(call, &entry);
         return true;
     }

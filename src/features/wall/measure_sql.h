@@ -11,6 +11,16 @@
             " FROM posting p LEFT JOIN request r ON r.ticket = p.source WHERE p.station = ?1" WITHIN( \
                 at) " AND p.is_removed = 0"
 
-#define NOT_GIVEN_UP " AND (r.op IS NULL OR NOT " REQUEST_IS_GIVEN_UP ")"
+/* A release left a posting fulfilled when its request was reopened, and staff posted it again. */
+#define HAS_NO_POSTING(when)                                                                       \
+    " AND (p.source = '' OR NOT EXISTS (SELECT 1 FROM posting o WHERE o.source = p.source"         \
+    " AND o.is_removed = 0 AND o.posted_at " when " p.posted_at))"
+#define POSTED POSTINGS("p.posted_at") HAS_NO_POSTING("<")
+/* Work that has begun goes on after its proposer has withdrawn. */
+#define FULFILLED                                                                                  \
+    POSTINGS("p.ended_at")                                                                         \
+    HAS_NO_POSTING(">")                                                                            \
+    " AND (r.op IS NULL OR " REQUEST_IS_COMPLETED " OR (r.state = 'withdrawn'"                     \
+    " AND coalesce(" REQUEST_REOPENED_AT ", 0) <= p.ended_at))"
 
 #endif

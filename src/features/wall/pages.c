@@ -11,12 +11,20 @@
 #include "core/store/internal.h"
 #include "features/requests/matter.h"
 #include "features/wall/content.h"
+#include "features/wall/course.h"
 
 /* Open requests of kind ?1 at station ?2 that are not on the wall. */
 #define WAITING_SQL                                                                                \
     " FROM kiosk k CROSS JOIN request r INDEXED BY request_listed ON r.kiosk = k.id"               \
     " WHERE " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN " AND r.kind = ?1 AND k.station = ?2" \
     " AND NOT EXISTS (SELECT 1 FROM posting p WHERE p.source = r.ticket AND p.ended_at = 0)"
+
+/* Of posting p. A release may have left it open although its request is closed, or the reverse. */
+#define IS_OUT_OF_STEP                                                                             \
+    "p.is_removed = 0 AND EXISTS (SELECT 1 FROM request r WHERE r.ticket = p.source AND"           \
+    " CASE WHEN p.ended_at = 0 THEN r.state = 'refused' OR " REQUEST_IS_COMPLETED                  \
+    " ELSE " REQUEST_IS_OPEN " AND NOT EXISTS"                                                     \
+    " (SELECT 1 FROM posting l WHERE l.source = p.source AND l.ended_at = 0) END)"
 
 static const char *words_in(struct ledger_call *call, struct text text)
 {
@@ -53,10 +61,9 @@ static struct outline_part make_edit(struct ledger_call *call, bool is_open,
     return part;
 }
 
-static void add_edit(struct ledger_call *call, bool is_open, struct outline_part part,
-                     const char *what)
+static void add_edit(struct ledger_call *call, struct outline_part part, const char *what)
 {
-    ledger_add(call, make_edit(call, is_open, part, what));
+    ledger_add(call, make_edit(call, true, part, what));
 }
 
 static bool can_note(const struct wall *wall, const struct posting *posting, size_t step)
@@ -171,6 +178,59 @@ static void show_proposal(struct ledger_call *call, const char *ticket)
 
 /* ---- a posting ---- */
 
+const char *wall_find_last_form(struct arena *arena, const struct wall *wall,
+                                const struct posting *posting)
+{
+    return arena_printf(arena, "walls/%s/%s/%s%s", wall->id, posting->id,
+                        posting->is_removed ? "outcome" : WALL_OF_STEP,
+                        posting->is_removed ? "" : wall->steps[wall->steps_len - 1].id);
+}
+
+/* At a kiosk, staff use the visitors' wall. */
+static void add_claiming(struct ledger_call *call, const struct wall *wall,
+                         const struct posting *posting, enum outline_part_kind kind, const char *id)
+{
+    if (call->is_browser && wall->manner == WALL_CLAIM && posting->ended_at == 0 &&
+        posting->claim[0] == '\0' && !is_retired(call, wall) && ledger_may(call, RIGHT_JOT, "")) {
+        ledger_add(call, (struct outline_part){
+                             .kind = kind,
+                             .id = LP(call, "%s.claim", id),
+                             .label = LT(call, MSG_WALL_DESK_NOTE_CLAIM),
+                             .go = LP(call, LEDGER_TO_WEB "/new/request/%s/%s?station=%s",
+                                      wall->answers, posting->id, call->station)});
+    }
+}
+
+static void add_tasks(struct ledger_call *call, const struct wall *wall,
+                      const struct posting *posting)
+{
+    if (db_int(call->store->db, 0, "SELECT 1 FROM posting p WHERE p.id = ?1 AND " IS_OUT_OF_STEP,
+               "s", posting->id) != 0) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_WALL_DESK_DIFFERS),
+                    LT(call, MSG_WALL_DESK_DIFFERS_LINE));
+    }
+    if (str_equal(posting->task, POSTING_TASK_CALL) && ledger_may(call, RIGHT_EDIT, "")) {
+        json_t *body = json_pack("{ss ss}", "posting", posting->id, "what", POSTING_TASK_CALL);
+        add_matter(call, "posting.claimer", MSG_WALL_DESK_CALL, LT(call, MSG_WALL_DESK_CALL_LINE),
+                   posting->claim);
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_MAIN,
+                                         .id = "posting.called",
+                                         .label = LT(call, MSG_WALL_DESK_CALLED),
+                                         .deed = ledger_deed(call, OP_POSTING_CHANGE, body, NULL,
+                                                             NULL, LT(call, MSG_WALL_DESK_SAVED))});
+    }
+    if (course_takes_outcome(call->store, wall, posting)) {
+        add_edit(call,
+                 (struct outline_part){.id = "posting.outcome",
+                                       .icon = "megaphone",
+                                       .label = LT(call, MSG_WALL_DESK_OUTCOME),
+                                       .line = words_in(call, posting_outcome(posting))},
+                 "outcome");
+    }
+    add_claiming(call, wall, posting, OUTLINE_TOOL, "posting");
+}
+
 static void add_steps(struct ledger_call *call, const struct wall *wall,
                       const struct posting *posting)
 {
@@ -247,11 +307,47 @@ static void add_opinions(struct ledger_call *call, const struct wall *wall,
                        LF(call, MSG_WALL_DESK_TIMES, LN(call, n)));
 }
 
+static void add_changes(struct ledger_call *call, const struct wall *wall,
+                        const struct posting *posting)
+{
+    const struct photo *photo = catalogue_find_photo(call->catalogue, posting->photo);
+    ledger_heading(call, LT(call, MSG_WALL_DESK_CHANGE));
+    add_edit(call,
+             (struct outline_part){
+                 .id = "posting.words", .icon = "pencil", .label = LT(call, MSG_WALL_DESK_WORDS)},
+             "words");
+    if (wall->funds.len > 0) {
+        add_edit(call,
+                 (struct outline_part){.id = "posting.fund",
+                                       .icon = "briefcase",
+                                       .label = LT(call, MSG_WALL_FUND),
+                                       .line = text_is_empty(posting->fund)
+                                                   ? LT(call, MSG_WALL_FUND_NONE)
+                                                   : words_in(call, posting->fund)},
+                 "fund");
+    }
+    /* A photo would show who it is. */
+    if (wall->never_len == 0) {
+        add_edit(call,
+                 (struct outline_part){.id = "posting.photo",
+                                       .icon = "camera",
+                                       .label = LT(call, MSG_WALL_DESK_PHOTO),
+                                       .line = photo != NULL ? words_in(call, photo->name)
+                                                             : LT(call, MSG_WALL_DESK_NO_PHOTO)},
+                 "photo");
+    }
+    if (ledger_may(call, RIGHT_EDIT, "")) {
+        add_edit(call,
+                 (struct outline_part){.id = "posting.remove",
+                                       .icon = "trash",
+                                       .label = LT(call, MSG_WALL_DESK_REMOVE)},
+                 "remove");
+    }
+}
+
 static void show_posting(struct ledger_call *call, const struct wall *wall,
                          const struct posting *posting)
 {
-    const struct photo *photo = catalogue_find_photo(call->catalogue, posting->photo);
-    bool is_open = !posting->is_removed;
     ledger_title(call, words_in(call, posting->words), call->page.outline.title);
     tell_unsent(call);
     if (posting->is_removed) {
@@ -260,6 +356,7 @@ static void show_posting(struct ledger_call *call, const struct wall *wall,
     } else if (is_retired(call, wall)) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_OUTLIVING_NOTE), NULL);
     }
+    add_tasks(call, wall, posting);
     if (wall->manner == WALL_SUPPORT) {
         ledger_fact(call, LT(call, MSG_WALL_SUPPORT_COUNT),
                     LF(call, MSG_WALL_PEOPLE, LN(call, posting->supporters)));
@@ -271,38 +368,8 @@ static void show_posting(struct ledger_call *call, const struct wall *wall,
     if (wall->manner == WALL_OPINION) {
         add_opinions(call, wall, posting);
     }
-    ledger_heading(call, LT(call, MSG_WALL_DESK_CHANGE));
-    add_edit(call, is_open,
-             (struct outline_part){
-                 .id = "posting.words", .icon = "pencil", .label = LT(call, MSG_WALL_DESK_WORDS)},
-             "words");
-    if (wall->funds.len > 0) {
-        add_edit(call, is_open,
-                 (struct outline_part){.id = "posting.fund",
-                                       .icon = "briefcase",
-                                       .label = LT(call, MSG_WALL_FUND),
-                                       .line = text_is_empty(posting->fund)
-                                                   ? LT(call, MSG_WALL_FUND_NONE)
-                                                   : words_in(call, posting->fund)},
-                 "fund");
-    }
-    /* A photo would show who it is. */
-    if (wall->never_len == 0) {
-        add_edit(call, is_open,
-                 (struct outline_part){.id = "posting.photo",
-                                       .icon = "camera",
-                                       .label = LT(call, MSG_WALL_DESK_PHOTO),
-                                       .line = photo != NULL ? words_in(call, photo->name)
-                                                             : LT(call, MSG_WALL_DESK_NO_PHOTO)},
-                 "photo");
-    }
-
-    if (is_open && ledger_may(call, RIGHT_EDIT, "")) {
-        add_edit(call, true,
-                 (struct outline_part){.id = "posting.remove",
-                                       .icon = "trash",
-                                       .label = LT(call, MSG_WALL_DESK_REMOVE)},
-                 "remove");
+    if (!posting->is_removed) {
+        add_changes(call, wall, posting);
     }
 }
 
@@ -343,6 +410,7 @@ static void add_posting(struct ledger_call *call, const struct wall *wall,
     } else {
         ROW_ADD(call, row, row.line);
     }
+    add_claiming(call, wall, posting, OUTLINE_BUTTON, row.id);
     if (posting->ended_at == 0 && ledger_may(call, RIGHT_EDIT, "")) {
         add_actions(call, wall, posting, &row);
     }
@@ -449,7 +517,7 @@ static bool show(struct ledger_call *call)
     }
     if (is_entry) {
         return ticket != NULL ? wall_show_entry(call, wall, NULL, ticket)
-                              : !posting.is_removed && wall_show_entry(call, wall, &posting, "");
+                              : wall_show_entry(call, wall, &posting, "");
     }
     if (ticket != NULL) {
         show_proposal(call, ticket);
@@ -492,6 +560,35 @@ static void offer(struct ledger_call *call)
     }
 }
 
+/* A missing sentence is asked for only for a while, because the wall is true without it. */
+static void remind_of_tasks(struct ledger_call *call, const struct wall *wall)
+{
+    struct posting posting;
+    struct query *query = db_query(
+        call->store->db,
+        "SELECT p.id FROM posting p WHERE p.wall = ?1 AND (p.ended_at = 0 OR p.ended_at > ?2) AND"
+        " (p.said ->> 'task' = 'call' OR (p.said ->> 'task' = 'words' AND p.ended_at > ?3)"
+        " OR (" IS_OUT_OF_STEP ")) ORDER BY p.ended_at DESC, p.id LIMIT 5",
+        "sii", wall->id, call->now - POSTING_SHOWN_DAYS * (instant)DAY_S,
+        call->now - TO_RING_LATE_S);
+    while (query_next(query) &&
+           posting_find(call->store, query_text(query, 0), call->arena, &posting)) {
+        bool lacks_words = str_equal(posting.task, POSTING_TASK_WORDS);
+        enum msg task = lacks_words               ? MSG_WALL_DESK_OUTCOME
+                        : posting.task[0] != '\0' ? MSG_WALL_DESK_CALL
+                                                  : MSG_WALL_DESK_DIFFERS;
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "posting.%s", posting.id),
+                             .icon = task == MSG_WALL_DESK_CALL ? "phone" : "board",
+                             .label = LT(call, task),
+                             .line = words_in(call, posting.words),
+                             .go = lacks_words ? wall_find_last_form(call->arena, wall, &posting)
+                                               : LP(call, "walls/%s/%s", wall->id, posting.id)});
+    }
+    query_end(query);
+}
+
 /* What is proposed is a matter on the desk's list already. */
 static void remind(struct ledger_call *call)
 {
@@ -499,14 +596,15 @@ static void remind(struct ledger_call *call)
          i < catalogue_len_ever(call->catalogue, CONTENT_WALL) && ledger_may(call, RIGHT_EDIT, "");
          i++) {
         const struct wall *wall = catalogue_wall_ever(call->catalogue, i);
-        const struct page *page = wall->manner == WALL_CLAIM ? page_of(call, wall) : NULL;
+        const struct page *page = page_of(call, wall);
+        if (page == NULL) {
+            continue;
+        }
+        remind_of_tasks(call, wall);
         int64_t n =
-            page == NULL
-                ? 0
-                : db_int(
-                      call->store->db, 0,
-                      "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0 AND claim <> ''",
-                      "s", wall->id);
+            db_int(call->store->db, 0,
+                   "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0 AND claim <> ''",
+                   "s", wall->id);
         if (n > 0) {
             ledger_add(call,
                        (struct outline_part){.kind = OUTLINE_ROW,

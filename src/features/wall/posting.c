@@ -44,6 +44,7 @@ static void take_said(const json_t *said, struct arena *arena, struct posting *o
     out->words = take_words(said, "words", arena);
     out->fund = take_words(said, "fund", arena);
     out->photo = arena_strdup(arena, row_text(said, "photo"));
+    out->task = arena_strdup(arena, row_text(said, "task"));
     for (size_t i = 0; i < json_array_size(steps) && i < WALL_STEPS_MAX; i++) {
         const json_t *step = json_array_get(steps, i);
         out->steps[out->steps_n++] =
@@ -68,6 +69,9 @@ static char *make_said(const struct posting *posting)
     }
     json_t *said = json_pack("{s:o, s:o, s:s, s:o}", "words", make_words(posting->words), "fund",
                              make_words(posting->fund), "photo", posting->photo, "steps", steps);
+    if (posting->task[0] != '\0') {
+        json_object_set_new(said, "task", json_string(posting->task));
+    }
     char *text = json_dumps(said, JSON_COMPACT);
     json_decref(said);
     return text;
@@ -107,13 +111,22 @@ bool posting_find(struct store *store, const char *id, struct arena *arena, stru
     return take_first(db_query(store->db, POSTING_SELECT " WHERE id = ?1", "s", id), arena, out);
 }
 
+bool posting_find_latest(struct store *store, const char *ticket, struct arena *arena,
+                         struct posting *out)
+{
+    return ticket[0] != '\0' &&
+           take_first(db_query(store->db,
+                               POSTING_SELECT
+                               " WHERE source = ?1"
+                               " ORDER BY ended_at <> 0, posted_at DESC, is_removed, id LIMIT 1",
+                               "s", ticket),
+                      arena, out);
+}
+
 bool posting_of_source(struct store *store, const char *ticket, struct arena *arena,
                        struct posting *out)
 {
-    return ticket[0] != '\0' &&
-           take_first(db_query(store->db, POSTING_SELECT " WHERE source = ?1 AND ended_at = 0", "s",
-                               ticket),
-                      arena, out);
+    return posting_find_latest(store, ticket, arena, out) && out->ended_at == 0;
 }
 
 bool posting_of_answer(struct store *store, const char *ticket, struct arena *arena,
@@ -131,7 +144,7 @@ bool posting_is_claim_over(const struct posting *posting, const struct wall *wal
                            const char *ticket)
 {
     return wall->manner == WALL_CLAIM &&
-           (posting->is_removed || !str_equal(posting->claim, ticket));
+           (posting->ended_at != 0 || !str_equal(posting->claim, ticket));
 }
 
 const struct posting *posting_list(struct store *store, const char *wall,
@@ -145,27 +158,44 @@ const struct posting *posting_list(struct store *store, const char *wall,
     struct posting *list = arena_array(arena, (size_t)room + 1, sizeof *list);
     struct query *query =
         db_query(store->db,
-                 POSTING_SELECT
-                 " WHERE wall = ?1 AND (ended_at = 0 OR ended_at > ?2) AND is_removed <= ?3"
-                 " ORDER BY ended_at <> 0, ended_at DESC, claim <> '', posted_at DESC, id LIMIT ?4",
+                 POSTING_SELECT " WHERE wall = ?1 AND (ended_at = 0 OR ended_at > ?2)"
+                                " ORDER BY ended_at <> 0, is_removed > ?3, ended_at DESC,"
+                                " claim <> '', posted_at DESC, id LIMIT ?4",
                  "siii", wall, now - SHOWN_S, (int64_t)(reader == POSTING_FOR_STAFF), room);
-    for (*n = 0; query_next(query); ++*n) {
+    for (*n = 0; query_next(query);) {
         take_row(query, arena, &list[*n]);
+        *n += reader == POSTING_FOR_STAFF || posting_is_public(&list[*n]);
     }
     query_end(query);
     return list;
+}
+
+static struct posting_step find_step(const struct posting *posting, const char *id)
+{
+    for (size_t i = 0; i < posting->steps_n; i++) {
+        if (str_equal(posting->steps[i].id, id)) {
+            return posting->steps[i];
+        }
+    }
+    return (struct posting_step){id, 0, {"", ""}};
 }
 
 struct posting_step posting_step(const struct posting *posting, const struct wall *wall,
                                  size_t index)
 {
     const char *id = wall->steps[index].id;
-    for (size_t i = 0; index > 0 && i < posting->steps_n; i++) {
-        if (str_equal(posting->steps[i].id, id)) {
-            return posting->steps[i];
-        }
-    }
-    return (struct posting_step){id, index == 0 ? posting->posted_at : 0, {"", ""}};
+    return index > 0 ? find_step(posting, id)
+                     : (struct posting_step){id, posting->posted_at, {"", ""}};
+}
+
+struct text posting_outcome(const struct posting *posting)
+{
+    return find_step(posting, POSTING_OUTCOME).words;
+}
+
+bool posting_is_public(const struct posting *posting)
+{
+    return !posting->is_removed || !text_is_empty(posting_outcome(posting));
 }
 
 size_t posting_reached(const struct posting *posting, const struct wall *wall)

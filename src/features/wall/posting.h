@@ -3,16 +3,18 @@
  * them.
  *
  * WORDS below are "zh" and, of a ready phrase, "en". Staff need RIGHT_EDIT at the wall's station.
- *   post            by wall WORDS [source]       source: the request that proposed it, which
- * somebody has taken; it is due in POSTING_DUE_DAYS at the earliest, and is told each step
- *   posting_change  by posting what WORDS|photo  what: words, fund, photo; the last two may be
- * empty posting_step    by posting step [WORDS] [at] again: corrects it. The last step ends the
- * posting and closes source and claim by posting step undo:1       … opens them again; of a claim:
- * calls it off posting_remove  by posting WORDS             refuses source and claim posting_lapse
- * posting                      by time posting_back    posting [opinion]            a visitor's A
- * `file` with "posting" answers it. A claim holds until that request is due, withdrawn or refused;
- * once it is done no time runs. Where the source of what is to be claimed is closed at the desk,
- * the posting ends with it. */
+ *   post            by wall WORDS [source]        source: the accepted request that proposed it
+ *   posting_change  by posting what WORDS|photo   what: words, fund, photo; once it is removed,
+ *                                                 outcome, or call when its claimer has been told
+ *   posting_step    by posting step [WORDS] [at|keeps_day]   A second one corrects the step.
+ *                   by posting step undo:1        For the step of a claim, this calls it off.
+ *   posting_remove  by posting WORDS              This refuses the source and the claim.
+ *   posting_lapse   posting                       by time
+ *   posting_back    posting [opinion]             by a visitor
+ *
+ * A `file` with "posting" answers it. A claim holds until that request is due, withdrawn or
+ * refused; once it is done, no time runs. The last step completes the source and the claim. In turn
+ * the posting follows its source when that is completed, given up or reopened. */
 #ifndef FEATURES_WALL_POSTING_H
 #define FEATURES_WALL_POSTING_H
 
@@ -32,6 +34,12 @@ enum {
     POSTING_TOUCHES_MAX = 20, /* of one posting at one terminal in 24 hours */
 };
 
+/* What staff still owe after a posting has ended: a call to its claimer, or a public sentence. */
+#define POSTING_TASK_CALL "call"
+#define POSTING_TASK_WORDS "words"
+/* The step whose words tell the neighbours why it was not done. No id of content looks like it. */
+#define POSTING_OUTCOME "_outcome"
+
 struct posting_step {
     const char *id;
     instant at;
@@ -47,7 +55,7 @@ struct posting {
     instant posted_at, ended_at; /* the latter 0: it goes on */
     bool is_removed;
     struct text words, fund;
-    const char *photo;
+    const char *photo, *task;
     struct posting_step steps[WALL_STEPS_MAX]; /* those after the first, as they were dated */
     size_t steps_n;
 };
@@ -56,6 +64,9 @@ bool posting_find(struct store *store, const char *id, struct arena *arena, stru
 /* The one that goes on of this source. */
 bool posting_of_source(struct store *store, const char *ticket, struct arena *arena,
                        struct posting *out);
+/* The same, or else the last one that has ended. */
+bool posting_find_latest(struct store *store, const char *ticket, struct arena *arena,
+                         struct posting *out);
 /* The one that this request answers, such as the wish that it claims. */
 bool posting_of_answer(struct store *store, const char *ticket, struct arena *arena,
                        struct posting *out);
@@ -74,6 +85,10 @@ struct posting_step posting_step(const struct posting *posting, const struct wal
                                  size_t index);
 /* The index of the furthest that was. */
 size_t posting_reached(const struct posting *posting, const struct wall *wall);
+
+/* The words of POSTING_OUTCOME. Visitors see a removed posting only if it has them. */
+struct text posting_outcome(const struct posting *posting);
+bool posting_is_public(const struct posting *posting);
 
 /* ---- for the mechanism ---- */
 

@@ -92,8 +92,14 @@ static enum reason judge_post(struct application *a, struct deed *deed)
                              : REASON_NONE;
 }
 
-static enum reason judge_change(const struct deed *deed)
+static enum reason judge_change(struct application *a, const struct deed *deed)
 {
+    if (deed->posting.is_removed) {
+        bool is_good = str_equal(deed->what, "outcome")
+                           ? course_takes_outcome(a->store, deed->wall, &deed->posting)
+                           : str_equal(deed->what, POSTING_TASK_CALL);
+        return is_good ? REASON_NONE : REASON_POSTING_OVER;
+    }
     if (str_equal(deed->what, "photo")) {
         const struct photo *photo = catalogue_find_photo(deed->catalogue, deed->photo);
         bool is_good = deed->photo[0] == '\0' || (photo != NULL && deed->wall->never_len == 0 &&
@@ -140,7 +146,7 @@ static enum reason judge_staff(struct application *a, struct deed *deed)
         return REASON_POSTING_TELLS;
     }
     return a->kind == OP_POST             ? judge_post(a, deed)
-           : a->kind == OP_POSTING_CHANGE ? judge_change(deed)
+           : a->kind == OP_POSTING_CHANGE ? judge_change(a, deed)
            : a->kind == OP_POSTING_STEP   ? judge_step(a, deed)
            : deed->zh[0] == '\0'          ? REASON_NEEDS_NOTE
                                           : REASON_NONE;
@@ -173,12 +179,13 @@ static enum reason judge_deed(struct application *a, struct deed *deed)
         instant until = deed->posting.claim_until;
         return until != 0 && until <= a->judged_at ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
     }
+    bool is_gone = deed->posting.is_removed && a->kind != OP_POSTING_CHANGE;
     /* Staff finish the postings of a retired wall, which only the hub knows. */
-    if (deed->wall == NULL && deed->posting.id != NULL && !deed->posting.is_removed &&
-        a->kind != OP_POSTING_BACK && !is_hub(a->store)) {
+    if (deed->wall == NULL && deed->posting.id != NULL && !is_gone && a->kind != OP_POSTING_BACK &&
+        !is_hub(a->store)) {
         return REASON_NONE;
     }
-    if (deed->wall == NULL || deed->posting.is_removed) {
+    if (deed->wall == NULL || is_gone) {
         return a->kind == OP_POST ? REASON_UNKNOWN_KIND : REASON_POSTING_OVER;
     }
     return a->kind == OP_POSTING_BACK ? judge_back(a, deed) : judge_staff(a, deed);
@@ -189,6 +196,8 @@ static void judge(struct application *a)
     struct deed deed;
     enum reason reason = read_deed(a, &deed) ? judge_deed(a, &deed) : REASON_BAD_BODY;
     verdict_set_by_hub(a, reason);
+    a->verdict.is_followed =
+        a->verdict.code == VERDICT_ACCEPTED && op_is_of_staff(a->store, a->kind);
     arena_fini(&deed.arena);
 }
 
@@ -205,7 +214,8 @@ static void post(struct application *a, struct deed *deed)
                                      .posted_at = a->judged_at,
                                      .words = {deed->zh, deed->en},
                                      .fund = {"", ""},
-                                     .photo = ""};
+                                     .photo = "",
+                                     .task = ""};
     course_begin(a, &deed->posting);
 }
 
@@ -221,13 +231,22 @@ static void change(struct application *a, struct deed *deed)
         course_remove(a, posting, deed->zh);
     } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, "photo")) {
         posting->photo = deed->photo;
+    } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, POSTING_TASK_CALL)) {
+        posting->task = "";
+    } else if (a->kind == OP_POSTING_CHANGE && str_equal(deed->what, "outcome")) {
+        posting_set_step(posting, (struct posting_step){POSTING_OUTCOME, a->judged_at, words});
+        posting->task = "";
     } else if (a->kind == OP_POSTING_CHANGE) {
         *(str_equal(deed->what, "fund") ? &posting->fund : &posting->words) = words;
     } else if (deed->wall != NULL && wall_find_step(deed->wall, deed->step) > 0) {
         if (deed->is_undo) {
             course_undo(a, deed->wall, posting, deed->step);
         } else {
-            course_step(a, deed->wall, posting, (struct posting_step){deed->step, deed->at, words});
+            instant was =
+                posting_step(posting, deed->wall, (size_t)wall_find_step(deed->wall, deed->step))
+                    .at;
+            instant at = was != 0 && row_int(a->body.json, "keeps_day") != 0 ? was : deed->at;
+            course_step(a, deed->wall, posting, (struct posting_step){deed->step, at, words});
         }
     }
 }

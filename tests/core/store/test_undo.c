@@ -220,9 +220,8 @@ static const struct undo {
      {WISHED, MISTAKE(FILE, A_CLAIM, 3), UNDO(POSTING_STEP, A_STEP("b") ",'undo':1", 0)}},
     {{TICKET_RECORDS "+request +request_promise +posting_answer", OPEN_REQUESTS},
      {WISHED, MISTAKE(FILE, A_CLAIM, 3), UNDO(WITHDRAW, TICKET(3), 0)}},
-    /* The last step had settled both the wish and its claim, which are reopened. */
-    {{REOPENED " posting.claim_until",
-      WAITING_AGAIN "; SELECT claim_until = due_at FROM posting JOIN request ON ticket = claim"},
+    /* The last step had settled both the wish and its claim, which are as before. */
+    {{"ticket_event", OPEN_REQUESTS},
      {WISHED, BOTH(FILE, A_CLAIM, 3), BOTH(TAKE, THE_TICKET, 0),
       MISTAKE(POSTING_STEP, A_STEP("c"), 0), UNDO(POSTING_STEP, A_STEP("c") ",'undo':1", 0)}},
     {{"+offer", "SELECT id FROM offer WHERE is_ended = 0"},

@@ -253,7 +253,7 @@ static void test_hours(void)
     CHECK_INT(hours(&stage, chen, "help.2026-11-25.0000", 60), REASON_UNKNOWN_SESSION);
     CHECK_INT(hours(&stage, chen, "help.2026-11-01.0000", 240), REASON_NONE);
     CHECK_INT(minutes_in_all(&stage), 60 + 30 + 240);
-    /* Noted at its event as well, it is the same work. */
+    /* For the op of a release, hours at its event as well are the same work. */
     CHECK_INT(
         note(
             &stage,
@@ -267,6 +267,13 @@ static void test_hours(void)
     CHECK(world_holds(&stage.world));
     CHECK_INT(send(&stage, &stage.li, OP_RECAP_DROP, YESTERDAY ",'version':3", NULL), REASON_NONE);
     CHECK_INT(minutes_in_all(&stage), 240);
+    for (int minutes = 60; minutes >= 0; minutes -= 60) {
+        const char *by_hand = arena_printf(
+            &stage.arena, "'op':'%s','event':'help.2026-11-01.0000','minutes':%d,'alone':1", chen,
+            minutes);
+        CHECK_INT(send(&stage, &stage.li, OP_VOLUNTEER_HOURS, by_hand, NULL), REASON_NONE);
+        CHECK_INT(minutes_in_all(&stage), 240 + minutes);
+    }
     end(&stage);
 }
 

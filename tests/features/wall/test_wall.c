@@ -189,7 +189,7 @@ static void test_claimed_once(void)
     CHECK_STR(state(&stage, third.answer.ticket), "done");
     CHECK_INT(reason_of(&stage, claim(&stage, 0)), REASON_POSTING_OVER);
     CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"c\",\"undo\":1"), REASON_NONE);
-    CHECK_STR(state(&stage, stage.source), "filed");
+    CHECK_STR(state(&stage, stage.source), "taken");
     CHECK_STR(seen(&stage).claim, third.answer.ticket);
     CHECK_INT(staff(&stage, OP_POSTING_STEP, ",\"step\":\"b\",\"undo\":1"), REASON_NONE);
     CHECK_STR(seen(&stage).claim, "");

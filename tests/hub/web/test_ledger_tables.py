@@ -160,6 +160,11 @@ class LedgerTablesTest(PageTest):
         page = self.at("volunteers").open("volunteer.1.hours")
         page.send("hours.save", what="team-service", day="2027-01-11", minutes="90")
         self.assertIn("3.5 小时", page.row("陈晓"))
+        page.open("volunteer.1.hours").send("hours.save", what="guest-show", day="earlier")
+        page.send("hours.save", date="2027-01-02", minutes="60")
+        self.assertIn("4.5 小时", page.row("陈晓"))
+        page = self.at("events/month").open("event.1").open("event.volunteers")
+        self.assertIn("当天另外记了 1 小时", page.row("陈晓"))
 
     def roster(self):
         page = self.at("roster/enter/new/unit-head/theatre.2")

@@ -8,3 +8,6 @@ foreach(start RANGE 10)
   add_test(NAME request_moves_all_${start} COMMAND test_request_moves all ${start})
   yizhan_extra_tests(request_moves_all_${start})
 endforeach()
+
+yizhan_test(test_wall_moves SOURCES test_wall_moves.c LINKS moves_walk)
+yizhan_long_tests(test_wall_moves)

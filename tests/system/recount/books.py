@@ -99,7 +99,7 @@ class Books:
                       grid=self.content["estate"][body["estate"]]["grid"])
 
     def _resident_state(self, op, body):
-        self.people[body["person"]]["state"] = body["state"]
+        self.people[body["person"]].update(state=body["state"], since=day_of(op["at"]))
 
     def _building(self, op, body):
         self.lifts[body["estate"], body["building"]] = ("unknown", "none", "there")[body["lift"]]
@@ -124,8 +124,9 @@ class Books:
         self._file(op, dict(body, ticket=op["id"], grid=self.people[body["person"]]["grid"]))
 
     def _file(self, op, body):
-        if any(wall.get("follows") == body["request"] for wall in self.content["wall"].values()):
-            return  # Following a posting is nobody's work.
+        if any(body["request"] in (wall.get("follows"), wall["neighbours"] == "claim" and wall["answers"])
+               for wall in self.content["wall"].values()):
+            return  # Following a posting is nobody's work, and a claim is a neighbour's.
         kind = {**self.content["request"], **self.content["jot"]}[body["request"]]
         category = kind.get("category") if kind["id"] in self.content["request"] else None
         self.filed += 1
@@ -180,16 +181,20 @@ class Books:
 
     def _done(self, op, body):
         self.requests[body["ticket"]].update(state="settled", settled=op["at"], closed=op["at"])
+        if op["op"] == "done" and any(form["request"] == self.requests[body["ticket"]]["item"].of[0]
+                                      for form in self.own("matching")[0]["forms"]):
+            self.offers[body["ticket"]] = {"is_job": False, "checked": day_of(op["at"])}
 
     def _refuse(self, op, body):
         self.requests[body["ticket"]].update(state="dropped", closed=op["at"], ending=(
             None if op["op"] == "withdraw" else "referred" if body.get("referred") else "refused"))
-        for id, posting in list(self.postings.items()):  # a wish goes with its request
-            if posting["source"] == body["ticket"] and posting["is_wish"]:
+        for id, posting in list(self.postings.items()):  # a posting goes with its request
+            if posting["source"] == body["ticket"]:
                 del self.postings[id]
 
     def _reopen(self, op, body):
         request = self.requests[body["ticket"]]
+        self.offers.pop(body["ticket"], None)
         if request["rating"]:
             request["earlier_ratings"].append((request["settled"], request["rating"]))
         request.update(state="open", is_taken=False, due=op["due_at"], rating=None, closed=None)
@@ -206,8 +211,7 @@ class Books:
         self.requests[body["ticket"]]["ordered"] = None
 
     def _post(self, op, body):
-        self.postings[op["id"]] = dict(body, posted=op["at"], ended=None,
-                                       is_wish=self.content["wall"][body["wall"]]["neighbours"] == "claim")
+        self.postings[op["id"]] = dict(body, posted=op["at"], ended=None)
         if body["source"]:  # is given sixty days
             source = self.requests[body["source"]]
             source["due"] = max(source["due"], op["at"] + 60 * 86400)
@@ -327,6 +331,8 @@ class Books:
                     may_put_off = True
                 elif result in ("no_answer", "later") and entry["way"] == way:
                     may_put_off = False
+            if self.people[person]["state"] == "in_hospital":
+                due = max(due, self.people[person]["since"] + 7 * DAY)
             if way in ("visit", "patrol") and max(due, since) < today:
                 return True
         return False
@@ -403,7 +409,7 @@ class Books:
             source = self.requests.get(posting["source"], {"item": Item()})
             yield Item(source["item"].grid, (posting["wall"],)), {
                 "posted": posting["posted"],
-                "fulfilled": posting["ended"] or (posting["is_wish"] and source.get("settled"))}
+                "fulfilled": posting["ended"] or source.get("settled")}
         for alarm in self.alarms.values():
             yield Item(), {"alarms": alarm["raised"],
                            "alarms-in-time": alarm["met"] <= alarm["due"] and alarm["raised"]}

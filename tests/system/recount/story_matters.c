@@ -240,10 +240,10 @@ static instant go_on_posting(struct life *life, struct story *story)
     return story_within(life, 20 * 24);
 }
 
-static void follow(struct life *life, const struct story *story, const struct wall *wall)
+static void answer_posting(struct life *life, const struct story *story, const char *request)
 {
     struct story follower = *story;
-    const struct request_kind *kind = catalogue_find_request(life->catalogue, wall->follows);
+    const struct request_kind *kind = catalogue_find_request(life->catalogue, request);
     story_take_ticket(life, &follower);
     story_act(life, &follower, (struct act){.kind = OP_FILE, .has_contact = true},
               "'ticket':'%s','request':'%s','grid':'','urgency':'%s','posting':'%s'", follower.id,
@@ -262,7 +262,9 @@ instant story_posting(struct life *life, struct story *story)
                                       wall->id, wall->phrases.list[0].zh, story->id);
     str_copy(story->ref, sizeof story->ref, outcome.id);
     if (wall->follows[0] != '\0') {
-        follow(life, story, wall);
+        answer_posting(life, story, wall->follows);
+    } else if (wall->manner == WALL_CLAIM) {
+        answer_posting(life, story, wall->answers);
     }
     story->subject = wall;
     story->n = 0;

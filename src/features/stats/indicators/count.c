@@ -208,6 +208,7 @@ static void choose_rows(struct count *count, const struct figure *figure,
     for (size_t i = 0; i < reading->n; i++) {
         const struct counted *row = &reading->rows[i];
         if ((row->traits & reading->needs) != reading->needs ||
+            ((row->traits & COUNTED_CLAIM) != 0 && !is_among(row->subject, figure->of)) ||
             (figure->has_age && (row->age < figure->age_from || row->age > figure->age_to)) ||
             (figure->sex[0] != '\0' && row->sex != figure->sex[0]) ||
             (figure->of.len > 0 && !is_selected(count, figure, row, &selections)) ||

@@ -78,6 +78,7 @@ enum counted_trait {
     COUNTED_SATISFIED = 8,
     COUNTED_DELAYED = 16,      /* a late request whose due time staff have moved */
     COUNTED_BY_CHECK_INS = 32, /* an event without a record (features/teams/unrecorded.h) */
+    COUNTED_CLAIM = 64, /* a neighbour's work, which counts only for a figure that names its form */
 };
 /* One thing that is counted. Texts are never NULL. */
 struct counted {

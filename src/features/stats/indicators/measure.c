@@ -24,6 +24,7 @@
 #include "features/stats/indicators/subjects.h"
 #include "features/teams/measure_sql.h"
 #include "features/teams/unrecorded.h"
+#include "features/wall/content.h"
 #include "features/wall/measure_sql.h"
 
 /* ---- gathering ---- */
@@ -116,17 +117,22 @@ static void read_plain(struct reading *reading)
 static void read_requests(struct reading *reading)
 {
     read_plain(reading);
-    json_t *hidden = json_object(); /* by kind */
+    json_t *hidden = json_object(), *claims = json_object(); /* by kind */
     for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
          row++) {
         if (json_object_get(hidden, row->subject) == NULL) {
             json_object_set_new(
                 hidden, row->subject,
                 json_boolean(retired_is_discreet(reading->count->store, true, row->subject)));
+            json_object_set_new(
+                claims, row->subject,
+                json_boolean(wall_is_claimed_by(reading->count->catalogue, row->subject)));
         }
+        row->traits |= json_is_true(json_object_get(claims, row->subject)) ? COUNTED_CLAIM : 0;
         row->ref = json_is_false(json_object_get(hidden, row->subject)) ? row->ref : "";
     }
     json_decref(hidden);
+    json_decref(claims);
 }
 
 /* A table has several of these, and a year's matters are read once for all. */
@@ -433,9 +439,8 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_ALARMS_IN_TIME] = {.read = read_plain,
                                     .sql = ALARMS IN_TIME,
                                     .leads_to = "alarm/one/"},
-        [MEASURE_POSTED] = {read_plain, POSTINGS("p.posted_at"), IN_GRIDS, "walls/", false},
-        [MEASURE_FULFILLED] = {read_plain, POSTINGS("p.ended_at") NOT_GIVEN_UP, IN_GRIDS, "walls/",
-                               false},
+        [MEASURE_POSTED] = {read_plain, POSTED, IN_GRIDS, "walls/", false},
+        [MEASURE_FULFILLED] = {read_plain, FULFILLED, IN_GRIDS, "walls/", false},
         [MEASURE_ENTERED] = {.read = read_nothing, .lies = IN_GRIDS},
         [MEASURE_COUNT] = {.read = read_nothing},
     };

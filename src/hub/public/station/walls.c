@@ -14,12 +14,22 @@ static const char *describe(const struct station_visit *page, const struct wall 
 {
     const struct html *html = &page->visit.html;
     size_t reached = posting_reached(posting, wall);
+    if (posting->is_removed) {
+        return SAY_TEXT(page, posting_outcome(posting));
+    }
     if (is_free(wall, posting)) {
         return SAY(page, MSG_WALL_FREE);
     }
     return SAY_WITH(page, MSG_WALL_STEP_ON,
                     text_date(html->arena, html->lang, posting_step(posting, wall, reached).at),
                     SAY_TEXT(page, wall->steps[reached].name));
+}
+
+static const char *find_heading(const struct station_visit *page, const struct posting *posting)
+{
+    return posting->ended_at == 0
+               ? NULL
+               : SAY(page, posting->is_removed ? MSG_WALL_DROPPED : MSG_WALL_ENDED);
 }
 
 static enum route_next show_wall(struct station_visit *page, const struct wall *wall,
@@ -34,14 +44,14 @@ static enum route_next show_wall(struct station_visit *page, const struct wall *
         html_notice(&page->visit.html, "", SAY(page, MSG_WALL_NONE));
     }
     for (size_t i = 0; i < n; i++) {
-        bool has_ended = all[i].ended_at != 0;
-        if (i == 0 || has_ended != (all[i - 1].ended_at != 0)) {
-            station_begin_rows(page, has_ended ? SAY(page, MSG_WALL_ENDED) : NULL);
+        const char *heading = find_heading(page, &all[i]);
+        if (i == 0 || heading != find_heading(page, &all[i - 1])) {
+            station_begin_rows(page, heading);
         }
         station_put_row(page, (struct station_row){
                                   STATION_PATH(page, "walls/%s/%s", wall->id, all[i].id), NULL,
                                   SAY_TEXT(page, all[i].words), describe(page, wall, &all[i])});
-        if (i + 1 == n || has_ended != (all[i + 1].ended_at != 0)) {
+        if (i + 1 == n || heading != find_heading(page, &all[i + 1])) {
             station_end_rows(page);
         }
     }
@@ -56,7 +66,7 @@ static void put_steps(struct station_visit *page, const struct wall *wall,
     station_begin_rows(page, SAY(page, MSG_WALL_STEPS));
     for (size_t i = 0; i < wall->steps_len; i++) {
         struct posting_step step = posting_step(posting, wall, i);
-        if (step.at != 0 || i > posting_reached(posting, wall)) {
+        if (step.at != 0 || (i > posting_reached(posting, wall) && !posting->is_removed)) {
             const char *when = step.at != 0 ? text_date(html->arena, html->lang, step.at)
                                             : SAY(page, MSG_WALL_NOT_YET);
             html_write(html, "<li><span class=\"grow\">%s%s</span><small>%s</small></li>",
@@ -90,13 +100,11 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
     const struct request_kind *kind = has_kiosk && wall->manner == WALL_CLAIM && wall->is_by_phone
                                           ? catalogue_find_request(page->catalogue, wall->answers)
                                           : NULL;
-    struct answered_posting answered = {.id = ""};
+    struct answered_posting answered =
+        answered_make(page->catalogue, wall, posting, page->visit.html.lang);
     struct phone_form form = {.kind = kind};
     enum route_next next = ROUTE_ANSWERS;
     if (kind != NULL) {
-        str_copy(answered.id, sizeof answered.id, posting->id);
-        str_copy(answered.wall, sizeof answered.wall, about->name.zh);
-        str_copy(answered.words, sizeof answered.words, posting->words.zh);
         entry_begin(page, &form);
         form.intake.call.posting = &answered;
         if (entry_take(page, &form, &next)) {
@@ -112,6 +120,10 @@ static enum route_next show_posting(struct station_visit *page, const struct wal
         html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_CLAIM_HOW));
         station_put_form_facts(page, &kind->facts);
         entry_put(page, &form, SAY(page, MSG_WALL_CLAIM));
+    } else if (posting->is_removed) {
+        html_notice(&page->visit.html, "",
+                    SAY_WITH(page, MSG_MATCHING_PAIR, SAY(page, MSG_WALL_DROPPED),
+                             describe(page, wall, posting)));
     } else if (posting->ended_at == 0 && page->op.verdict.reason != REASON_POSTING_CLAIMED) {
         html_notice(&page->visit.html, "",
                     SAY(page, posting->claim[0] != '\0' ? MSG_WALL_CLAIM_UNTIL
@@ -140,7 +152,7 @@ enum route_next station_show_walls(struct station_visit *page)
     }
     bool is_shown = about != NULL &&
                     posting_find(html->store, page->args[1], html->arena, &posting) &&
-                    !posting.is_removed && str_equal(posting.wall, wall->id) &&
+                    posting_is_public(&posting) && str_equal(posting.wall, wall->id) &&
                     (posting.ended_at == 0 ||
                      posting.ended_at > html->now - POSTING_SHOWN_DAYS * (instant)DAY_S);
     return is_shown ? show_posting(page, wall, about, &posting) : station_show_gone(page);

@@ -7,7 +7,7 @@
 
 /* The staff's own note, beside the list of all other kinds of request. */
 turn_handler intake_answer_note;
-/* The form of the kind in turn->rest. */
+/* The form of the kind in turn->rest, where "/POSTING" may follow. */
 turn_handler intake_answer_request;
 /* What can be booked; the form of the series or room in turn->rest; and the result. */
 turn_handler intake_show_bookables, intake_answer_booking, intake_show_booked;

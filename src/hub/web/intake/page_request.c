@@ -1,9 +1,12 @@
 /* The pages on which staff file a request for a caller. */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/i18n/opening_words.h"
 #include "features/requests/jot.h"
-#include "features/wall/content.h"
+#include "features/wall/answered.h"
+#include "features/wall/posting.h"
 #include "hub/form/form.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"
@@ -18,12 +21,28 @@ static bool is_listed(const struct intake *intake, const struct request_kind *ki
            catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id) == NULL;
 }
 
-/* The form has no way to name a posting, and the hub refuses a following without one. */
-static bool is_following(const struct intake *intake, const struct request_kind *kind)
+/* Sets the posting that a caller claims. The hub refuses a following without one, but a claim
+ * may leave the choice for later. */
+static bool choose_posting(struct intake *intake, const struct request_kind *kind, const char *id)
 {
+    struct phone_in *call = &intake->call;
+    struct posting posting;
     const struct wall *wall =
-        catalogue_wall_answered_by(intake->catalogue, intake->call.station, kind->id);
-    return wall != NULL && str_equal(wall->follows, kind->id);
+        catalogue_wall_answered_by(intake->catalogue, call->station, kind->id);
+    if (id == NULL) {
+        return wall == NULL || !str_equal(wall->follows, kind->id);
+    }
+    wall = posting_find(call->store, id, call->arena, &posting)
+               ? catalogue_find_wall(intake->catalogue, posting.wall)
+               : NULL;
+    if (wall == NULL || !str_equal(wall->answers, kind->id) ||
+        !str_equal(posting.station, call->station)) {
+        return false;
+    }
+    struct answered_posting *answered = arena_alloc(call->arena, sizeof *answered);
+    *answered = answered_make(intake->catalogue, wall, &posting, call->lang);
+    call->posting = answered;
+    return true;
 }
 
 static void put_kinds(struct intake *intake)
@@ -36,7 +55,13 @@ static void put_kinds(struct intake *intake)
     html_write(html, "<ul class=\"rows kinds\">\n");
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
-        if (is_listed(intake, kind)) {
+        const struct wall *wall =
+            catalogue_wall_answered_by(catalogue, intake->call.station, kind->id);
+        if (wall != NULL && wall_is_claimed_by(catalogue, kind->id)) {
+            intake_put_row(intake, kind->icon,
+                           arena_printf(html->arena, COUNTER_LEDGER "/walls/%s", wall->id),
+                           text_in(kind->name, html->lang), NULL);
+        } else if (is_listed(intake, kind)) {
             intake_put_row(intake, kind->icon,
                            arena_printf(html->arena, "/new/request/%s", kind->id),
                            text_in(kind->name, html->lang), NULL);
@@ -86,12 +111,17 @@ static enum counter_next show(struct intake *intake)
     if (kind->answer_hours > 0) {
         html_notice(html, "", html_say(html, MSG_STAFF_IS_PUBLIC));
     }
+    if (intake->call.posting != NULL) {
+        html_notice(html, "",
+                    html_say(html, MSG_MATCHING_PAIR, html_say(html, MSG_WALL_ABOUT),
+                             intake->call.posting->shown));
+    }
     put_kiosk_warning(intake);
     intake_put_danger_advice(intake);
     intake_put_questions(intake);
     intake_end_form(intake, &kind->contact, text_get(html->lang, MSG_COUNTER_JOT_DO));
     html_write(html, "<div class=\"stack\">");
-    if (is_listed(intake, kind)) {
+    if (is_listed(intake, kind) || intake->call.posting != NULL) {
         put_promises(intake);
         const struct opening_week *week =
             staffing_find_week(intake->catalogue, intake->call.station);
@@ -164,10 +194,11 @@ enum counter_next intake_answer_request(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     const char *path = arena_printf(turn->arena, "/new/request/%s", turn->rest);
-    const struct request_kind *kind =
-        catalogue_find_offered(intake.catalogue, turn->rest, intake.call.station);
+    size_t len = strcspn(turn->rest, "/");
+    const struct request_kind *kind = catalogue_find_offered(
+        intake.catalogue, arena_strndup(turn->arena, turn->rest, len), intake.call.station);
     if (kind == NULL || !phone_in_may_file(&turn->member, intake.call.station, kind) ||
-        is_following(&intake, kind)) {
+        !choose_posting(&intake, kind, turn->rest[len] != '\0' ? turn->rest + len + 1 : NULL)) {
         return intake_answer_withdrawn(&intake, path);
     }
     intake.call.kind = kind;

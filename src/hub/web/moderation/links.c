@@ -1,8 +1,10 @@
 #include "hub/web/moderation/links.h"
 
+#include "base/str.h"
 #include "core/staff/member.h"
 #include "features/moderation/concern_words.h"
 #include "features/moderation/strike.h"
+#include "features/wall/pages.h"
 #include "hub/web/frame.h"
 
 static bool may_strike(const struct turn *turn, const char *ticket)
@@ -25,12 +27,37 @@ static void put_link(struct html *html, enum msg label, const char *icon, const 
                                               arena_printf(html->arena, "%s/%s", path, ticket))});
 }
 
+/* The address of the form for a posting that has ended with this request and lacks words, or NULL.
+ */
+static const char *find_wall_form(const struct turn *turn, const char *ticket)
+{
+    struct posting posting;
+    if (!posting_find_latest(turn->store, ticket, turn->arena, &posting) ||
+        !str_equal(posting.task, POSTING_TASK_WORDS)) {
+        return NULL;
+    }
+    const struct wall *wall = catalogue_recall_wall(store_catalogue(turn->store), posting.wall);
+    struct right_matter here = {.is_of_station =
+                                    catalogue_is_for(turn->member.station, posting.station)};
+    return wall != NULL && member_may(turn->member.role, RIGHT_EDIT, &here)
+               ? arena_printf(
+                     turn->arena, "%s?station=%s",
+                     ledger_link(turn->arena, wall_find_last_form(turn->arena, wall, &posting)),
+                     posting.station)
+               : NULL;
+}
+
 void moderation_put_links(const struct turn *turn, struct html *html, const char *ticket)
 {
     bool publishes = concern_words_may_write(turn->store, &turn->member, ticket);
+    const char *wall_form = find_wall_form(turn, ticket);
     bool strikes = may_strike(turn, ticket);
     html_write(html, "<div class=\"line\" id=\"moderation\" data-live%a>",
-               html_flag(!publishes && !strikes, "hidden"));
+               html_flag(!publishes && !strikes && wall_form == NULL, "hidden"));
+    if (wall_form != NULL) {
+        html_button(html, (struct web_button){html_say(html, MSG_WALL_DESK_OUTCOME), "megaphone",
+                                              "primary", .href = wall_form});
+    }
     if (publishes) {
         put_link(html, MSG_CONCERN_WORDS_ASK, "megaphone", "concerns", ticket);
     }

@@ -5,6 +5,7 @@
 #include "core/staff/right.h"
 #include "features/api_keys/api_key.h"
 #include "features/matching/need.h"
+#include "features/wall/posting.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
@@ -171,6 +172,19 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     request_view_put_words(view, draft, "note", MSG_REQUESTS_OWN_WORDS, ATTRIBUTES(" rows=\"2\""));
     if (is_public) {
         html_notice(html, "warn", html_say(html, MSG_REQUESTS_IS_PUBLIC));
+    }
+    struct posting posting;
+    struct need_reader reader = {html->store, store_catalogue(html->store), view->summary.station,
+                                 html->arena};
+    struct need need;
+    if ((kind == OP_DONE || kind == OP_REFUSE) &&
+        posting_of_source(html->store, view->summary.ticket, html->arena, &posting)) {
+        html_notice(
+            html, "warn",
+            html_say(html, kind == OP_DONE ? MSG_WALL_DESK_IF_DONE : MSG_WALL_DESK_IF_REFUSED));
+    } else if (kind == OP_DONE && need_find(&reader, view->summary.ticket, &need) &&
+               need_offering(&reader, need.request->id) != NULL) {
+        html_notice(html, "", html_say(html, MSG_MATCHING_IF_DONE, text_in(need.what, html->lang)));
     }
 }
 

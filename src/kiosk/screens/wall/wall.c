@@ -65,7 +65,9 @@ static struct row row_of(const struct canvas *canvas, const struct wall *wall, s
         .tap = {.id = arena_printf(canvas->arena, "posting.%zu", i + 1),
                 .action = {ACT_GO, SCREEN_POSTING, posting->id}},
         .title = canvas_text(canvas, posting->words),
-        .line = text_join(canvas->arena, canvas->lang, parts, posting->supporters > 0 ? 2 : 1),
+        .line = posting->is_removed ? canvas_text(canvas, posting_outcome(posting))
+                                    : text_join(canvas->arena, canvas->lang, parts,
+                                                posting->supporters > 0 ? 2 : 1),
         .tag = {.label = is_free ? T(canvas, MSG_WALL_FREE) : NULL, .tone = TONE_GOOD},
         .end = ROW_CHEVRON};
 }
@@ -74,12 +76,14 @@ static void body(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     const struct page *page = catalogue_find_page(app->setup.catalogue, app_location(app)->ref);
-    size_t n = app->model.postings_n, going = 0, unclaimed = 0;
+    size_t n = app->model.postings_n, going = 0, kept = 0, unclaimed = 0;
     struct row *rows = arena_array(canvas->arena, n, sizeof *rows);
     for (size_t i = 0; i < n; i++) {
         rows[i] = row_of(canvas, wall_of(app), i);
-        rows[i].icon = app->model.postings[i].ended_at == 0 ? page->icon : "check";
-        going += app->model.postings[i].ended_at == 0;
+        const struct posting *one = &app->model.postings[i];
+        rows[i].icon = one->is_removed ? "info" : one->ended_at == 0 ? page->icon : "check";
+        going += one->ended_at == 0;
+        kept += !one->is_removed;
         unclaimed += rows[i].tag.label != NULL;
     }
     column_title(column, canvas_text(canvas, page->name), canvas_text(canvas, page->line));
@@ -100,8 +104,11 @@ static void body(const struct canvas *canvas, struct column *column)
         column_rows(column, rows, going);
     }
     wall_put_meeting(canvas, column);
-    if (going < n) {
-        column_titled_rows(column, T(canvas, MSG_WALL_ENDED), rows + going, n - going);
+    if (going < kept) {
+        column_titled_rows(column, T(canvas, MSG_WALL_ENDED), rows + going, kept - going);
+    }
+    if (kept < n) {
+        column_titled_rows(column, T(canvas, MSG_WALL_DROPPED), rows + kept, n - kept);
     }
 }
 

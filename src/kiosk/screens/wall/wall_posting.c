@@ -22,7 +22,7 @@ static void load(struct app *app)
     app->model.postings_n =
         app->setup.store &&
         posting_find(app->setup.store, app_location(app)->ref, &app->model.arena, posting) &&
-        !posting->is_removed;
+        posting_is_public(posting);
     app->model.photo = NULL;
     if (wall_of(app)) {
         photo_load(app, posting->photo);
@@ -180,7 +180,7 @@ static void put_steps(const struct canvas *canvas, struct column *column, const 
     size_t n = 0, reached = posting_reached(posting, wall);
     for (size_t i = 0; i < wall->steps_len; i++) {
         struct posting_step step = posting_step(posting, wall, i);
-        if (step.at != 0 || i > reached) {
+        if (step.at != 0 || (i > reached && !posting->is_removed)) {
             moments[n++] = (struct moment){
                 .when = step.at != 0 ? text_date(canvas->arena, canvas->lang, step.at)
                                      : T(canvas, MSG_WALL_NOT_YET),
@@ -204,7 +204,10 @@ static void body(const struct canvas *canvas, struct column *column)
                  page ? canvas_text(canvas, page->name) : NULL);
     column_content(column);
     put_news(canvas, column);
-    if (posting->ended_at == 0 && wall->manner == WALL_CLAIM) {
+    if (posting->is_removed) {
+        column_banner(column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_WALL_DROPPED),
+                                               canvas_text(canvas, posting_outcome(posting))});
+    } else if (posting->ended_at == 0 && wall->manner == WALL_CLAIM) {
         put_claim(canvas, column, posting);
     } else if (posting->ended_at == 0 && wall->manner == WALL_OPINION) {
         put_opinions(canvas, column, wall);
@@ -219,7 +222,7 @@ static void body(const struct canvas *canvas, struct column *column)
                           .label = T(canvas, MSG_WALL_SUPPORT_COUNT),
                           .value = TF(canvas, MSG_WALL_PEOPLE, TN(canvas, posting->supporters))};
     }
-    if (wall->funds.len > 0) {
+    if (wall->funds.len > 0 && !posting->is_removed) {
         facts[n++] = (struct fact){.icon = "briefcase",
                                    .label = T(canvas, MSG_WALL_FUND),
                                    .value = text_is_empty(posting->fund)
@@ -262,13 +265,8 @@ static void view(const struct app *app, struct canvas *canvas)
 
 static void open_form(struct app *app, const struct wall *wall, const char *request)
 {
-    const struct page *page = catalogue_find_page(app->setup.catalogue, wall->page);
-    const struct posting *posting = app->model.postings;
-    struct answered_posting about = {.id = ""};
-    str_copy(about.id, sizeof about.id, posting->id);
-    str_copy(about.wall, sizeof about.wall, page ? page->name.zh : wall->id);
-    str_copy(about.words, sizeof about.words, posting->words.zh);
-    str_copy(about.shown, sizeof about.shown, text_in(posting->words, app->visit.lang));
+    struct answered_posting about =
+        answered_make(app->setup.catalogue, wall, app->model.postings, app->visit.lang);
     /* What was begun for another posting is no answer to this one. */
     if (app->visit.draft.posting.id[0] != '\0' &&
         !str_equal(app->visit.draft.posting.id, about.id)) {

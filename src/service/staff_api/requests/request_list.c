@@ -11,6 +11,7 @@
 #include "core/store/retired.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
+#include "features/wall/content.h"
 #include "lib/db/db.h"
 
 _Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
@@ -512,16 +513,26 @@ struct request_overdue request_list_find_overdue(const struct request_reader *re
     return overdue;
 }
 
+/* Adds up rows of a kind and a count. As in the figures, neighbours' claims are left out. */
+static int64_t sum_work(const struct request_reader *reader, struct query *query)
+{
+    int64_t n = 0;
+    while (query_next(query)) {
+        bool is_claim = wall_is_claimed_by(store_catalogue(reader->store), query_text(query, 0));
+        n += is_claim ? 0 : query_int(query, 1);
+    }
+    return n;
+}
+
 struct request_news request_list_count_since(const struct request_reader *reader, instant since)
 {
+#define KINDS(which)                                                                               \
+    "SELECT r.kind, count(*) FROM request r WHERE" OF_STATION " AND " which                        \
+    " AND " REQUEST_IS_COUNTED " GROUP BY r.kind"
     struct db *db = store_db(reader->store);
-    return (struct request_news){.filed = db_int(db, 0,
-                                                 "SELECT count(*) FROM request r WHERE" OF_STATION
-                                                 " AND r.filed_at >= ?2 AND " REQUEST_IS_COUNTED,
-                                                 "si", reader->member->station, since),
-                                 .done = db_int(db, 0,
-                                                "SELECT count(*) FROM request r WHERE" OF_STATION
-                                                " AND " REQUEST_IS_COMPLETED
-                                                " AND r.closed_at >= ?2 AND " REQUEST_IS_COUNTED,
-                                                "si", reader->member->station, since)};
+    const char *station = reader->member->station;
+    return (struct request_news){
+        .filed = sum_work(reader, db_query(db, KINDS("r.filed_at >= ?2"), "si", station, since)),
+        .done = sum_work(reader, db_query(db, KINDS(REQUEST_IS_COMPLETED " AND r.closed_at >= ?2"),
+                                          "si", station, since))};
 }

@@ -1,0 +1,161 @@
+/* Postings and offers over time, their pages, and the records that a release has left. */
+#include "core/store/internal.h"
+#include "features/wall/street.h"
+#include "support/check.h"
+
+static instant read_due(struct street *s, const char *ticket)
+{
+    return db_int(s->store->db, -1, "SELECT due_at FROM request WHERE ticket = ?1", "s", ticket);
+}
+
+static void pass_days(struct street *s, int days)
+{
+    s->world.clock.wall += days * (instant)DAY_S;
+    world_hub_time(&s->world);
+}
+
+static void step(struct street *s, const char *id, const char *more)
+{
+    CHECK(street_do(s, OP_POSTING_STEP, TEXT("'posting':'%s',%s", id, more)));
+}
+
+static void test_a_mistaken_delivery(struct street *s)
+{
+    const char *wish = street_file_taken(s, "wish", ""), *id = street_post(s, "wishes", wish);
+    const char *claim = street_file(s, "claim", TEXT(",'posting':'%s'", id));
+    instant wish_due = read_due(s, wish), claim_due = read_due(s, claim);
+    step(s, id, "'step':'c'");
+    CHECK_INT(street_count(s, MEASURE_SETTLED, NULL), 1);
+    CHECK_INT(street_count(s, MEASURE_SETTLED, "claim"), 1);
+    pass_days(s, 1);
+    step(s, id, "'step':'c','undo':1");
+    CHECK(read_due(s, wish) == wish_due && read_due(s, claim) == claim_due);
+    CHECK_STR(world_state(s->store, wish), "taken");
+    CHECK_STR(world_state(s->store, claim), "filed");
+    CHECK_INT(
+        world_int(s->store, "SELECT count(*) FROM ticket_event WHERE kind IN('reopen', 'done')"),
+        0);
+
+    /* The claim's time has passed when the wisher says that nobody came. */
+    step(s, id, "'step':'c'");
+    pass_days(s, 2);
+    CHECK(street_move(s, OP_REOPEN, wish));
+    CHECK_INT(read_due(s, claim), s->world.clock.wall + DAY_S);
+    CHECK(street_move(s, OP_TAKE, wish));
+    CHECK(read_due(s, wish) > wish_due);
+    pass_days(s, 2);
+    CHECK_STR(world_state(s->store, claim), "refused");
+    CHECK_INT(street_count(s, MEASURE_LATE, "claim"), 1);
+    CHECK_INT(street_count(s, MEASURE_DUE, NULL), 0);
+
+    CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != NULL);
+    CHECK(street_move(s, OP_WITHDRAW, wish));
+    CHECK(street_reminds(s, "claim is off"));
+    CHECK(!street_do(s, OP_POSTING_CHANGE, TEXT("'posting':'%s','what':'outcome','zh':'W'", id)));
+    CHECK(street_do(s, OP_POSTING_CHANGE, TEXT("'posting':'%s','what':'call'", id)));
+    CHECK(!street_reminds(s, "claim is off"));
+}
+
+static void test_the_public_sentence(struct street *s)
+{
+    const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
+    CHECK(street_move(s, OP_DONE, work));
+    instant done_at = s->world.clock.wall;
+    pass_days(s, 5);
+    CHECK(street_reminds(s, TEXT("%s/step.c", id)));
+    step(s, id, "'step':'c','zh':'装好了','keeps_day':1");
+    CHECK_INT(world_int(s->store, "SELECT ended_at FROM posting"), done_at);
+    CHECK(!street_reminds(s, id));
+
+    CHECK(street_move(s, OP_REOPEN, work) && street_move(s, OP_REFUSE, work));
+    CHECK(street_find(s, "works", id) == NULL && street_reminds(s, TEXT("%s/outcome", id)));
+    const char *outcome = TEXT("'posting':'%s','what':'outcome','zh':'会挡消防通道'", id);
+    CHECK(street_do(s, OP_POSTING_CHANGE, outcome));
+    CHECK(street_find(s, "works", id) != NULL && !street_reminds(s, id));
+    CHECK(street_move(s, OP_REOPEN, work));
+    CHECK(street_find(s, "works", id) == NULL && !street_do(s, OP_POSTING_CHANGE, outcome));
+}
+
+static void test_the_ops_of_a_release(struct street *s)
+{
+    s->is_release = true;
+    const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
+    CHECK(street_move(s, OP_REFUSE, work));
+    CHECK(street_find(s, "works", id) != NULL && street_reminds(s, id));
+    CHECK(street_move(s, OP_DONE, street_file_taken(s, "barber", "")));
+    CHECK_INT(street_count(s, MEASURE_OFFERS, NULL), 0);
+
+    const char *wish = street_file_taken(s, "wish", "");
+    for (int round = 0; round < 3; round++) {
+        s->is_release = round < 2;
+        id = street_post(s, "wishes", wish);
+        step(s, id, "'step':'c'");
+        CHECK_INT(street_count(s, MEASURE_POSTED, "wishes"), 1);
+        CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), 1);
+        CHECK(street_move(s, OP_REOPEN, wish) && street_move(s, OP_TAKE, wish));
+        CHECK_INT(street_count(s, MEASURE_FULFILLED, NULL), 0);
+        CHECK_INT(street_reminds(s, id), s->is_release);
+    }
+}
+
+static bool order(struct street *s, const char *offer, const char *more)
+{
+    return street_do(
+        s, OP_NEED_ORDER,
+        TEXT("'ticket':'%s','offer':'%s'%s", street_file_taken(s, "need", ""), offer, more));
+}
+
+static void test_several_items(struct street *s)
+{
+    static const char listed[] = "SELECT count(*) FROM offer WHERE is_ended = 0";
+    static const char entry[] = "'station':'demo','sort':'resource','what':'W','kinds':'aid'";
+    CHECK(street_move(s, OP_DONE, street_file_taken(s, "donate", ",'fields':{'n':2}")));
+    const char *id = s->op;
+    CHECK(order(s, id, "") && street_shows(s, TEXT("matching/offer/%s", id), "1 left"));
+    world_settle(&s->world);
+    CHECK_INT(world_int(s->world.kiosks[0].store, listed), 1);
+    CHECK(order(s, id, ""));
+    CHECK(!order(s, id, ""));
+    world_settle(&s->world);
+    CHECK_INT(world_int(s->world.kiosks[0].store, listed), 0);
+    CHECK(street_do(s, OP_OFFER_RENEW, TEXT("'op':'%s'", id)) && order(s, id, ""));
+
+    CHECK(street_do(s, OP_OFFER_ENTER, entry));
+    id = s->op;
+    instant until = world_int(s->store, "SELECT max(until) FROM offer");
+    pass_days(s, 2);
+    CHECK(street_do(s, OP_OFFER_ENTER, TEXT("%s,'op':'%s'", entry, id)));
+    CHECK_INT(world_int(s->store, "SELECT max(until) FROM offer"), until);
+    CHECK(order(s, id, "") && order(s, id, ",'last':1") && !order(s, id, ""));
+}
+
+/* Today is Tuesday 24 November, and a contact gives five working days. */
+static void test_an_invitation(struct street *s)
+{
+    static const struct {
+        const char *day;
+        int due_in;
+    } cases[] = {{"2026-11-26", 7}, {"2026-12-01", 8}, {"2026-12-19", 27}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *show =
+            street_file_taken(s, "show", TEXT(",'fields':{'day':'%s'}", cases[i].day));
+        CHECK(street_do(s, OP_FOLLOW_UP, TEXT("'ticket':'%s','note':'reached'", show)));
+        CHECK_INT(day_of_instant(read_due(s, show)) - day_of_instant(TEST_NOW), cases[i].due_in);
+    }
+    pass_days(s, 25);
+    CHECK_INT(street_count(s, MEASURE_LATE, NULL), 2);
+}
+
+int main(void)
+{
+    void (*const tests[])(struct street *) = {test_a_mistaken_delivery, test_the_public_sentence,
+                                              test_the_ops_of_a_release, test_several_items,
+                                              test_an_invitation};
+    static struct street street;
+    for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
+        street_start(&street);
+        tests[i](&street);
+        street_stop(&street);
+    }
+    return check_done();
+}

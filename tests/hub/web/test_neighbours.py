@@ -1,0 +1,94 @@
+"""A wish, a small work and a donation on the staff's pages, with the example content."""
+
+import os
+import re
+
+from pages import Form, PageTest
+from hub.web.test_ledger_tables import LEDGER, Page
+
+import ending
+from stage import ROOT
+
+CALLER = {"phone": "13800000021", "f.name": "王"}
+
+
+class NeighboursTest(PageTest):
+    def last(self, table, order):
+        return self.hub.rows(f"SELECT * FROM {table} ORDER BY {order} DESC LIMIT 1")[0]
+
+    def at(self, path, expected=""):
+        page = Page(self.client, path if path.startswith("/") else LEDGER + path)
+        self.assertIn(expected, page.text())
+        return page
+
+    def take(self, kind, answers):
+        page = self.at("/counter/new/request/" + kind)
+        page.submit('name="turn"', **CALLER, **{"f.a." + key: one for key, one in answers.items()})
+        self.assertIn('value="take"', page.page)
+        page.submit('value="take"')
+        return self.last("request", "op")["ticket"]
+
+    def close(self, ticket, move, warning):
+        page = self.at(f"/counter/matter/{ticket}/{move}", warning)
+        page.submit('name="why"', why="0", note="只给本人看")
+        return page
+
+    def post(self, wall, ticket, words):
+        self.at(f"walls/{wall}/t.{ticket}/words").send("posting.save", words=words)
+        return f"walls/{wall}/" + self.last("posting", f"source = '{ticket}'")["id"]
+
+    def a_wish_is_claimed_by_phone(self):
+        wish = self.take("small-wish", {"what": "lamp", "handover": "fetch"})
+        path = self.post("wish-wall", wish, "一盏台灯")
+        self.at("/counter/new/request/wish-claim/" + path[-32:], "说的是：一盏台灯")
+        first = self.at("walls/wish-wall", "替邻居认领").open("posting.1.claim")
+        second = self.at(path).open("posting.claim")
+        for page in (first, second):
+            page.submit('name="turn"', **CALLER, **{"f.a.how": "bring"})
+        self.assertIn("一盏台灯", first.text())
+        self.assertIn("先认领了", second.text())
+        self.assertEqual(self.last("posting", "id")["claim"], self.last("request", "op")["ticket"])
+        self.assertEqual(self.client.ask("/counter/new/request/donate/" + path[-32:])[0], 404)
+        self.close(wish, "refuse", "也会撤下")
+        self.at("/counter", "不用准备了")
+        self.at(path, "不用准备了").press("posting.called")
+        self.assertNotIn("不用准备了", self.at("/counter").text())
+
+    def a_small_work_is_refused(self):
+        work = self.take("small-works", {"place.at": "estate/fangji", "place.building": "3",
+                                         "what": "bench", "households": "9"})
+        path = self.post("works-wall", work, "门口加长椅")
+        self.close(work, "refuse", "")
+        page = self.at("/counter/matter/" + work, "在墙上写一句结果")
+        link = re.search(r'href="([^"]*/outcome[^"]*)"', page.page)[1]
+        self.at(link, "大家都看得到").send("posting.save", words="会挡住消防通道")
+        self.at(path, "会挡住消防通道")
+        for address in ("walls/works-wall", path):
+            page = Form("http://127.0.0.1:%d" % self.hub.port).ask("/S/demo/" + address)[1]
+            self.assertRegex(page, "(?s)这次没办成.*会挡住消防通道")
+            self.assertNotIn("只给本人看", page)
+
+    def one_family_gets_both_wheelchairs(self):
+        gift = self.take("donate", {"what": "aids", "state": "good", "count": "2"})
+        self.close(gift, "done", "“轮椅拐杖 ×2”会记入")
+        self.assertTrue(self.at("matching/list/resource").row("轮椅拐杖"))
+        need = self.take("resource-need", {"what": "equipment", "when": "weekday",
+                                           "house.at": "estate/fangji", "house.building": "3"})
+        offer = self.last("offer", "id")["id"]
+        self.at(f"matching/pair/{need}/{offer}", "还剩 2 件").open("pair.last").press("pair.order")
+        self.assertFalse(self.at("matching/list/resource").row("轮椅拐杖"))
+        self.at("matching/offer/" + offer, "已经给完了")
+
+    def test_neighbours(self):
+        self.begin(count=0, content=os.path.join(ROOT, "kiosk-config"),
+                   public_url="https://yizhan.example",
+                   inside=["sh", "-c", 'exec "$@" --phones on', "sh"])
+        self.client = Form(self.page, re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.M)[1])
+        self.client.sign_in(self.head)
+        self.a_wish_is_claimed_by_phone()
+        self.a_small_work_is_refused()
+        self.one_family_gets_both_wheelchairs()
+
+
+if __name__ == "__main__":
+    ending.main()
