@@ -39,6 +39,7 @@ yizhan_test(test_scan SOURCES test_scan.c LINKS screens_world)
 yizhan_test(test_lookup SOURCES test_lookup.c LINKS screens_world)
 yizhan_test(test_own_bookings SOURCES test_own_bookings.c
   LINKS screens_world store_fixture public_phone)
+yizhan_test(test_card SOURCES test_card.c LINKS screens_world store_fixture PkgConfig::JANSSON)
 yizhan_test(test_worker SOURCES test_worker.c LINKS screens_world)
 yizhan_test(test_night SOURCES test_night.c LINKS screens_world)
 yizhan_test(test_finder SOURCES test_finder.c LINKS screens_world)

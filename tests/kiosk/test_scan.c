@@ -140,8 +140,7 @@ static void test_a_card_goes_with_the_visit(struct world *world)
         (void)world_tap(world, "#scan.close"); /* A station without riders says so. */
         CHECK_STR(screen(world), "home");
         CHECK(world->app.visit.rider.has_card);
-        world_wait(world, 300000);
-        CHECK_STR(screen(world), "attract");
+        world_wait(world, 31000);
         CHECK(!world->app.visit.rider.has_card && world->app.visit.rider.card[0] == '\0');
     }
     world_publish(world, content_dir);

@@ -20,7 +20,7 @@ enum { OPS_OF_A_KIND = 6, MECHANISMS_MAX = 200, TABLES_MAX = 200 };
 static const char id_columns[] =
     " id op ticket number lead merged_into job person new_person kept other own_op sealed thing"
     " posting claim source offer volunteer event import subject channel device alarm session badge"
-    " attempt card former target made_op was_op ";
+    " attempt card former kin target made_op was_op ";
 /* Those at other stations also differ in these. */
 static const char station_columns[] =
     " station origin kiosk estate grid grp wall map programme member owner steward batch item ";

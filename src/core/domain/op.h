@@ -272,7 +272,9 @@
     X(EDIT_DISMISS, "edit_dismiss")                                                                \
     X(WARNING_DISMISS, "warning_dismiss")                                                          \
     X(WARNING_RESTORE, "warning_restore")                                                          \
-    X(CONTACT, "contact")
+    X(CONTACT, "contact")                                                                          \
+    X(CARD_ADD, "card_add")                                                                        \
+    X(CARD_STOP, "card_stop")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

@@ -63,6 +63,7 @@ enum verdict_code {
     X(NOT_ALIKE, "not_alike")       /* of another kind or station, or discreet */                  \
     X(VISIT_AGREED, "visit_agreed") /* the resident expects somebody */                            \
     X(OWN_COURSE, "own_course")     /* a wall, a board or a list depends on its kind */            \
+    X(NO_CARD, "no_card")           /* the phone number has no card in force */                    \
     X(UNKNOWN_RESIDENT, "unknown_resident")                                                        \
     X(RESIDENT_CHANGED, "resident_changed")                                                        \
     X(UNKNOWN_BUILDING, "unknown_building")                                                        \
@@ -95,6 +96,7 @@ enum reason {
 };
 
 enum { TICKET_SIZE = 11, CONTENT_ID_SIZE = 64, KIOSK_ID_SIZE = 20, VERDICT_PROMOTED_MAX = 16 };
+enum { VERDICT_CARD_SIZE = 33 };
 
 struct verdict {
     enum verdict_code code;
@@ -115,9 +117,11 @@ struct verdict {
     instant due_at;             /* file, reopen: when it will be settled; else 0 */
     char next[CONTENT_ID_SIZE]; /* FULL: the next session of the series with room, or ""; TO_…, of
                                    all at once: the first ticket that cannot go; card: the one that
-                                   is in force no more by this, perhaps itself, or "" */
-    char pool[KIOSK_ID_SIZE];   /* book, accepted: the pool it was promised from; else "" */
-    int32_t promoted_count;     /* cancel, miss: who moved up from the waiting list, in order */
+                                   is in force no more by this, perhaps itself, or ""; file by card:
+                                   the grid */
+    char kin[VERDICT_CARD_SIZE]; /* card, card_stop: the phone number's newest card, or "" */
+    char pool[KIOSK_ID_SIZE];    /* book, accepted: the pool it was promised from; else "" */
+    int32_t promoted_count;      /* cancel, miss: who moved up from the waiting list, in order */
     char promoted[VERDICT_PROMOTED_MAX][TICKET_SIZE];
     /* A posting or an offer follows this op by today's rules. The ops of the releases lack this,
      * and so keep their effects. */

@@ -19,6 +19,7 @@ enum consent_subject {
     CONSENT_COLLECTOR, /* somebody who is named on such a booking */
     CONSENT_LOAN,
     CONSENT_CARD,
+    CONSENT_SAVED_CARD,
     CONSENT_HAND_OUT,
     CONSENT_VOLUNTEER,
     CONSENT_SUBJECT_COUNT

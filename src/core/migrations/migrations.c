@@ -590,6 +590,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_41_posts},
     {format_42_visits},
     {format_43_leftovers},
+    {format_44_cards},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

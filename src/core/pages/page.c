@@ -366,7 +366,8 @@ struct ledger_page ledger_page_take(const json_t *object, struct arena *arena)
 
 void ledger_deed_find_phone(enum op_kind kind, const char *personal, char out[PHONE_SIZE])
 {
-    json_t *person = kind == OP_CONTACT ? json_loads(personal, 0, NULL) : NULL;
+    json_t *person =
+        kind == OP_CONTACT || kind == OP_CARD_STOP ? json_loads(personal, 0, NULL) : NULL;
     (void)phone_dial(row_text(person, "phone"), out);
     json_decref(person);
 }

@@ -32,6 +32,7 @@ enum {
 };
 
 /* Paths that lead out of the ledgers, to the desk's own pages. */
+#define LEDGER_TO_CARD "out/card" /* at a kiosk */
 #define LEDGER_TO_DESK "out/desk"
 #define LEDGER_TO_GUESTS "out/web/guests"
 #define LEDGER_TO_JOT "out/jot"

@@ -237,6 +237,9 @@ void verdict_to_json(const struct verdict *v, struct buf *out)
     if (v->is_followed) {
         put_int(out, "followed", 1);
     }
+    if (v->kin[0] != '\0') {
+        put_text(out, "kin", v->kin);
+    }
     if (v->pool[0] != '\0') {
         buf_puts(out, ",\"pool\":");
         buf_put_json(out, v->pool);
@@ -287,6 +290,7 @@ enum status verdict_from_object(const json_t *object, struct verdict *out)
         !take_int(object, "turn_at", 0, INT64_MAX, 0, &v.turn_at) ||
         !take_int(object, "due_at", 0, INT64_MAX, 0, &v.due_at) ||
         !take_text(object, "next", v.next, sizeof v.next) ||
+        !take_text(object, "kin", v.kin, sizeof v.kin) ||
         !take_text(object, "pool", v.pool, sizeof v.pool) || !take_promoted(object, &v)) {
         return ERR_PARSE;
     }

@@ -86,7 +86,8 @@ struct apply_context {
     bool by_staff;
     /* Staff: whose signature the op bears; NULL: the hub's operator, who may do everything. */
     const char *member;
-    int64_t revision; /* store_submit: of the content it was made from; 0: the one in force */
+    const char *estate; /* of a door that the hub has filled in from a card; may be NULL */
+    int64_t revision;   /* store_submit: of the content it was made from; 0: the one in force */
     const struct verdict *recorded; /* a verdict already given (own pool, or by a hub before a
                                        restore): replayed, never judged again, unless it was
                                        provisional; else NULL */

@@ -116,6 +116,8 @@ static enum rights_fate find_of_entry(struct store *store, int64_t op, instant n
                  "SELECT 'offer_end', 'op', id, station FROM offer"
                  " WHERE contact = ?1 AND is_ended <> 1 AND until > ?2"
                  " UNION ALL SELECT 'volunteer_end', 'op', id, station FROM volunteer WHERE op = ?1"
+                 " UNION ALL SELECT 'card_end', 'card', id, '' FROM card"
+                 " WHERE op = ?1 AND parts <> 0 AND ended_at IS NULL"
                  " UNION ALL SELECT 'roster_end', 'person', id, station FROM roster_card"
                  " WHERE sealed = ?1 AND ended_at = 0",
                  "ii", op, now);

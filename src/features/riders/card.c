@@ -1,4 +1,4 @@
-/* 骑手卡: cards for riders, by the op that made them. */
+/* 驿站卡: cards, by the op that made them. */
 #include "features/riders/card.h"
 
 #include <stdio.h>
@@ -15,22 +15,50 @@ static bool take_id(const struct application *a, char id[ID_SIZE])
            strspn(id, "0123456789abcdef") == ID_LEN;
 }
 
+/* Ends the query; id, which it may be bound to, stays as it is if there is no row. */
+static bool read_id(struct query *query, char id[ID_SIZE])
+{
+    char found[ID_SIZE] = "";
+    if (query_next(query)) {
+        (void)str_copy(found, sizeof found, query_text(query, 0));
+        query_end(query);
+    }
+    return strlen(found) == ID_LEN && str_copy(id, ID_SIZE, found);
+}
+
+/* The cards `c` that are linked to the card ?1 by their phone number, and that card itself. */
+#define LINKED_CARDS                                                                               \
+    "WITH RECURSIVE linked(id, former, kin) AS (SELECT id, former, kin FROM card WHERE id = ?1"    \
+    " UNION SELECT c.id, c.former, c.kin FROM linked l JOIN card c"                                \
+    "  ON c.id = l.former OR c.id = l.kin OR c.former = l.id OR c.kin = l.id)"                     \
+    " SELECT c.id, e.contact FROM linked l CROSS JOIN card c"                                      \
+    " LEFT JOIN envelope e ON e.op = c.op WHERE c.id = l.id"
+#define NEWEST_FIRST " ORDER BY c.ended_at IS NOT NULL, c.made_at DESC, c.op DESC"
+
+static int64_t take_parts(const struct application *a)
+{
+    int64_t parts = row_int(a->body.json, "parts");
+    return (parts & CARD_PHONE) != 0 ? parts & CARD_PARTS_ALL : 0;
+}
+
 /* ---- the op ---- */
 
-/* Whichever of the two was made first is in force no more. Of one terminal's that is the one it
- * told of first, whatever its clock said: it has ended that one already. */
+/* Whichever of two plain cards was made first is in force no more. Of one terminal's that is the
+ * one it told of first, whatever its clock said: it has ended that one already. */
 static void judge_former(struct application *a, const char *id)
 {
-    struct query *query = db_query(
-        a->store->db,
-        "SELECT c.id, c.made_at, o.kiosk FROM card c JOIN envelope e ON e.op = c.op"
-        " JOIN op o ON o.n = c.op"
-        " WHERE e.contact = ?1 AND c.ended_at IS NULL ORDER BY c.made_at DESC, c.id LIMIT 1",
-        "b", a->envelope->contact, sizeof a->envelope->contact);
+    struct query *query =
+        db_query(a->store->db,
+                 "SELECT c.id, c.made_at, o.kiosk FROM card c JOIN envelope e ON e.op = c.op"
+                 " JOIN op o ON o.n = c.op"
+                 " WHERE e.contact = ?1 AND c.ended_at IS NULL AND c.parts = 0"
+                 " ORDER BY c.made_at DESC, c.id LIMIT 1",
+                 "b", a->envelope->contact, sizeof a->envelope->contact);
     if (query_next(query)) {
         bool is_later =
             a->judged_at >= query_int(query, 1) || str_equal(query_text(query, 2), a->op->kiosk);
-        str_copy(a->verdict.next, sizeof a->verdict.next, is_later ? query_text(query, 0) : id);
+        const char *own = take_parts(a) == 0 ? id : "";
+        str_copy(a->verdict.next, sizeof a->verdict.next, is_later ? query_text(query, 0) : own);
         query_end(query);
     }
 }
@@ -47,6 +75,7 @@ static void card_judge(struct application *a)
         return;
     }
     judge_former(a, id);
+    (void)card_find_newest(a->store, a->envelope->contact, a->verdict.kin);
     /* It works at once where it was made; only the hub knows the others of the same number. */
     verdict_set(a, is_hub(a->store) ? VERDICT_ACCEPTED : VERDICT_PROVISIONAL,
                 is_hub(a->store) ? REASON_NONE : REASON_AWAITING_HUB);
@@ -76,10 +105,11 @@ static void card_effect(struct application *a)
         return;
     }
     db_run(a->store->db,
-           "INSERT INTO card(id, op, made_at, former)"
-           " VALUES(?1, ?2, ?3, nullif(nullif(?4, ''), ?1)) ON CONFLICT(id) DO UPDATE"
-           " SET op = excluded.op, made_at = excluded.made_at, former = excluded.former",
-           "siis", id, a->n, a->judged_at, a->verdict.next);
+           "INSERT INTO card(id, op, made_at, former, kin, parts)"
+           " VALUES(?1, ?2, ?3, nullif(nullif(?4, ''), ?1), nullif(?5, ''), ?6)"
+           " ON CONFLICT(id) DO UPDATE SET op = excluded.op, made_at = excluded.made_at,"
+           " former = excluded.former, kin = excluded.kin, parts = excluded.parts",
+           "siissi", id, a->n, a->judged_at, a->verdict.next, a->verdict.kin, take_parts(a));
     if (a->verdict.next[0] != '\0') {
         end_card(a->store, a->verdict.next, a->judged_at);
     }
@@ -98,10 +128,42 @@ static void end_judge(struct application *a)
                 is_valid ? REASON_NONE : REASON_BAD_BODY);
 }
 
+/* No later card can be linked to one whose phone number is erased. The hand-outs are therefore
+ * counted for the number itself from now on, so that a new card renews no quota. */
+static void move_shares(struct store *store, const char *id)
+{
+    struct holder holder = {.n = 0};
+    if (is_hub(store) && !store->is_rebuilding) {
+        card_find_holder(store, (const unsigned char *)id, &holder);
+    }
+    for (size_t i = 0; i < holder.n; i++) {
+        db_run(store->db,
+               "UPDATE envelope SET contact ="
+               " coalesce((SELECT e.contact FROM envelope e WHERE e.op = ?2), contact)"
+               " WHERE contact = ?1 AND EXISTS (SELECT 1 FROM hand_out h WHERE h.op = envelope.op)",
+               "bi", holder.keys[i], (size_t)HASH_SIZE, card_find_op(store, id));
+    }
+}
+
+void card_end_all(struct application *a, const char *id, const char *kept)
+{
+    char other[ID_SIZE];
+    while (read_id(db_query(a->store->db,
+                            LINKED_CARDS " AND c.ended_at IS NULL AND c.id <> ?2 LIMIT 1", "ss", id,
+                            kept),
+                   other)) {
+        if (kept[0] == '\0') {
+            move_shares(a->store, other);
+        }
+        end_card(a->store, other, a->judged_at);
+    }
+}
+
 static void end_effect(struct application *a)
 {
     char id[ID_SIZE];
     if (take_id(a, id)) {
+        move_shares(a->store, id);
         end_card(a->store, id, a->judged_at);
     }
 }
@@ -137,6 +199,26 @@ enum card_standing card_find(struct store *store, const char *id, instant now)
     return standing;
 }
 
+int card_find_parts(struct store *store, const char *id)
+{
+    return (int)db_int(store->db, 0, "SELECT parts FROM card WHERE id = ?1", "s", id);
+}
+
+int64_t card_find_op(struct store *store, const char *id)
+{
+    return db_int(store->db, 0, "SELECT coalesce(op, 0) FROM card WHERE id = ?1", "s", id);
+}
+
+bool card_find_newest(struct store *store, const unsigned char contact[HASH_SIZE],
+                      char id[VERDICT_CARD_SIZE])
+{
+    return read_id(db_query(store->db,
+                            "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
+                            " WHERE e.contact = ?1" NEWEST_FIRST " LIMIT 1",
+                            "b", contact, (size_t)HASH_SIZE),
+                   id);
+}
+
 _Static_assert((int)ID_LEN == (int)HASH_SIZE, "a card's id stands for a contact key");
 
 bool card_is_key(const unsigned char contact[HASH_SIZE])
@@ -157,51 +239,27 @@ static void add_key(struct holder *holder, const void *key)
     }
 }
 
-/* Ends the query; id, which it may be bound to, stays as it is if there is no row. */
-static bool read_id(struct query *query, char id[ID_SIZE])
-{
-    char found[ID_SIZE] = "";
-    if (query_next(query)) {
-        (void)str_copy(found, sizeof found, query_text(query, 0));
-        query_end(query);
-    }
-    return strlen(found) == ID_LEN && str_copy(id, ID_SIZE, found);
-}
-
 void card_find_holder(struct store *store, const unsigned char contact[HASH_SIZE],
                       struct holder *out)
 {
-    struct db *db = store->db;
     char id[ID_SIZE] = "";
     out->n = 0;
     add_key(out, contact);
     if (card_is_key(contact)) {
         memcpy(id, contact, ID_LEN);
-    } else if (!read_id(db_query(db,
-                                 "SELECT c.id FROM envelope e JOIN card c ON c.op = e.op"
-                                 " WHERE e.contact = ?1 AND c.ended_at IS NULL ORDER BY e.op",
-                                 "b", contact, (size_t)HASH_SIZE),
-                        id)) {
+    } else if (!card_find_newest(store, contact, id)) {
         return;
     }
-    bool has_more = true;
-    for (int i = 0; i < HOLDER_KEYS_MAX && has_more; i++) {
-        has_more =
-            read_id(db_query(db, "SELECT id FROM card WHERE former = ?1 ORDER BY id", "s", id), id);
-    }
-    struct query *query = db_query(db,
-                                   "SELECT e.contact FROM card c JOIN envelope e ON e.op = c.op"
-                                   " WHERE c.id = ?1 AND length(e.contact) = 32",
-                                   "s", id);
-    if (query_next(query)) {
+    struct query *query = db_query(store->db, LINKED_CARDS NEWEST_FIRST, "s", id);
+    while (query_next(query)) {
         size_t len = 0;
-        add_key(out, query_blob(query, 0, &len));
-        query_end(query);
-    }
-    has_more = true;
-    for (int i = 0; i < HOLDER_KEYS_MAX && has_more; i++) {
-        add_key(out, id);
-        has_more = read_id(db_query(db, "SELECT former FROM card WHERE id = ?1", "s", id), id);
+        const void *phone = query_blob(query, 1, &len);
+        if (len == HASH_SIZE) {
+            add_key(out, phone);
+        }
+        if (strlen(query_text(query, 0)) == ID_LEN) {
+            add_key(out, query_text(query, 0));
+        }
     }
 }
 
@@ -219,6 +277,10 @@ static void put_row(struct store *store, const char *id)
     if (query_int(query, 1) != 0) {
         put_int(&body, "ended_at", query_int(query, 1));
     }
+    int parts = card_find_parts(store, id);
+    if (parts != 0) {
+        put_int(&body, "parts", parts);
+    }
     buf_putc(&body, '}');
     query_end(query);
     feed_put(store, "card", id, "*", body.data);
@@ -232,10 +294,11 @@ static void merge_row(struct store *store, const char *id, const char *text,
     (void)text;
     if (body != NULL) {
         db_run(store->db,
-               "INSERT INTO card(id, made_at, ended_at) VALUES(?1, ?2, nullif(?3, 0))"
-               " ON CONFLICT(id) DO UPDATE SET made_at = excluded.made_at,"
+               "INSERT INTO card(id, made_at, ended_at, parts) VALUES(?1, ?2, nullif(?3, 0), ?4)"
+               " ON CONFLICT(id) DO UPDATE SET made_at = excluded.made_at, parts = excluded.parts,"
                " ended_at = coalesce(excluded.ended_at, card.ended_at)",
-               "sii", id, row_int(body, "made_at"), row_int(body, "ended_at"));
+               "siii", id, row_int(body, "made_at"), row_int(body, "ended_at"),
+               row_int(body, "parts") & CARD_PARTS_ALL);
     }
 }
 
@@ -288,7 +351,8 @@ static const struct replica_row rows[] = {
     {"card", PHASE_LAST, put_row, merge_row, drop_rows, NULL, NULL},
     {0},
 };
-static const struct derived_row derived[] = {{"card", "id, op, made_at, ended_at, former"}, {0}};
+static const struct derived_row derived[] = {
+    {"card", "id, op, made_at, ended_at, former, kin, parts"}, {0}};
 const struct mechanism mechanism_card = {.ops = ops,
                                          .rows = rows,
                                          .derived = derived,

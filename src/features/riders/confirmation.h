@@ -2,7 +2,9 @@
  * shows those of the number's earlier cards once staff or a texted code have confirmed the number.
  * The next card starts unconfirmed again. Only the hub knows which cards are confirmed.
  *
- *   card_confirm  card [by]   without `by`, the hub has checked a texted code */
+ *   card_confirm  card [by] [ends]   Without `by`, the hub has checked a texted code. With `ends`,
+ *                                    the number's other cards end.
+ *   card_stop     by                 ends all cards of the phone number in its envelope */
 #ifndef FEATURES_RIDERS_CONFIRMATION_H
 #define FEATURES_RIDERS_CONFIRMATION_H
 

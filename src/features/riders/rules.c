@@ -1,5 +1,11 @@
 #include "features/riders/rules.h"
 
+int card_lacks(int parts)
+{
+    int children = (parts & CARD_CHILDREN) == 0 ? CARD_CHILDREN : 0;
+    return parts == 0 ? 0 : (~parts & (CARD_SURNAME | CARD_FULL_NAME | CARD_DOOR)) | children;
+}
+
 enum card_standing card_stands(instant made_at, instant ended_at, instant now)
 {
     if (ended_at != 0) {

@@ -1,9 +1,9 @@
 /* Riders at a rest station: the card that a scanner knows them by, and 签到, the check-in. Pure.
  *
- * A card is made for a phone number and nothing else. One of them is in force for a number: the one
- * made last. Nothing at a station needs a card but what is counted for each person. A check-in
- * says that somebody was there; whoever holds a card counts once a stay, and who has none counts
- * each time. */
+ * A plain card is made for a phone number and nothing else, and ends when the number gets another
+ * card. A card with saved details does not, because anybody can type a number. Nothing at a station
+ * needs a card but what is counted for each person. A check-in says that somebody was there;
+ * whoever holds a card counts once a stay, and who has none counts each time. */
 #ifndef FEATURES_RIDERS_RULES_H
 #define FEATURES_RIDERS_RULES_H
 
@@ -24,9 +24,26 @@ enum {
 enum card_standing {
     CARD_UNKNOWN, /* not known here (yet) */
     CARD_IN_FORCE,
-    CARD_REPLACED, /* another one was made for the same number */
+    CARD_REPLACED, /* or ended by its holder or by staff */
     CARD_EXPIRED,
 };
+
+/* The details that a card has saved, as bits. A plain card has none, and fills in nothing. */
+enum card_part {
+    CARD_PHONE = 1,
+    CARD_SURNAME = 2,
+    CARD_FULL_NAME = 4,
+    CARD_DOOR = 8,
+    CARD_OF_RIDER = 16, /* It leads to the riders' home. */
+    CARD_CHILD = 32,    /* The bits from this one on count the children. */
+    CARD_CHILDREN = 63 * CARD_CHILD,
+    CARD_PARTS_ALL = 64 * CARD_CHILD - 1,
+};
+/* The parts that can still be added to a card with these. */
+int card_lacks(int parts);
+
+/* What an errand takes from a card. The values are stored. */
+enum card_use { CARD_USE_NONE, CARD_USE_CONTACT, CARD_USE_WITH_DOOR };
 
 /* ended_at: 0 when no other card has taken its place. */
 enum card_standing card_stands(instant made_at, instant ended_at, instant now);

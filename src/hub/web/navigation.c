@@ -88,7 +88,7 @@ static const struct {
     {"contact", NAV_ARRIVALS, 0},
     {"corrections", NAV_ARRIVALS, USES_BOOKINGS | USES_CHECK_INS},
     {"loans", NAV_LENDING, 0},
-    {"cards", NAV_LENDING, USES_STOCK}, /* of riders */
+    {"cards", NAV_LENDING, USES_STOCK},
     {"people", NAV_RESIDENTS, 0},
     {"imports", NAV_RESIDENTS, 0},
     {"care", NAV_CARE, 0},

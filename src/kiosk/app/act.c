@@ -1,5 +1,6 @@
 /* What a touched area means. The dialog over a screen is asked first, then the keyboard, then the
  * screen; what nobody took is the same everywhere. */
+#include "kiosk/app/card.h"
 #include "kiosk/app/detour.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/speak.h"
@@ -11,6 +12,27 @@ static void go(struct app *app, enum screen_id screen, const char *ref)
         visit_resume_form(app);
     } else {
         detour_go(app, screen, ref);
+    }
+}
+
+static void act_on_card(struct app *app, const struct action *action, struct effects *effects)
+{
+    switch ((enum action_kind)action->kind) {
+    case ACT_CARD_DROP:
+        card_drop(app);
+        break;
+    case ACT_CARD_BEGIN:
+        if (card_can_save(app) && app->visit.visitor != VISITOR_RIDER) {
+            card_begin(app);
+        } else {
+            app_go(app, SCREEN_CARD, "");
+        }
+        break;
+    case ACT_CARD_SAVE:
+        card_save_offer(app, effects);
+        break;
+    default:
+        break;
     }
 }
 
@@ -68,6 +90,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
         app->visit.idle = (struct idle){.state = IDLE_NO, .since_ms = app->setup.at_ms};
         break;
     default:
+        act_on_card(app, action, effects);
         break;
     }
 }

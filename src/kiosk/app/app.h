@@ -41,6 +41,7 @@
 #include "lib/ui/draw.h"
 #include "lib/ui/style.h"
 #include "lib/ui/text.h"
+#include "service/intent/by_card.h"
 #include "service/intent/draft.h"
 #include "service/intent/memo.h"
 #include "service/staff_api/agenda.h"
@@ -90,6 +91,8 @@
     X(NAMED, named)                                                                                \
     X(CALL, call)                                                                                  \
     X(CARD, card)                                                                                  \
+    X(CARD_OFFER, card_offer)                                                                      \
+    X(CARD_END, card_end)                                                                          \
     X(CARD_MADE, card_made)                                                                        \
     X(REPORTS, reports)                                                                            \
     X(PRESENT, present)                                                                            \
@@ -228,7 +231,8 @@ enum scan_news {
     SCAN_ASK_RIDER, /* leave what is being filled in? */
     SCAN_CARD_REPLACED,
     SCAN_CARD_EXPIRED,
-    SCAN_HUB, /* an enrolment code: it is followed */
+    SCAN_FOR_PHONE, /* a link that the station has printed for phones */
+    SCAN_HUB,       /* an enrolment code: it is followed */
     SCAN_HUB_NEEDLESS,
     SCAN_OTHER_HUB,
     SCAN_WIFI,    /* from somebody who may not change the network */
@@ -240,7 +244,10 @@ struct scan {
     char code[ENROL_CODE_SIZE]; /* for EFFECT_ENROL */
 };
 
-/* A rider by the card that was scanned, or made, in this visit (scan.h). Nobody's name is known. */
+enum { CARD_CHOICES_SIZE = 1024 };
+
+/* The holder of the card that was scanned, or made, in this visit (card.h). Nobody's name is known.
+ */
 struct rider {
     enum card_standing standing; /* UNKNOWN with has_card: not known at this terminal yet */
     bool has_card;               /* and it counts, as far as is known here */
@@ -260,6 +267,21 @@ struct rider {
     size_t reports_n;
     int64_t reports_more;
     int64_t accepted; /* of what they reported on the way */
+    int parts;        /* enum card_part */
+    bool has_asked;   /* for the lists, since the last errand */
+    bool is_spent;    /* an errand is done, so the way home forgets the card */
+    struct card_booking {
+        char programme[CONTENT_ID_SIZE];
+        struct lookup_title title;
+        instant at;
+        bool is_waiting;
+    } bookings[CARD_BOOKINGS_MAX];
+    struct card_repeat {
+        char programme[CONTENT_ID_SIZE];
+        int32_t seats;                   /* 0: it is a request */
+        char choices[CARD_CHOICES_SIZE]; /* the request's, as JSON */
+    } repeats[CARD_REPEATS_MAX];
+    size_t bookings_n, repeats_n;
 };
 
 /* What a switch means when it is let go, by how long it was held. */
@@ -400,6 +422,7 @@ struct visit {
     struct scan scan;
     char doubted_item[THING_SIZE]; /* a code that may be cut, and is believed if it comes again */
     struct rider rider;
+    struct card_details offer; /* what a card could save of the last errand */
     struct speaking speaking;
     enum badge_notice badge;
     struct draft draft;
@@ -459,6 +482,8 @@ struct model {
     struct agenda agenda;
     struct session_info session;
     bool has_session;
+    /* On home: the next free session of each of the card's repeats, or NULL. */
+    const struct session_info *repeated[CARD_REPEATS_MAX];
     const struct queue_state *queues;            /* by the catalogue's; NULL: not read */
     int32_t ahead;                               /* of the number that was taken (queue_ahead) */
     struct queue_number called[QUEUE_CALLS_MAX]; /* a moment ago; every screen shows them */

@@ -1,6 +1,7 @@
 #include "kiosk/app/detour.h"
 
 #include "features/wall/content.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/screen.h"
 
 /* A request without questions begins with its next step. */
@@ -12,6 +13,7 @@ static void go_directly(struct app *app, enum screen_id screen, const char *ref)
             : NULL;
     if (kind != NULL && kind->fields_len == 0) {
         draft_begin_request(&app->visit.draft, kind);
+        card_fill_draft(app);
         screen = contact_is_asked(&kind->contact) ? SCREEN_CONTACT : SCREEN_REVIEW;
     }
     app_go(app, screen, ref);

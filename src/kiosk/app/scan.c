@@ -3,8 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <jansson.h>
-
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/crypto/badge.h"
@@ -12,14 +10,14 @@
 #include "core/domain/code.h"
 #include "features/lending/content.h"
 #include "features/lending/label.h"
-#include "features/riders/card.h"
 #include "features/riders/confirmation.h"
 #include "features/riders/content.h"
 #include "kiosk/app/alert.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/network.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/app/wifi_code.h"
-#include "service/staff_api/rider.h"
+#include "service/public/report_code.h"
 #include "service/sync/client.h"
 
 static void tell(struct app *app, enum scan_news news, const char *ref)
@@ -37,94 +35,20 @@ static bool has_draft(const struct app *app)
     return app->visit.draft.kind != DRAFT_NONE && app_location(app)->screen != SCREEN_RESULT;
 }
 
-static void go_to_riders(struct app *app)
+static void go_to_holders_home(struct app *app)
 {
-    app->visit.visitor = VISITOR_RIDER;
+    int parts = app->visit.rider.parts;
+    if ((parts == 0 || (parts & CARD_OF_RIDER) != 0) && visit_has_menu(app, VISITOR_RIDER)) {
+        app->visit.visitor = VISITOR_RIDER;
+    } else if (app->visit.visitor == VISITOR_RIDER) {
+        app->visit.visitor = visit_first(app);
+    }
     staff_leave(app); /* whoever stands here now is somebody else */
     app_home(app);
     app_restyle(app);
 }
 
 /* ---- riders ---- */
-
-/* Whose card it is: nobody knows, but what is theirs. */
-static void know_rider(struct app *app, const struct code *code)
-{
-    struct rider *rider = &app->visit.rider;
-    wipe_memory(rider, sizeof *rider);
-    card_id(code, rider->card);
-    rider->standing =
-        app->setup.store ? card_find(app->setup.store, rider->card, app->setup.now) : CARD_UNKNOWN;
-    rider->has_card = rider->standing == CARD_IN_FORCE || rider->standing == CARD_UNKNOWN;
-    if (rider->has_card) {
-        card_presence(code, rider->who);
-    }
-}
-
-static void take_report(struct rider *rider, const json_t *row)
-{
-    struct rider_report report = {.at = row_int(row, "at"), .status = request_status_parse(row)};
-    lookup_take_title(json_object_get(row, "title"), &report.title);
-    if (rider->reports_n < RIDER_REPORTS_MAX &&
-        str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&
-        str_copy(report.what, sizeof report.what, row_text(row, "what")) &&
-        report.programme[0] != '\0') {
-        rider->reports[rider->reports_n++] = report;
-    }
-}
-
-/* An older hub tells only of the last request, at the top level. */
-static void take_reports(struct rider *rider, const char *text)
-{
-    json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
-    const json_t *reports = json_object_get(answer, "reports");
-    rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
-    rider->is_confirmed = json_is_true(json_object_get(answer, "confirmed"));
-    rider->can_confirm = json_is_false(json_object_get(answer, "confirmed"));
-    rider->reports_n = 0;
-    rider->reports_more = row_int(answer, "more");
-    rider->accepted = row_int(answer, "accepted");
-    if (reports == NULL) {
-        take_report(rider, answer);
-    }
-    for (size_t i = 0; i < json_array_size(reports); i++) {
-        take_report(rider, json_array_get(reports, i));
-    }
-    json_decref(answer);
-}
-
-void rider_ask_reports(struct app *app, struct effects *effects)
-{
-    struct rider *rider = &app->visit.rider;
-    struct buf out = {0};
-    if (!rider->has_card) {
-        return;
-    }
-    if (app->link.state == LINK_NONE && app->setup.store && app->setup.hub_keys) {
-        rider_put_reports(app->setup.store, app->setup.hub_keys, rider->card, app->setup.now, &out);
-        take_reports(rider, out.data);
-        buf_fini(&out);
-    } else if (app->link.state == LINK_ONLINE) {
-        rider->ask_id = app_number(app);
-        (void)snprintf(rider->question, sizeof rider->question,
-                       "{\"ask\":\"card\",\"card\":\"%s\"}", rider->card);
-        effects_add(
-            effects,
-            &(struct effect){.kind = EFFECT_ASK, .arg = rider->ask_id, .text = rider->question});
-    }
-}
-
-bool rider_answered(struct app *app, const struct event *event)
-{
-    struct rider *rider = &app->visit.rider;
-    if (rider->ask_id == 0 || event->ask_id != rider->ask_id) {
-        return false;
-    }
-    rider->ask_id = 0;
-    take_reports(rider, event->text);
-    app->is_stale = true;
-    return true;
-}
 
 static const struct station *station_of(const struct app *app)
 {
@@ -167,28 +91,27 @@ void rider_submitted(struct app *app, const struct event *event, struct effects 
 {
     const struct submission *submission = &app->visit.submission;
     struct code code;
-    if (submission->intent.kind != OP_CARD || submission->state != SUBMISSION_ANSWERED ||
+    enum op_kind kind = submission->intent.kind;
+    if ((kind != OP_CARD && kind != OP_CARD_ADD) || submission->state != SUBMISSION_ANSWERED ||
         submission->intent.id != event->answer->id) {
         return;
     }
     if (submission_gives_slip(submission) && code_parse(submission->answer.qr, &code)) {
-        know_rider(app, &code);
-        app->visit.rider.standing = CARD_IN_FORCE;
+        card_drop(app);
+        app_drop_page_slip(app, effects);
+        draft_wipe(&app->visit.draft);
+        wipe_memory(&app->visit.offer, sizeof app->visit.offer);
+        if (!clerk_is_in(&app->visit.staff.clerk)) {
+            card_take(app, &code);
+        }
         wipe_memory(&code, sizeof code);
         app_go_final(app, SCREEN_CARD_MADE);
         submission_print(app, SLIP_FIRST, effects);
+    } else if (kind == OP_CARD_ADD) {
+        app_go_final(app, SCREEN_CARD_MADE);
     } else {
         app_go(app, SCREEN_CARD_MADE, ""); /* the number stays, so that back leads to it */
     }
-}
-
-void rider_sign(const struct app *app, int32_t erase_days, struct intent_person *person)
-{
-    if (!app->visit.rider.has_card) {
-        return;
-    }
-    intent_add_card(person, app->visit.rider.card);
-    person->erase_days = erase_days;
 }
 
 static bool is_confirming_card(const struct app *app)
@@ -211,7 +134,7 @@ static void enter_card(struct app *app, const struct code *code, struct effects 
 
 static void take_card(struct app *app, const struct code *code)
 {
-    know_rider(app, code);
+    card_take(app, code);
     app->is_stale = true;
     if (app_location(app)->screen == SCREEN_SUPPLY_PHONE) {
         int is_for_other = app_location(app)->arg;
@@ -223,12 +146,17 @@ static void take_card(struct app *app, const struct code *code)
     if (is_looking && app->visit.rider.has_card) {
         app_forget(app, SCREEN_REPORTS);
         app_go(app, SCREEN_REPORTS, "");
+    } else if (app->visit.rider.parts != 0 && has_draft(app)) {
+        if (!app_screen(app)->takes_card && app_location(app)->screen != SCREEN_NOTE) {
+            card_fill_draft(app);
+        }
     } else if (!app_screen(app)->takes_card) {
-        if (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app)) {
+        if (app->visit.rider.parts == 0 &&
+            (!visit_has_menu(app, VISITOR_RIDER) || has_draft(app))) {
             tell(app, visit_has_menu(app, VISITOR_RIDER) ? SCAN_ASK_RIDER : SCAN_NO_RIDERS, "");
             return;
         }
-        go_to_riders(app);
+        go_to_holders_home(app);
     }
     if (app->visit.rider.standing == CARD_REPLACED) {
         tell(app, SCAN_CARD_REPLACED, "");
@@ -495,6 +423,16 @@ bool scan_take(struct app *app, const char *text, struct effects *effects)
     return true;
 }
 
+/* Earlier releases printed such a link on the card itself. */
+static bool is_for_phone(const struct app *app, const char *text)
+{
+    struct report_code code;
+    const struct station *station = station_of(app);
+    const char *path = strstr(text, REPORT_PATH);
+    return (path != NULL && report_code_parse(path + strlen(REPORT_PATH), &code)) ||
+           (station != NULL && text[0] != '\0' && str_equal(text, station->platform.code));
+}
+
 bool scan_take_unknown(struct app *app, const char *text)
 {
     char came[CONTENT_ID_SIZE];
@@ -509,7 +447,7 @@ bool scan_take_unknown(struct app *app, const char *text)
     }
     shorten(text, came);
     arrive(app);
-    tell(app, SCAN_UNKNOWN, came);
+    tell(app, is_for_phone(app, after_kind(text)) ? SCAN_FOR_PHONE : SCAN_UNKNOWN, came);
     return true;
 }
 
@@ -521,7 +459,7 @@ bool scan_act(struct app *app, const struct action *action)
     app->visit.scan = (struct scan){.news = SCAN_NOTHING};
     app->is_stale = true;
     if (action->kind == ACT_SCAN_LEAVE) {
-        go_to_riders(app);
+        go_to_holders_home(app);
     }
     return true;
 }

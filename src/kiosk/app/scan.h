@@ -2,7 +2,7 @@
  * kept: after a ticket “back” leads to it, before a card takes somebody home they are asked.
  *
  *   a ticket        its page
- *   a rider's card  home as riders see it, which knows them from then on
+ *   a card          its holder's home; a form stays, and takes the card's saved details
  *                   (core/domain/code.h: YZC-…).
  *                   Without a network a terminal may not know it yet; all goes on as with it
  *   a thing         what is lent: its page, where it is taken or given back; else the page of what
@@ -35,15 +35,8 @@ bool rider_is_offered(const struct app *app);
 void rider_make_card(struct app *app, struct effects *effects);
 /* They are here: leads to screen `present`. */
 void rider_check_in(struct app *app, struct effects *effects);
-/* Has it count for the card that was scanned in this visit, if there is one. */
-void rider_sign(const struct app *app, int32_t erase_days, struct intent_person *person);
 /* An intent was answered: perhaps the one for a card, which is known and printed then. */
 void rider_submitted(struct app *app, const struct event *event, struct effects *effects);
-/* The hub's answer came; false: it is not for this. */
-bool rider_answered(struct app *app, const struct event *event);
-/* Asks the hub what became of the requests made with the card. The card alone proves little, so
- * the answer says no more than a ticket's page would. */
-void rider_ask_reports(struct app *app, struct effects *effects);
 
 /* Reads into the model how the station's amenities are. */
 void amenities_load(struct app *app);

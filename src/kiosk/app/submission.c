@@ -8,6 +8,7 @@
 #include "core/domain/request.h"
 #include "core/store/query.h"
 #include "features/lending/hand_out.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"
 
@@ -84,6 +85,11 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = submission->job});
     }
     submission->intent = *intent;
+    if (!card_attach(app, &submission->intent)) {
+        wipe_memory(submission, sizeof *submission);
+        card_drop(app); /* The form then asks for the details. */
+        return;
+    }
     submission->intent.id = app_number(app);
     submission->intent.is_on_paper =
         app->desk.is_in_reach && !knows_only_state(app, intent_ticket(intent));
@@ -355,7 +361,8 @@ void submission_answered(struct app *app, const struct event *event, struct effe
     submission->answer = *event->answer;
     submission->state = SUBMISSION_ANSWERED;
     submission->link = submission->intent.link;
-    submission->has_phone = submission->intent.person.phone[0] != '\0';
+    submission->has_phone =
+        submission->intent.person.phone[0] != '\0' || submission->intent.card_use != CARD_USE_NONE;
     submission->answered_at = app->setup.now;
     promise_check_submission(app);
     follow_start(app);

@@ -17,6 +17,7 @@ void app_load(struct app *app)
     app->model.agenda = (struct agenda){0};
     app->model.has_session = false;
     app->model.queues = NULL;
+    wipe_memory(app->model.repeated, sizeof app->model.repeated);
     memset(app->model.called, 0, sizeof app->model.called);
     if (app->setup.store && app->setup.catalogue && app->setup.catalogue->queues_len > 0) {
         queue_just_called(app->setup.store, app->setup.station, app->setup.now, app->model.called);
@@ -127,6 +128,7 @@ static void forget_entered(struct app *app)
     struct trail *trail = &app->visit.trail; /* the way through a card tells what was answered */
     wipe_memory(&trail->locations[1], (TRAIL_MAX - 1) * sizeof trail->locations[0]);
     draft_wipe(&app->visit.draft);
+    wipe_memory(&app->visit.offer, sizeof app->visit.offer);
     finder_wipe(app);
     wipe_memory(app->visit.lookup.number, sizeof app->visit.lookup.number);
     app->visit.lookup.is_short_unknown = false;

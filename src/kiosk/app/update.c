@@ -1,5 +1,6 @@
 #include <string.h>
 
+#include "kiosk/app/card.h"
 #include "kiosk/app/glance.h"
 #include "kiosk/app/keys.h"
 #include "kiosk/app/network.h"
@@ -144,6 +145,7 @@ static void take_answer(struct app *app, const struct event *event, struct effec
 /* What looks at the state that an event has led to. */
 static void follow_all(struct app *app, const struct event *event, struct effects *effects)
 {
+    card_follow(app, effects);
     note_follow(app, effects);
     if (app_screen(app)->follow) {
         app_screen(app)->follow(app, effects);
@@ -253,6 +255,7 @@ int64_t app_deadline_ms(const struct app *app)
                         typing_deadline_ms(app),
                         staff_deadline_ms(app),
                         call_deadline_ms(app),
+                        card_deadline_ms(app),
                         network_deadline_ms(app),
                         app->lasting.rings_ms != 0 ? app->lasting.rings_ms : INT64_MAX,
                         app->sheet.since_ms != 0 ? app->sheet.look_ms : INT64_MAX,

@@ -75,6 +75,7 @@ static bool shows_personal(const struct app *app)
     case SCREEN_LIMIT:
     case SCREEN_TICKET_LIST:
     case SCREEN_OWN_LIST:
+    case SCREEN_CARD_OFFER:
     case SCREEN_CARD_MADE:
         return true;
     case SCREEN_CARD:

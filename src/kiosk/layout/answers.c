@@ -4,7 +4,6 @@
 
 #include "base/str.h"
 #include "kiosk/app/promise.h"
-#include "kiosk/app/scan.h"
 #include "kiosk/layout/promise_text.h"
 #include "service/intent/answer_text.h"
 #include "service/intent/compose.h"
@@ -72,6 +71,26 @@ const char *name_words_of(const struct canvas *canvas, const struct draft_contac
     }
     return TF(canvas, MSG_CONTACT_ADDRESS, contact->name,
               canvas_text(canvas, catalogue->addresses[contact->address]));
+}
+
+const char *card_part_words(const struct canvas *canvas, int parts)
+{
+    static const struct {
+        int part;
+        enum msg name;
+    } all[] = {{CARD_SURNAME, MSG_CARD_PART_SURNAME},
+               {CARD_FULL_NAME, MSG_CARD_PART_FULL_NAME},
+               {CARD_PHONE, MSG_CARD_PART_PHONE},
+               {CARD_DOOR, MSG_CARD_PART_DOOR},
+               {CARD_CHILDREN, MSG_CARD_PART_CHILDREN}};
+    const char *words = NULL;
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        if ((parts & all[i].part) != 0) {
+            words = words != NULL ? TF(canvas, MSG_CARD_AND, words, T(canvas, all[i].name))
+                                  : T(canvas, all[i].name);
+        }
+    }
+    return words != NULL ? words : "";
 }
 
 const char *children_words(const struct canvas *canvas)
@@ -145,17 +164,12 @@ static bool show(const struct app *app, struct intent *intent)
     return fits;
 }
 
-void answers_send(struct app *app, enum answers_sent how, struct effects *effects)
+void answers_send(struct app *app, struct effects *effects)
 {
     struct intent intent;
     if (intent_compose(&app->visit.draft, app->setup.catalogue, day_of_instant(app->setup.now),
                        &app->visit.note.ogg, &intent) &&
         show(app, &intent)) {
-        /* The card lists a request with a phone number only if that is the card's own, so the next
-         * visitor's request never appears on it. */
-        if (how == SENT_WITH_CARD || (intent.kind == OP_FILE && intent.person.phone[0] != '\0')) {
-            rider_sign(app, intent.person.erase_days, &intent.person);
-        }
         app_send(app, &intent, effects);
     }
 }

@@ -16,6 +16,8 @@ const char *phone_masked(struct arena *arena, const char *phone);
 const char *notify_words(const struct canvas *canvas, enum notify_way way);
 /* Surname and form of address, or the full name. */
 const char *name_words(const struct canvas *canvas);
+/* Names these parts of a card, such as "name, phone". */
+const char *card_part_words(const struct canvas *canvas, int parts);
 const char *children_words(const struct canvas *canvas);
 const char *name_words_of(const struct canvas *canvas, const struct draft_contact *contact);
 
@@ -29,8 +31,6 @@ const char *urgency_due_words(const struct canvas *canvas, const struct urgency 
 const char *answers_due_words(const struct canvas *canvas, const struct request_kind *kind);
 /* What happens by when, by the answers so far; or that nobody would learn of it. */
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
-/* WITH_CARD: nobody was asked who they are, and it counts for the rider's card, if there is one. */
-enum answers_sent { SENT_AS_IT_IS, SENT_WITH_CARD };
-void answers_send(struct app *app, enum answers_sent how, struct effects *effects);
+void answers_send(struct app *app, struct effects *effects);
 
 #endif

@@ -2,6 +2,7 @@
 #include "kiosk/layout/chrome.h"
 
 #include "kiosk/app/alert.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/promise_text.h"
 
@@ -12,7 +13,8 @@ struct bar {
     const char *text, *button, *icon;
     enum role role;
     bool leads_back;
-    enum screen_id alert; /* where its button leads; SCREEN_HOME: it is no alert's */
+    /* Where its button leads. SCREEN_HOME: it is no alert's; SCREEN_CARD: it drops the card. */
+    enum screen_id alert;
 };
 
 /* Large type on a glass as low as one of 15.6 inches leaves forms and slips no line to spare.
@@ -98,6 +100,20 @@ static struct bar alert_bar(const struct canvas *canvas)
                         SCREEN_RESPONSE};
 }
 
+/* A card's own pages need no reminder of it, and an emergency has no time for one. */
+static bool shows_card(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    enum screen_id screen = app_location(app)->screen;
+    /* The review has a line for the card, and needs the room for its terms. */
+    bool is_said = screen == SCREEN_REVIEW && app->visit.draft.card.is_used;
+    return card_is_in_use(app) && !is_said && app->visit.helper[0] == '\0' &&
+           app->visit.badge == BADGE_QUIET && !clerk_is_in(&app->visit.staff.clerk) &&
+           !canvas->has_keys && screen != SCREEN_CARD_MADE && screen != SCREEN_CARD_END &&
+           screen != SCREEN_RESULT && !shows_alerts(screen) &&
+           has_room_for_alert(&app->style, screen) && alert_bar(canvas).text == NULL;
+}
+
 static struct bar bar_of(const struct canvas *canvas)
 {
     static const enum msg notices[] = {[BADGE_UNKNOWN] = MSG_HELP_UNKNOWN,
@@ -113,6 +129,13 @@ static struct bar bar_of(const struct canvas *canvas)
                             ROLE_TEXT,
                             true,
                             SCREEN_HOME};
+    }
+    if (shows_card(canvas)) {
+        return (struct bar){.text = T(canvas, MSG_CARD_IN_USE),
+                            .button = T(canvas, MSG_CARD_NOT_ME),
+                            .icon = "scan",
+                            .role = ROLE_TEXT,
+                            .alert = SCREEN_CARD};
     }
     if (app->visit.badge != BADGE_QUIET) {
         return (struct bar){T(canvas, notices[app->visit.badge]),
@@ -137,6 +160,9 @@ static struct bar bar_of(const struct canvas *canvas)
 
 static struct tap bar_tap(const struct bar *bar)
 {
+    if (bar->alert == SCREEN_CARD) {
+        return (struct tap){.id = "card.drop", .action = {.kind = ACT_CARD_DROP}};
+    }
     if (bar->alert != SCREEN_HOME) {
         return (struct tap){.id = "nav.alert", .action = {ACT_GO, bar->alert, ""}};
     }
@@ -287,6 +313,15 @@ void chrome_alarm(const struct canvas *canvas, struct page_header *header)
     }
 }
 
+static struct accent blacken(const struct style *style, struct accent strip)
+{
+    if (style->theme == THEME_LIGHT) {
+        strip.deep = style->surface;
+        strip.tint = strip.mid = style->ink;
+    }
+    return strip;
+}
+
 int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest)
 {
     const struct style *style = &canvas->app->style;
@@ -295,7 +330,10 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
         return 0;
     }
     struct accent *accent = arena_alloc(canvas->arena, sizeof *accent);
-    *accent = style_accent(style, bar.alert != SCREEN_HOME ? AUDIENCE_ALARM : AUDIENCE_STAFF);
+    bool is_card = bar.alert == SCREEN_CARD;
+    *accent =
+        style_accent(style, bar.alert != SCREEN_HOME && !is_card ? AUDIENCE_ALARM : AUDIENCE_STAFF);
+    struct accent strip = is_card ? blacken(style, *accent) : *accent;
     struct button button = {
         .tap = bar_tap(&bar),
         .label = bar.button,
@@ -306,8 +344,8 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
                                .type = TYPE_LEAD,
                                .face = FACE_BOLD,
                                .role = bar.role,
-                               .ink = accent->deep,
-                               .back = accent->tint};
+                               .ink = strip.deep,
+                               .back = strip.tint};
     if (bar.alert == SCREEN_SOS) {
         words.about = own_alarm_speech(canvas);
         words.trait = TRAIT_TERSE;
@@ -329,13 +367,13 @@ int chrome_bar(const struct canvas *canvas, const struct ui *ui, struct box rest
     if (!ui->list) {
         return height + 2 * air;
     }
-    draw_rect(ui->list, (struct box){rest.x, rest.y, rest.w, height + 2 * air}, 0, accent->tint);
+    draw_rect(ui->list, (struct box){rest.x, rest.y, rest.w, height + 2 * air}, 0, strip.tint);
     text.y += (height - text_h) / 2;
     widget_text(ui, text, &words);
     draw_icon(
         ui->list,
         (struct box){style->margin_px, rest.y + air + (height - icon_px) / 2, icon_px, icon_px},
-        bar.icon, accent->deep, accent->mid);
+        bar.icon, strip.deep, strip.mid);
     struct box at = {rest.x + rest.w - style->margin_px - button_w,
                      rest.y + air + (height - style->inline_button_px) / 2, button_w,
                      style->inline_button_px};

@@ -109,13 +109,13 @@ static void put_words(const struct app *app, const struct canvas *canvas,
         dialog->title = T(canvas, MSG_SCAN_CUT_TITLE);
         dialog->line = T(canvas, MSG_SCAN_CUT_LINE);
         break;
+    case SCAN_FOR_PHONE:
+        dialog->title = T(canvas, MSG_SCAN_PHONE_TITLE);
+        dialog->line = T(canvas, MSG_SCAN_PHONE_LINE);
+        break;
     case SCAN_ASK_RIDER:
         dialog->title = T(canvas, MSG_SCAN_LEAVE_TITLE);
         dialog->line = T(canvas, MSG_SCAN_LEAVE_LINE);
-        dialog->go_on.label = T(canvas, MSG_SCAN_STAY);
-        dialog->end =
-            (struct button){.tap = {.id = "scan.leave", .action = {.kind = ACT_SCAN_LEAVE}},
-                            .label = T(canvas, MSG_SCAN_LEAVE)};
         break;
     default:
         dialog->title = T(canvas, MSG_SCAN_UNKNOWN_TITLE);
@@ -137,5 +137,11 @@ void dialog_scan(const struct app *app, const struct canvas *canvas)
                   .kind = BUTTON_FILLED},
     };
     put_words(app, canvas, &dialog);
+    if (news == SCAN_ASK_RIDER) {
+        dialog.go_on.label = T(canvas, MSG_SCAN_STAY);
+        dialog.end =
+            (struct button){.tap = {.id = "scan.leave", .action = {.kind = ACT_SCAN_LEAVE}},
+                            .label = T(canvas, MSG_SCAN_LEAVE)};
+    }
     page_dialog(&canvas->ui, &dialog);
 }

@@ -16,6 +16,7 @@
 #include "features/record_search/index.h"
 #include "features/residents/listing.h"
 #include "features/residents/quick_copy.h"
+#include "features/riders/card_fill.h"
 #include "features/stats/snapshots/census.h"
 #include "service/sync/identity.h"
 #include "service/sync/server.h"
@@ -262,6 +263,7 @@ void hub_step(struct hub *hub, struct arena *arena, const struct hub_request *re
             handle_one(hub, arena, &requests[i], &answers[i]);
         }
         if (status == OK) {
+            card_fill_catch_up(hub->store, hub->keys);
             contact_catch_up(hub->store, hub->keys);
             /* What these requests made due, places to promote to for one, is done with them. */
             status = store_run_due(hub->store, hub->env->wall(hub->env->ctx), &due);

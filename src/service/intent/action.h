@@ -29,6 +29,10 @@ enum action_kind {
     ACT_SUBMIT,
     ACT_SCAN_CLOSE, /* the dialog over a screen (scan.h) */
     ACT_SCAN_LEAVE,
+    ACT_CARD_DROP, /* kiosk/app/card.h */
+    ACT_CARD_BEGIN,
+    ACT_CARD_SAVE,
+    ACT_CARD_REPEAT, /* arg: which of the card's errands */
     ACT_MISSING, /* of a disabled button; ref: the id of what is missing (kiosk/app/missing.h) */
     /* meanings of one screen; the others never see them */
     ACT_FILTER, /* ref: category, or kind of point on the plan */

@@ -128,7 +128,6 @@ static void put_call(const struct intent *intent, struct buf *out)
     }
 }
 
-/* A card's code is made when all else is ready (intent.c). */
 static void put_rest_stop(const struct intent *intent, struct buf *out)
 {
     if (intent->kind == OP_PRESENT) {
@@ -141,6 +140,11 @@ static void put_rest_stop(const struct intent *intent, struct buf *out)
         body_add_text(out, "how", intent->condition.how);
     } else if (intent->kind == OP_JOIN) {
         body_add_text(out, "spot", intent->join.spot);
+    } else { /* A new card gets its id when all else is ready (intent.c). */
+        body_add_if_there(out, "card", intent->card.id);
+        if (intent->card.parts != 0) {
+            body_add_int(out, "parts", intent->card.parts);
+        }
     }
 }
 
@@ -189,6 +193,8 @@ static void put_own(const struct intent *intent, const char *pool, struct buf *o
         put_call(intent, out);
         break;
     case OP_CARD:
+    case OP_CARD_ADD:
+    case OP_CARD_END:
     case OP_PRESENT:
     case OP_HAND_OUT:
     case OP_CONDITION:
@@ -218,6 +224,9 @@ void intent_put_body(const struct intent *intent, const char *ticket, const char
     put_own(intent, pool, out);
     if (intent->helper[0]) {
         body_add_text(out, "helper", intent->helper);
+    }
+    if (intent->card_use != CARD_USE_NONE) {
+        body_add_int(out, "by_card", (int32_t)intent->card_use);
     }
     if (intent->is_on_paper) {
         body_add_int(out, "on_paper", 1);

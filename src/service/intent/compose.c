@@ -169,7 +169,7 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
                          struct buf *out)
 {
     const struct draft_contact *contact = &draft->contact;
-    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN;
+    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN || draft->card.is_used;
     bool has_fields = kind && has_sealed(draft, kind);
     char children[DRAFT_CHILDREN_SIZE] = "";
     if (draft_is_for_children(draft, catalogue)) {

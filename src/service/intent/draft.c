@@ -7,6 +7,7 @@
 #include "features/booking/collect.h"
 #include "features/contacts/contact.h"
 #include "features/lending/content.h"
+#include "features/riders/rules.h"
 #include "service/intent/field_limits.h"
 
 void draft_begin(struct draft *draft, enum draft_kind kind, const char *ref)
@@ -101,7 +102,8 @@ bool draft_is_missing(const struct draft *draft, const struct request_kind *kind
         return true;
     }
     return kind->fields[field].is_required && kind->fields[field].kind != FIELD_NUMBER &&
-           draft_applies(draft, kind, field) && !draft_is_answered(draft, kind, field);
+           draft->card.door != field + 1 && draft_applies(draft, kind, field) &&
+           !draft_is_answered(draft, kind, field);
 }
 
 bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind)
@@ -188,9 +190,9 @@ bool draft_is_personal(const struct draft *draft, const struct catalogue *catalo
         }
     }
     return draft->kind != DRAFT_NONE &&
-           (draft->contact.name[0] != '\0' || draft->children[0][0] != '\0' ||
-            draft->home.way != PLACE_WAY_NONE || draft->contact.home[0] != '\0' ||
-            draft_phone_is_whole(draft->contact.phone));
+           (draft->card.is_used || draft->contact.name[0] != '\0' ||
+            draft->children[0][0] != '\0' || draft->home.way != PLACE_WAY_NONE ||
+            draft->contact.home[0] != '\0' || draft_phone_is_whole(draft->contact.phone));
 }
 
 bool draft_has_note(const struct draft *draft)
@@ -353,7 +355,7 @@ bool contact_is_asked(const struct contact_policy *policy)
 bool draft_name_is_complete(const struct draft_contact *contact,
                             const struct contact_policy *policy)
 {
-    return contact->name[0] != '\0' ||
+    return contact->name[0] != '\0' || contact->card_name != 0 ||
            !contact_needs_name(policy, contact->choice != PHONE_CHOICE_NONE ||
                                            contact->way == NOTIFY_NEIGHBOUR);
 }
@@ -373,8 +375,8 @@ bool draft_contact_is_complete(const struct draft_contact *contact,
         return true;
     }
     bool gives_none = policy->phone == PHONE_OPTIONAL && contact->choice == PHONE_CHOICE_NONE;
-    bool has_phone =
-        policy->phone == PHONE_NONE || gives_none || draft_phone_is_whole(contact->phone);
+    bool has_phone = policy->phone == PHONE_NONE || gives_none ||
+                     contact->choice == PHONE_CHOICE_CARD || draft_phone_is_whole(contact->phone);
     bool keeps_something =
         !gives_none || contact->name[0] != '\0' || contact->way == NOTIFY_NEIGHBOUR;
     return has_phone && !draft_cannot_be_texted(contact) &&
@@ -408,6 +410,10 @@ const struct contact_policy *draft_asks(const struct draft *draft,
     if (draft->kind == DRAFT_REQUEST) {
         const struct request_kind *kind = catalogue_find_request(catalogue, draft->ref);
         return kind ? &kind->contact : &nothing;
+    }
+    if (draft->kind == DRAFT_CARD) {
+        static const struct contact_policy saved = {PHONE_REQUIRED, NAME_SURNAME, CARD_DAYS};
+        return &saved;
     }
     if (draft->kind == DRAFT_NAMING) {
         static const struct contact_policy named = {PHONE_REQUIRED, NAME_FULL, NAMED_KEPT_DAYS};
@@ -448,6 +454,7 @@ struct consent_facts draft_describe_consent(const struct draft *draft,
     }
     /* Otherwise the content has just lost the form, and nothing can be sent. */
     return (struct consent_facts){.subject = draft->kind == DRAFT_NAMING ? CONSENT_COLLECTOR
+                                             : draft->kind == DRAFT_CARD ? CONSENT_SAVED_CARD
                                                                          : CONSENT_REQUEST,
                                   .erase_days = policy->erase_days};
 }
@@ -460,7 +467,7 @@ struct outside_readers draft_list_readers(const struct draft *draft,
     const struct request_kind *kind =
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
     bool is_personal = contact->name[0] != '\0' || contact->choice == PHONE_CHOICE_GIVEN ||
-                       contact->way == NOTIFY_NEIGHBOUR ||
+                       draft->card.is_used || contact->way == NOTIFY_NEIGHBOUR ||
                        (kind != NULL && draft_has_sealed(draft, kind));
     return consent_list_readers(catalogue, outsiders, is_personal ? kind : NULL);
 }

@@ -29,7 +29,7 @@ enum {
     DRAFT_OPTIONS_MAX = 64,
 };
 
-enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN, DRAFT_NAMING };
+enum draft_kind { DRAFT_NONE, DRAFT_BOOKING, DRAFT_REQUEST, DRAFT_LOAN, DRAFT_NAMING, DRAFT_CARD };
 
 enum place_way { PLACE_WAY_NONE, PLACE_WAY_HOME, PLACE_WAY_STREET, PLACE_WAY_PLAN };
 
@@ -92,7 +92,7 @@ struct draft_question {
     uint64_t options[DRAFT_OPTIONS_MAX];
 };
 
-enum phone_choice { PHONE_CHOICE_OPEN, PHONE_CHOICE_GIVEN, PHONE_CHOICE_NONE };
+enum phone_choice { PHONE_CHOICE_OPEN, PHONE_CHOICE_GIVEN, PHONE_CHOICE_NONE, PHONE_CHOICE_CARD };
 
 /* How word gets to them. OWN: by their phone, or, where they leave none, they look themselves.
  * FAMILY: the phone is a relative's. NEIGHBOUR: the head of their building tells them; no phone.
@@ -109,6 +109,7 @@ struct draft_contact {
     int address;                /* index of the form of address, -1: none (draft_set_address) */
     uint64_t addressed;         /* its words, hashed */
     enum phone_choice choice;
+    int card_name; /* the enum card_part that serves as the name, or 0 */
     bool has_agreed;
 };
 
@@ -135,6 +136,11 @@ struct draft {
     /* ---- */
     struct draft_answer answers[DRAFT_ANSWERS_MAX];
     struct draft_contact contact;
+    /* What the hub will fill in (service/intent/by_card.h). */
+    struct draft_card {
+        bool is_used, has_children;
+        size_t door; /* 1 + that field; 0: none */
+    } card;
     struct draft_place home; /* as it is tapped, until it stands in contact.home */
 };
 

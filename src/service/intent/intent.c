@@ -21,6 +21,7 @@
 #include "core/store/typed.h"
 #include "core/store/vault.h"
 #include "features/contacts/contact.h"
+#include "features/riders/card_fill.h"
 #include "features/riders/rules.h"
 #include "service/intent/body.h"
 #include "service/intent/stricter.h"
@@ -351,7 +352,7 @@ static enum status submit_with_copy(struct op_maker *maker, const struct intent 
         status = submit_others(maker, intent, envelope, context, answer);
     }
     if (status == OK && intent->kind == OP_FILE && envelope != NULL && maker->hub_keys == NULL &&
-        answer->verdict.code != VERDICT_REFUSED) {
+        intent->card_use == CARD_USE_NONE && answer->verdict.code != VERDICT_REFUSED) {
         put_personal(&intent->person, &personal);
         copy_keep(maker->store, maker->env, &answer->op, personal.data, personal.len);
         keys_wipe(personal.data, personal.len);
@@ -404,8 +405,12 @@ static enum status submit_as_it_is(struct op_maker *maker, const struct intent *
             member_sign(&intent->signer, &answer->op, kiosk, op_kind_word(intent->kind), &body);
             context.member = intent_member(intent);
         }
-        status = submit_with_copy(maker, intent, body.data, box != NULL ? &envelope : NULL,
-                                  &context, answer);
+        struct card_filling filling;
+        const struct envelope *filled = card_fill(maker->store, maker->hub_keys, body.data,
+                                                  box != NULL ? &envelope : NULL, &filling);
+        context.estate = filling.estate;
+        status = submit_with_copy(maker, intent, body.data, filled, &context, answer);
+        free(filling.box);
     }
     buf_fini(&body);
     free(box);

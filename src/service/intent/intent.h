@@ -31,6 +31,7 @@
 #include "core/store/store.h"
 #include "features/consent/answers.h"
 #include "features/lending/intent.h"
+#include "features/riders/rules.h"
 #include "features/riders/sighting.h"
 
 enum {
@@ -73,6 +74,7 @@ struct intent {
     char helper[CONTENT_ID_SIZE]; /* staff who helps a visitor, or "" */
     int64_t revision;             /* of the content that its form came from; 0: the one in force */
     bool is_on_paper;             /* this terminal prints it at the counter itself */
+    enum card_use card_use;       /* service/intent/by_card.h */
     bool is_whole;                /* its body is made already, as by the studio or a ledger */
     /* Staff's ops bear the member's signature; those of the hub's operator none. */
     bool is_signed;
@@ -144,6 +146,10 @@ struct intent {
             bool has_card;
             unsigned char who[HASH_SIZE]; /* card_presence of the card */
         } present;
+        struct {                   /* CARD, CARD_ADD, CARD_END */
+            char id[CARD_ID_SIZE]; /* "" for a new one */
+            int parts;
+        } card;
         struct loan_intent thing;        /* LEND, RETURN, COUNT, MOVE */
         struct hand_out_intent hand_out; /* HAND_OUT */
         struct {                         /* CONDITION */

@@ -20,8 +20,9 @@ void memo_note(struct memo *memo, const struct draft *draft, const struct catalo
 {
     const struct request_kind *kind =
         draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
-    /* Who is named is somebody else. */
-    if (draft_is_confidential(draft, catalogue) || draft->kind == DRAFT_NAMING) {
+    /* Who is named is somebody else, and a card leaves nothing for the next visitor. */
+    if (draft_is_confidential(draft, catalogue) || draft->kind == DRAFT_NAMING ||
+        draft->card.is_used) {
         return;
     }
     if (has_contact(&draft->contact)) {

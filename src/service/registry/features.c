@@ -104,6 +104,7 @@
     X(resident_texts)                                                                              \
     X(desk_loan)                                                                                   \
     X(overdue)                                                                                     \
+    X(card_fill)                                                                                   \
     X(card_confirmation)                                                                           \
     X(station_pages)                                                                               \
     X(missed_words)                                                                                \

@@ -15,7 +15,7 @@
     X(REACH, "reach", MSG_NAV_LOWER, "down")                                                       \
     X(END, "end", MSG_NAV_END, "exit")                                                             \
     X(LANG, "lang", MSG_LANG_SWITCH, "globe")                                                      \
-    X(CARD, "card", MSG_CARD_NAME, "scooter")                                                      \
+    X(CARD, "card", MSG_CARD_NAME, "scan")                                                         \
     X(NOTICES, "notices", MSG_NOTICES_TITLE, "megaphone")                                          \
     X(ACTIVITIES, "activities", MSG_ACTIVITIES_TITLE, "calendar")                                  \
     X(LENDING, "lending", MSG_LEND_TITLE, "box")                                                   \

@@ -1,5 +1,6 @@
 #include "service/staff_api/rider.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <jansson.h>
@@ -48,6 +49,7 @@ struct asker {
     const char *card;
     struct holder holder;
     bool is_confirmed;
+    char offered_by[TICKET_SIZE]; /* the ticket after which the card was made */
 };
 
 static bool may_list(const struct asker *asker, const void *card)
@@ -66,7 +68,10 @@ static bool names_listed_card(struct store *store, const struct asker *asker, in
     const char *card = row_text(person, "card");
     bool is_listed = strlen(card) == HASH_SIZE && may_list(asker, card);
     json_decref(person);
-    return is_listed;
+    return is_listed ||
+           db_int(store_db(store), 0,
+                  "SELECT 1 FROM ticket WHERE op = ?1 AND (number = ?2 OR lead = ?2) AND ?2 <> ''",
+                  "is", op, asker->offered_by) != 0;
 }
 
 static void gather(struct store *store, const struct asker *asker,
@@ -112,6 +117,108 @@ static void put_members(struct store *store, const struct report *report, struct
     request_status_put(&report->status, out);
 }
 
+/* Returns the answers to the form's open multiple choices, or NULL if it is no order to repeat. */
+static json_t *pick_choices(const struct request_kind *kind, const char *body)
+{
+    json_t *filed = json_loads(body, 0, NULL), *choices = json_object();
+    bool is_order = !kind->is_joinable && row_text(filed, "posting")[0] == '\0';
+    for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len;
+         field++) {
+        is_order = is_order && field->kind != FIELD_DATE && field->kind != FIELD_HALFDAYS;
+        if (field->kind == FIELD_CHOICES && field->class == FIELD_CLASS_OPEN) {
+            json_object_set(choices, field->id,
+                            json_object_get(json_object_get(filed, "fields"), field->id));
+        }
+    }
+    json_decref(filed);
+    if (!is_order || json_object_size(choices) == 0) {
+        json_decref(choices);
+        return NULL;
+    }
+    return choices;
+}
+
+/* A finder must not learn where a child will be. */
+static const struct series *find_open_series(struct store *store, const char *id)
+{
+    const struct series *series = catalogue_find_bookable(store_catalogue(store), id);
+    return series != NULL && !series->is_collected && !retired_is_discreet(store, false, id)
+               ? series
+               : NULL;
+}
+
+/* The envelopes `e` with the phone number of the card that the op ?1 made. */
+#define OF_NUMBER " FROM envelope own JOIN envelope e ON e.contact = own.contact AND own.op = ?1"
+
+static void put_bookings(struct store *store, const struct asker *asker, instant now,
+                         struct buf *out)
+{
+    int n = 0;
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT b.op, b.programme, b.state,"
+        " b.starts_at + CASE WHEN b.turn_s > 0 THEN b.turn_s ELSE 0 END" OF_NUMBER
+        " JOIN booking b ON b.op = e.op WHERE b.state IN('booked', 'waiting') AND b.ends_at > ?2"
+        " ORDER BY b.starts_at, b.op",
+        "ii", card_find_op(store, asker->card), now);
+    buf_puts(out, ",\"bookings\":[");
+    while (n < CARD_BOOKINGS_MAX && query_next(query)) {
+        if (find_open_series(store, query_text(query, 1)) != NULL &&
+            names_listed_card(store, asker, query_int(query, 0))) {
+            buf_puts(out, n++ > 0 ? ",{\"title\":" : "{\"title\":");
+            query_title_json(store, query_text(query, 1), false, out);
+            put_text(out, "programme", query_text(query, 1));
+            put_text(out, "state", query_text(query, 2));
+            put_int(out, "at", query_int(query, 3));
+            buf_putc(out, '}');
+        }
+    }
+    query_end(query);
+    buf_putc(out, ']');
+}
+
+/* A request has no seats. Returns NULL if the errand is not to be repeated. */
+static json_t *describe_repeat(struct store *store, const char *id, int64_t seats, const char *body)
+{
+    if (seats > 0) {
+        const struct series *series = find_open_series(store, id);
+        return series != NULL && !series->is_room
+                   ? json_pack("{ss si}", "programme", id, "seats", (int)seats)
+                   : NULL;
+    }
+    const struct request_kind *kind = catalogue_find_request(store_catalogue(store), id);
+    json_t *choices =
+        kind != NULL && !retired_is_discreet(store, true, id) ? pick_choices(kind, body) : NULL;
+    return choices != NULL ? json_pack("{ss so}", "programme", id, "fields", choices) : NULL;
+}
+
+static void put_repeats(struct store *store, const struct asker *asker, struct buf *out)
+{
+    json_t *repeats = json_array(), *seen = json_object();
+    struct query *query = db_query(
+        store_db(store),
+        "SELECT e.op, coalesce(b.programme, r.kind), coalesce(b.seats, 0), o.body" OF_NUMBER
+        " JOIN op o ON o.n = e.op LEFT JOIN booking b ON b.op = e.op"
+        " LEFT JOIN request r ON r.op = e.op WHERE coalesce(b.op, r.op) IS NOT NULL"
+        " ORDER BY e.op DESC",
+        "i", card_find_op(store, asker->card));
+    while (json_array_size(repeats) < CARD_REPEATS_MAX && query_next(query)) {
+        const char *id = query_text(query, 1);
+        if (json_object_get(seen, id) == NULL &&
+            names_listed_card(store, asker, query_int(query, 0))) {
+            json_object_set_new(seen, id, json_true());
+            json_array_append_new(
+                repeats, describe_repeat(store, id, query_int(query, 2), query_text(query, 3)));
+        }
+    }
+    query_end(query);
+    char *text = json_dumps(repeats, JSON_COMPACT);
+    buf_printf(out, ",\"again\":%s", text);
+    free(text);
+    json_decref(repeats);
+    json_decref(seen);
+}
+
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
                        instant now, struct buf *out)
 {
@@ -121,12 +228,19 @@ void rider_put_reports(struct store *store, const struct hub_keys *keys, const c
         buf_puts(out, "{}");
         return;
     }
+    json_t *details = envelope_open(store, keys, card_find_op(store, card), NULL);
+    (void)str_copy(asker.offered_by, sizeof asker.offered_by, row_text(details, "ticket"));
+    json_decref(details);
     card_find_holder(store, (const unsigned char *)card, &asker.holder);
     asker.is_confirmed = card_is_confirmed(store, (const unsigned char *)card);
     for (size_t i = 0; i < asker.holder.n; i++) {
         gather(store, &asker, asker.holder.keys[i], &told);
     }
     buf_printf(out, "{\"confirmed\":%s", asker.is_confirmed ? "true" : "false");
+    if (card_find_parts(store, card) != 0) {
+        put_bookings(store, &asker, now, out);
+        put_repeats(store, &asker, out);
+    }
     if (told.n > 0) {
         buf_putc(out, ',');
         put_members(store, &told.reports[0], out);

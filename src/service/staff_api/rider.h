@@ -1,4 +1,4 @@
-/* What whoever holds a rider's card may know without a phone number. */
+/* What whoever holds a card may know without a phone number. */
 #ifndef SERVICE_STAFF_API_RIDER_H
 #define SERVICE_STAFF_API_RIDER_H
 
@@ -6,7 +6,7 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-enum { RIDER_REPORTS_MAX = 6 };
+enum { RIDER_REPORTS_MAX = 6, CARD_BOOKINGS_MAX = 6, CARD_REPEATS_MAX = 6 };
 
 /* Hub: appends the requests that were made with the card, for as long as their envelopes exist:
  * {"confirmed":…,"reports":[{"title":{"zh","en"},"programme","what","state","at"}…],"more":…,
@@ -16,6 +16,8 @@ enum { RIDER_REPORTS_MAX = 6 };
  * are repeated at the top level for older kiosks. `more` counts those that are left out, and
  * `accepted` the sightings that staff have accepted. Discreet requests are never included.
  * The rest of a status (core/store/request_status.h) follows each "state".
+ * A card with saved details also gets its coming "bookings" [{"programme","title","state","at"}…],
+ * except for children's, and "again" [{"programme","seats" or "fields"}…], the latest first.
  * card: its id (core/crypto/card.h), may be hostile. */
 void rider_put_reports(struct store *store, const struct hub_keys *keys, const char *card,
                        instant now, struct buf *out);

@@ -1,5 +1,6 @@
 /* A kiosk's ops as they arrive: proof, envelope, chain and order, then the store. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -8,6 +9,7 @@
 #include "core/store/fleet.h"
 #include "core/store/parts.h"
 #include "core/store/vault.h"
+#include "features/riders/card_fill.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
@@ -119,8 +121,12 @@ static enum status apply(struct handling *h, const struct wire_op *op, struct ve
     if (plant_is(h->server->env, PLANT_JUDGED_AGAIN)) {
         context.recorded = NULL;
     }
-    enum status status = store_apply(h->server->store, &op->op,
-                                     op->has_envelope ? &op->envelope : NULL, &context, out);
+    struct card_filling filling;
+    const struct envelope *envelope = card_fill(h->server->store, h->server->keys, op->op.body,
+                                                op->has_envelope ? &op->envelope : NULL, &filling);
+    context.estate = filling.estate;
+    enum status status = store_apply(h->server->store, &op->op, envelope, &context, out);
+    free(filling.box);
     /* What the tables do not take, the same ticket made twice for one, they will never take. */
     return status == ERR_DB ? park(h, op, REASON_OTHER_CONTENT, out) : status;
 }

@@ -115,6 +115,13 @@ class ShelfTest(PageTest):
         kiosk.tap("nav.home")
         kiosk.tap("rider.reports")
         kiosk.wait(lambda tree: "手机号核对过了" in tree.text(), "the confirmation")
+        browser.follow("[data-part='cards.stop']")
+        browser.click("input[name$=phone]")
+        browser.type("13900001111")
+        self.check_both(browser, "card-stop")
+        browser.follow("[data-part='card.stop']")
+        self.assertIn("都停用了", browser.text())
+        kiosk.scan_until(card.value, lambda tree: "这张卡停用了" in tree.text())
 
     def test_loans_and_receipts(self):
         self.begin(count=1)

@@ -325,7 +325,10 @@ static void submit(struct world *world, const struct intent *intent)
     struct order *slip = orders_add(&world->orders, intent->id);
     slip->event = (int)intent->kind;
     order_slip_begin(&world->app, intent, slip);
-    intent_submit(&world->maker, intent, &answer);
+    /* The maker acts as a kiosk that has a hub, but only a hub can fill in an errand by card. */
+    struct op_maker maker = world->maker;
+    maker.hub_keys = intent->card_use != CARD_USE_NONE ? &world->hub_keys : maker.hub_keys;
+    intent_submit(&maker, intent, &answer);
     while (!intent_check(&world->maker, &answer)) {
         world->mono_ms += 50;
     }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 
 static void look(struct walk *walk, const char *what)
@@ -38,7 +39,7 @@ static void look_at_card(struct walk *walk)
 static void look_at_home(struct walk *walk)
 {
     static const enum card_standing standings[] = {CARD_UNKNOWN, CARD_IN_FORCE};
-    static const enum scan_news news[] = {SCAN_CARD_REPLACED, SCAN_CARD_EXPIRED};
+    static const enum scan_news news[] = {SCAN_CARD_REPLACED, SCAN_CARD_EXPIRED, SCAN_FOR_PHONE};
     struct visit *visit = &walk->world->app.visit;
     for (size_t i = 0; i < sizeof standings / sizeof standings[0]; i++) {
         visit->rider.has_card = true;
@@ -120,6 +121,49 @@ static void look_at_errands(struct walk *walk)
     }
 }
 
+static void look_along(struct walk *walk, const struct code *card, const char *const *steps)
+{
+    struct app *app = &walk->world->app;
+    walk_start(walk);
+    card_take(app, card);
+    world_event(walk->world, (struct event){.kind = EVENT_TIME});
+    for (; *steps != NULL; steps++) {
+        look(walk, "with a card");
+        if (app_location(app)->screen == SCREEN_HOME && !draw_find_id(app_frame(app), *steps + 1)) {
+            walk_tap(walk, "#home.more");
+        }
+        walk_find(walk, *steps);
+    }
+    look(walk, "with a card");
+}
+
+/* A card with saved details: its offer, its errands, and its end. */
+static void look_at_saved_card(struct walk *walk)
+{
+    static const char *const ways[][ERRAND_STEPS + 4] = {
+        {"#visitor.elder", "#menu.errand", "#item.go", "#field.goods.rice", "#detail.plain",
+         "#field.when.morning", "#place.fangji", "#place.3", "#place.2", "#place.301", "#submit"},
+        {"#menu.haircut", "#session.haircut-day.2026-12-10", "#session.book", "#submit"},
+        {"#again.errand-shop", "#field.when.morning"},
+        {"#menu.tickets", "#tickets.card", "#card.end", "#submit"},
+    };
+    struct app *app = &walk->world->app;
+    struct code card = {.kind = CODE_CARD};
+    walk_start(walk);
+    card_begin(app);
+    (void)str_copy(app->visit.draft.contact.name, DRAFT_NAME_SIZE, "Wang");
+    walk_type_new_phone(walk);
+    look(walk, "a new card");
+    card_offer_draft(app);
+    look(walk, "the offer of a card");
+    walk_find(walk, "#card.save");
+    look(walk, "a card with details");
+    (void)code_parse(app->visit.submission.answer.qr, &card);
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+        look_along(walk, &card, ways[i]);
+    }
+}
+
 void walk_riders(struct walk *walk)
 {
     walk_start(walk);
@@ -132,5 +176,6 @@ void walk_riders(struct walk *walk)
     look_at_home(walk);
     look_at_present(walk);
     look_at_errands(walk);
+    look_at_saved_card(walk);
     walk_start(walk);
 }

@@ -1,5 +1,5 @@
 """Errands at the demo station on a day that the test sets, by real clicks, and how many touches each
-takes from home. Digits, strokes and turned pages count."""
+takes from home. Digits, letters, strokes and turned pages count."""
 
 import datetime
 import os
@@ -51,6 +51,10 @@ class AfternoonTest(MemberTest):
             tree = kiosk.tap(what)
             self.touches += 1
         return tree
+
+    def spell(self, letters):
+        self.kiosk.type(letters)
+        self.touches += len(letters)
 
     def took(self, errand, aim):
         print(f"{errand}: {self.touches} touches, aim {aim}")

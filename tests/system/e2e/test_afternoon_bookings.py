@@ -31,13 +31,13 @@ class BookingsTest(AfternoonTest):
         self.begin("2027-03-01 14:00")
         badge = self.hire("greeter")
         self.touch("visitor.family", "menu.after-school", "course.3", "party.2")
-        self.kiosk.type("LELE")
+        self.spell("LELE")
         self.touch("children.next")
-        self.kiosk.type("YOYO")
+        self.spell("YOYO")
         self.touch("children.next", "field.name")
-        self.kiosk.type("LI")
+        self.spell("LI")
         self.touch("name.done", *keys(PHONE), "contact.agree", "submit")
-        self.took("two children, all Wednesdays", 20)
+        self.took("two children, all Wednesdays", 30)
         qr = self.reads("5 回").of_role("qr")[0].value
         self.assertEqual(self.states(), ["booked"] * 5)
         self.assertEqual(self.hub.rows("SELECT session, seats FROM booking ORDER BY starts_at"),

@@ -109,7 +109,9 @@ class RestStopTest(MemberTest, NoteStage):
         here, there = self.start_two()
         here.tap("visitor.rider")
         code = Rider(here).get_card()
-        self.assertCountEqual(here.slips()[0].qr_texts(), [code, "https://example.org/report"])
+        here.tap("card.link")
+        self.assertEqual([slip.qr_texts() for slip in here.slips()],
+                         [[code], ["https://example.org/report"]])
         way = ("menu.report", "seen.fire-risk.clutter", "place.wutong-road.station")
         self.assertEqual(taps(here, "nav.home", *way, "submit").screen, "result")
         taps(there, "visitor.rider", *way)

@@ -160,6 +160,7 @@ class OperatingTest(StageTest):
              "ALTER TABLE notification DROP COLUMN call_id, DROP COLUMN ask_at, DROP COLUMN asked;"
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
              "DROP TABLE rota_version;"
+             "ALTER TABLE card DROP COLUMN parts, DROP COLUMN kin;"
              "DROP TABLE warden, warden_elder, warden_report;"
              "DROP TABLE care_move; DROP INDEX care_file_sealed;"
              "DROP TABLE former_post, warden_card; DROP INDEX roster_card_ended;"

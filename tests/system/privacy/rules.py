@@ -44,7 +44,7 @@ TRANSFERRED = ("care_move f.address", "resident name", "resident f.name", "resid
 TRANSFER_PAGES = ("/counter/ledger*/moves", "/counter/ledger*/moves/*")
 
 # Not even a manager is shown these: a provider's account, and numbers that are only compared.
-NEVER_SHOWN = ("channel_add *", "card *", "entrust field.phone")
+NEVER_SHOWN = ("channel_add *", "card *", "card_stop *", "entrust field.phone")
 
 # Fields that make no op, as patterns for "PAGE FIELD": searches, a robot's form, whose address
 # must be on its provider's host, and a card's code and number, which are only compared.

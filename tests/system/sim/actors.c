@@ -47,6 +47,7 @@ struct act {
     struct envelope envelope;
     unsigned char box[BOX_MAX];
     bool has_envelope;
+    char card[CARD_ID_SIZE]; /* that fills in the errand, or "" */
     enum token_proof proof;
     const struct colleague *colleague; /* who signs it; NULL: a visitor */
     const struct colleague *receiver;
@@ -69,9 +70,14 @@ static void seal(struct act *act)
     }
     snprintf(phone, sizeof phone, "%s%03d", personal_phone_mark, act->visitor);
     /* Now and then somebody says a lot: such a box follows its op in parts. */
-    int note_len = rng_chance(act->rng, 50) ? NOTE_LEN : 0;
+    int note_len = rng_chance(act->rng, 50) && act->kind != OP_CARD ? NOTE_LEN : 0;
     int len = snprintf(plain, sizeof plain, "{\"name\":\"%s\",\"phone\":\"%s\",\"note\":\"%*s\"}",
                        personal_name_mark, phone, note_len, "");
+    if (act->card[0] != '\0') {
+        len = snprintf(plain, sizeof plain,
+                       "{\"card\":\"%s\",\"fill\":{\"name\":\"name\"},\"note\":\"%*s\"}", act->card,
+                       act->kind == OP_FILE ? note_len : 0, "");
+    }
     assert(len > 0 && (size_t)len + SEAL_OVERHEAD <= sizeof act->box);
     personal_seal(&act->kiosk->env.env, box_key, plain, (size_t)len, act->box);
     key_id(box_key, act->envelope.key_id);
@@ -79,7 +85,10 @@ static void seal(struct act *act)
     act->envelope.box_len = (size_t)len + SEAL_OVERHEAD;
     act->envelope.erase_days = ERASE_DAYS;
     act->envelope.has_contact = rng_chance(act->rng, 850);
-    if (act->envelope.has_contact) {
+    if (act->card[0] != '\0') {
+        act->envelope.has_contact = true;
+        memcpy(act->envelope.contact, act->card, HASH_SIZE);
+    } else if (act->envelope.has_contact) {
         snprintf(phone, sizeof phone, "13800138%03d", act->visitor); /* as it is dialled */
         enum status status = contact_key(phone, salt, &contact_cost_least, act->envelope.contact);
         assert(status == OK);
@@ -195,6 +204,14 @@ static bool take_number(struct act *act)
                   "s", act->told.ticket) == 0;
 }
 
+/* Some visitors scan a card instead of typing. Returns what that adds to the body. */
+static const char *seal_errand(struct act *act)
+{
+    bool has_card = rng_chance(act->rng, 150) && riders_pick_saved(act->kiosk, act->rng, act->card);
+    seal(act);
+    return has_card ? ",\"by_card\":1" : "";
+}
+
 static void act_book(struct act *act, const struct session_pick *wanted)
 {
     struct session_pick pick = *wanted;
@@ -206,11 +223,12 @@ static void act_book(struct act *act, const struct session_pick *wanted)
     memcpy(act->told.session, pick.id, sizeof act->told.session);
     act->told.seats = (int32_t)seats;
     act->kind = OP_BOOK;
-    seal(act);
+    const char *by_card = seal_errand(act);
     /* A staff member stands by now and then. */
     const char *helper = rng_chance(act->rng, 100) ? ",\"helper\":\"officer-1\"" : "";
     buf_printf(&act->body, "{\"ticket\":\"%s\",\"session\":\"%s\",\"seats\":%d,\"pool\":\"%s\"%s",
                act->told.ticket, pick.id, (int)seats, is_online ? "hub" : act->kiosk_id, helper);
+    buf_puts(&act->body, by_card);
     programme_put_read(&pick, &act->body);
     buf_putc(&act->body, '}');
 }
@@ -219,13 +237,14 @@ static void act_file(struct act *act)
 {
     struct request_pick pick = programme_pick_request(act->rng, act->world->options.seed);
     act->kind = OP_FILE;
-    seal(act);
+    const char *by_card = seal_errand(act);
     editors_offer_form(act->world, act->kiosk, &pick);
     buf_printf(&act->body,
                "{\"ticket\":\"%s\",\"request\":\"%s\",\"grid\":\"%s\",\"urgency\":\"%s\","
-               "\"fields\":{\"what\":\"%s\"}}",
+               "\"fields\":{\"what\":\"%s\"}%s}",
                act->told.ticket, pick.kind, pick.grid, pick.urgency,
-               plant_is(&act->kiosk->env.env, PLANT_PHONE_IN_BODY) ? personal_phone_mark : "lamp");
+               plant_is(&act->kiosk->env.env, PLANT_PHONE_IN_BODY) ? personal_phone_mark : "lamp",
+               by_card);
 }
 
 /* Somebody calls the desk, or takes the call back; a second tap is common. */
@@ -247,6 +266,11 @@ static void act_call(struct act *act)
 static void act_as_rider(struct act *act)
 {
     riders_scan(act->world, act->kiosk, act->rng);
+    if (rng_chance(act->rng, 80) && riders_pick_saved(act->kiosk, act->rng, act->card)) {
+        act->kind = OP_CARD_END;
+        buf_printf(&act->body, "{\"card\":\"%s\"}", act->card);
+        return;
+    }
     act->kind = rng_chance(act->rng, 400) ? OP_CARD : OP_PRESENT;
     act->visitor %= RIDERS;
     seal(act);

@@ -81,9 +81,11 @@ static const struct subject subjects[] = {
      " ORDER BY 1",
      false},
     {"cards",
-     "SELECT id || ' ' || made_at || ' ' || coalesce(ended_at, '-') FROM card WHERE ?1 <> ''"
+     "SELECT id || ' ' || made_at || ' ' || parts || ' ' || coalesce(ended_at, '-')"
+     " FROM card WHERE ?1 <> ''"
      " ORDER BY 1",
-     "SELECT id || ' ' || made_at || ' ' || coalesce(ended_at, '-') FROM card WHERE ?1 <> ''"
+     "SELECT id || ' ' || made_at || ' ' || parts || ' ' || coalesce(ended_at, '-')"
+     " FROM card WHERE ?1 <> ''"
      " ORDER BY 1",
      false},
     {"alarms", ALARM_STATES " WHERE " RINGS_HERE " ORDER BY 1",

@@ -6,6 +6,8 @@
 #include "features/riders/rules.h"
 #include "lib/sqlite/db.h"
 
+#include "core/store/body.h"
+#include "core/store/open_envelope.h"
 #include "trace.h"
 
 void riders_say_card(struct rng *rng, struct buf *body)
@@ -16,7 +18,21 @@ void riders_say_card(struct rng *rng, struct buf *body)
         id[i] = (unsigned char)rng_range(rng, 0, 255);
     }
     hex_encode(id, sizeof id, hex);
-    buf_printf(body, "{\"card\":\"%s\"}", hex);
+    buf_printf(body, "{\"card\":\"%s\",\"parts\":%d}", hex,
+               rng_chance(rng, 500) ? CARD_PHONE | CARD_SURNAME : 0);
+}
+
+bool riders_pick_saved(struct kiosk_node *kiosk, struct rng *rng, char id[CARD_ID_SIZE])
+{
+    struct db *db = store_db(kiosk->app);
+    struct query *query = db_query(db,
+                                   "SELECT id FROM card WHERE parts <> 0 AND ended_at IS NULL"
+                                   " ORDER BY substr(id, ?1), id LIMIT 1",
+                                   "i", rng_range(rng, 1, 24));
+    bool is_found = query_next(query) && str_copy(id, CARD_ID_SIZE, query_text(query, 0));
+    query_end(query);
+    db_clear(db);
+    return is_found;
 }
 
 void riders_say_present(int visitor, struct buf *body, struct envelope *envelope)
@@ -57,13 +73,51 @@ static void expect_none(struct world *world, struct db *db, const char *sql, con
     db_clear(db);
 }
 
+static json_t *open_first_column(struct world *world, struct query *query)
+{
+    size_t len = 0;
+    const unsigned char *box = query_blob(query, 0, &len);
+    return envelope_open_box(&world->hub.keys, box, len);
+}
+
+/* An errand has the phone number of its card, if that card is still in force. */
+static void check_filled(struct world *world, struct db *db)
+{
+    struct query *errand =
+        db_query(db,
+                 "SELECT e.box, o.ticket FROM op o JOIN envelope e ON e.op = o.n"
+                 " WHERE o.code IN('accepted', 'waiting') AND instr(o.body, 'by_card') > 0",
+                 "");
+    while (query_next(errand)) {
+        json_t *person = open_first_column(world, errand);
+        struct query *card = db_query(db,
+                                      "SELECT e.box FROM card c JOIN envelope e ON e.op = c.op"
+                                      " WHERE c.id = ?1 AND c.ended_at IS NULL",
+                                      "s", row_text(person, "card"));
+        json_t *details = query_next(card) ? open_first_column(world, card) : NULL;
+        query_end(card);
+        if (details != NULL && !str_equal(row_text(details, "phone"), row_text(person, "phone"))) {
+            violation(world, "H", "%s lacks the phone number of its card", query_text(errand, 1));
+        }
+        json_decref(details);
+        json_decref(person);
+    }
+    db_clear(db);
+}
+
 void riders_check(struct world *world, struct db *db)
 {
+    check_filled(world, db);
+    expect_none(world, db,
+                "SELECT c.id, 'by a new card' FROM op o JOIN card c ON c.id = o.data ->> 'next'"
+                " WHERE o.kind = 'card' AND c.parts <> 0",
+                "a card with details ended");
     expect_none(world, db,
                 "SELECT hex(e.contact), count(*) FROM card c JOIN envelope e ON e.op = c.op"
-                " WHERE c.ended_at IS NULL AND e.contact IS NOT NULL GROUP BY e.contact"
+                " WHERE c.ended_at IS NULL AND c.parts = 0"
+                " AND e.contact IS NOT NULL GROUP BY e.contact"
                 " HAVING count(*) > 1",
-                "a phone number has two cards");
+                "a phone number has two plain cards");
     expect_none(world, db,
                 "SELECT c.id, 'by nobody' FROM card c WHERE c.ended_at IS NOT NULL AND NOT EXISTS"
                 " (SELECT 1 FROM op o WHERE o.kind = 'card' AND o.code = 'accepted'"

@@ -110,6 +110,8 @@ static bool are_envelopes_whole(struct store *store, char *reason)
         db_scan(store->db,
                 "SELECT o.n, o.envelope_hash, e.key_id, e.box, e.contact, e.erase_days"
                 " FROM envelope e JOIN op o ON o.n = e.op WHERE o.code <> 'parked'"
+                /* The hub fills in an errand by card, and moves the shares of a card that ends. */
+                " AND instr(o.body, '\"by_card\"') = 0 AND (o.kind <> 'hand_out' OR o.acked = 0)"
                 " AND length(e.box) > 0 AND CASE o.kiosk WHEN 'hub' THEN e.contact IS NULL"
                 " ELSE e.contact IS NOT NULL AND length(e.box) < ?1 END",
                 "i", (int64_t)OUTBOX_BOX_MAX);

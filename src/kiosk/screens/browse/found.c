@@ -5,6 +5,7 @@
 #include "features/lending/content.h"
 #include "features/riders/content.h"
 #include "features/teams/content.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/promise_text.h"
@@ -46,7 +47,7 @@ bool found_is_offered(const struct app *app, const struct search_hit *hit)
     case FUNCTION_REACH:
         return app->style.orientation == PORTRAIT;
     case FUNCTION_CARD:
-        return rider_is_offered(app);
+        return card_can_save(app) || rider_is_offered(app);
     case FUNCTION_LENDING:
         return catalogue_lends(app->setup.catalogue, app->setup.station) ||
                app->model.lending.returnable_n > 0;
@@ -68,7 +69,7 @@ static const struct action function_actions[FUNCTION_COUNT] = {
     [FUNCTION_REACH] = {ACT_REACH, 0, NULL},
     [FUNCTION_END] = {ACT_END, 0, NULL},
     [FUNCTION_LANG] = {ACT_LANG, 0, NULL},
-    [FUNCTION_CARD] = {ACT_GO, SCREEN_CARD, ""},
+    [FUNCTION_CARD] = {ACT_CARD_BEGIN, 0, NULL},
     [FUNCTION_NOTICES] = {ACT_GO, SCREEN_NOTICES, ""},
     [FUNCTION_ACTIVITIES] = {ACT_GO, SCREEN_ACTIVITIES, ""},
     [FUNCTION_LENDING] = {ACT_GO, SCREEN_LENDING, ""},

@@ -32,7 +32,9 @@ static struct input phone_input(const struct canvas *canvas)
         .name =
             T(canvas, contact->way == NOTIFY_FAMILY ? MSG_NOTIFY_FAMILY_PHONE : MSG_CONTACT_PHONE),
         .text = text_phone(canvas->arena, contact->phone),
-        .hint = T(canvas, is_none ? MSG_CONTACT_NONE_CHOSEN : MSG_CONTACT_PHONE_EMPTY),
+        .hint = T(canvas, contact->choice == PHONE_CHOICE_CARD ? MSG_CARD_ON_CARD
+                          : is_none                            ? MSG_CONTACT_NONE_CHOSEN
+                                                               : MSG_CONTACT_PHONE_EMPTY),
         .is_bold = true,
         .focus = is_none ? FIELD_REST : FIELD_CURSOR,
         .error = is_wrong && !is_large ? T(canvas, MSG_CONTACT_PHONE_BAD) : NULL,
@@ -66,7 +68,9 @@ static int put_fields(const struct ui *ui, struct box box, const struct canvas *
                           : is_child ? MSG_NAMED_NAME_CHILD
                                      : MSG_NAMED_NAME),
         .text = name_words(canvas),
-        .hint = T(canvas, is_naming ? MSG_NAMED_NAME_HINT : MSG_CONTACT_NAME_EMPTY),
+        .hint = T(canvas, canvas->app->visit.draft.contact.card_name != 0 ? MSG_CARD_ON_CARD
+                          : is_naming                                     ? MSG_NAMED_NAME_HINT
+                                                                          : MSG_CONTACT_NAME_EMPTY),
         .icon = "user",
     };
     if (policy->name == NAME_NONE || policy->phone == PHONE_NONE) {
@@ -116,7 +120,7 @@ static const char *next_label(const struct canvas *canvas)
                  policy->name == NAME_FULL ? MSG_CONTACT_FULL_NAME_FIRST : MSG_CONTACT_NAME_FIRST);
     }
     if (policy->phone != PHONE_NONE && contact->choice != PHONE_CHOICE_NONE &&
-        !draft_phone_is_whole(contact->phone)) {
+        contact->choice != PHONE_CHOICE_CARD && !draft_phone_is_whole(contact->phone)) {
         if (contact->phone[0] == '\0') {
             return T(canvas, MSG_CONTACT_PHONE_FIRST);
         }
@@ -189,7 +193,8 @@ bool contact_find_memo(const struct app *app, struct draft_contact *out)
     bool is_naming = app->visit.draft.kind == DRAFT_NAMING; /* the name is somebody else's */
     terms.name = is_naming ? NAME_NONE : terms.name;
     return contact->name[0] == '\0' && contact->phone[0] == '\0' && contact->way == NOTIFY_OWN &&
-           memo_contact(&app->visit.memo, &terms, out) && notify_allows(app, out->way);
+           !app->visit.draft.card.is_used && memo_contact(&app->visit.memo, &terms, out) &&
+           notify_allows(app, out->way);
 }
 
 const char *contact_memo_words(const struct canvas *canvas, const struct draft_contact *contact)
@@ -225,6 +230,9 @@ void contact_take_memo(struct app *app)
 
 static enum msg title_of(const struct app *app)
 {
+    if (app->visit.draft.kind == DRAFT_CARD) {
+        return MSG_CARD_TITLE;
+    }
     if (app->visit.draft.kind == DRAFT_NAMING) {
         const char *who = app->visit.draft.ref;
         return str_equal(who, NAMED_ADULT)   ? MSG_NAMED_ADD_ADULT

@@ -1,5 +1,6 @@
 #include "kiosk/screens/forms/flow.h"
 
+#include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 
 /* location.arg: the form's page, and whether the review opened it. */
@@ -29,7 +30,7 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
     const char *names[3];
     size_t n = 0, at = 0;
     enum draft_kind kind = app->visit.draft.kind;
-    if (kind == DRAFT_NAMING) {
+    if (kind == DRAFT_NAMING || kind == DRAFT_CARD) {
         return 0; /* it is one page */
     }
     const enum msg first = kind == DRAFT_REQUEST ? MSG_FORM_STEP_TELL
@@ -41,7 +42,8 @@ int flow_steps(const struct canvas *canvas, struct box box, enum flow_step curre
         if (current == FLOW_CONTACT) {
             at = n;
         }
-        names[n++] = T(canvas, MSG_FORM_STEP_CONTACT);
+        names[n++] =
+            T(canvas, app->visit.draft.card.is_used ? MSG_CARD_STEP : MSG_FORM_STEP_CONTACT);
     }
     if (current == FLOW_REVIEW) {
         at = n;
@@ -71,21 +73,31 @@ void flow_to_review(struct app *app)
 
 void flow_next(struct app *app, enum flow_step from)
 {
+    card_fill_draft(app);
+    if (app->visit.draft.kind == DRAFT_CARD) {
+        card_offer_draft(app);
+        return;
+    }
     if (app->visit.draft.kind == DRAFT_LOAN || app->visit.draft.kind == DRAFT_NAMING) {
         app_back(app); /* the page before says what there is to check */
         return;
     }
-    if (flow_is_edit(app_location(app)) || from == FLOW_CONTACT) {
+    /* After 不用卡, the contact is missing too. */
+    bool is_edited =
+        flow_is_edit(app_location(app)) && (app->visit.draft.contact.choice != PHONE_CHOICE_OPEN ||
+                                            draft_policy(app)->phone == PHONE_NONE);
+    if (is_edited || from == FLOW_CONTACT) {
         flow_to_review(app);
         return;
     }
     const struct draft *draft = &app->visit.draft;
-    if (from == FLOW_FORM && draft_is_for_children(draft, app->setup.catalogue)) {
+    if (from == FLOW_FORM && !draft->card.has_children &&
+        draft_is_for_children(draft, app->setup.catalogue)) {
         app_go(app, SCREEN_CHILDREN, draft->ref);
         return;
     }
-    bool is_given =
-        draft->has_contact && draft_contact_is_complete(&draft->contact, draft_policy(app));
+    bool is_given = (draft->has_contact || draft->card.is_used) &&
+                    draft_contact_is_complete(&draft->contact, draft_policy(app));
     if (contact_is_asked(draft_policy(app)) && !is_given) {
         app_go(app, SCREEN_CONTACT, app->visit.draft.ref);
     } else {

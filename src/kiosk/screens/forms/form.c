@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
@@ -65,6 +66,7 @@ static void load(struct app *app)
     if (draft->kind != DRAFT_REQUEST || !str_equal(draft->ref, kind->id)) {
         draft_begin_request(draft, kind);
     }
+    card_fill_draft(app);
     if (flow_page(app_location(app)) == 0 || draft->resume > 0) {
         form_open(app, kind);
     }

@@ -3,6 +3,7 @@
 #include "kiosk/screens/forms/form.h"
 
 #include "base/str.h"
+#include "kiosk/app/card.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/riders/riders.h"
 #include "service/intent/alike.h"
@@ -45,7 +46,8 @@ static bool is_to_ask(const struct draft *draft, const struct request_kind *kind
 {
     bool is_declined = draft->has_declined && kind->fields[field].class == FIELD_CLASS_PERSONAL &&
                        !kind->fields[field].is_required;
-    return draft_applies(draft, kind, field) && !draft->answers[field].is_settled && !is_declined;
+    return draft_applies(draft, kind, field) && !draft->answers[field].is_settled && !is_declined &&
+           draft->card.door != field + 1;
 }
 
 /* No answer changes the total: a question that one answer brings up is part of the step before it,
@@ -149,6 +151,7 @@ void form_go_on(struct app *app, const struct request_kind *kind)
     bool is_edit = flow_is_edit(app_location(app));
     bool is_question = page.kind == PAGE_QUESTION || page.kind == PAGE_DETAILS;
     size_t from = page.field + is_question;
+    card_fill_draft(app);
     bool has_next =
         find_page(&app->visit.draft, kind, from, is_edit ? ASKS_MISSING : ASKS_ALL, &next);
     if (is_question && !is_edit && meets_alike(app, kind, page.field, next.field)) {

@@ -1,4 +1,5 @@
 /* A spoken note: said, heard again and kept (kiosk/app/note.h). */
+#include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/forms/flow.h"
@@ -168,7 +169,7 @@ static void put_whole(const struct canvas *canvas, struct column *column)
     }
     struct banner promise = answers_promise(canvas, kind);
     column_banner(column, &promise);
-    if (app->visit.rider.has_card) {
+    if (card_is_in_use(app)) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "scan", T(canvas, MSG_NOTE_ON_CARD), NULL});
     }
@@ -285,7 +286,7 @@ static void follow(struct app *app, struct effects *effects)
             catalogue_find_request(app->setup.catalogue, app->visit.draft.ref);
         app->visit.note.is_to_send = false;
         app->visit.draft.answers[field - kind->fields].note_s = app->visit.note.seconds;
-        answers_send(app, SENT_WITH_CARD, effects);
+        answers_send(app, effects);
     }
 }
 

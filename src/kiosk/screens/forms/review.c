@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/promise_text.h"
 #include "service/public/instructions.h"
@@ -46,9 +47,9 @@ static bool can_submit(const struct app *app)
 }
 
 struct lines {
-    struct fact facts[DRAFT_ANSWERS_MAX + 6];
-    struct button buttons[DRAFT_ANSWERS_MAX + 6];
-    bool is_advice[DRAFT_ANSWERS_MAX + 6]; /* good to know, and nothing that is agreed to */
+    struct fact facts[DRAFT_ANSWERS_MAX + 7];
+    struct button buttons[DRAFT_ANSWERS_MAX + 7];
+    bool is_advice[DRAFT_ANSWERS_MAX + 7]; /* good to know, and nothing that is agreed to */
     size_t n, skipped;
 };
 
@@ -128,7 +129,8 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
         const char *words = answer_words(canvas, kind, i);
         int edit = form_page_arg((struct form_page){PAGE_QUESTION, i});
         if (words[0] == '\0') {
-            if (draft_applies(&canvas->app->visit.draft, kind, i)) {
+            if (draft_applies(&canvas->app->visit.draft, kind, i) &&
+                canvas->app->visit.draft.card.door != i + 1) {
                 add_skipped(canvas, lines, &kind->fields[i], edit);
             }
             continue;
@@ -191,7 +193,7 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
                  info->series->is_collected ? seats : TF(canvas, MSG_SESSION_PARTY_COUNT, seats),
                  EDIT_SESSION);
     }
-    if (info->series->is_collected) {
+    if (info->series->is_collected && !app->visit.draft.card.has_children) {
         add_line(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), children_words(canvas),
                  EDIT_CHILDREN);
         keep_last_secret(lines);
@@ -227,6 +229,39 @@ static const char *contact_words(const struct canvas *canvas, const char *phone)
     return text_join(canvas->arena, canvas->lang, parts, n);
 }
 
+static void add_card(const struct canvas *canvas, struct lines *lines)
+{
+    const struct draft *draft = &canvas->app->visit.draft;
+    int parts = CARD_PHONE | draft->contact.card_name | (draft->card.door > 0 ? CARD_DOOR : 0) |
+                (draft->card.has_children ? CARD_CHILD : 0);
+    if (draft->contact.name[0] != '\0') {
+        add_line(canvas, lines, "user", T(canvas, MSG_CONTACT_NAME), name_words(canvas),
+                 EDIT_CONTACT);
+        keep_last_secret(lines);
+    }
+    add_line(canvas, lines, "scan", T(canvas, MSG_CARD_ON_CARD), card_part_words(canvas, parts),
+             EDIT_CONTACT);
+    lines->buttons[lines->n - 1] =
+        (struct button){.tap = {.id = "review.no_card", .action = {.kind = ACT_CARD_DROP}},
+                        .label = T(canvas, MSG_CARD_WITHOUT),
+                        .size = BUTTON_INLINE};
+}
+
+/* The form has skipped the consent, so the button appears only after these terms. */
+static void put_card_terms(struct column *column)
+{
+    const struct canvas *canvas = column->canvas;
+    if (!canvas->app->visit.draft.card.is_used) {
+        return;
+    }
+    struct consent_words words = consent_words_of(canvas);
+    const char *terms[] = {words.who, words.provider, words.kept};
+    column_banner(column, &(struct banner){TONE_BLUE, "shield", NULL,
+                                           consent_join(terms, sizeof terms / sizeof terms[0],
+                                                        canvas->lang, canvas->arena)});
+    column_note_matter(column);
+}
+
 static void add_contact(const struct canvas *canvas, struct lines *lines)
 {
     const struct draft_contact *contact = &canvas->app->visit.draft.contact;
@@ -247,7 +282,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
                       const struct request_kind *kind)
 {
     const struct app *app = canvas->app;
-    bool is_called = app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN ||
+    bool is_called = app->visit.draft.card.is_used ||
+                     app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN ||
                      app->visit.draft.contact.way == NOTIFY_NEIGHBOUR;
     enum msg queue = is_called ? MSG_REVIEW_STEP_QUEUE : MSG_CONTACT_NONE_HINT;
     enum msg next = mark_of(app) == SESSION_WAITING ? queue
@@ -268,7 +304,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
         }
         const struct request_wording *wording = wording_of(app->setup.catalogue, kind);
         bool is_answered = !wording->is_untimed;
-        if (is_answered && is_called && app->visit.draft.contact.way == NOTIFY_OWN) {
+        if (is_answered && is_called && !app->visit.draft.card.is_used &&
+            app->visit.draft.contact.way == NOTIFY_OWN) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_CALL);
         } else if (is_answered && app->visit.draft.contact.way == NOTIFY_TEXT) {
             lines[n++] = T(canvas, MSG_REVIEW_STEP_TEXT);
@@ -312,6 +349,7 @@ static bool fits_page(const struct column *column, enum facts_kind kind, const s
 {
     struct column trial = column_trial(column);
     column_facts(&trial, kind, facts, n);
+    put_card_terms(&trial);
     return column_page(&trial) == 0;
 }
 
@@ -320,6 +358,7 @@ static void put_lines(struct column *column, struct lines *lines)
 {
     if (column->air == AIR_WIDE || fits_page(column, FACTS_STACKED, lines->facts, lines->n)) {
         column_facts(column, FACTS_STACKED, lines->facts, lines->n);
+        put_card_terms(column);
         return;
     }
     struct lines *advice = arena_alloc(column->canvas->arena, sizeof *advice);
@@ -337,6 +376,7 @@ static void put_lines(struct column *column, struct lines *lines)
     }
     enum facts_kind kind = is_roomy ? FACTS_STACKED : FACTS_TIGHT;
     column_facts(column, kind, lines->facts, n);
+    put_card_terms(column);
     column->is_informing = true;
     column_facts(column, kind, advice->facts, advice->n);
 }
@@ -376,7 +416,9 @@ static void body(const struct canvas *canvas, struct column *column)
     } else {
         add_booking(canvas, lines);
     }
-    if (contact_is_asked(draft_policy(app))) {
+    if (app->visit.draft.card.is_used) {
+        add_card(canvas, lines);
+    } else if (contact_is_asked(draft_policy(app))) {
         add_contact(canvas, lines);
     }
     const char *shared = sharing_words(canvas);
@@ -415,7 +457,7 @@ static const char *submit_label(const struct canvas *canvas)
         return T(canvas, MSG_RESULT_SENDING);
     }
     if (app->visit.draft.kind == DRAFT_REQUEST) {
-        return T(canvas, MSG_REVIEW_SUBMIT);
+        return T(canvas, app->visit.draft.card.is_used ? MSG_CARD_SUBMIT : MSG_REVIEW_SUBMIT);
     }
     if (mark_of(app) == SESSION_WAITING) {
         return T(canvas, MSG_REVIEW_SUBMIT_WAIT);
@@ -464,8 +506,9 @@ static bool ask_for_missing(struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
     const struct request_kind *kind = kind_of(app);
-    int child =
-        draft_is_for_children(draft, app->setup.catalogue) ? draft_find_unnamed_child(draft) : -1;
+    int child = draft_is_for_children(draft, app->setup.catalogue) && !draft->card.has_children
+                    ? draft_find_unnamed_child(draft)
+                    : -1;
     if (child >= 0) {
         flow_edit(app, FLOW_CHILDREN, child);
         return true;
@@ -511,9 +554,13 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             flow_edit(app, FLOW_FORM, (int)action->arg);
         }
         return true;
+    case ACT_CARD_DROP:
+        card_drop(app);
+        (void)ask_for_missing(app);
+        return true;
     case ACT_SUBMIT:
         if (!ask_for_missing(app)) {
-            answers_send(app, SENT_AS_IT_IS, effects);
+            answers_send(app, effects);
         }
         return true;
     default:

@@ -8,6 +8,7 @@
 #include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/home/audience.h"
 #include "kiosk/screens/home/offers.h"
+#include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/home/today.h"
 #include "kiosk/screens/riders/riders.h"
 
@@ -549,6 +550,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
     switch ((enum action_kind)action->kind) {
     case ACT_PRESENT:
         rider_check_in(app, effects);
+        return true;
+    case ACT_CARD_REPEAT:
+        repeats_begin(app, (size_t)action->arg, effects);
         return true;
     case ACT_NOTE:
         speak_up(app, action->ref, effects);

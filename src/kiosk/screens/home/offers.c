@@ -1,6 +1,7 @@
 #include "kiosk/screens/home/offers.h"
 
 #include "kiosk/app/visit.h"
+#include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/home/today.h"
 
 enum { OFFERS_MAX = 3 };
@@ -32,14 +33,30 @@ static int find_offers(const struct canvas *canvas, struct button out[OFFERS_MAX
                             .label = T(canvas, MSG_LEND_RETURN_TITLE),
                             .icon = "undo"};
     }
-    return n;
+    return n + repeats_find(canvas, &out[n], REPEATS_SHOWN - n);
+}
+
+/* A card's repeats have a second line, where the window has the height for it. */
+static bool is_tall(const struct canvas *canvas)
+{
+    struct button repeat;
+    const struct style *style = &canvas->app->style;
+    return style->orientation == PORTRAIT && style->type_scale == SCALE_NORMAL &&
+           !chrome_is_low(canvas) && repeats_find(canvas, &repeat, 1) > 0;
+}
+
+static int row_px(const struct canvas *canvas)
+{
+    enum { TALL_PX = 150 };
+    return is_tall(canvas) ? style_px(&canvas->app->style, TALL_PX)
+                           : canvas->app->style.inline_button_px;
 }
 
 int offers_height_px(const struct canvas *canvas)
 {
     const struct style *style = &canvas->app->style;
     struct button offers[OFFERS_MAX];
-    return find_offers(canvas, offers) > 0 ? style->inline_button_px + style->gap_px : 0;
+    return find_offers(canvas, offers) > 0 ? row_px(canvas) + style->gap_px : 0;
 }
 
 void offers_view(const struct canvas *canvas, struct box *box)
@@ -48,12 +65,19 @@ void offers_view(const struct canvas *canvas, struct box *box)
     struct button offers[OFFERS_MAX];
     int n = find_offers(canvas, offers);
     struct box line = box_cut_top(box, offers_height_px(canvas));
-    line.h = style->inline_button_px;
+    line.h = row_px(canvas);
     for (int i = 0; i < n; i++) {
         struct box at = box_column(line, i, n, style->gap_px);
         if (offers[i].tap.action.kind == ACT_GO_ON &&
             widget_button_width(&canvas->ui, &offers[i]) > at.w) {
             offers[i].label = T(canvas, MSG_HOME_RESUME_BRIEF);
+        }
+        if (offers[i].line != NULL && !is_tall(canvas)) {
+            const char *name = offers[i].label;
+            offers[i].label = arena_printf(canvas->arena, "%s · %s", name, offers[i].line);
+            offers[i].line = NULL;
+            offers[i].label =
+                widget_button_width(&canvas->ui, &offers[i]) > at.w ? name : offers[i].label;
         }
         widget_button(&canvas->ui, at, &offers[i]);
     }

@@ -8,6 +8,7 @@
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
+#include "kiosk/screens/home/repeats.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/card.h"
 
@@ -43,6 +44,7 @@ void today_load(struct app *app)
         }
     }
     app->model.agenda = kept;
+    repeats_load(app);
     if (app->visit.visitor == VISITOR_RIDER) {
         amenities_load(app);
     }
@@ -99,6 +101,12 @@ static struct row session_row(const struct canvas *canvas, const struct session_
     };
 }
 
+/* A card's own errands take the place of the sessions. */
+static bool lists_card(const struct canvas *canvas)
+{
+    return canvas->app->visit.rider.parts != 0 && reports_list(canvas, CARD_LIST_OPEN, NULL, 0) > 0;
+}
+
 /* What is on today, else what comes next. */
 static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t max)
 {
@@ -106,6 +114,10 @@ static size_t session_rows(const struct canvas *canvas, struct row *rows, size_t
     day_number today = day_of_instant(app->setup.now);
     bool only_today = has_today(app);
     size_t n = 0;
+    if (lists_card(canvas)) {
+        n = reports_list(canvas, CARD_LIST_OPEN, rows, max);
+        return n < max ? n : max;
+    }
     for (size_t i = 0; i < app->model.agenda.n && n < max; i++) {
         const struct session_info *info = &app->model.agenda.items[i];
         bool is_today = info->day == today;
@@ -172,6 +184,11 @@ static int view_card_head(const struct canvas *canvas, const struct ui *ui, stru
         .role = ROLE_TITLE,
         .back = style->surface};
     struct ui quiet = widget_dry(ui);
+    if (lists_card(canvas)) {
+        title.utf8 = T(canvas, MSG_CARD_ERRANDS);
+        all.tap = (struct tap){.id = "home.card", .action = {ACT_GO, SCREEN_REPORTS, ""}};
+        all.label = T(canvas, MSG_HOME_ALL_BRIEF);
+    }
     if (widget_text_width(ui, &title) + widget_button_width(ui, &all) > box.w) {
         all.label = T(canvas, MSG_HOME_ALL_BRIEF);
     }
@@ -326,6 +343,10 @@ static void put_things(const struct canvas *canvas, struct today *today, int row
 static struct today today_of(const struct canvas *canvas, const struct wish *wish)
 {
     struct today today = {0};
+    if (lists_card(canvas) && wish->thing_rows == 0) {
+        today.n = session_rows(canvas, today.rows, (size_t)wish->sessions + (size_t)wish->notices);
+        return today;
+    }
     if (wish->thing_rows > 0) {
         put_things(canvas, &today, wish->thing_rows);
     }

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "features/lending/content.h"
+#include "kiosk/app/card.h"
 #include "kiosk/screens/lending/lending.h"
 
 static void fill(struct intent *intent, enum op_kind kind, const struct thing *thing)
@@ -44,6 +45,7 @@ void lending_take(struct app *app, const struct thing *thing, struct effects *ef
     if (is_asked && !is_begun) {
         draft_begin(draft, DRAFT_LOAN, thing->lendable->article.id);
     }
+    card_fill_draft(app);
     if (is_asked && !draft_contact_is_complete(&draft->contact, &thing->lendable->contact)) {
         app_go(app, SCREEN_CONTACT, thing->lendable->article.id);
         return;

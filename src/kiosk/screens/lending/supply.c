@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "features/lending/content.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/screens/lending/lending.h"
 
@@ -221,15 +222,12 @@ static void send(struct app *app, const struct supply *supply, bool is_for_other
         intent.person.erase_days = count_days_kept(app, supply);
         str_copy(intent.person.json, sizeof intent.person.json, "{}");
         str_copy(intent.person.phone, sizeof intent.person.phone, app->visit.rider.phone);
-        if (intent.person.phone[0] == '\0') {
-            rider_sign(app, intent.person.erase_days, &intent.person);
-        }
     }
     app_send(app, &intent, effects);
     keys_wipe(&intent.person, sizeof intent.person);
     wipe_memory(app->visit.rider.phone, sizeof app->visit.rider.phone);
     if (supply->is_signed) { /* they walk off to the desk, and the number stays on the glass */
-        wipe_memory(&app->visit.rider, sizeof app->visit.rider);
+        card_drop(app);
     }
     if (!app->link.is_refused) {
         app_go_final(app, SCREEN_GIVEN);

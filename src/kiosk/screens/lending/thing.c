@@ -103,7 +103,8 @@ static bool is_coming_back(const struct app *app, const struct thing *thing)
 static bool is_unsure(const struct app *app, const struct thing *thing)
 {
     const struct draft *draft = &app->visit.draft;
-    bool has_chosen = draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_GIVEN;
+    bool has_chosen = draft->kind == DRAFT_LOAN &&
+                      (draft->contact.choice == PHONE_CHOICE_GIVEN || draft->card.is_used);
     return thing->code[0] != '\0' && !is_coming_back(app, thing) && !has_chosen &&
            app->link.state == LINK_OFFLINE;
 }
@@ -160,7 +161,8 @@ static void put_phone(const struct canvas *canvas, struct column *column,
                       const struct lendable *lendable)
 {
     const struct draft *draft = &canvas->app->visit.draft;
-    bool is_given = draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_GIVEN;
+    bool is_given = draft->kind == DRAFT_LOAN &&
+                    (draft->contact.choice == PHONE_CHOICE_GIVEN || draft->card.is_used);
     bool is_optional = lendable->contact.phone == PHONE_OPTIONAL;
     bool is_declined =
         is_optional && draft->kind == DRAFT_LOAN && draft->contact.choice == PHONE_CHOICE_NONE;

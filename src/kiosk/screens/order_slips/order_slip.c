@@ -48,6 +48,10 @@ static void put_person(const struct canvas *canvas, struct slip_data *out)
     if (!contact_is_asked(draft_policy(canvas->app))) {
         return;
     }
+    if (contact->choice == PHONE_CHOICE_CARD) {
+        out->who = (struct slip_field){T(canvas, MSG_ORDER_WHO), T(canvas, MSG_CARD_ORDER)};
+        return;
+    }
     out->who = (struct slip_field){T(canvas, MSG_ORDER_WHO),
                                    name[0] != '\0' ? name : T(canvas, MSG_ORDER_UNNAMED)};
     out->phone = (struct slip_field){T(canvas, MSG_SLIP_PHONE),

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/pages/labels.h"
 #include "features/stats/map/picture.h"
+#include "kiosk/app/card.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/pages/arrange.h"
 #include "kiosk/screens/staff/work.h"
@@ -198,6 +199,8 @@ static void go(struct app *app, const char *path, struct effects *effects)
         staff_show(app, path + strlen(LEDGER_TO_MATTER), effects);
     } else if (str_equal(path, LEDGER_TO_JOT) && jot != NULL) {
         staff_jot(app, jot->id);
+    } else if (str_equal(path, LEDGER_TO_CARD) && card_can_save(app)) {
+        card_begin(app);
     } else if (str_equal(path, LEDGER_TO_HAND_OVER)) {
         app->visit.staff.has_moved = false;
         app->visit.staff.words = 0;

@@ -58,6 +58,11 @@ const char *rider_greeting(const struct canvas *canvas)
     if (!rider->has_card) {
         return NULL;
     }
+    if (canvas->app->visit.visitor != VISITOR_RIDER && rider->parts != 0) {
+        size_t n = reports_list(canvas, CARD_LIST_OPEN, NULL, 0);
+        return n > 0 ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
+                     : T(canvas, MSG_CARD_WELCOME);
+    }
     return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : MSG_CARD_UNHEARD);
 }
 

@@ -2,8 +2,8 @@
 #include "kiosk/screens/riders/riders.h"
 
 #include "core/i18n/passed_words.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/own_lookup.h"
-#include "kiosk/app/scan.h"
 #include "kiosk/layout/more.h"
 
 enum { HAS_ASKED = 1 }; /* the location's arg */
@@ -33,6 +33,40 @@ struct row reports_row(const struct canvas *canvas, const struct rider_report *r
                                 .tone = request_is_completed(report->status.state)  ? TONE_GOOD
                                         : request_is_given_up(report->status.state) ? TONE_GREY
                                                                                     : TONE_BLUE}};
+}
+
+static struct row booking_row(const struct canvas *canvas, const struct card_booking *booking)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    const struct series *series = catalogue_find_bookable(setup->catalogue, booking->programme);
+    struct text title =
+        lookup_programme(setup->catalogue, TICKET_BOOKING, booking->programme, &booking->title);
+    return (struct row){.icon = series != NULL ? series->icon : "ticket",
+                        .title = programme_words(canvas, title),
+                        .line = text_moment(canvas->arena, canvas->lang, booking->at, setup->now),
+                        .tag = {.label = text_word(canvas->lang, "booking_state",
+                                                   booking->is_waiting ? "waiting" : "booked"),
+                                .tone = booking->is_waiting ? TONE_YELLOW : TONE_GOOD}};
+}
+
+size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max)
+{
+    const struct rider *rider = &canvas->app->visit.rider;
+    size_t n = rider->bookings_n;
+    for (size_t i = 0; i < n && i < max; i++) {
+        rows[i] = booking_row(canvas, &rider->bookings[i]);
+    }
+    for (size_t i = 0; i < rider->reports_n; i++) {
+        enum request_state state = rider->reports[i].status.state;
+        if (list == CARD_LIST_OPEN && (request_is_completed(state) || request_is_given_up(state))) {
+            continue;
+        }
+        if (n < max) {
+            rows[n] = reports_row(canvas, &rider->reports[i]);
+        }
+        n++;
+    }
+    return n;
 }
 
 static struct banner without_reports(const struct canvas *canvas)
@@ -68,23 +102,30 @@ static void put_confirmation(const struct canvas *canvas, struct column *column)
 static void body(const struct canvas *canvas, struct column *column)
 {
     const struct rider *rider = &canvas->app->visit.rider;
-    struct row *rows = arena_array(canvas->arena, RIDER_REPORTS_MAX, sizeof *rows);
-    for (size_t i = 0; i < rider->reports_n; i++) {
-        rows[i] = reports_row(canvas, &rider->reports[i]);
-    }
-    column_title(column, T(canvas, MSG_REPORTS_TITLE),
+    enum { ROWS_MAX = RIDER_REPORTS_MAX + CARD_BOOKINGS_MAX };
+    struct row *rows = arena_array(canvas->arena, ROWS_MAX, sizeof *rows);
+    size_t n = reports_list(canvas, CARD_LIST_ALL, rows, ROWS_MAX);
+    column_title(column, T(canvas, rider->parts != 0 ? MSG_CARD_ERRANDS : MSG_REPORTS_TITLE),
                  rider->accepted > 0 ? TF(canvas, MSG_PRESENT_ACCEPTED, TN(canvas, rider->accepted))
                  : rider->is_confirmed ? T(canvas, MSG_REPORTS_CONFIRMED)
                                        : NULL);
     column_content(column);
-    if (rider->reports_n > 0) {
-        column_rows(column, rows, rider->reports_n);
+    if (n > 0) {
+        column_rows(column, rows, n);
         more_put_note(canvas, column, MSG_LIST_FOUND_MORE, rider->reports_more);
     } else {
         struct banner banner = without_reports(canvas);
         column_banner(column, &banner);
     }
     put_confirmation(canvas, column);
+    if (rider->parts != 0) {
+        struct row end = {.tap = {.id = "card.end", .action = {ACT_GO, SCREEN_CARD_END, ""}},
+                          .icon = "close",
+                          .title = T(canvas, MSG_CARD_END),
+                          .line = T(canvas, MSG_CARD_END_WHEN),
+                          .end = ROW_CHEVRON};
+        column_rows(column, &end, 1);
+    }
 }
 
 static void view(const struct app *app, struct canvas *canvas)

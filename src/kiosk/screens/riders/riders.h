@@ -8,6 +8,13 @@
 
 /* One request of the card's holder: what it is, when it was reported, and its state. */
 struct row reports_row(const struct canvas *canvas, const struct rider_report *report);
+/* The card's coming bookings and then its requests, of which home shows only the open ones. Fills
+ * at most `max` rows, and returns how many there are. */
+enum card_list { CARD_LIST_OPEN, CARD_LIST_ALL };
+size_t reports_list(const struct canvas *canvas, enum card_list list, struct row *rows, size_t max);
+/* Offers to save visit.offer on a card: in full where the page has room, else as a row. */
+void card_put_offer(const struct canvas *canvas, struct column *column);
+
 /* The button that leads to a new card, or with a card in force to its holder's requests. False: the
  * visitor is no rider. */
 bool rider_card_button(const struct canvas *canvas, struct button *out);

@@ -1,6 +1,7 @@
 /* 随手报, the last page: it is sent, or joins what somebody has reported near there. */
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
+#include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/riders/riders.h"
@@ -188,8 +189,7 @@ static void body(const struct canvas *canvas, struct column *column)
     put_joining(canvas, column, find_joining(app, kind));
     struct banner promise = answers_promise(canvas, kind);
     if (rider_is_offered(app) && app->visit.visitor == VISITOR_RIDER) {
-        promise.line =
-            T(canvas, app->visit.rider.has_card ? MSG_SIGHTING_ON_CARD : MSG_SIGHTING_NO_CARD);
+        promise.line = T(canvas, card_is_in_use(app) ? MSG_SIGHTING_ON_CARD : MSG_SIGHTING_NO_CARD);
     }
     column_banner(column, &promise);
     if (place.way == PLACE_WAY_STREET) {
@@ -223,7 +223,7 @@ void sighting_join(struct app *app, const char *ticket, struct effects *effects)
 {
     struct intent intent = {.kind = OP_JOIN, .join = {.spot = ""}};
     str_copy(intent.join.ticket, sizeof intent.join.ticket, ticket);
-    rider_sign(app, draft_policy(app)->erase_days, &intent.person);
+    intent.person.erase_days = draft_policy(app)->erase_days;
     app_send(app, &intent, effects);
     app_go(app, SCREEN_JOINED, "");
 }
@@ -249,7 +249,7 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
             }
         }
     } else if (kind && action->kind == ACT_SUBMIT) {
-        answers_send(app, SENT_WITH_CARD, effects);
+        answers_send(app, effects);
     } else {
         return false;
     }

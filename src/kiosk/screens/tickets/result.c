@@ -10,6 +10,7 @@
 #include "kiosk/layout/booked.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/booking/sessions.h"
+#include "kiosk/screens/riders/riders.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/refusal.h"
 #include "kiosk/screens/tickets/result_keys.h"
@@ -350,6 +351,16 @@ static void put_paper(struct column *column, const struct slip_card *card)
     card_slip(&column->ui, box, card);
 }
 
+/* The card's page replaces this one, so the number must be on paper. */
+static bool offers_card(const struct app *app)
+{
+    struct draft_warning warning;
+    bool has_slip =
+        has_good_slip(app) || app->visit.submission.job_state == PRINTER_JOB_UNCONFIRMED;
+    return app->visit.offer.parts != 0 && has_slip && !submission_warning(app, &warning) &&
+           !submission_is_untold(&app->visit.submission);
+}
+
 static void put_slip(const struct canvas *canvas, struct column *column)
 {
     struct slip_card card;
@@ -357,7 +368,8 @@ static void put_slip(const struct canvas *canvas, struct column *column)
         return;
     }
     /* Where a page has room for more than words. */
-    if (has_air(canvas, column) && !column_is_narrow(column) && paper_card(canvas, &card)) {
+    if (has_air(canvas, column) && !column_is_narrow(column) && !offers_card(canvas->app) &&
+        paper_card(canvas, &card)) {
         put_paper(column, &card);
         return;
     }
@@ -542,6 +554,9 @@ static void body(const struct canvas *canvas, struct column *column)
         put_parts(canvas, column);
         put_unprinted(canvas, column);
     }
+    if (offers_card(canvas->app)) {
+        card_put_offer(canvas, column);
+    }
 }
 
 /* Whoever is signed in goes on with the next matter; the top bar has the way out. */
@@ -612,6 +627,9 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
                         app->visit.submission.job_state == PRINTER_JOB_UNCONFIRMED;
         submission_print(app, was_sent ? SLIP_REPRINT : app->visit.submission.mark, effects);
         return true;
+    }
+    if (action->kind == ACT_HOME) {
+        app->visit.rider.is_spent = false; /* 再办一件 keeps the card. */
     }
     return result_keys_act(app, action, effects) || limit_act(app, action);
 }

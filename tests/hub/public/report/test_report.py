@@ -352,19 +352,19 @@ class FormsTest(ReportTest):
 
 class KioskTest(ReportTest):
     def print_card(self, kiosk):
-        """Returns the card's other QR code."""
+        """Returns the link for phones, which prints after the card."""
         count = len(kiosk.slips())
         kiosk.tap("visitor.rider")
         card = Rider(kiosk).get_card()
-        slip = wait_until(lambda: kiosk.slips()[count:], "the card")[0]
+        kiosk.tap("card.link")
+        slip = wait_until(lambda: kiosk.slips()[count + 1:], "the link")[0]
         kiosk.wait_handed_over()
         kiosk.end_visit()
         if os.environ.get("YIZHAN_SHOTS"):
             magick("convert", "-", os.path.join(os.environ["YIZHAN_SHOTS"], "card-%d.png" % count),
                    given=slip.pbm())
-        codes = slip.qr_texts()
-        codes.remove(card)
-        other, = codes
+        self.assertEqual(kiosk.slips()[count].qr_texts(), [card])
+        other, = slip.qr_texts()
         return other
 
     def test_a_phones_ticket_at_night(self):

@@ -1,0 +1,269 @@
+#include "features/riders/card_fill.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "core/crypto/card.h"
+#include "core/staff/envelope.h"
+#include "core/store/internal.h"
+#include "core/store/open_envelope.h"
+#include "core/store/search_block.h"
+#include "core/store/typed.h"
+#include "features/riders/card.h"
+
+/* The table `stage` has such a row, with the op's row as its key, for each envelope that waits. */
+#define WAITING "'by_card'"
+
+/* ---- filling ---- */
+
+/* Returns NULL unless the card is in force and has saved details. */
+static json_t *open_details(struct store *store, const struct hub_keys *keys, const char *card)
+{
+    if (card_find(store, card, store->env->wall(store->env->ctx)) != CARD_IN_FORCE ||
+        card_find_parts(store, card) == 0) {
+        return NULL;
+    }
+    int64_t op = card_find_op(store, card);
+    json_t *details = envelope_open(store, keys, op, NULL);
+    struct query *query = db_query(store->db,
+                                   "SELECT x.op FROM typed_text x JOIN op o ON o.n = x.op"
+                                   " WHERE x.record = ?1 AND o.code = 'accepted' ORDER BY x.op",
+                                   "i", op);
+    while (query_next(query)) {
+        json_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
+        json_object_update_missing(details, added);
+        json_decref(added);
+    }
+    return details;
+}
+
+static json_t *find_door(const json_t *details, const char *part)
+{
+    return json_object_get(json_object_get(details, part), "door");
+}
+
+/* Jansson ignores a value that is NULL, so a missing detail changes nothing. */
+static void copy_details(const json_t *details, json_t *person)
+{
+    const json_t *fill = json_object_get(person, "fill");
+    const char *name = row_text(fill, "name"), *door = row_text(fill, "door");
+    json_object_set(person, "phone", json_object_get(details, "phone"));
+    json_object_set(person, "notify", json_object_get(details, "notify"));
+    if (str_equal(name, "name") || str_equal(name, "full_name")) {
+        json_object_set(person, "name", json_object_get(details, name));
+    }
+    if (str_equal(name, "name")) {
+        json_object_set(person, "address", json_object_get(details, "address"));
+    }
+    if (json_is_true(json_object_get(fill, "children"))) {
+        json_object_set(person, "children", json_object_get(details, "children"));
+    }
+    if (door[0] != '\0') {
+        json_object_set(json_object_get(person, "fields"), door, find_door(details, "fields"));
+        json_object_set_new(json_object_get(person, "shown"), door,
+                            json_pack("[sO]", row_text(fill, "question"),
+                                      json_array_get(find_door(details, "shown"), 1)));
+    }
+}
+
+static bool read_contact(struct store *store, const char *card, unsigned char out[HASH_SIZE])
+{
+    size_t len = 0;
+    struct query *query = db_query(store->db, "SELECT contact FROM envelope WHERE op = ?1", "i",
+                                   card_find_op(store, card));
+    const void *key = query_next(query) ? query_blob(query, 0, &len) : NULL;
+    bool has_key = key != NULL && len == HASH_SIZE;
+    if (has_key) {
+        memcpy(out, key, HASH_SIZE);
+    }
+    query_end(query);
+    return has_key;
+}
+
+static void seal(struct store *store, const json_t *person, struct card_filling *out)
+{
+    struct envelope sealed;
+    struct buf plain = {0};
+    char *text = json_dumps(person, JSON_COMPACT);
+    buf_puts(&plain, text);
+    if (envelope_seal(store, store->env, NULL, &plain, "", &out->box, &sealed) == OK) {
+        sealed.erase_days = out->envelope.erase_days;
+        out->envelope = sealed;
+    }
+    xfree_wiped(text, plain.len);
+    buf_wipe(&plain);
+}
+
+/* An envelope that has to wait keeps the card's id as its contact key. */
+static void fill(struct store *store, const struct hub_keys *keys, struct card_filling *out)
+{
+    struct envelope *envelope = &out->envelope;
+    char card[CARD_ID_SIZE] = "";
+    json_t *person =
+        envelope->later_len == 0 ? envelope_open_box(keys, envelope->box, envelope->box_len) : NULL;
+    if (person != NULL) {
+        (void)str_copy(card, sizeof card, row_text(person, "card"));
+    } else if (envelope->has_contact && card_is_key(envelope->contact)) {
+        memcpy(card, envelope->contact, HASH_SIZE);
+    }
+    json_t *details = open_details(store, keys, card);
+    (void)str_copy(out->estate, sizeof out->estate,
+                   row_text(find_door(details, "fields"), "estate"));
+    bool is_asked =
+        json_object_get(person, "fill") != NULL && card_is_key((const unsigned char *)card);
+    if (is_asked && card_find(store, card, 0) == CARD_UNKNOWN) {
+        envelope->has_contact = true;
+        memcpy(envelope->contact, card, HASH_SIZE);
+    } else if (is_asked) {
+        copy_details(details, person);
+        json_object_del(person, "fill");
+        seal(store, person, out);
+        envelope->has_contact = details != NULL && read_contact(store, card, envelope->contact);
+    }
+    json_decref(details);
+    json_decref(person);
+}
+
+const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
+                                 const struct envelope *sent, struct card_filling *out)
+{
+    *out = (struct card_filling){.box = NULL};
+    if (sent == NULL || keys == NULL || strstr(body, "\"by_card\"") == NULL) {
+        return sent;
+    }
+    out->envelope = *sent;
+    fill(store, keys, out);
+    return &out->envelope;
+}
+
+/* The verdict keeps the grid, because a rebuild opens no envelope. */
+static void set_grid(struct application *a)
+{
+    char station[KIOSK_ID_SIZE];
+    if (a->kind != OP_FILE || a->body.grid[0] != '\0' ||
+        row_int(a->body.json, "by_card") != CARD_USE_WITH_DOOR) {
+        return;
+    }
+    const struct estate *estate =
+        a->context->estate != NULL && a->verdict.next[0] == '\0'
+            ? catalogue_find_estate(store_catalogue_locked(a->store), a->context->estate)
+            : NULL;
+    if (estate != NULL && station_of_op(a, station) && catalogue_is_for(estate->station, station)) {
+        (void)str_copy(a->verdict.next, sizeof a->verdict.next, estate->grid);
+    }
+    (void)str_copy(a->body.grid, sizeof a->body.grid, a->verdict.next);
+}
+
+/* ---- envelopes that wait ---- */
+
+static bool must_wait(const struct envelope *envelope)
+{
+    return envelope->later_len > 0 || (envelope->has_contact && card_is_key(envelope->contact));
+}
+
+static void note_waiting(struct application *a)
+{
+    if (a->envelope != NULL && must_wait(a->envelope) && row_int(a->body.json, "by_card") != 0) {
+        db_run(a->store->db,
+               "INSERT INTO stage(tbl, key, deleted, body)"
+               " VALUES(" WAITING ", CAST(?1 AS TEXT), 0, '') ON CONFLICT DO NOTHING",
+               "i", a->n);
+    }
+}
+
+/* Returns false if the envelope has to wait longer. */
+static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_t op)
+{
+    struct card_filling filling = {.box = NULL};
+    struct envelope *envelope = &filling.envelope;
+    struct op_id id = {{0}};
+    size_t len = 0;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT e.box, o.id, EXISTS (SELECT 1 FROM stage s WHERE s.tbl = 'envelope'"
+                 "  AND s.key = o.kiosk || '/' || lower(hex(o.id)))"
+                 " FROM envelope e JOIN op o ON o.n = e.op WHERE e.op = ?1 AND e.box IS NOT NULL",
+                 "i", op);
+    if (!query_next(query)) {
+        return true;
+    }
+    bool is_whole = query_int(query, 2) == 0;
+    memcpy(id.bytes, query_blob(query, 1, &len), sizeof id.bytes);
+    envelope->box = query_blob(query, 0, &envelope->box_len);
+    if (is_whole) {
+        fill(store, keys, &filling);
+    }
+    query_end(query);
+    if (filling.box != NULL) {
+        db_run(store->db, "UPDATE envelope SET key_id = ?2, box = ?3, contact = ?4 WHERE op = ?1",
+               "isbb", op, envelope->key_id, envelope->box, envelope->box_len,
+               envelope->has_contact ? envelope->contact : NULL, (size_t)HASH_SIZE);
+        search_block_drop(store, &id);
+    }
+    free(filling.box);
+    return is_whole && !must_wait(envelope);
+}
+
+void card_fill_catch_up(struct store *store, const struct hub_keys *keys)
+{
+    char key[24] = "";
+    for (int64_t op = 0;;) {
+        struct query *query = db_query(store->db,
+                                       "SELECT key FROM stage WHERE tbl = " WAITING
+                                       " AND key > ?1 ORDER BY key LIMIT 1",
+                                       "s", key);
+        bool has_next = query_next(query) && str_copy(key, sizeof key, query_text(query, 0));
+        query_end(query);
+        if (!has_next) {
+            return;
+        }
+        if (!str_to_int(key, 1, INT64_MAX, &op) || fill_stored(store, keys, op)) {
+            db_run(store->db, "DELETE FROM stage WHERE tbl = " WAITING " AND key = ?1", "s", key);
+        }
+    }
+}
+
+/* ---- adding a missing detail ---- */
+
+static int64_t find_card(struct application *a)
+{
+    return card_find_op(a->store, row_text(a->body.json, "card"));
+}
+
+static void decide_addition(struct application *a)
+{
+    const char *card = row_text(a->body.json, "card");
+    int64_t added = row_int(a->body.json, "parts");
+    enum reason reason = REASON_NONE;
+    if (a->envelope == NULL || added <= 0 || added > CARD_PARTS_ALL) {
+        reason = REASON_BAD_BODY;
+    } else if (card_find(a->store, card, a->judged_at) != CARD_IN_FORCE ||
+               (added & ~card_lacks(card_find_parts(a->store, card))) != 0) {
+        reason = REASON_NOT_ALLOWED_NOW;
+    }
+    verdict_set_by_hub(a, reason);
+}
+
+static void add_parts(struct application *a)
+{
+    const char *card = row_text(a->body.json, "card");
+    int parts = card_find_parts(a->store, card);
+    if (is_hub(a->store) && parts != 0) {
+        db_run(a->store->db, "UPDATE card SET parts = ?2 WHERE id = ?1", "si", card,
+               parts | (row_int(a->body.json, "parts") & card_lacks(parts)));
+        a->over_at = a->judged_at + CARD_DAYS * (int64_t)DAY_S;
+        feed_mark(a->store, "card", card);
+    }
+}
+
+static const struct op_row ops[] = {
+    {OP_CARD_ADD, BY_KIOSK, "card parts", decide_addition, add_parts},
+    {0},
+};
+static const struct typed_row typed[] = {
+    {.kind = OP_CARD_ADD, .members = "", .record = find_card},
+    {0},
+};
+const struct mechanism mechanism_card_fill = {
+    .ops = ops, .typed = typed, .redirect = set_grid, .heard = note_waiting};

@@ -1,0 +1,310 @@
+#include "kiosk/app/card.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/wipe.h"
+#include "features/riders/card.h"
+#include "service/intent/compose.h"
+
+/* ---- the card in use ---- */
+
+static void read_row(struct app *app)
+{
+    struct rider *rider = &app->visit.rider;
+    if (app->setup.store != NULL) {
+        rider->standing = card_find(app->setup.store, rider->card, app->setup.now);
+        rider->parts = card_find_parts(app->setup.store, rider->card);
+    }
+    rider->has_card = rider->standing == CARD_IN_FORCE || rider->standing == CARD_UNKNOWN;
+}
+
+void card_drop(struct app *app)
+{
+    struct visit *visit = &app->visit;
+    wipe_memory(&visit->rider, sizeof visit->rider);
+    if ((visit->offer.parts & CARD_PHONE) == 0) { /* It was for this card. */
+        wipe_memory(&visit->offer, sizeof visit->offer);
+    }
+    if (visit->kept.draft.card.is_used) {
+        app_drop_kept(app);
+    }
+    draft_use_card(&visit->draft, app->setup.catalogue, 0);
+    app->is_stale = true;
+}
+
+void card_take(struct app *app, const struct code *code)
+{
+    struct rider *rider = &app->visit.rider;
+    card_drop(app);
+    card_id(code, rider->card);
+    read_row(app);
+    if (rider->has_card) {
+        card_presence(code, rider->who);
+    }
+    if (rider->parts != 0) { /* It may be the previous visitor's. */
+        wipe_memory(&app->visit.memo, sizeof app->visit.memo);
+    }
+}
+
+bool card_can_save(const struct app *app)
+{
+    return app_can_send(app, OP_CARD_ADD);
+}
+
+bool card_is_in_use(const struct app *app)
+{
+    return app->visit.rider.has_card && app->setup.catalogue != NULL &&
+           !draft_is_discreet(&app->visit.draft, app->setup.catalogue);
+}
+
+/* ---- forms ---- */
+
+/* Offline, staff read a request from the kiosk's own copy, so its details must be typed. */
+static bool may_fill(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    bool is_errand = draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_LOAN ||
+                     (draft->kind == DRAFT_REQUEST && app->link.state != LINK_OFFLINE);
+    bool is_blank = draft->contact.choice == PHONE_CHOICE_OPEN && draft->contact.phone[0] == '\0' &&
+                    draft->contact.way == NOTIFY_OWN;
+    return is_errand && (is_blank || draft->card.is_used) && card_is_in_use(app) &&
+           !clerk_is_in(&app->visit.staff.clerk) && card_can_save(app) &&
+           draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
+}
+
+void card_fill_draft(struct app *app)
+{
+    struct draft *draft = &app->visit.draft;
+    /* With another phone number, a finder could have the holder's door and name read to him. */
+    if (draft->card.is_used && draft->contact.choice != PHONE_CHOICE_CARD) {
+        card_drop(app);
+    }
+    if (app->visit.rider.parts != 0) {
+        read_row(app);
+    }
+    draft_use_card(draft, app->setup.catalogue, may_fill(app) ? app->visit.rider.parts : 0);
+}
+
+/* Whether an errand that takes nothing from the card still counts for it. The card lists a request
+ * with a phone number only if that is the card's own. */
+static bool counts_for_card(const struct app *app, const struct intent *intent)
+{
+    enum screen_id screen = app_location(app)->screen;
+    bool has_phone = intent->person.phone[0] != '\0';
+    switch (intent->kind) {
+    case OP_FILE:
+        return has_phone || screen == SCREEN_NOTE || screen == SCREEN_SIGHTING_SEND;
+    case OP_HAND_OUT:
+        return !has_phone && intent->person.json[0] != '\0';
+    default:
+        return intent->kind == OP_JOIN;
+    }
+}
+
+static void note_offer(struct app *app, const struct intent *intent)
+{
+    struct visit *visit = &app->visit;
+    bool has_saved = visit->rider.has_card && visit->rider.parts != 0;
+    int wanted = visit->draft.card.is_used                       ? card_lacks(visit->rider.parts)
+                 : !has_saved && intent->person.phone[0] != '\0' ? CARD_PARTS_ALL
+                                                                 : 0;
+    bool is_offered = card_can_save(app) && !clerk_is_in(&visit->staff.clerk) &&
+                      !draft_is_discreet(&visit->draft, app->setup.catalogue);
+    card_details_take(intent, &visit->draft, app->setup.catalogue, is_offered ? wanted : 0,
+                      &visit->offer);
+}
+
+bool card_attach(struct app *app, struct intent *intent)
+{
+    struct rider *rider = &app->visit.rider;
+    const struct draft *draft = &app->visit.draft;
+    bool is_of_draft = intent->kind == OP_LEND
+                           ? draft->kind == DRAFT_LOAN && intent->person.json[0] != '\0'
+                           : (intent->kind == OP_BOOK || intent->kind == OP_FILE) &&
+                                 app_location(app)->screen == SCREEN_REVIEW;
+    if (op_makes_ticket(intent->kind)) {
+        note_offer(app, intent);
+    }
+    rider->has_asked = false;
+    rider->is_spent = rider->has_card && intent->kind != OP_PRESENT && intent->kind != OP_CARD_ADD;
+    if (is_of_draft && draft->card.is_used) {
+        return intent_use_card(intent, draft, app->setup.catalogue, rider->card);
+    }
+    if (card_is_in_use(app) && counts_for_card(app, intent)) {
+        intent_add_card(&intent->person, rider->card);
+    }
+    return true;
+}
+
+/* ---- saving details ---- */
+
+void card_begin(struct app *app)
+{
+    card_drop(app);
+    draft_begin(&app->visit.draft, DRAFT_CARD, "");
+    app_go(app, SCREEN_CONTACT, "");
+}
+
+void card_offer_draft(struct app *app)
+{
+    struct intent intent;
+    if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent)) {
+        card_details_take(&intent, &app->visit.draft, app->setup.catalogue, CARD_PARTS_ALL,
+                          &app->visit.offer);
+        app_go(app, SCREEN_CARD_OFFER, "");
+    }
+    wipe_memory(&intent.person, sizeof intent.person);
+}
+
+void card_save_offer(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    struct intent intent = {
+        .kind = OP_CARD, .card.parts = visit->offer.parts, .person = visit->offer.person};
+    size_t len = strlen(intent.person.json);
+    if (visit->offer.parts == 0) {
+        return;
+    }
+    if ((visit->offer.parts & CARD_PHONE) == 0) {
+        intent.kind = OP_CARD_ADD;
+        (void)str_copy(intent.card.id, sizeof intent.card.id, visit->rider.card);
+    } else if (visit->visitor == VISITOR_RIDER || visit->rider.has_card) {
+        intent.card.parts |= CARD_OF_RIDER;
+    }
+    if (app_is_on_trail(app, SCREEN_RESULT)) {
+        if (intent.kind == OP_CARD) {
+            (void)snprintf(intent.person.json + len - 1, sizeof intent.person.json - len + 1,
+                           ",\"ticket\":\"%s\"}", visit->submission.answer.ticket);
+        }
+        app_go_final(app, SCREEN_CARD_OFFER); /* The result shows the last submission. */
+    }
+    app_send(app, &intent, effects);
+    wipe_memory(&intent.person, sizeof intent.person);
+}
+
+/* ---- the card's lists ---- */
+
+static void take_report(struct rider *rider, const json_t *row)
+{
+    struct rider_report report = {.at = row_int(row, "at"), .status = request_status_parse(row)};
+    lookup_take_title(json_object_get(row, "title"), &report.title);
+    if (rider->reports_n < RIDER_REPORTS_MAX &&
+        str_copy(report.programme, sizeof report.programme, row_text(row, "programme")) &&
+        str_copy(report.what, sizeof report.what, row_text(row, "what")) &&
+        report.programme[0] != '\0') {
+        rider->reports[rider->reports_n++] = report;
+    }
+}
+
+static void take_errands(struct rider *rider, const json_t *answer)
+{
+    const json_t *bookings = json_object_get(answer, "bookings"),
+                 *again = json_object_get(answer, "again");
+    rider->bookings_n = rider->repeats_n = 0;
+    for (size_t i = 0; i < json_array_size(bookings) && i < CARD_BOOKINGS_MAX; i++) {
+        const json_t *row = json_array_get(bookings, i);
+        struct card_booking *booking = &rider->bookings[rider->bookings_n++];
+        *booking = (struct card_booking){
+            .at = row_int(row, "at"), .is_waiting = str_equal(row_text(row, "state"), "waiting")};
+        (void)str_copy(booking->programme, sizeof booking->programme, row_text(row, "programme"));
+        lookup_take_title(json_object_get(row, "title"), &booking->title);
+    }
+    for (size_t i = 0; i < json_array_size(again) && i < CARD_REPEATS_MAX; i++) {
+        const json_t *row = json_array_get(again, i);
+        struct card_repeat *repeat = &rider->repeats[rider->repeats_n];
+        *repeat = (struct card_repeat){.seats = (int32_t)row_int(row, "seats")};
+        size_t len = json_dumpb(json_object_get(row, "fields"), repeat->choices,
+                                sizeof repeat->choices - 1, JSON_COMPACT);
+        rider->repeats_n +=
+            len < sizeof repeat->choices &&
+            str_copy(repeat->programme, sizeof repeat->programme, row_text(row, "programme"));
+    }
+}
+
+/* An older hub tells only of the last request, at the top level. */
+static void take_reports(struct rider *rider, const char *text)
+{
+    json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
+    const json_t *reports = json_object_get(answer, "reports");
+    rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
+    rider->is_confirmed = json_is_true(json_object_get(answer, "confirmed"));
+    rider->can_confirm = json_is_false(json_object_get(answer, "confirmed"));
+    rider->reports_n = 0;
+    rider->reports_more = row_int(answer, "more");
+    rider->accepted = row_int(answer, "accepted");
+    if (reports == NULL) {
+        take_report(rider, answer);
+    }
+    for (size_t i = 0; i < json_array_size(reports); i++) {
+        take_report(rider, json_array_get(reports, i));
+    }
+    take_errands(rider, answer);
+    json_decref(answer);
+}
+
+void rider_ask_reports(struct app *app, struct effects *effects)
+{
+    struct rider *rider = &app->visit.rider;
+    struct buf out = {0};
+    if (!rider->has_card) {
+        return;
+    }
+    if (app->link.state == LINK_NONE && app->setup.store && app->setup.hub_keys) {
+        rider_put_reports(app->setup.store, app->setup.hub_keys, rider->card, app->setup.now, &out);
+        take_reports(rider, out.data);
+        buf_fini(&out);
+    } else if (app->link.state == LINK_ONLINE) {
+        rider->ask_id = app_number(app);
+        (void)snprintf(rider->question, sizeof rider->question,
+                       "{\"ask\":\"card\",\"card\":\"%s\"}", rider->card);
+        effects_add(
+            effects,
+            &(struct effect){.kind = EFFECT_ASK, .arg = rider->ask_id, .text = rider->question});
+    }
+}
+
+bool rider_answered(struct app *app, const struct event *event)
+{
+    struct rider *rider = &app->visit.rider;
+    if (rider->ask_id == 0 || event->ask_id != rider->ask_id) {
+        return false;
+    }
+    rider->ask_id = 0;
+    take_reports(rider, event->text);
+    app_load(app);
+    return true;
+}
+
+/* ---- forgetting ---- */
+
+int64_t card_deadline_ms(const struct app *app)
+{
+    bool is_kept = !app->visit.rider.has_card || app_screen(app)->is_entering ||
+                   app_is_step_of_form(app_location(app)->screen) || app->is_speaking ||
+                   app->visit.submission.state == SUBMISSION_SENT;
+    return is_kept ? INT64_MAX : app->visit.idle.since_ms + CARD_IDLE_S * 1000;
+}
+
+void card_follow(struct app *app, struct effects *effects)
+{
+    struct rider *rider = &app->visit.rider;
+    bool is_home = app_location(app)->screen == SCREEN_HOME;
+    if (app->setup.at_ms >= card_deadline_ms(app) || (is_home && rider->is_spent)) {
+        card_drop(app);
+    }
+    if (app->visit.draft.card.is_used && app->visit.submission.state != SUBMISSION_SENT) {
+        card_fill_draft(app);
+    }
+    if (!rider->has_card && app_location(app)->screen == SCREEN_REPORTS) {
+        app_home(app);
+    }
+    if (is_home && rider->parts != 0 && !rider->has_asked && app->link.state != LINK_OFFLINE) {
+        rider->has_asked = true;
+        rider_ask_reports(app, effects);
+        app_load(app);
+    }
+}

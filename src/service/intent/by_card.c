@@ -1,0 +1,151 @@
+#include "service/intent/by_card.h"
+
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/str.h"
+#include "base/wipe.h"
+#include "core/content/catalogue/discreet.h"
+#include "core/i18n/text.h"
+
+static const struct request_kind *find_kind(const struct draft *draft,
+                                            const struct catalogue *catalogue)
+{
+    return draft->kind == DRAFT_REQUEST ? catalogue_find_request(catalogue, draft->ref) : NULL;
+}
+
+bool draft_is_discreet(const struct draft *draft, const struct catalogue *catalogue)
+{
+    const struct request_kind *kind = find_kind(draft, catalogue);
+    return draft_is_confidential(draft, catalogue) ||
+           (kind != NULL && request_is_discreet(catalogue, kind));
+}
+
+/* Returns the field that must be answered with a home, or -1. A form with two doors does not say
+ * which is the visitor's. */
+static int find_door(const struct draft *draft, const struct request_kind *kind)
+{
+    int found = -1, doors = 0;
+    for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
+        const struct field *field = &kind->fields[i];
+        if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR &&
+            draft_applies(draft, kind, i)) {
+            found = field->class == FIELD_CLASS_PERSONAL && field->is_required ? (int)i : -1;
+            doors++;
+        }
+    }
+    return doors == 1 ? found : -1;
+}
+
+/* Returns the part of the card that serves as the name, or 0. */
+static int choose_name(enum name_need need, int parts)
+{
+    if (need == NAME_SURNAME && (parts & CARD_SURNAME) != 0) {
+        return CARD_SURNAME;
+    }
+    return need != NAME_NONE ? parts & CARD_FULL_NAME : 0;
+}
+
+void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int parts)
+{
+    struct draft_contact *contact = &draft->contact;
+    bool uses = parts != 0;
+    if (uses != draft->card.is_used) {
+        /* The review asks for the consent. A loan has none, so its contact step does. */
+        contact->has_agreed = uses && draft->kind != DRAFT_LOAN;
+    }
+    if (uses || contact->choice == PHONE_CHOICE_CARD) {
+        contact->choice = uses ? PHONE_CHOICE_CARD : PHONE_CHOICE_OPEN;
+    }
+    int door = (parts & CARD_DOOR) != 0 ? find_door(draft, find_kind(draft, catalogue)) : -1;
+    contact->card_name = uses && contact->name[0] == '\0'
+                             ? choose_name(draft_asks(draft, catalogue)->name, parts)
+                             : 0;
+    draft->card = (struct draft_card){
+        .is_used = uses,
+        .door = door >= 0 && !draft_has_begun(&draft->answers[door]) ? (size_t)door + 1 : 0,
+        /* The kiosk cannot ask which of the children comes, so it is all of them or none. */
+        .has_children = uses && draft_is_for_children(draft, catalogue) &&
+                        draft->children[0][0] == '\0' && draft->seats == parts / CARD_CHILD};
+}
+
+/* Takes over the object. */
+static bool write_person(json_t *object, struct intent_person *out)
+{
+    size_t len = json_dumpb(object, out->json, sizeof out->json - 1, JSON_COMPACT);
+    bool fits = len > 0 && len < sizeof out->json;
+    out->json[fits ? len : 0] = '\0';
+    json_decref(object);
+    return fits;
+}
+
+bool intent_use_card(struct intent *intent, const struct draft *draft,
+                     const struct catalogue *catalogue, const char *card)
+{
+    const struct request_kind *kind = find_kind(draft, catalogue);
+    const struct field *door =
+        kind != NULL && draft->card.door > 0 ? &kind->fields[draft->card.door - 1] : NULL;
+    const char *name = draft->contact.card_name == CARD_SURNAME     ? "name"
+                       : draft->contact.card_name == CARD_FULL_NAME ? "full_name"
+                                                                    : "";
+    json_t *person = json_loads(intent->person.json, 0, NULL);
+    json_object_set_new(person, "card", json_string(card));
+    json_object_set_new(person, "fill",
+                        json_pack("{ss sb ss ss}", "name", name, "children",
+                                  draft->card.has_children, "door", door != NULL ? door->id : "",
+                                  "question", door != NULL ? text_in(door->label, LANG_ZH) : ""));
+    intent->card_use = door != NULL ? CARD_USE_WITH_DOOR : CARD_USE_CONTACT;
+    (void)str_copy(intent->person.card, sizeof intent->person.card, card);
+    return write_person(person, &intent->person);
+}
+
+/* Returns whether the errand has that detail. */
+static bool copy_text(const json_t *person, const char *name, json_t *details, const char *as)
+{
+    return row_text(person, name)[0] != '\0' &&
+           json_object_set(details, as, json_object_get(person, name)) == 0;
+}
+
+static bool copy_door(const json_t *person, const char *field, json_t *details)
+{
+    json_t *place = json_object_get(json_object_get(person, "fields"), field);
+    json_t *words = json_array_get(json_object_get(json_object_get(person, "shown"), field), 1);
+    if (place == NULL || words == NULL || row_int(place, "note_s") != 0) {
+        return false;
+    }
+    json_object_set_new(details, "fields", json_pack("{sO}", "door", place));
+    json_object_set_new(details, "shown",
+                        json_pack("{s[sO]}", "door", text_get(LANG_ZH, MSG_CARD_PART_DOOR), words));
+    return true;
+}
+
+void card_details_take(const struct intent *intent, const struct draft *draft,
+                       const struct catalogue *catalogue, int wanted, struct card_details *out)
+{
+    const struct request_kind *kind = find_kind(draft, catalogue);
+    bool is_full = draft_asks(draft, catalogue)->name == NAME_FULL;
+    int name = wanted & (is_full ? CARD_FULL_NAME : CARD_SURNAME), door = find_door(draft, kind);
+    json_t *person = json_loads(intent->person.json, 0, NULL), *details = json_object();
+    wipe_memory(out, sizeof *out);
+    if ((wanted & CARD_PHONE) != 0 && copy_text(person, "phone", details, "phone")) {
+        (void)copy_text(person, "notify", details, "notify");
+        (void)str_copy(out->person.phone, sizeof out->person.phone, intent->person.phone);
+        out->parts |= CARD_PHONE;
+    }
+    if (name != 0 && copy_text(person, "name", details, is_full ? "full_name" : "name")) {
+        (void)copy_text(is_full ? NULL : person, "address", details, "address");
+        out->parts |= name;
+    }
+    if ((wanted & CARD_DOOR) != 0 && kind != NULL && door >= 0 &&
+        copy_door(person, kind->fields[door].id, details)) {
+        out->parts |= CARD_DOOR;
+    }
+    if ((wanted & CARD_CHILDREN) != 0 && copy_text(person, "children", details, "children")) {
+        out->parts |= (int)draft_count_children(draft) * CARD_CHILD;
+    }
+    json_decref(person);
+    if (!write_person(details, &out->person)) {
+        wipe_memory(out, sizeof *out);
+    }
+}

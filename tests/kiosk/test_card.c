@@ -1,0 +1,418 @@
+/* The station card on the kiosk's screens: when it is used and forgotten, who can end it, and what
+ * the hub keeps of it. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/staff/member.h"
+#include "core/store/open_envelope.h"
+#include "core/store/repair/examine.h"
+#include "features/data_rights/copy.h"
+#include "features/data_rights/erase.h"
+#include "features/riders/card.h"
+#include "kiosk/app/card.h"
+#include "kiosk/screens/dump.h"
+#include "kiosk/screens/world.h"
+#include "lib/db/db.h"
+#include "service/intent/compose.h"
+#include "support/check.h"
+#include "support/link.h"
+
+#define RICE "visitor.elder menu.errand item.go field.goods.rice detail.plain field.when.morning"
+#define DOOR "place.fangji place.3 place.2 place.301"
+#define NAME "field.name name.list key.王 field.address.1 name.done"
+
+enum { KEY_GAP_MS = 120, PAGES_MAX = 4, LONG_NOTE_LEN = 40000 };
+
+struct stage {
+    struct world world;
+    struct test_clock clock;
+    struct test_hub hub;
+    struct test_kiosk other; /* another kiosk, without screens */
+    char folder[FOLDER_SIZE];
+    struct arena arena;
+};
+
+static bool shows(struct stage *s, const char *words)
+{
+    struct buf text = {0};
+    dump_page(NULL, app_frame(&s->world.app), &text);
+    bool is_there = strstr(text.data, words) != NULL;
+    buf_fini(&text);
+    return is_there;
+}
+
+static const char *screen(const struct stage *s)
+{
+    return app_screen_name(&s->world.app);
+}
+
+/* Taps these ids, on whichever page they are, and types what begins with a digit. */
+static void go(struct stage *s, const char *way)
+{
+    for (size_t len = 0; *way != '\0'; way += len + (way[len] == ' ')) {
+        len = strcspn(way, " ");
+        const char *id = arena_printf(&s->arena, "#%.*s", (int)len, way);
+        world_wait(&s->world, 1000);
+        if (*way >= '0' && *way <= '9') {
+            world_type(&s->world, id + 1, KEY_GAP_MS);
+            continue;
+        }
+        for (int turned = 0; !world_tap(&s->world, id); turned++) {
+            if (turned == PAGES_MAX || !world_tap(&s->world, "#nav.next")) {
+                check_fail("%s has no %s", screen(s), id);
+                return;
+            }
+            world_wait(&s->world, 1000);
+        }
+    }
+    world_wait(&s->world, 1000);
+}
+
+static void scan(struct stage *s, const char *text)
+{
+    world_wait(&s->world, 1000);
+    world_type(&s->world, text, 3);
+    world_event(&s->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
+}
+
+/* A new visitor, who scans this unless it is NULL. */
+static void come(struct stage *s, const char *code)
+{
+    app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){0});
+    if (code != NULL) {
+        scan(s, code);
+    }
+}
+
+static bool works(struct stage *s, const char *card)
+{
+    come(s, card);
+    return shows(s, "#card.drop");
+}
+
+static const char *save(struct stage *s)
+{
+    go(s, shows(s, "#card.save") ? "card.save" : "card.offer card.save");
+    CHECK_STR(screen(s), "card_made");
+    CHECK(shows(s, "#card.done") && !shows(s, "YZC"));
+    return arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+}
+
+/* A card with a surname and a phone number. */
+static const char *make_card(struct stage *s, const char *phone)
+{
+    come(s, NULL);
+    card_begin(&s->world.app);
+    go(s, arena_printf(&s->arena, NAME " %s contact.agree", phone));
+    return save(s);
+}
+
+/* The same with a door, and with one order. */
+static const char *make_full_card(struct stage *s, const char *phone)
+{
+    const char *card = make_card(s, phone);
+    come(s, card);
+    go(s, RICE " " DOOR " submit");
+    (void)save(s);
+    return card;
+}
+
+static int64_t count(struct stage *s, const char *sql)
+{
+    return db_int(store_db(s->world.store), 0, sql, "");
+}
+
+static bool last_ticket_has(struct stage *s, const char *words)
+{
+    char text[2 * LONG_NOTE_LEN] = "";
+    json_t *person = envelope_open(s->world.store, &s->world.hub_keys,
+                                   count(s, "SELECT max(op) FROM ticket"), NULL);
+    CHECK(json_dumpb(person, text, sizeof text - 1, 0) > 0);
+    json_decref(person);
+    return strstr(text, words) != NULL;
+}
+
+static void set_link(struct stage *s, enum link_state state)
+{
+    struct link_news link = {.state = state, .is_enrolled = true, .has_content = true};
+    world_event(&s->world, (struct event){.kind = EVENT_LINK, .link = link});
+}
+
+static void test_the_next_visitor_is_not_served_on_it(struct stage *s, const char *card)
+{
+    CHECK(works(s, card) && shows(s, "#again.errand-shop"));
+    CHECK(app_deadline_ms(&s->world.app) <= s->world.mono_ms + CARD_IDLE_S * 1000);
+    world_wait(&s->world, CARD_IDLE_S * 1000);
+    CHECK(shows(s, "#menu.book") && !shows(s, "#card.drop") && !shows(s, "#again."));
+
+    come(s, card);
+    go(s, RICE);
+    world_wait(&s->world, CARD_IDLE_S * 1000); /* A form waits. */
+    go(s, "submit nav.home");
+    CHECK(last_ticket_has(s, "301") && shows(s, "#card.drop"));
+    go(s, "visitor.rider menu.supplies item.heat-packs submit nav.home");
+    CHECK(shows(s, "#rider.card") && !shows(s, "#card.drop"));
+
+    come(s, card);
+    go(s, "visitor.rider rider.present nav.home menu.supplies item.heat-packs card.drop submit");
+    CHECK_STR(screen(s), "supply_phone");
+}
+
+static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, RICE " review.no_card place.fangji place.3 place.2 place.302 field.agree " NAME
+               " 13900000001 contact.next submit");
+    CHECK(last_ticket_has(s, "13900000001") && !last_ticket_has(s, "301") &&
+          !last_ticket_has(s, "card"));
+
+    come(s, card);
+    go(s, RICE);
+    app_go(&s->world.app, SCREEN_CONTACT, "");
+    go(s, "13900000001 " NAME " contact.agree submit");
+    CHECK(shows(s, "#place.fangji") && !s->world.app.visit.rider.has_card);
+}
+
+static void test_a_confidential_request_never_meets_it(struct stage *s, const char *card)
+{
+    world_publish_changed(&s->world, "kiosk-config", "request", "errand-shop",
+                          "{\"confidential\":true,\"shown\":\"Meeting\"}");
+    CHECK(works(s, card) && !shows(s, "#again.") && !shows(s, "#home.card"));
+    for (int has_card = 0; has_card < 2; has_card++) {
+        come(s, has_card ? card : NULL);
+        go(s, RICE " field.agree " DOOR " " NAME " 13800000001 contact.next submit");
+        CHECK_STR(screen(s), "result");
+        CHECK(s->world.app.visit.offer.parts == 0 && !last_ticket_has(s, "card"));
+    }
+    world_publish(&s->world, "kiosk-config");
+}
+
+static void test_an_offline_request_is_typed(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, RICE);
+    set_link(s, LINK_OFFLINE);
+    go(s, "submit");
+    CHECK(shows(s, "#place.fangji"));
+    come(s, card);
+    CHECK(!shows(s, "#home.card"));
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book");
+    CHECK(shows(s, "#review.no_card"));
+    set_link(s, LINK_NONE);
+}
+
+static void test_a_loan_asks_only_for_consent(struct stage *s, const char *card)
+{
+    char label[CODE_SHOWN_SIZE];
+    code_show(&(struct code){.kind = CODE_THING, .body = "CHAIR0001"}, label);
+    come(s, card);
+    scan(s, label);
+    go(s, "submit contact.agree submit");
+    CHECK_STR(screen(s), "lent");
+    CHECK(last_ticket_has(s, "13800000001") && !last_ticket_has(s, "301"));
+}
+
+static void open_staff_page(struct stage *s, const char *id)
+{
+    come(s, world_badge);
+    go(s, arena_printf(&s->arena, "%s staff.ledgers %s", world_pin, id));
+}
+
+static void test_a_stranger_cannot_end_it_but_staff_can(struct stage *s)
+{
+    const char *hers = make_full_card(s, "13800000002"), *his = make_card(s, "13800000002");
+    CHECK(works(s, hers) && shows(s, "#home.card"));
+    CHECK(works(s, his) && !shows(s, "#home.card") && !shows(s, "#again."));
+    go(s, RICE);
+    CHECK(shows(s, "#place.fangji"));
+
+    open_staff_page(s, "ledger.card_new " NAME " 13800000002 contact.agree");
+    const char *next = save(s);
+    open_staff_page(s, "ledger.cards");
+    scan(s, next);
+    go(s, "13800000002 write.done card.confirm");
+    CHECK(!works(s, hers) && !works(s, his));
+    CHECK(works(s, next) && shows(s, "#home.card"));
+
+    open_staff_page(s, "ledger.card_stop 13800000099 write.done card.stop");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_REASON_NO_CARD)));
+    open_staff_page(s, "ledger.card_stop 13800000002 write.done card.stop");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_STOPPED)) && !works(s, next));
+}
+
+static enum reason take_share(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, "visitor.rider menu.supplies item.heat-packs submit");
+    CHECK_STR(screen(s), "given");
+    return s->world.app.visit.submission.answer.verdict.reason;
+}
+
+static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
+{
+    static const char kept[] =
+        "SELECT count(e.box) FROM envelope e JOIN op o ON o.n = e.op WHERE o.kind IN('card', 'card_add')";
+    CHECK(link_settle(&s->other, &s->hub));
+    int64_t before = count(s, kept);
+    const char *card = make_full_card(s, "13800000003");
+    CHECK_INT(count(s, kept), before + 2);
+    CHECK_INT(take_share(s, card), REASON_NONE);
+    come(s, card);
+    go(s, "home.card card.end submit");
+    CHECK(link_settle(&s->other, &s->hub) && !works(s, card));
+    CHECK_INT(count(s, kept), before);
+    CHECK_INT(take_share(s, make_card(s, "13800000003")), REASON_QUOTA);
+}
+
+static struct intent_answer submit_elsewhere(struct stage *s, const struct intent *intent)
+{
+    struct op_maker maker = {s->other.store, &s->other.env, &s->other.keys, &contact_cost_least,
+                             NULL};
+    struct intent_answer answer;
+    intent_submit(&maker, intent, &answer);
+    CHECK_INT(answer.status, OK);
+    return answer;
+}
+
+static void test_an_offline_card_renews_no_quota(struct stage *s)
+{
+    static struct intent intent = {.kind = OP_CARD,
+                                   .person = {.json = "{}", .phone = "13800000004"}};
+    struct code code;
+    char id[CARD_ID_SIZE];
+    struct intent_answer first = submit_elsewhere(s, &intent);
+    CHECK(code_parse(first.qr, &code));
+    card_id(&code, id);
+    intent = (struct intent){.kind = OP_HAND_OUT,
+                             .link = INTENT_LINK_OFFLINE,
+                             .hand_out = {.item = "heat-packs", .n = 1}};
+    CHECK(
+        str_copy(intent.hand_out.group, sizeof intent.hand_out.group,
+                 catalogue_find_supply(s->world.app.setup.catalogue, "heat-packs")->article.group));
+    intent_add_card(&intent.person, id);
+    CHECK_INT(submit_elsewhere(s, &intent).verdict.code, VERDICT_ACCEPTED);
+    come(s, NULL);
+    go(s, "visitor.rider rider.card 13800000004 submit");
+    const char *second = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
+    CHECK(link_settle(&s->other, &s->hub) && !works(s, first.qr));
+    CHECK_INT(take_share(s, second), REASON_QUOTA);
+}
+
+/* Another kiosk sends an order whose voice note follows in parts. */
+static void send_long_order(struct stage *s, const char *card)
+{
+    static const char note[LONG_NOTE_LEN];
+    static struct intent intent;
+    const struct app *app = &s->world.app;
+    come(s, card);
+    go(s, RICE);
+    CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent));
+    CHECK(intent_use_card(&intent, &app->visit.draft, app->setup.catalogue, app->visit.rider.card));
+    intent.person.note = note;
+    intent.person.note_len = sizeof note;
+    (void)submit_elsewhere(s, &intent);
+}
+
+static void test_a_late_envelope_is_filled_unless_the_card_has_ended(struct stage *s)
+{
+    const char *card = make_full_card(s, "13800000005");
+    send_long_order(s, card);
+    CHECK(link_settle(&s->other, &s->hub));
+    CHECK(last_ticket_has(s, "AAAAAAAA") && last_ticket_has(s, "13800000005") &&
+          last_ticket_has(s, "301"));
+    CHECK_INT(count(s, "SELECT count(*) FROM request WHERE grid = ''"), 0);
+    send_long_order(s, card);
+    come(s, card);
+    go(s, "home.card card.end submit");
+    CHECK(link_settle(&s->other, &s->hub));
+    CHECK(last_ticket_has(s, "AAAAAAAA") && !last_ticket_has(s, "13800000005"));
+    CHECK_INT(count(s, "SELECT count(*) FROM stage"), 0);
+}
+
+static void test_a_copy_and_an_erasure_cover_it(struct stage *s)
+{
+    const char *card = make_full_card(s, "13800000006"), *copy = "";
+    struct store *store = s->world.store;
+    struct member manager;
+    struct ledger_call call = {.store = store,
+                               .keys = &s->world.hub_keys,
+                               .member = &manager,
+                               .now = s->world.now,
+                               .arena = &s->arena,
+                               .catalogue = store_catalogue(store),
+                               .station = "demo"};
+    struct rights_subject subject = rights_subject_parse("13800000006", &s->arena);
+    struct rights_found found;
+    struct rights_erased erased;
+    struct buf plan = {0};
+    CHECK(member_find(store, "li", &manager));
+    CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
+    CHECK_INT(found.n, 2);
+    for (struct rights_record *one = found.records; one < found.records + found.n; one++) {
+        struct rights_line *lines = NULL;
+        size_t n = str_equal(one->kind, "card") ? rights_copy_record(&call, one, &lines) : 0;
+        for (size_t i = 0; i < n; i++) {
+            copy = arena_printf(&s->arena, "%s %s", copy, lines[i].text);
+        }
+        one->is_chosen = true;
+    }
+    CHECK(strstr(copy, "13800000006") && strstr(copy, "王") && strstr(copy, "301"));
+    rights_put_plan(&found, &plan);
+    CHECK_INT(store_begin(store), OK);
+    CHECK_INT(rights_erase(store, "li", "demo", plan.data, &erased), OK);
+    CHECK_INT(store_commit(store), OK);
+    CHECK_INT(count(s, "SELECT count(box) FROM envelope WHERE op >= (SELECT max(op) FROM card)"),
+              0);
+    CHECK(!works(s, card));
+    buf_fini(&plan);
+}
+
+static void test_an_old_cards_link_is_explained(struct stage *s)
+{
+    come(s, "https://hub.example/R/00112233445566778899AABBCCDDEEFF");
+    CHECK(shows(s, text_get(LANG_ZH, MSG_SCAN_PHONE_TITLE)));
+}
+
+static void test_the_store_is_whole(struct stage *s)
+{
+    char why[DAMAGE_REASON_SIZE];
+    bool is_same = false;
+    CHECK_INT(examine_store(s->world.store, why), OK);
+    CHECK_INT(store_rebuild(s->world.store, &is_same, why, sizeof why), OK);
+    CHECK_STR(why, "");
+}
+
+int main(void)
+{
+    static struct stage s;
+    char token[96];
+    text_init();
+    world_open(&s.world, "kiosk-config", &world_measure, 1080, 1920);
+    world_hire(&s.world, "li", "Li", MEMBER_HEAD);
+    s.hub = (struct test_hub){
+        .store = s.world.store, .keys = s.world.hub_keys, .hub = s.world.hub, .env = s.world.env};
+    s.clock = (struct test_clock){.wall = s.world.now, .random = 77};
+    folder_make(s.folder);
+    link_token(&s.hub, token);
+    link_kiosk_start(&s.other, s.folder, "other.db", &s.clock, token);
+    CHECK(link_settle(&s.other, &s.hub));
+    test_an_offline_card_renews_no_quota(&s);
+    test_ending_erases_it_and_renews_no_quota(&s);
+    test_a_late_envelope_is_filled_unless_the_card_has_ended(&s);
+
+    const char *card = make_full_card(&s, "13800000001");
+    test_the_next_visitor_is_not_served_on_it(&s, card);
+    test_another_phone_gets_nothing_of_it(&s, card);
+    test_an_offline_request_is_typed(&s, card);
+    test_a_loan_asks_only_for_consent(&s, card);
+    test_a_stranger_cannot_end_it_but_staff_can(&s);
+    test_a_copy_and_an_erasure_cover_it(&s);
+    test_an_old_cards_link_is_explained(&s);
+    test_a_confidential_request_never_meets_it(&s, card);
+    test_the_store_is_whole(&s);
+    link_kiosk_stop(&s.other);
+    fixture_remove(s.folder);
+    world_close(&s.world);
+    arena_fini(&s.arena);
+    return check_done();
+}
