@@ -31,8 +31,8 @@ static bool read_id(struct query *query, char id[ID_SIZE])
     "WITH RECURSIVE linked(id, former, kin) AS (SELECT id, former, kin FROM card WHERE id = ?1"    \
     " UNION SELECT c.id, c.former, c.kin FROM linked l JOIN card c"                                \
     "  ON c.id = l.former OR c.id = l.kin OR c.former = l.id OR c.kin = l.id)"                     \
-    " SELECT c.id, e.contact FROM linked l CROSS JOIN card c"                                      \
-    " LEFT JOIN envelope e ON e.op = c.op WHERE c.id = l.id"
+    " SELECT c.id, e.contact FROM linked l CROSS JOIN card c ON c.id = l.id"                       \
+    " LEFT JOIN envelope e ON e.op = c.op"
 #define NEWEST_FIRST " ORDER BY c.ended_at IS NOT NULL, c.made_at DESC, c.op DESC"
 
 static int64_t take_parts(const struct application *a)
@@ -149,8 +149,8 @@ void card_end_all(struct application *a, const char *id, const char *kept)
 {
     char other[ID_SIZE];
     while (read_id(db_query(a->store->db,
-                            LINKED_CARDS " AND c.ended_at IS NULL AND c.id <> ?2 LIMIT 1", "ss", id,
-                            kept),
+                            LINKED_CARDS " WHERE c.ended_at IS NULL AND c.id <> ?2 LIMIT 1", "ss",
+                            id, kept),
                    other)) {
         if (kept[0] == '\0') {
             move_shares(a->store, other);
