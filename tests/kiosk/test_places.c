@@ -208,7 +208,7 @@ static void test_the_link_goes_while_choosing(void)
     tap(stage, "#session.book");
     tap(stage, "#contact.none");
     CHECK(draw_find_id(app_frame(app), "submit") != NULL);
-    CHECK(world_tap(&stage->world, "预约 3 个位子"));
+    CHECK(world_tap(&stage->world, "预约 3 位"));
     stage_close(stage);
 }
 

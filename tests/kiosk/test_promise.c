@@ -246,11 +246,11 @@ static void test_slip_overtaken(void)
     stage->world.prints = PRINTER_JOB_CONFIRMED;
     world_event(&stage->world, (struct event){.kind = EVENT_PRINTER, .printer = PRINTER_OK});
     file_hazard(stage);
-    CHECK(says(stage, "小票已打好") && !says(stage, old));
+    CHECK(says(stage, "请取走小票") && !says(stage, old));
     reconnect(stage);
-    CHECK(says(stage, "已经收到") && says(stage, old) && !says(stage, "小票已打好"));
+    CHECK(says(stage, "已经收到") && says(stage, old) && !says(stage, "请取走小票"));
     CHECK(world_tap(&stage->world, "#print.again"));
-    CHECK(says(stage, "小票已打好") && !says(stage, old));
+    CHECK(says(stage, "请取走小票") && !says(stage, old));
     stage_close(stage);
 }
 

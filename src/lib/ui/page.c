@@ -319,35 +319,6 @@ int page_section(const struct ui *ui, struct box box, const char *title, const c
     return height > 0 ? height : alone;
 }
 
-static struct text_block step_text(const struct ui *ui, const char *name, size_t i, size_t current)
-{
-    const struct style *st = ui->style;
-    return (struct text_block){
-        .utf8 = i < current ? name : arena_printf(ui->arena, "%zu. %s", i + 1, name),
-        .type = TYPE_SMALL,
-        .face = i == current ? FACE_BOLD : FACE_REGULAR,
-        .line_height = LINES_TITLE,
-        .role = ROLE_TEXT,
-        .trait = TRAIT_ASIDE,
-        .max_lines = 1,
-        .ink = i <= current ? st->accent.deep : st->ink2,
-        .back = st->surface};
-}
-
-/* All names beside each other; else the current one stands alone. */
-static bool steps_fit(const struct ui *ui, struct box box, const char *const *names, size_t n,
-                      size_t current)
-{
-    int width = box_column(box, 0, (int)n, part_px(ui, 16)).w;
-    for (size_t i = 0; i < n; i++) {
-        struct text_block text = step_text(ui, names[i], i, current);
-        if (widget_text_width(ui, &text) + (i < current ? part_px(ui, 38) : 0) > width) {
-            return false;
-        }
-    }
-    return true;
-}
-
 static void step_bar(const struct ui *ui, struct box box, bool is_reached)
 {
     const struct style *st = ui->style;
@@ -355,17 +326,20 @@ static void step_bar(const struct ui *ui, struct box box, bool is_reached)
               is_reached ? st->accent.deep : st->tile_line);
 }
 
-static void step_name(const struct ui *ui, struct box box, const char *name, size_t i,
-                      size_t current)
+/* The name is below its own bar if it fits there. */
+static void step_name(const struct ui *ui, struct box whole, struct box own, const char *name)
 {
-    const struct style *st = ui->style;
+    struct text_block text = {.utf8 = name,
+                              .type = TYPE_SMALL,
+                              .face = FACE_BOLD,
+                              .line_height = LINES_TITLE,
+                              .role = ROLE_TEXT,
+                              .trait = TRAIT_ASIDE,
+                              .max_lines = 1,
+                              .ink = ui->style->accent.deep,
+                              .back = ui->style->surface};
+    struct box box = widget_text_width(ui, &text) <= own.w ? own : whole;
     box_cut_top(&box, part_px(ui, 8 + 8));
-    if (i < current) {
-        struct box icon = box_cut_left(&box, part_px(ui, 30));
-        part_icon(ui, icon, icon.w, "check", st->accent.deep, 0);
-        box_cut_left(&box, part_px(ui, 8));
-    }
-    struct text_block text = step_text(ui, name, i, current);
     widget_text(ui, box, &text);
 }
 
@@ -378,16 +352,12 @@ int page_steps(const struct ui *ui, struct box box, const char *const *names, si
     draw_rect(ui->list, (struct box){bar.x, bar.y + bar.h - st->hair_px, bar.w, st->hair_px}, 0,
               st->hair);
     struct box inner = box_inset(bar, st->margin_px, part_px(ui, 20));
-    bool fits = steps_fit(ui, inner, names, n, current);
     for (size_t i = 0; i < n; i++) {
         struct box at = box_column(inner, (int)i, (int)n, part_px(ui, 16));
         step_bar(ui, at, i <= current);
-        if (fits) {
-            step_name(ui, at, names[i], i, current);
+        if (i == current) {
+            step_name(ui, inner, at, arena_printf(ui->arena, "%zu. %s", i + 1, names[i]));
         }
-    }
-    if (!fits) {
-        step_name(ui, inner, names[current], current, current);
     }
     return bar.h;
 }

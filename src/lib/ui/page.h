@@ -55,8 +55,7 @@ int page_title(const struct ui *ui, struct box box, const char *title, const cha
 /* A section's heading with a quiet hint beside it. */
 int page_section(const struct ui *ui, struct box box, const char *title, const char *hint);
 
-/* Step names, the current one 0 … n - 1; done ones get a check. Where it is too narrow for all of
- * them the current one stands there alone. */
+/* A bar for each step, and the name of the current one, which is counted from 0. */
 int page_steps(const struct ui *ui, struct box box, const char *const *names, size_t n,
                size_t current);
 

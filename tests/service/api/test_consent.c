@@ -270,10 +270,10 @@ static void test_the_words_follow_the_facts(struct scene *s)
 {
     struct verdict verdict;
     add_provider(s, "staff", MESSAGING_TENCENT, "staff_alarm");
-    CHECK_STR(word_consent(s, "home-repair"), "谁能看到：接单的人、本片网格员和站长。"
-                                              "给不给外单位看，另外再问。"
-                                              "办完 90 天后自动删除。想早点删，告诉驿站就行。");
-    CHECK(str_starts(word_consent(s, "legal"), "谁能看到：只有接单的网格员和站长。办完"));
+    CHECK_STR(word_consent(s, "home-repair"), "接单人、本片网格员和站长能看到。"
+                                              "给外单位看会先问您。"
+                                              "办完 90 天后删除。想早点删，告诉驿站就行。");
+    CHECK(str_starts(word_consent(s, "legal"), "只有接单的网格员和站长能看到。办完"));
     add_provider(s, "texts", MESSAGING_ALIYUN, "request_done");
     CHECK(strstr(word_consent(s, "home-repair"), "通知由阿里云代发") != NULL);
     CHECK_INT(channel_remove(s->world.hub.store, "texts", &verdict), OK);

@@ -402,7 +402,7 @@ class BookingTest(StageTest):
             if tree.printer == printer.state:
                 return tree, len(printer.slips) - printed
             self.assertEqual(tree.printer, "unknown")
-            self.assertNotIn("小票已打好", tree.text())
+            self.assertNotIn("请取走小票", tree.text())
             wait_until(lambda: len(printer.slips) > printed, "the slip that nobody confirms")
             kiosk.tap("result.done")
         self.fail(str(tree))
@@ -415,13 +415,13 @@ class BookingTest(StageTest):
             tree, _ = self.book_until_known(kiosk, printer)
             qr, _ = self.ticket_of(tree)
             self.assertEqual(printer.slips[-1].qr_texts(), [qr])
-            self.assertIn("小票已打好", tree.text())
+            self.assertIn("请取走小票", tree.text())
             kiosk.tap("result.done")
 
             printer.state = "silent"
             printed = len(printer.slips)
             _, tree = self.book(kiosk)
-            self.assertNotIn("小票已打好", tree.text())
+            self.assertNotIn("请取走小票", tree.text())
             self.assertIn("请记下", tree.text())
             wait_until(lambda: len(printer.slips) > printed, "the slip that nobody confirms")
             kiosk.tap("result.done")
@@ -430,7 +430,7 @@ class BookingTest(StageTest):
                 printer.state = state
                 tree, printed = self.book_until_known(kiosk, printer)
                 self.assertTrue(tree.of_role("qr"))
-                self.assertNotIn("小票已打好", tree.text())
+                self.assertNotIn("请取走小票", tree.text())
                 self.assertEqual(printed, 0, state)
                 kiosk.tap("result.done")
             self.assertEqual(printer.problems, [])

@@ -49,7 +49,7 @@ class ElderTest(StageTest):
         taps += 1  # a phone number counts as one
         tap("field.agree")
         tap("contact.next")
-        self.assertIn("还没有提交", kiosk.settled().text(), "nothing is sent before it was read")
+        self.assertIn("这样对吗", kiosk.settled().text(), "nothing is sent before it was read")
         tree = tap("submit")
         self.assertEqual(tree.screen, "result")
         self.assertEqual(len(kiosk.slips()), 1, str(tree))

@@ -144,7 +144,7 @@ class Soak:
         ticket = text.rsplit("/T/", 1)[1].split(".")[0]
         assert ticket not in self.slips, "a ticket number given twice: " + ticket
         self.slips[ticket] = text
-        if "小票已打好" in tree.text():
+        if "请取走小票" in tree.text():
             slip, = terminal.printer.slips[printed:]
             assert slip.qr_texts() == [text], "the slip's code is not the screen's"
             self.done["slips"] += 1

@@ -264,7 +264,6 @@ static void view(const struct app *app, struct canvas *canvas)
     int32_t seats = seats_so_far(app, dates[0]->series);
     struct button book = {.tap = {.id = "course.next", .action = {ACT_NEXT, seats, NULL}},
                           .label = TF(canvas, MSG_SESSION_BOOK_SEATS, TN(canvas, seats)),
-                          .line = T(canvas, MSG_SESSION_LATER),
                           .icon = "check",
                           .kind = BUTTON_FILLED};
     chrome_bottom(canvas, &rest, &book, list_chosen(app, dates, n).n > 0 ? 1 : 0);

@@ -34,8 +34,7 @@ static void body_rooms(const struct canvas *canvas, struct column *column)
             .end = ROW_CHEVRON,
         };
     }
-    column_title(column, menu_title(canvas, MENU_ROOMS, "", T(canvas, MSG_ROOMS_TITLE)),
-                 T(canvas, MSG_ROOMS_CHOOSE));
+    column_title(column, menu_title(canvas, MENU_ROOMS, "", T(canvas, MSG_ROOMS_TITLE)), NULL);
     column_content(column);
     column_rows(column, rows, n);
 }

@@ -224,8 +224,6 @@ static void column_party(const struct canvas *canvas, struct column *column)
 {
     const struct app *app = canvas->app;
     int32_t limit = app->model.session.party_most, seats = app->visit.draft.seats;
-    const char *hints[] = {T(canvas, MSG_SESSION_PARTY_HINT),
-                           TF(canvas, MSG_SESSION_PARTY_MAX, TN(canvas, limit))};
     bool is_children = app->model.session.series->is_collected;
     enum msg label = column_is_narrow(column) ? MSG_SESSION_PARTY_SHORT : MSG_SESSION_PARTY;
     /* With one place to book there is nothing to count. */
@@ -246,8 +244,7 @@ static void column_party(const struct canvas *canvas, struct column *column)
         .less_name = T(canvas, MSG_SESSION_PARTY_FEWER),
         .more_name = T(canvas, MSG_SESSION_PARTY_MORE),
         .label = T(canvas, is_children ? MSG_COURSE_CHILDREN : label),
-        .line =
-            column_is_narrow(column) ? hints[1] : text_join(canvas->arena, canvas->lang, hints, 2),
+        .line = TF(canvas, MSG_SESSION_PARTY_MAX, TN(canvas, limit)),
         .number = TN(canvas, seats),
         .id = "field.party",
     };
@@ -459,8 +456,7 @@ static void view(const struct app *app, struct canvas *canvas)
     struct button book = {
         .tap = {.id = "session.book", .action = {.kind = ACT_NEXT}},
         .label = book_label(canvas, info),
-        /* The line tells a hesitant visitor that this sends nothing, or promises nothing. */
-        .line = T(canvas, info->mark == SESSION_NOTED ? MSG_SESSION_NOTED : MSG_SESSION_LATER),
+        .line = info->mark == SESSION_NOTED ? T(canvas, MSG_SESSION_NOTED) : NULL,
         .icon = "check",
         .kind = BUTTON_FILLED,
     };

@@ -24,29 +24,6 @@
 
 enum { NEXT_SHOWN = 3 };
 
-/* What a visitor will do, said before any form opens; left out where it would need a page of its
- * own. */
-static void put_steps(const struct canvas *canvas, struct column *column,
-                      const struct request_kind *kind, size_t settled)
-{
-    const char *points[3];
-    size_t n = 0, asked = 0;
-    /* As in the form, a question that one answer brings up is part of the one before it. */
-    for (size_t i = 0; i < kind->fields_len; i++) {
-        asked += kind->fields[i].condition.kind != CONDITION_IF;
-    }
-    if (asked > 0) {
-        points[n++] = TF(canvas, MSG_ITEM_STEP_ANSWER,
-                         TN(canvas, (int64_t)(asked > settled ? asked - settled : asked)));
-    }
-    if (contact_is_asked(&kind->contact)) {
-        points[n++] = T(canvas, kind->contact.phone == PHONE_REQUIRED ? MSG_ITEM_STEP_CONTACT
-                                                                      : MSG_ITEM_STEP_OPTIONAL);
-    }
-    points[n++] = T(canvas, MSG_ITEM_STEP_NUMBER);
-    column_points_if_room(column, &(struct points){T(canvas, MSG_ITEM_STEPS), points, n, 0});
-}
-
 /* ---- service ---- */
 
 static const struct service *service_of(const struct app *app)
@@ -123,11 +100,6 @@ static void body_service(const struct canvas *canvas, struct column *column)
         series_put_ways(canvas, column, service->action_ref, NULL);
     }
     put_next_sessions(canvas, column);
-    const struct request_kind *kind =
-        services_find_form(canvas->app->setup.catalogue, service, canvas->app->setup.station);
-    if (kind) {
-        put_steps(canvas, column, kind, service->settles[0] != '\0' && kind->fields_len > 1);
-    }
     if (service->action == SERVICE_ACTION_NONE) {
         put_desk(canvas, column);
     }
@@ -259,7 +231,6 @@ static void body_request(const struct canvas *canvas, struct column *column)
             occasion_put_row(canvas, column, occasion);
         }
     }
-    put_steps(canvas, column, kind, 0);
 }
 
 static void view_request(const struct app *app, struct canvas *canvas)

@@ -2,52 +2,50 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/services.h"
-#include "kiosk/layout/booked.h"
 #include "kiosk/layout/menu.h"
-#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"
+#include "lib/ui/picture_tiles.h"
 
-/* What can be had and asked for: services and kinds of requests, by category and for whom. Both are
- * the same list over different parts of the catalogue. */
+/* The catalogue lists every service and every kind of request. Both menu targets open it. The
+ * target decides only which of the two sorts comes first, and whose name and page a shared tile
+ * has. */
+
+/* This filter shows everything, below the categories of the sort that does not come first. */
+#define OTHER_CATEGORIES "+"
 
 struct entry {
     const char *id, *category, *icon;
     uint32_t visitors;
-    struct text name, line;
-    struct text side;              /* cost, or the promise */
-    const struct service *service; /* NULL: it is a request */
-    const struct request_kind *request;
+    struct text name;
+    const struct service *service;   /* NULL for a request */
+    const struct request_kind *form; /* the request, or the one that the service opens unanswered */
 };
 
 struct listing {
     struct entry *entries;
     size_t n;
-    enum category_of of;
-    enum screen_id leads_to;
-    enum msg title;
+    bool has_services_first;
+    const char *category; /* "" for all */
 };
 
 static void list_services(const struct app *app, struct listing *listing)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    listing->of = CATEGORY_OF_SERVICES;
-    listing->leads_to = SCREEN_SERVICE;
-    listing->title = MSG_CATALOGUE_TITLE;
     for (size_t i = 0; i < catalogue->services_len; i++) {
         const struct service *service = &catalogue->services[i];
         if (!services_is_offered(catalogue, service, app->setup.station) ||
             catalogue_find_need(catalogue, service->id, false) != NULL) {
             continue;
         }
+        bool is_plain = service->settles[0] == '\0' && service->ways_len == 0;
         listing->entries[listing->n++] = (struct entry){
             .id = service->id,
             .category = service->category,
             .icon = service->icon,
             .visitors = service->visitors,
             .name = service->name,
-            .line = services_read_line(catalogue, service, app->setup.station),
-            .side = services_read_facts(catalogue, service, app->setup.station).cost,
             .service = service,
+            .form = is_plain ? services_find_form(catalogue, service, app->setup.station) : NULL,
         };
     }
 }
@@ -55,9 +53,6 @@ static void list_services(const struct app *app, struct listing *listing)
 static void list_requests(const struct app *app, struct listing *listing)
 {
     const struct catalogue *catalogue = app->setup.catalogue;
-    listing->of = CATEGORY_OF_REQUESTS;
-    listing->leads_to = SCREEN_REQUEST;
-    listing->title = MSG_REQUESTS_TITLE;
     for (size_t i = 0; i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         if (kind->visitors == 0) {
@@ -72,9 +67,7 @@ static void list_requests(const struct app *app, struct listing *listing)
             .icon = kind->icon,
             .visitors = kind->visitors,
             .name = kind->name,
-            .line = kind->line,
-            .side = kind->facts.cost,
-            .request = kind,
+            .form = kind,
         };
     }
 }
@@ -83,77 +76,133 @@ static struct listing *listing_of(const struct canvas *canvas)
 {
     struct listing *listing = arena_alloc(canvas->arena, sizeof *listing);
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
+    const struct location *location = app_location(canvas->app);
     listing->entries =
         arena_array(canvas->arena, catalogue->services_len + catalogue->requests_len + 1,
                     sizeof *listing->entries);
-    if (app_location(canvas->app)->screen == SCREEN_SERVICES) {
-        list_services(canvas->app, listing);
-    } else {
-        list_requests(canvas->app, listing);
-    }
+    listing->has_services_first = location->screen == SCREEN_SERVICES;
+    listing->category = str_equal(location->filter, OTHER_CATEGORIES) ? "" : location->filter;
+    list_services(canvas->app, listing);
+    list_requests(canvas->app, listing);
     return listing;
 }
 
-static int64_t count_in(const struct listing *listing, const char *category)
+static bool comes_first(const struct listing *listing, const struct entry *entry)
 {
-    int64_t n = 0;
-    for (size_t i = 0; i < listing->n; i++) {
-        n += category[0] == '\0' || str_equal(listing->entries[i].category, category);
-    }
-    return n;
+    return (entry->service != NULL) == listing->has_services_first;
 }
 
-/* Beside the list there is room for the names alone. */
-static struct chip kind_chip(const struct canvas *canvas, const struct column *column,
-                             const struct listing *listing, const char *id, const char *name)
+/* A request shares a tile with its only service. Among several, it takes that of its id or name. */
+static bool shares_tile(const struct listing *listing, const struct entry *entry)
 {
-    bool is_shown = str_equal(app_location(canvas->app)->filter, id);
+    size_t others = 0, partners = 0;
+    for (size_t i = 0; entry->form != NULL && i < listing->n; i++) {
+        const struct entry *other = &listing->entries[i];
+        if (other == entry || other->form != entry->form) {
+            continue;
+        }
+        bool is_partner = (other->service == NULL) != (entry->service == NULL);
+        if (is_partner &&
+            (str_equal(other->id, entry->id) || str_equal(other->name.zh, entry->name.zh))) {
+            return true;
+        }
+        others++;
+        partners += is_partner;
+    }
+    return others == 1 && partners == 1;
+}
+
+static bool is_listed(const struct listing *listing, const struct entry *entry)
+{
+    return listing->category[0] != '\0'
+               ? str_equal(entry->category, listing->category)
+               : comes_first(listing, entry) || !shares_tile(listing, entry);
+}
+
+static bool has_entries(const struct listing *listing, const char *category)
+{
+    for (size_t i = 0; i < listing->n; i++) {
+        if (str_equal(listing->entries[i].category, category)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct chip kind_chip(const struct canvas *canvas, const struct listing *listing,
+                             const char *id, const char *name)
+{
     return (struct chip){
         .tap = {.id = arena_printf(canvas->arena, "kind.%s", id[0] ? id : "all"),
                 .action = {ACT_FILTER, 0, id},
-                .state = is_shown ? TAP_CHOSEN : TAP_NORMAL},
-        .label = column_is_aside(column) ? name
-                                         : arena_printf(canvas->arena, "%s %s", name,
-                                                        TN(canvas, count_in(listing, id))),
+                .state = str_equal(listing->category, id) ? TAP_CHOSEN : TAP_NORMAL},
+        .label = name,
     };
 }
 
+/* All categories would fill a page in large type, so those of one sort are shown at a time. */
 static void put_kinds(const struct canvas *canvas, const struct listing *listing,
                       struct column *column)
 {
     const struct catalogue *catalogue = canvas->app->setup.catalogue;
-    struct chip *chips = arena_array(canvas->arena, catalogue->categories_len + 1, sizeof *chips);
+    const char *filter = app_location(canvas->app)->filter;
+    const struct category *chosen = catalogue_find_category(catalogue, filter);
+    enum category_of first =
+        listing->has_services_first ? CATEGORY_OF_SERVICES : CATEGORY_OF_REQUESTS;
+    bool shows_first = chosen != NULL ? chosen->of == first : !str_equal(filter, OTHER_CATEGORIES);
+    bool has_more = false;
+    struct chip *chips = arena_array(canvas->arena, catalogue->categories_len + 2, sizeof *chips);
     size_t n = 0;
-    chips[n++] = kind_chip(canvas, column, listing, "", T(canvas, MSG_CATALOGUE_ALL));
+    chips[n++] = kind_chip(canvas, listing, "", T(canvas, MSG_CATALOGUE_ALL));
     for (size_t i = 0; i < catalogue->categories_len; i++) {
         const struct category *category = &catalogue->categories[i];
-        if (category->of == listing->of && count_in(listing, category->id) > 0) {
-            chips[n++] = kind_chip(canvas, column, listing, category->id,
-                                   canvas_text(canvas, category->name));
+        if (!has_entries(listing, category->id)) {
+            continue;
         }
+        if ((category->of == first) == shows_first) {
+            chips[n++] =
+                kind_chip(canvas, listing, category->id, canvas_text(canvas, category->name));
+        } else {
+            has_more = true;
+        }
+    }
+    if (has_more) {
+        chips[n++] =
+            (struct chip){.tap = {.id = "listing.kinds",
+                                  .action = {ACT_FILTER, 0, shows_first ? OTHER_CATEGORIES : ""}},
+                          .label = T(canvas, MSG_CATALOGUE_MORE)};
     }
     column_chips(column, chips, n);
 }
 
+/* A service and an unrelated request may have the same id. */
+static bool is_id_taken(const struct listing *listing, const struct entry *entry)
+{
+    if (listing->category[0] != '\0' || comes_first(listing, entry)) {
+        return false;
+    }
+    for (size_t i = 0; i < listing->n; i++) {
+        const struct entry *other = &listing->entries[i];
+        if (comes_first(listing, other) && str_equal(other->id, entry->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The line, the price and the promise are on the page that it opens. */
 static struct row entry_row(const struct canvas *canvas, const struct listing *listing,
                             const struct entry *entry)
 {
-    struct row row = {
-        .tap = {.id = arena_printf(canvas->arena, "item.%s", entry->id),
-                .action = {ACT_GO, (int64_t)listing->leads_to, entry->id}},
+    return (struct row){
+        .tap = {.id = arena_printf(canvas->arena, "item.%s%s", entry->id,
+                                   is_id_taken(listing, entry) ? ".2" : ""),
+                .action = {ACT_GO, entry->service != NULL ? SCREEN_SERVICE : SCREEN_REQUEST,
+                           entry->id}},
         .icon = entry->icon,
         .title = canvas_text(canvas, entry->name),
-        .line = promise_text_line(canvas, entry->request, canvas_text(canvas, entry->line)),
         .end = ROW_CHEVRON,
     };
-    const char *next = entry->service ? service_next_words(canvas, entry->service) : NULL;
-    if (next) {
-        row.tag = (struct tag){.label = next, .tone = TONE_BLUE};
-    } else if (!text_is_empty(entry->side) &&
-               str_equal(canvas_text(canvas, entry->side), T(canvas, MSG_COST_FREE))) {
-        row.tag = (struct tag){.label = T(canvas, MSG_COST_FREE), .tone = TONE_GOOD};
-    }
-    return row;
 }
 
 /* Which is that of a tile that leads to the same page. */
@@ -164,38 +213,74 @@ static const char *category_icon(const struct app *app, const char *id)
 }
 
 /* Entries for the visitor's audience come first, then those for everybody. Reports of what was seen
- * in the street have a tile of their own, so in the list of all requests they come last. */
-enum { RANKS = 6 };
-static int rank_of(const struct app *app, const struct entry *entry)
+ * in the street have a tile of their own, so in the whole list they come last. */
+enum { AUDIENCE_RANKS = 3, RANKS = 3 * AUDIENCE_RANKS };
+static int rank_of(const struct app *app, const struct listing *listing, const struct entry *entry)
 {
     uint32_t visitor = 1u << app->visit.visitor, everybody = (1u << VISITOR_COUNT) - 1;
     bool is_all = (entry->visitors & everybody) == everybody;
     int rank = is_all ? 1 : entry->visitors & visitor ? 0 : 2;
-    bool is_report = entry->request != NULL && sighting_is_offered(app, entry->category);
-    return is_report ? rank + RANKS / 2 : rank;
+    bool is_report = entry->service == NULL && sighting_is_offered(app, entry->category);
+    return rank + AUDIENCE_RANKS * (is_report ? 2 : comes_first(listing, entry) ? 0 : 1);
+}
+
+static void put_line(struct column *column, const struct row *rows, size_t n)
+{
+    column_space(column);
+    column_put(column, picture_tiles_put, rows, n);
+}
+
+/* Whether the tile after a line of n tiles would begin a new page. */
+static bool leaves_one_alone(const struct column *column, const struct row *rows, size_t n)
+{
+    struct column trial = column_trial(column);
+    put_line(&trial, rows, n);
+    int page = column_page(&trial);
+    put_line(&trial, rows + n, 1);
+    return column_page(&trial) != page;
+}
+
+/* Large names need the whole width, and a lowered page has no height for pictures. */
+static void put_tiles(struct column *column, const struct row *rows, size_t n)
+{
+    const struct style *style = &column->canvas->app->style;
+    if (style->type_scale == SCALE_LARGE || chrome_is_low(column->canvas)) {
+        column_rows(column, rows, n);
+        return;
+    }
+    size_t across = picture_tiles_count_across(style, column->box.w);
+    for (size_t i = 0; i < n;) {
+        size_t count = n - i < across ? n - i : across;
+        if (count > 1 && i + count + 1 == n && leaves_one_alone(column, rows + i, count)) {
+            count--;
+        }
+        put_line(column, rows + i, count);
+        i += count;
+    }
 }
 
 static void put_entries(const struct canvas *canvas, const struct listing *listing,
                         struct column *column)
 {
-    const char *filter = app_location(canvas->app)->filter;
+    const char *filter = listing->category;
     struct row *rows = arena_array(canvas->arena, listing->n + 1, sizeof *rows);
     size_t n = 0;
-    if (listing->of == CATEGORY_OF_REQUESTS && filter[0] != '\0' &&
-        sighting_is_offered(canvas->app, filter)) {
+    if (filter[0] != '\0' && sighting_is_offered(canvas->app, filter)) {
         rows[n++] =
             (struct row){.tap = {.id = "listing.seen", .action = {ACT_GO, SCREEN_SIGHTING, filter}},
                          .icon = category_icon(canvas->app, filter),
                          .title = T(canvas, MSG_SIGHTING_TITLE),
-                         .line = T(canvas, MSG_SIGHTING_LINE),
                          .end = ROW_CHEVRON};
+    }
+    int *ranks = arena_array(canvas->arena, listing->n + 1, sizeof *ranks);
+    for (size_t i = 0; i < listing->n; i++) {
+        const struct entry *entry = &listing->entries[i];
+        ranks[i] = is_listed(listing, entry) ? rank_of(canvas->app, listing, entry) : RANKS;
     }
     for (int turn = 0; turn < RANKS; turn++) {
         for (size_t i = 0; i < listing->n; i++) {
-            const struct entry *entry = &listing->entries[i];
-            if ((filter[0] == '\0' || str_equal(entry->category, filter)) &&
-                rank_of(canvas->app, entry) == turn) {
-                rows[n++] = entry_row(canvas, listing, entry);
+            if (ranks[i] == turn) {
+                rows[n++] = entry_row(canvas, listing, &listing->entries[i]);
             }
         }
     }
@@ -203,16 +288,16 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_CATALOGUE_NONE), NULL});
     } else {
-        column_rows(column, rows, n);
+        put_tiles(column, rows, n);
     }
 }
 
 static void body(const struct canvas *canvas, struct column *column)
 {
     struct listing *listing = listing_of(canvas);
-    enum menu_target target = listing->of == CATEGORY_OF_SERVICES ? MENU_SERVICES : MENU_REQUESTS;
-    column_title_search(column, menu_title(canvas, target, app_location(canvas->app)->filter,
-                                           T(canvas, listing->title)));
+    enum menu_target target = listing->has_services_first ? MENU_SERVICES : MENU_REQUESTS;
+    enum msg title = listing->has_services_first ? MSG_CATALOGUE_TITLE : MSG_REQUESTS_TITLE;
+    column_title_search(column, menu_title(canvas, target, listing->category, T(canvas, title)));
     put_kinds(canvas, listing, column);
     column_content(column);
     put_entries(canvas, listing, column);

@@ -134,7 +134,8 @@ static void put_list(const struct canvas *canvas, struct column *column,
     column_facts(column, FACTS_STACKED, &fact, 1);
 }
 
-/* What anybody may read of the answers so far, and what is promised by them. */
+/* Shows the answers that a service has given for the visitor, and what the answers so far promise.
+ * The review shows her own. */
 static void put_way(const struct canvas *canvas, struct column *column,
                     const struct request_kind *kind, size_t at)
 {
@@ -143,6 +144,7 @@ static void put_way(const struct canvas *canvas, struct column *column,
     const struct urgency *urgency = draft_urgency(draft, kind);
     int list = list_before(canvas->app, kind, at);
     size_t n = 0;
+    bool has_answer = false;
     if (list >= 0) {
         put_list(canvas, column, kind, (size_t)list);
     }
@@ -151,8 +153,10 @@ static void put_way(const struct canvas *canvas, struct column *column,
         bool is_before = i < at || (i > at && draft->answers[i].is_settled);
         bool is_free = field->kind == FIELD_TEXT ||
                        (field->kind == FIELD_PLACE && !place_is_public(&draft->answers[i].place));
-        if (is_before && (int)i != list && field->class == FIELD_CLASS_OPEN &&
-            !draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i)) {
+        bool is_open = is_before && (int)i != list && field->class == FIELD_CLASS_OPEN &&
+                       !draft_is_sealed(draft, kind, i) && draft_is_answered(draft, kind, i);
+        has_answer = has_answer || is_open;
+        if (is_open && draft->answers[i].is_settled) {
             facts[n++] = (struct fact){.icon = "check",
                                        .label = canvas_text(canvas, field->label),
                                        .value = answer_words(canvas, kind, i),
@@ -160,7 +164,7 @@ static void put_way(const struct canvas *canvas, struct column *column,
         }
     }
     const char *due = answers_due_words(canvas, kind);
-    if (due && n > 0 && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
+    if (due && has_answer && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
         facts[n++] = (struct fact){
             .icon = "clock",
             .label = promise_say(canvas->app, canvas->arena, canvas_text(canvas, urgency->promise)),

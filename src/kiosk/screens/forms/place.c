@@ -51,7 +51,7 @@ static void add_key(const struct canvas *canvas, struct keys_made *made, struct 
     };
 }
 
-/* “None of these”, words[n], is a key of its own below the others: numbers are too narrow for it.
+/* “Elsewhere”, words[n], is a key of its own below the others: numbers are too narrow for it.
  */
 static void put_headed(struct column *column, enum msg heading, const struct word_key *words,
                        size_t n, int columns)

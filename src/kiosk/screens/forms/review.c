@@ -334,16 +334,6 @@ static void put_after(const struct canvas *canvas, struct column *column,
     column_points(column, &(struct points){T(canvas, MSG_REVIEW_AFTER), lines, n, 0});
 }
 
-static bool can_change(const struct lines *lines)
-{
-    for (size_t i = 0; i < lines->n; i++) {
-        if (lines->facts[i].button) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool fits_page(const struct column *column, enum facts_kind kind, const struct fact *facts,
                       size_t n)
 {
@@ -384,8 +374,7 @@ static void put_lines(struct column *column, struct lines *lines)
 /* The consent has said this already, so a wide window spends no page on it. */
 static void put_sealed(const struct canvas *canvas, struct column *column)
 {
-    struct banner sealed = {TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED),
-                            consent_words_of(canvas).kept};
+    struct banner sealed = {TONE_BLUE, "shield", T(canvas, MSG_REVIEW_SEALED), NULL};
     struct column trial = column_trial(column);
     column_banner(&trial, &sealed);
     if (canvas->app->style.orientation == PORTRAIT || column_page(&trial) == column_page(column) ||
@@ -425,8 +414,7 @@ static void body(const struct canvas *canvas, struct column *column)
     if (shared != NULL) {
         add_line(canvas, lines, "shield", T(canvas, MSG_SHARING_REVIEW), shared, EDIT_SHARING);
     }
-    column_title(column, T(canvas, MSG_REVIEW_TITLE),
-                 T(canvas, can_change(lines) ? MSG_REVIEW_HINT : MSG_REVIEW_NOT_YET));
+    column_title(column, T(canvas, MSG_REVIEW_TITLE), NULL);
     column_content(column);
     struct draft_warning warning;
     if (kind && draft_warning(&app->visit.draft, kind, 0, kind->fields_len, &warning)) {

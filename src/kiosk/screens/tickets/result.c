@@ -327,7 +327,7 @@ static bool paper_card(const struct canvas *canvas, struct slip_card *out)
     *again = reprint_button(canvas);
     *out = (struct slip_card){
         .title = T(canvas, words.title),
-        .line = T(canvas, words.line),
+        .line = slip_news_line(canvas, words),
         .button = can_reprint(app) && !has_little_height(app) ? again : NULL,
         /* The picture has room for one language. */
         .station = arena_strndup(canvas->arena, data.station, strcspn(data.station, "\n")),
@@ -375,7 +375,7 @@ static void put_slip(const struct canvas *canvas, struct column *column)
     }
     struct slip_news words = slip_news_of(canvas->app);
     column_banner(column, &(struct banner){words.tone, "print", T(canvas, words.title),
-                                           T(canvas, words.line)});
+                                           slip_news_line(canvas, words)});
     put_reprint(canvas, column);
 }
 
@@ -398,7 +398,7 @@ static void put_trouble(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     struct slip_news words = slip_news_of(app);
     column_banner(column, &(struct banner){words.tone, "print", T(canvas, words.title),
-                                           T(canvas, words.line)});
+                                           slip_news_line(canvas, words)});
     struct button ways[2] = {reprint_button(canvas),
                              {.tap = {.id = "result.call", .action = {.kind = ACT_CALL}},
                               .label = T(canvas, MSG_CALL_AGAIN),

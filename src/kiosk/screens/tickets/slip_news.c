@@ -33,11 +33,10 @@ struct slip_news slip_news_of(const struct app *app)
     case PRINTER_JOB_SENDING:
         return (struct slip_news){MSG_PRINT_PRINTING, MSG_PRINT_PRINTING_HINT, TONE_BLUE};
     case PRINTER_JOB_CONFIRMED:
-        return (struct slip_news){MSG_PRINT_PRINTED,
-                                  submission_is_untold(&app->visit.submission)
-                                      ? MSG_PRINT_PRINTED_UNTOLD
-                                      : MSG_PRINT_PRINTED_HINT,
-                                  TONE_GOOD};
+        return (struct slip_news){
+            MSG_PRINT_PRINTED,
+            submission_is_untold(&app->visit.submission) ? MSG_PRINT_PRINTED_UNTOLD : MSG_COUNT,
+            TONE_GOOD};
     case PRINTER_JOB_UNCONFIRMED:
         return (struct slip_news){MSG_PRINT_UNKNOWN, MSG_PRINT_UNKNOWN_HINT, TONE_YELLOW};
     case PRINTER_JOB_WAITING:
@@ -45,4 +44,9 @@ struct slip_news slip_news_of(const struct app *app)
         break;
     }
     return trouble_of(app->printer);
+}
+
+const char *slip_news_line(const struct canvas *canvas, struct slip_news news)
+{
+    return news.line != MSG_COUNT ? T(canvas, news.line) : NULL;
 }

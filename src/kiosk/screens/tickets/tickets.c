@@ -126,7 +126,7 @@ static void body(const struct canvas *canvas, struct column *column)
                                  .line = T(canvas, is_online ? MSG_OWN_ROW_LINE : MSG_OWN_OFFLINE),
                                  .end = ROW_CHEVRON};
     }
-    column_title(column, T(canvas, MSG_TICKETS_TITLE), T(canvas, MSG_TICKETS_HOW));
+    column_title(column, T(canvas, MSG_TICKETS_TITLE), NULL);
     if (app->visit.rider.has_card) { /* it takes the place of the hint to scan */
         rows[0] =
             (struct row){.tap = {.id = "tickets.card", .action = {ACT_GO, SCREEN_REPORTS, ""}},

@@ -1,0 +1,58 @@
+#include "lib/ui/picture_tiles.h"
+
+#include "lib/ui/words.h"
+
+enum { WIDTH_LEAST_PX = 290, HEIGHT_PX = 206, PICTURE_LEAST_PX = 80, PAD_PX = 10, NAME_PX = 36 };
+
+size_t picture_tiles_count_across(const struct style *style, int width_px)
+{
+    int count = width_px / style_px(style, WIDTH_LEAST_PX);
+    return count > 1 ? (size_t)count : 1;
+}
+
+static struct pair name_of(const struct row *row, const struct look *look)
+{
+    return (struct pair){.first = {.utf8 = row->title,
+                                   .type = TYPE_BUTTON,
+                                   .px = NAME_PX,
+                                   .face = FACE_BOLD,
+                                   .line_height = LINES_TITLE,
+                                   .align = ALIGN_CENTRE,
+                                   .is_part = true,
+                                   .ink = look->ink,
+                                   .back = look->fill}};
+}
+
+static void put_tile(const struct ui *ui, struct box box, const struct row *row, int name_px)
+{
+    const struct style *style = ui->style;
+    int pad = part_px(ui, PAD_PX);
+    struct look look = part_look(ui, &row->tap, style->tile_line, style->line_px);
+    part_surface(ui, box, style->radius_card_px, &row->tap, &look);
+    struct box picture = box_inset(box, pad, pad);
+    struct pair name = name_of(row, &look);
+    words_pair(ui, box_cut_bottom(&picture, name_px), &name);
+    box_cut_bottom(&picture, pad);
+    draw_rect(ui->list, picture, style->radius_field_px, style->accent.tint);
+    if (part_has(row->icon)) {
+        part_icon(ui, picture, picture.h * 4 / 5, row->icon, style->accent.deep, style->accent.mid);
+    }
+    part_tap_node(ui, box, ROLE_ITEM, &row->tap, row->title, NULL);
+}
+
+int picture_tiles_put(const struct ui *ui, struct box box, const struct row *rows, size_t n)
+{
+    int across = (int)picture_tiles_count_across(ui->style, box.w);
+    int gap = ui->style->gap_px, pad = part_px(ui, PAD_PX), name_px = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct pair name = name_of(&rows[i], &(struct look){0});
+        int height = words_pair_height(ui, box_column(box, (int)i, across, gap).w - 2 * pad, &name);
+        name_px = height > name_px ? height : name_px;
+    }
+    int least = name_px + 3 * pad + part_px(ui, PICTURE_LEAST_PX), usual = part_px(ui, HEIGHT_PX);
+    box.h = least > usual ? least : usual;
+    for (size_t i = 0; i < n && ui->list != NULL; i++) {
+        put_tile(ui, box_column(box, (int)i, across, gap), &rows[i], name_px);
+    }
+    return box.h;
+}

@@ -1,0 +1,67 @@
+/* Both menu targets open one catalogue, in which a service and its request share a tile. */
+#include "support/check.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/world.h"
+
+enum { PAGES_MOST = 20 };
+
+static bool shows(struct world *world, const char *id)
+{
+    return draw_find_id(app_frame(&world->app), id) != NULL;
+}
+
+/* Counts the tiles on all pages whose id begins so. */
+static int count_tiles(struct world *world, const char *menu, const char *id)
+{
+    int count = 0;
+    CHECK(world_tap(world, menu));
+    for (int page = 0; page < PAGES_MOST && app_location(&world->app)->page == page; page++) {
+        const struct draw_cmd *cmd = NULL;
+        while ((cmd = draw_next_node(app_frame(&world->app), cmd)) != NULL) {
+            count += str_starts(cmd->node.id, id);
+        }
+        CHECK(world_tap(world, "#nav.next"));
+    }
+    CHECK(world_tap(world, "#nav.home"));
+    return count;
+}
+
+static void check_everything_is_listed_once(struct world *world, const char *menu)
+{
+    CHECK_INT(count_tiles(world, menu, "item.haircut"), 1);      /* only a service */
+    CHECK_INT(count_tiles(world, menu, "item.street-light"), 1); /* only a request */
+    CHECK_INT(count_tiles(world, menu, "item.home-repair"), 1);  /* both, with one id */
+    CHECK_INT(count_tiles(world, menu, "item.heart-"), 1);       /* both, with two ids */
+    CHECK_INT(count_tiles(world, menu, "item.bath-home"), 1);    /* one choice of a request */
+    CHECK_INT(count_tiles(world, menu, "item.jot"), 0);          /* only for staff */
+}
+
+static void test_both_targets_list_everything(void)
+{
+    struct world *world = xalloc(sizeof *world);
+    memset(world, 0, sizeof *world);
+    world_open(world, "kiosk-config", &world_measure, 1080, 1920);
+    check_everything_is_listed_once(world, "#menu.services");
+    check_everything_is_listed_once(world, "#menu.request");
+    CHECK_INT(count_tiles(world, "#menu.services", "item."),
+              count_tiles(world, "#menu.request", "item."));
+
+    CHECK(world_tap(world, "#menu.services") && shows(world, "kind.health"));
+    CHECK(world_tap(world, "#listing.kinds") && world_tap(world, "#kind.report"));
+    CHECK(shows(world, "listing.seen") && !shows(world, "item.haircut"));
+    CHECK(world_tap(world, "#item.street-light"));
+    CHECK_STR(app_screen_name(&world->app), "request");
+    world_close(world);
+    free(world);
+}
+
+int main(void)
+{
+    test_both_targets_list_everything();
+    return check_done();
+}
