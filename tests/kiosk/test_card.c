@@ -238,6 +238,14 @@ static void test_a_stranger_cannot_end_it_but_staff_can(struct stage *s)
     CHECK(shows(s, text_get(LANG_ZH, MSG_REASON_NO_CARD)));
     open_staff_page(s, "ledger.card_stop 13800000002 write.done card.stop");
     CHECK(shows(s, text_get(LANG_ZH, MSG_CARDS_STOPPED)) && !works(s, next));
+    static const char kept[] =
+        "SELECT count(e.box) FROM envelope e JOIN op o ON o.n = e.op WHERE o.kind = 'card_stop'";
+    instant due = 0;
+    CHECK_INT(store_run_due(s->world.store, s->world.now, &due), OK);
+    CHECK_INT(
+        count(s, "SELECT count(*) FROM op WHERE kind = 'card_stop' AND instr(body, '138000') = 0"),
+        2);
+    CHECK_INT(count(s, kept), 0);
 }
 
 static enum reason take_share(struct stage *s, const char *card)
