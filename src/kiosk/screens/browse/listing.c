@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/services.h"
 #include "kiosk/layout/menu.h"
+#include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"
 #include "lib/ui/picture_tiles.h"
 
@@ -190,7 +191,16 @@ static bool is_id_taken(const struct listing *listing, const struct entry *entry
     return false;
 }
 
-/* The line, the price and the promise are on the page that it opens. */
+static const char *say_line(const struct canvas *canvas, const struct entry *entry)
+{
+    const struct app_setup *setup = &canvas->app->setup;
+    return entry->service != NULL
+               ? canvas_text(canvas,
+                             services_read_line(setup->catalogue, entry->service, setup->station))
+               : promise_text_line(canvas, entry->form, canvas_text(canvas, entry->form->line));
+}
+
+/* The line is only spoken. A listener needs it, because confidential names all sound alike. */
 static struct row entry_row(const struct canvas *canvas, const struct listing *listing,
                             const struct entry *entry)
 {
@@ -198,7 +208,8 @@ static struct row entry_row(const struct canvas *canvas, const struct listing *l
         .tap = {.id = arena_printf(canvas->arena, "item.%s%s", entry->id,
                                    is_id_taken(listing, entry) ? ".2" : ""),
                 .action = {ACT_GO, entry->service != NULL ? SCREEN_SERVICE : SCREEN_REQUEST,
-                           entry->id}},
+                           entry->id},
+                .about = say_line(canvas, entry)},
         .icon = entry->icon,
         .title = canvas_text(canvas, entry->name),
         .end = ROW_CHEVRON,
