@@ -6,8 +6,8 @@
 #include "base/str.h"
 #include "core/store/query.h"
 #include "features/contacts/contact.h"
+#include "features/requests/times.h"
 #include "kiosk/app/screen.h"
-#include "service/staff_api/times.h"
 
 static struct clerk *clerk_of(struct app *app)
 {

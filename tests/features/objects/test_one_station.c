@@ -8,6 +8,7 @@
 #include "features/escalation/on_duty.h"
 #include "features/jobs/route.h"
 #include "features/objects/office.h"
+#include "features/requests/times.h"
 #include "features/riders/concern.h"
 #include "features/rota/week.h"
 #include "features/stats/indicators/subjects.h"
@@ -19,7 +20,6 @@
 #include "service/public/report_code.h"
 #include "service/public/switch.h"
 #include "service/registry/features.h"
-#include "service/staff_api/times.h"
 #include "support/check.h"
 
 #define URGENCY(promise, within)                                                                   \

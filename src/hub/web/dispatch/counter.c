@@ -16,6 +16,7 @@
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"
 #include "core/store/submit.h"
+#include "features/requests/times.h"
 #include "features/stats/key_figures/cache.h"
 #include "hub/form/form.h"
 #include "hub/preview/previews.h"
@@ -24,7 +25,6 @@
 #include "hub/web/shell/html.h"
 #include "service/setup/station.h"
 #include "service/staff_api/desk.h"
-#include "service/staff_api/times.h"
 
 const struct counter_costs counter_costs_real = {&member_cost_real, &contact_cost_real};
 const struct counter_costs counter_costs_least = {&contact_cost_least, &contact_cost_least};

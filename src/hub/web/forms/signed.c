@@ -14,6 +14,7 @@
 #include "features/booking/party.h"
 #include "features/contacts/contact.h"
 #include "features/duplicates/merged.h"
+#include "features/requests/times.h"
 #include "features/requests/words.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
@@ -22,7 +23,6 @@
 #include "hub/web/shell/html.h"
 #include "service/staff_api/desk.h"
 #include "service/staff_api/there.h"
-#include "service/staff_api/times.h"
 
 enum { DAYS_MAX = 1000000 };
 

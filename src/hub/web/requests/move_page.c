@@ -5,12 +5,12 @@
 #include "core/staff/right.h"
 #include "features/api_keys/api_key.h"
 #include "features/matching/need.h"
+#include "features/requests/times.h"
 #include "features/wall/posting.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/regroup.h"
-#include "service/staff_api/times.h"
 
 bool request_has_move_page(enum op_kind kind)
 {

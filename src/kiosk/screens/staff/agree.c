@@ -3,7 +3,7 @@
 #include "kiosk/screens/staff/work.h"
 
 #include "core/i18n/door.h"
-#include "service/staff_api/times.h"
+#include "features/requests/times.h"
 
 enum { HALVES = 2 };
 

@@ -12,7 +12,7 @@
 #include "core/i18n/helped.h"
 #include "core/i18n/passed_words.h"
 #include "core/i18n/ready.h"
-#include "service/staff_api/times.h"
+#include "features/requests/times.h"
 
 /* The words are the whole move. */
 static bool is_done_by_words(enum op_kind kind)

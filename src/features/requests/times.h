@@ -1,6 +1,6 @@
 /* The times that staff choose from, at the terminal and at the counter alike. */
-#ifndef SERVICE_STAFF_API_TIMES_H
-#define SERVICE_STAFF_API_TIMES_H
+#ifndef FEATURES_REQUESTS_TIMES_H
+#define FEATURES_REQUESTS_TIMES_H
 
 #include "base/instant.h"
 #include "core/content/catalogue/catalogue.h"

@@ -1,4 +1,4 @@
-#include "service/staff_api/times.h"
+#include "features/requests/times.h"
 
 #include <assert.h>
 
