@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/lending/loan_item.h"
 
 /* The act t is the latest one about the item c.thing, and h is its first loan. */
 #define LAST_AND_FIRST                                                                             \
@@ -27,7 +28,7 @@ struct away_item away_find(struct store *store, const char *code, struct arena *
                                    " FROM (SELECT CAST(?1 AS TEXT) AS thing) AS c" LAST_AND_FIRST,
                                    "s", code);
     struct away_item item =
-        query_next(query) ? read_item(query, arena) : (struct away_item){"", code, "", "", 0, NULL};
+        query_next(query) ? read_item(query, arena) : (struct away_item){"", code, "", "", .n = 0};
     query_end(query);
     return item;
 }
@@ -42,7 +43,8 @@ static const char *find_lender(const struct catalogue *catalogue, const struct a
     }
     for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_LENDABLE); i++) {
         const struct lendable *one = &catalogue_lendables(catalogue)[i];
-        if (one->lent == LENT_COUNTED && str_equal(one->article.group, item->group) &&
+        if ((one->lent == LENT_COUNTED) == (item->code[0] == '\0') &&
+            str_equal(one->article.group, item->group) &&
             (lender == NULL || str_equal(one->article.station, station))) {
             lender = one->article.station;
         }
@@ -77,6 +79,52 @@ const struct away_item *away_list(struct store *store, const char *station, stru
             *end = arena_alloc(arena, sizeof item);
             **end = item;
             end = &(*end)->next;
+        }
+    }
+    query_end(query);
+    return first;
+}
+
+/* A count at its own station ends a report, except that of a broken item with a code. */
+static bool is_settled(struct store *store, const struct away_item *item, int64_t op)
+{
+    return (item->is_lost || item->code[0] == '\0') &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM stock WHERE station = ?1 AND grp = ?2"
+                  " AND (counted_at, counted_op) > (?3, ?4)",
+                  "ssii", item->home, item->group, item->reported_at, op) != 0;
+}
+
+const struct away_item *away_list_reports(struct store *store, const char *station, instant since,
+                                          struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    struct away_item *first = NULL;
+    if (catalogue == NULL || catalogue->stations_len < 2) {
+        return NULL;
+    }
+    struct query *query = db_query(
+        store->db,
+        "SELECT t.grp, t.thing, coalesce((SELECT h.station FROM thing_act h WHERE h.thing = t.thing"
+        " AND h.thing <> '' AND h.act = 'lent' ORDER BY h.at, h.op LIMIT 1), ''), t.station, 1,"
+        " t.at, t.act, t.op FROM thing_act t"
+        " WHERE t.station IN (SELECT id FROM content WHERE kind = 'station')"
+        " AND t.grp IN (SELECT grp FROM stock) AND t.at > ?1 AND (t.act = 'lost'"
+        " OR (t.act = 'broken' AND t.thing = '') OR (" IS_STILL_BROKEN
+        ")) ORDER BY t.at DESC, t.op DESC",
+        "i", since);
+    while (query_next(query)) {
+        struct away_item item = read_item(query, arena);
+        item.reported_at = query_int(query, 5);
+        item.is_lost = thing_act_parse(query_text(query, 6)) == THING_LOST;
+        item.home = find_lender(catalogue, &item, item.home[0] != '\0' ? item.home : station);
+        if (item.home != NULL &&
+            (catalogue_is_for(station, item.home) ||
+             (!item.is_lost && str_equal(station, item.lies_at))) &&
+            !is_settled(store, &item, query_int(query, 7))) {
+            item.next = first;
+            first = arena_alloc(arena, sizeof item);
+            *first = item;
         }
     }
     query_end(query);

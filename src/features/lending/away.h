@@ -11,11 +11,18 @@ struct away_item {
     const char *home, *lies_at;
     int64_t n;
     struct away_item *next;
+    instant reported_at; /* Only away_list_reports sets this and is_lost. */
+    bool is_lost;
 };
 
 /* Hub: lists the station's items that lie elsewhere, and other stations' items that lie there. The
  * station "" gets all. */
 const struct away_item *away_list(struct store *store, const char *station, struct arena *arena);
+/* Hub: lists the items that were reported broken or lost since then at a station that does not lend
+ * them. Their own station gets both kinds, and the other one only the broken items, which lie
+ * there. */
+const struct away_item *away_list_reports(struct store *store, const char *station, instant since,
+                                          struct arena *arena);
 /* Hub: finds an item's station and its place. Each is "" if it is unknown or the item is out. */
 struct away_item away_find(struct store *store, const char *code, struct arena *arena);
 

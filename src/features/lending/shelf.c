@@ -214,16 +214,20 @@ static void add_dropped(const struct ledger_asker *asker, const struct catalogue
     query_end(query);
 }
 
-static void add_away(const struct ledger_asker *asker, struct gathered *shelf)
+static void add_away(const struct ledger_asker *asker, const struct away_item *items,
+                     struct gathered *shelf)
 {
     const struct catalogue *catalogue = store_catalogue(asker->store);
     const char *own = asker->member->station;
-    for (const struct away_item *item = away_list(asker->store, own, &shelf->arena); item != NULL;
-         item = item->next) {
-        bool is_here = str_equal(item->lies_at, own);
+    for (const struct away_item *item = items; item != NULL; item = item->next) {
+        bool is_here = item->reported_at == 0 && str_equal(item->lies_at, own);
         const char *id = is_here ? item->home : item->lies_at;
         const struct station *other = catalogue_find_station(catalogue, id);
-        struct shelf_row row = {.kind = is_here ? SHELF_FOREIGN : SHELF_AWAY, .n = item->n};
+        struct shelf_row row = {
+            .kind = is_here ? SHELF_FOREIGN : SHELF_AWAY, .n = item->n, .at = item->reported_at};
+        if (item->reported_at != 0) {
+            row.kind = item->is_lost ? SHELF_LOST : SHELF_BROKEN;
+        }
         struct article article = {
             .station = item->home,
             .group = item->group,
@@ -249,6 +253,10 @@ static void gather(const struct ledger_asker *asker, struct gathered *shelf)
         }
     }
     add_dropped(asker, catalogue, shelf);
+    add_away(asker,
+             away_list_reports(asker->store, asker->member->station, asker->now - REACH_S,
+                               &shelf->arena),
+             shelf);
 }
 
 /* ---- as answers ---- */
@@ -270,7 +278,7 @@ void shelf_put_sums(const struct ledger_asker *asker, struct buf *out)
 {
     struct gathered shelf = {.n = 0};
     gather(asker, &shelf);
-    add_away(asker, &shelf);
+    add_away(asker, away_list(asker->store, asker->member->station, &shelf.arena), &shelf);
     if (shelf.n > 0 || asker->member->station[0] == '\0' ||
         catalogue_has_stock(store_catalogue(asker->store), asker->member->station)) {
         put_sums(&shelf.sums, out);
@@ -290,7 +298,7 @@ void shelf_put(const struct ledger_asker *asker, const json_t *question, struct 
 {
     struct gathered shelf = {.n = 0};
     gather(asker, &shelf);
-    add_away(asker, &shelf);
+    add_away(asker, away_list(asker->store, asker->member->station, &shelf.arena), &shelf);
     struct list_range range = list_page_select(question, shelf.n, SHELF_ROWS_MAX);
     buf_puts(out, "{\"rows\":[");
     for (size_t i = range.from; i < range.until; i++) {
@@ -299,7 +307,7 @@ void shelf_put(const struct ledger_asker *asker, const json_t *question, struct 
                    shelf_kind_word(row->kind));
         put_text(out, "zh", row->zh);
         put_text(out, "en", row->en);
-        if (row->kind > SHELF_OUT) {
+        if (row->other_zh[0] != '\0') {
             put_text(out, "other_zh", row->other_zh);
             put_text(out, "other_en", row->other_en);
         }

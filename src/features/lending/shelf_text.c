@@ -38,14 +38,17 @@ struct shelf_words text_shelf_row(struct arena *arena, enum lang lang, const str
     const char *name = lang == LANG_EN ? row->en : row->zh, *n = text_number(arena, row->n);
     const char *other = lang == LANG_EN ? row->other_en : row->other_zh;
     bool awaits_repair = row->kind == SHELF_BROKEN && row->thing[0] != '\0';
+    const char *fact = row->kind > SHELF_OUT ? other
+                       : row->at != 0        ? text_moment(arena, lang, row->at, now)
+                                             : n;
     return (struct shelf_words){
         .title = row->thing[0] != '\0'     ? arena_printf(arena, "%s %s", name, row->thing)
                  : row->kind >= SHELF_LATE ? arena_printf(arena, "%s × %s", name, n)
                                            : name,
-        .line = text_fmt(arena, lang, awaits_repair ? MSG_SHELF_LINE_BROKEN : lines[row->kind],
-                         row->kind > SHELF_OUT ? other
-                         : row->at != 0        ? text_moment(arena, lang, row->at, now)
-                                               : n),
+        .line = row->at != 0 && other[0] != '\0'
+                    ? text_fmt(arena, lang, MSG_SHELF_LINE_SAID_AT, fact, other)
+                    : text_fmt(arena, lang,
+                               awaits_repair ? MSG_SHELF_LINE_BROKEN : lines[row->kind], fact),
         .tag = text_word(lang, "shelf_tag", shelf_kind_word(row->kind)),
     };
 }

@@ -304,6 +304,14 @@ size_t stock_elsewhere(struct store *store, const char *station, const char *gro
     return n;
 }
 
+bool stock_has_other_station(struct store *store, const char *station)
+{
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM kiosk WHERE station <> ?1 AND state = 'active'"
+                  " UNION ALL SELECT 1 FROM stock WHERE station <> ?1 LIMIT 1",
+                  "s", station) != 0;
+}
+
 static bool is_new_group(const struct catalogue *catalogue, const char *station,
                          const struct stock_row *rows, size_t n)
 {

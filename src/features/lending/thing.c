@@ -325,6 +325,30 @@ static int32_t close_missing(struct application *a, const struct thing_said *sai
     }
 }
 
+/* A return that reached the hub before this loan may have been taken for a lost item that turned
+ * up. It ends this loan instead, unless staff named the lost one. The stock stays as it is. */
+static void claim_return(struct application *a, const struct thing_said *said)
+{
+    struct db *db = a->store->db;
+    int64_t lost = db_int(
+        db, 0,
+        "SELECT l.op FROM stock s CROSS JOIN thing_act t ON t.station = s.station AND t.grp = s.grp"
+        " CROSS JOIN op o ON o.n = t.op CROSS JOIN loan l ON l.grp = t.grp AND l.returned_at = t.at"
+        " WHERE s.grp = ?1 AND t.at > ?2 AND t.act IN('back','broken') AND o.kiosk <> 'hub'"
+        " AND l.thing = '' AND l.is_lost = 1 AND NOT EXISTS (SELECT 1 FROM thing_act p"
+        " WHERE p.grp = ?1 AND p.spare > 0 AND p.at >= l.lent_at) ORDER BY t.at, l.op LIMIT 1",
+        "si", said->group, a->judged_at);
+    if (lost != 0) {
+        db_run(db,
+               "UPDATE loan SET returned_at = (SELECT l.returned_at FROM loan l WHERE l.op = ?2)"
+               " WHERE op = ?1",
+               "ii", a->n, lost);
+        db_run(db, "UPDATE loan SET returned_at = NULL WHERE op = ?1", "i", lost);
+        loan_ended(a, lost);
+        loan_ended(a, a->n);
+    }
+}
+
 /* One that came back before its loan was heard of. */
 static void lend_counted(struct application *a, const struct thing_said *said)
 {
@@ -347,6 +371,8 @@ static void lend_counted(struct application *a, const struct thing_said *said)
         db_run(a->store->db, "UPDATE thing_act SET spare = spare - 1 WHERE op = ?1", "i", back);
         db_run(a->store->db, "UPDATE loan SET returned_at = ?2 WHERE op = ?1", "ii", a->n, at);
         loan_ended(a, a->n);
+    } else if (settles(a)) {
+        claim_return(a, said);
     }
     stock_add_act(a, said, said->station, -1, 0);
     stock_change(a, said->station, said->group, -1);

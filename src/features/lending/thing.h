@@ -57,6 +57,8 @@ void stock_read(struct store *store, const char *station, const char *group, int
 /* The other stations that have at least so many, the most first, in the arena. */
 size_t stock_elsewhere(struct store *store, const char *station, const char *group, int32_t least,
                        struct arena *arena, const struct stock_row **out);
+/* Whether another station has a kiosk or a stock, so that it can take items back. */
+bool stock_has_other_station(struct store *store, const char *station);
 /* Lists one row for each group without codes that only other stations lend. */
 size_t stock_list_returnable(struct store *store, const struct catalogue *catalogue,
                              const char *station, struct arena *arena,

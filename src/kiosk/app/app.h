@@ -455,6 +455,7 @@ struct lending {
     struct loan_item scanned;
     const struct stock_row *returnable; /* stock_list_returnable */
     size_t returnable_n;
+    bool has_other_station;
 };
 
 /* The station's boards (features/riders/board.h), as far as the screen shows them. */

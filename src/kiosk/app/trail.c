@@ -35,7 +35,9 @@ void app_load(struct app *app)
         app->model.outsiders =
             outsiders_read(app->setup.store, app->setup.station, &app->model.arena);
     }
-    app->model.lending = (struct lending){0};
+    app->model.lending = (struct lending){
+        .has_other_station = app->setup.store != NULL && app->setup.catalogue != NULL &&
+                             stock_has_other_station(app->setup.store, app->setup.station)};
     /* A station that lends nothing has no tile for returns, so other screens lead to them. */
     enum screen_id id = app_location(app)->screen;
     if (app->setup.store != NULL && app->setup.catalogue != NULL &&

@@ -322,6 +322,26 @@ static void test_carried_home_in_any_order(void)
     world_stop(&world);
 }
 
+/* The hub hears of a return while the only loan that it knows is lost. */
+static void test_a_late_loan_claims_its_return(void)
+{
+    struct world world;
+    start(&world, 2);
+    at_kiosk(&world, 0, OP_LEND, NEW COAT);
+    at_kiosk(&world, 0, OP_RETURN, NEW COAT ",\"how\":\"lost\"");
+    world_settle(&world);
+    at_kiosk(&world, 0, OP_LEND, NEW COAT);
+    world.clock.wall += HOUR_S;
+    at_kiosk(&world, 1, OP_RETURN, NEW COAT);
+    CHECK(link_settle(&world.kiosks[1], &world.hub));
+    CHECK_INT(world_int(world.hub.store, OPEN_LOANS), 0);
+    world_settle(&world);
+    CHECK_INT(world_int(world.hub.store, OPEN_LOANS " AND is_lost = 0"), 0);
+    CHECK_INT(world_int(world.hub.store, OPEN_LOANS " AND is_lost = 1"), 1);
+    CHECK_INT(left(world.hub.store, "demo"), 4);
+    world_stop(&world);
+}
+
 static void test_a_count_mends_nothing(void)
 {
     struct world world;
@@ -499,6 +519,7 @@ int main(void)
     test_any_order();
     test_any_order_counted();
     test_carried_home_in_any_order();
+    test_a_late_loan_claims_its_return();
     test_a_count_mends_nothing();
     test_a_return_closes_its_own_loan();
     test_late();

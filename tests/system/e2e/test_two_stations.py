@@ -65,6 +65,7 @@ class TwoStationsTest(AfternoonTest):
         qr = self.book_and_reprint(home, stop)
         chair = self.stage.ctl("thing", "--group", "chair", "--last", "1").strip()
         home.scan_until(chair, lambda tree: tree.screen == "thing")
+        self.shows(home, "chair", "哪个驿站都行")
         home.tap("submit")
         home.type("13800376021")
         self.touch("field.agree", "contact.next", "submit", "lend.more", "item.umbrellas", "submit")

@@ -13,14 +13,23 @@
 
 enum { CHAIRS = 9 };
 
+/* One op in four is made as by an earlier release. */
+static const char *pick_release(struct rng *rng)
+{
+    struct rng copy = *rng;
+    struct rng own = rng_fork(&copy, 1);
+    return rng_chance(&own, 750) ? "\"settles\":1," : "";
+}
+
 /* Group and, of what has one, code. Either station lends both groups. */
 static void pick_thing(struct rng *rng, bool is_scanned, char out[96])
 {
+    const char *release = pick_release(rng);
     if (is_scanned) {
-        snprintf(out, 96, "\"group\":\"chair\",\"thing\":\"CHAIR%03d\"",
+        snprintf(out, 96, "%s\"group\":\"chair\",\"thing\":\"CHAIR%03d\"", release,
                  (int)rng_range(rng, 1, CHAIRS));
     } else {
-        snprintf(out, 96, "\"group\":\"coat\"");
+        snprintf(out, 96, "%s\"group\":\"coat\"", release);
     }
 }
 
@@ -117,7 +126,8 @@ static void at_pc(struct world *world, struct rng *rng)
                           found, sizeof found)) {
         return;
     }
-    snprintf(body, sizeof body, "{%s,\"station\":\"demo\",\"%s\":\"officer-1\"}", found,
+    snprintf(body, sizeof body, "{%s%s,\"station\":\"demo\",\"%s\":\"officer-1\"}",
+             kind == OP_RETURN ? pick_release(rng) : "", found,
              kind == OP_LOAN_EXTEND ? "by" : "helper");
     actors_say_at_hub(world, kind, ticket, body);
     if (world->hub.is_up && rng_chance(rng, 400) &&
@@ -140,9 +150,10 @@ static void at_hub(struct world *world, struct rng *rng)
         forgive(world);
         return;
     }
+    const char *release = pick_release(rng);
     snprintf(body, sizeof body,
-             "{\"group\":\"%s\",\"n\":%d,\"station\":\"%s\",\"by\":\"officer-1\"%s}", pick->group,
-             (int)rng_range(rng, 1, 6), pick->station,
+             "{%s\"group\":\"%s\",\"n\":%d,\"station\":\"%s\",\"by\":\"officer-1\"%s}", release,
+             pick->group, (int)rng_range(rng, 1, 6), pick->station,
              dice < 60                          ? ""
              : str_equal(pick->station, "demo") ? ",\"to\":\"west\""
                                                 : ",\"to\":\"demo\"");

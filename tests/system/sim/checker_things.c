@@ -17,6 +17,8 @@ struct said {
     char group[GROUP_SIZE], thing[THING_SIZE];
     int64_t n;
     int64_t spare; /* returned items that ended no loan; check_counted checks this number */
+    bool settles;
+    const char *carried_from; /* the other station whose shelf the item leaves, or NULL */
 };
 
 struct history {
@@ -28,7 +30,7 @@ static const char all[] =
     "SELECT o.n, o.judged_at, o.kind, coalesce(o.body ->> 'how', ''),"
     " coalesce(k.station, o.body ->> 'station'), coalesce(o.body ->> 'to', ''),"
     " o.body ->> 'group', coalesce(o.body ->> 'thing', ''), coalesce(o.body ->> 'n', 1),"
-    " (SELECT coalesce(sum(t.spare), 0) FROM thing_act t WHERE t.op = o.n)"
+    " (SELECT coalesce(sum(t.spare), 0) FROM thing_act t WHERE t.op = o.n), " OP_SETTLES
     " FROM op o LEFT JOIN kiosk k ON k.id = o.kiosk"
     " WHERE o.kind IN('lend','return','count','move','hand_out') AND o.code = 'accepted'"
     " AND lower(hex(o.id)) NOT IN (SELECT u.body ->> 'op' FROM op u WHERE u.kind = 'loan_undo'"
@@ -52,6 +54,7 @@ static void read_history(struct db *db, struct history *out)
         str_copy(said->thing, sizeof said->thing, query_text(query, 7));
         said->n = query_int(query, 8);
         said->spare = query_int(query, 9);
+        said->settles = query_int(query, 10) != 0;
     }
 }
 
@@ -76,6 +79,29 @@ static bool lay_there(const struct history *history, size_t at)
     return true;
 }
 
+/* Follows the item from the start to find the shelf that counts it. Unless it is scanned as having
+ * arrived, a count or a delivery at its new station has already included it. */
+static const char *find_carried_from(const struct history *history, size_t at)
+{
+    const struct said *said = &history->said[at];
+    const char *shelf = NULL;
+    bool is_included = false;
+    for (size_t i = 0; i < at && said->settles && said->thing[0] != '\0'; i++) {
+        const struct said *one = &history->said[i];
+        if (!str_equal(one->thing, said->thing)) {
+            const char *filled = str_equal(one->kind, "count") ? one->station : one->to;
+            is_included = is_included ||
+                          (str_equal(one->group, said->group) && str_equal(filled, said->station));
+        } else if (!is_back(one) || !lay_there(history, i) || one->carried_from != NULL) {
+            shelf = is_back(one) ? one->station : NULL;
+            is_included = false;
+        }
+    }
+    return shelf == NULL || str_equal(shelf, said->station) || (is_included && !is_back(said))
+               ? NULL
+               : shelf;
+}
+
 /* By how much the i-th changes the stock of a station. */
 static int64_t change_of(const struct history *history, size_t i, const char *station)
 {
@@ -86,13 +112,14 @@ static int64_t change_of(const struct history *history, size_t i, const char *st
                                                    : 0;
     }
     if (!str_equal(said->station, station)) {
-        return 0;
+        return said->carried_from != NULL && str_equal(said->carried_from, station) ? -1 : 0;
     }
     if (str_equal(said->kind, "hand_out")) {
         return -said->n;
     }
     if (said->thing[0] != '\0') {
-        return (is_back(said) ? 1 : 0) - (lay_there(history, i) ? 1 : 0);
+        return (is_back(said) ? 1 : 0) -
+               (lay_there(history, i) && said->carried_from == NULL ? 1 : 0);
     }
     return is_lend(said) ? -1 : is_back(said) ? said->n - said->spare : 0;
 }
@@ -181,6 +208,9 @@ void checker_things(struct world *world)
     struct db *db = store_db(world->hub.ctl);
     struct history history;
     read_history(db, &history);
+    for (size_t i = 0; i < history.len; i++) {
+        history.said[i].carried_from = find_carried_from(&history, i);
+    }
     for (int i = 0; i < LENT_PICKS; i++) {
         check_stock(world, &history, &lent[i]);
     }

@@ -282,12 +282,13 @@ static void put_amenities(const struct canvas *canvas, struct column *column)
         arena_array(canvas->arena, catalogue_len(catalogue, CONTENT_AMENITY) + 2, sizeof *rows);
     size_t n = 0;
     if (catalogue_lends(catalogue, app->setup.station)) {
-        rows[n++] =
-            (struct row){.tap = {.id = "item.lending", .action = {ACT_GO, SCREEN_LENDING, ""}},
-                         .icon = "umbrella",
-                         .title = T(canvas, MSG_LEND_TITLE),
-                         .line = T(canvas, MSG_LEND_LINE),
-                         .end = ROW_CHEVRON};
+        rows[n++] = (struct row){
+            .tap = {.id = "item.lending", .action = {ACT_GO, SCREEN_LENDING, ""}},
+            .icon = "umbrella",
+            .title = T(canvas, MSG_LEND_TITLE),
+            .line = T(canvas,
+                      app->model.lending.has_other_station ? MSG_LEND_LINE : MSG_LEND_LINE_HERE),
+            .end = ROW_CHEVRON};
     }
     if (supplies_are_offered(app)) {
         rows[n++] =

@@ -147,8 +147,11 @@ static void body(const struct canvas *canvas, struct column *column)
         };
     }
     bool only_takes_back = n == 0 && app->model.lending.returnable_n > 0;
-    column_title(column, T(canvas, only_takes_back ? MSG_LEND_RETURN_TITLE : MSG_LEND_TITLE),
-                 only_takes_back ? NULL : T(canvas, MSG_LEND_LINE));
+    column_title(
+        column, T(canvas, only_takes_back ? MSG_LEND_RETURN_TITLE : MSG_LEND_TITLE),
+        only_takes_back
+            ? NULL
+            : T(canvas, app->model.lending.has_other_station ? MSG_LEND_LINE : MSG_LEND_LINE_HERE));
     column_content(column);
     if (n > 0) {
         column_rows(column, rows, n);

@@ -59,8 +59,10 @@ static void put_due(const struct canvas *canvas, struct column *column)
     }
     const struct station *station =
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);
-    const char *lines[] = {T(canvas, MSG_LEND_POINT_ANYWHERE), T(canvas, MSG_LEND_POINT_BROKEN),
-                           station ? canvas_text(canvas, station->return_box) : ""};
+    const char *lines[] = {
+        T(canvas, canvas->app->model.lending.has_other_station ? MSG_LEND_POINT_ANYWHERE
+                                                               : MSG_LEND_POINT_HERE),
+        T(canvas, MSG_LEND_POINT_BROKEN), station ? canvas_text(canvas, station->return_box) : ""};
     column_points(column,
                   &(struct points){T(canvas, MSG_LEND_AFTER), lines, lines[2][0] ? 3 : 2, 0});
 }

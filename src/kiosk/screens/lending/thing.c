@@ -71,7 +71,8 @@ static void put_facts(const struct canvas *canvas, struct column *column,
         {.icon = "clock", .label = T(canvas, MSG_LEND_UNTIL), .value = until},
         {.icon = "home",
          .label = T(canvas, MSG_LEND_BACK_TO),
-         .value = T(canvas, MSG_LEND_ANYWHERE)},
+         .value = T(canvas,
+                    app->model.lending.has_other_station ? MSG_LEND_ANYWHERE : MSG_LEND_ONLY_HERE)},
     };
     size_t first = app_location(app)->filter[0] != '\0' ? 1 : 0; /* they have it in their hand */
     column_facts(column, FACTS_BESIDE, facts + first, sizeof facts / sizeof facts[0] - first);

@@ -367,6 +367,29 @@ static void test_items_find_their_way_home(struct scene *s)
     close_browser(&sun);
 }
 
+static void test_reports_at_a_station_that_lends_none(struct scene *s)
+{
+    char badge[BADGE_CODE_SIZE];
+    struct browser sun = {.home = &s->home}, *li = &s->li;
+    hire_at(&s->home, "far", "sun", MEMBER_GREETER, badge);
+    log_in(&sun, badge);
+    for (int i = 0; i < 2; i++) {
+        look(li, "/shelf?group=coat");
+        press(li, "lend", "");
+        look(&sun, "/shelf");
+        submit(&sun, "value=\"back\"", "move=broken");
+    }
+    CHECK_INT(open_loans(s), 0);
+    look(li, "/shelf?view=wrong");
+    CHECK(says(li, "在远站报的") && says(li, "yellow\">2<"));
+    look(&sun, "/shelf?view=wrong");
+    CHECK(says(&sun, "在远站报的") && says(&sun, "yellow\">2<"));
+    post(li, "/shelf", "move=count&group=coat&n=3");
+    look(&sun, "/shelf?view=wrong");
+    CHECK(says(&sun, "没有还没核实的"));
+    close_browser(&sun);
+}
+
 static void test_a_count_says_what_is_missing(struct scene *s)
 {
     look(&s->li, "/shelf?group=coat");
@@ -472,6 +495,7 @@ int main(void)
                                                     test_counted_items,
                                                     test_stations,
                                                     test_items_find_their_way_home,
+                                                    test_reports_at_a_station_that_lends_none,
                                                     test_a_count_says_what_is_missing,
                                                     test_a_slip_names_its_own_station,
                                                     test_labels,
