@@ -168,6 +168,9 @@ static const char *choose_note(struct application *a, const struct slip *moved, 
     if (!a->verdict.concerns_others || !is_same) {
         return ready;
     }
+    if (a->kind == OP_DELAY) { /* Only one resident has agreed to the new time. */
+        return str_equal(ready, text_get(LANG_ZH, MSG_STAFF_WORDS_DELAY_1)) ? "" : ready;
+    }
     if (row_int(a->body.json, MERGED_FOR_GROUP) == 1 && a->kind != OP_REOPEN) {
         return moved->note;
     }
@@ -204,7 +207,7 @@ static void follow(struct application *a, const struct slip *moved, const struct
     } else if (is_changed && (a->kind == OP_JOB_PASS || a->kind == OP_JOB_FINISH ||
                               a->kind == OP_REOPEN || a->kind == OP_REDO)) {
         tell_party(a, other);
-    } else if (is_changed) {
+    } else if (is_changed || a->kind == OP_JOB_RECALL) {
         feed_mark_ticket(a->store, other->ticket);
     }
 }
@@ -230,6 +233,12 @@ static void pass_lead_on(struct application *a, const struct slip *left, const s
            "UPDATE request AS r SET passed = '', party_name = '', party_name_en = '',"
            " party_comes_at = 0 WHERE " MERGED_GROUP("?1"),
            "s", others->ticket);
+    if (a->verdict.concerns_others) { /* Nobody works on it now, so staff must take it again. */
+        db_run(a->store->db,
+               "UPDATE request AS r SET state = 'filed' WHERE " MERGED_GROUP(
+                   "?1") " AND " REQUEST_IS_IN_HAND,
+               "s", others->ticket);
+    }
     merged_tell_group(a, others->ticket, MERGED_EVENT_CARRIED_ON, "");
 }
 
@@ -276,20 +285,43 @@ static void attend(struct application *a)
     arena_fini(&arena);
 }
 
+bool merged_ends_job(enum op_kind kind)
+{
+    return kind == OP_DONE || kind == OP_REFUSE || kind == OP_TRANSFER;
+}
+
+bool merged_has_lost_job(struct store *store, const char *ticket)
+{
+    return db_int(
+               store->db, 0,
+               "SELECT 1 FROM request r JOIN ticket_event v ON v.ticket = r.ticket AND v.kind = ?2"
+               " CROSS JOIN job j ON j.op = (SELECT max(l.op) FROM job l WHERE l.ticket IN (" REQUEST_GROUP_TICKETS
+               "))"
+               " JOIN job_step s ON s.job = j.op AND s.kind = 'withdraw'"
+               " WHERE r.ticket = ?1 AND " REQUEST_IS_OPEN
+               " AND NOT EXISTS (SELECT 1 FROM ticket_event w"
+               " WHERE w.ticket = ?1 AND w.turn > v.turn AND w.kind IN('work', 'agree', 'delay', 'reopen')) LIMIT 1",
+               "ss", ticket, MERGED_EVENT_CARRIED_ON) != 0;
+}
+
 /* A job belongs to the lead, and a step on a duplicate would pass it by. */
 static void vet(struct application *a)
 {
     struct request_ties ties;
-    bool ends_job = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_TRANSFER ||
-                    (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
+    bool ends_job =
+        merged_ends_job(a->kind) || (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
     bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
-    bool has_words = a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_REOPEN;
-    if (!is_hub(a->store) || !(ends_job || needs_lead || has_words) || !has_any_group(a->store) ||
-        !request_ties_read(a->store, a->body.ticket, &ties) || !ties.is_merged) {
+    bool has_words =
+        a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_REOPEN || a->kind == OP_DELAY;
+    if (!is_hub(a->store) || !(ends_job || needs_lead || has_words || a->kind == OP_WITHDRAW) ||
+        !has_any_group(a->store) || !request_ties_read(a->store, a->body.ticket, &ties) ||
+        !ties.is_merged) {
         return;
     }
-    a->verdict.concerns_others = a->verdict.concerns_others || has_words;
-    if (!str_equal(ties.lead, a->body.ticket) && (needs_lead || (ends_job && ties.has_job))) {
+    bool is_lead = str_equal(ties.lead, a->body.ticket);
+    bool drops_job = a->kind == OP_WITHDRAW && is_lead && ties.has_job;
+    a->verdict.concerns_others = a->verdict.concerns_others || has_words || drops_job;
+    if (!is_lead && (needs_lead || (ends_job && ties.has_job))) {
         verdict_set(a, VERDICT_REFUSED, needs_lead ? REASON_NOT_ALLOWED_NOW : REASON_WITH_OUTSIDER);
     }
 }

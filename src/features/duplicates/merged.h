@@ -30,6 +30,12 @@ struct query;
 #define MERGED_IS_IN_GROUP                                                                         \
     "(r.merged_into <> '' OR EXISTS (SELECT 1 FROM request g WHERE g.merged_into = r.ticket AND g.merged_into <> ''))"
 
+/* It is a duplicate whose lead has a job. A kiosk is not told the lead's number, so it marks such a
+ * request as merged into itself. */
+#define MERGED_FOLLOWS_JOB                                                                         \
+    "(r.merged_into <> '' AND " REQUEST_IS_AWAITED " AND (r.merged_into = r.ticket"                \
+    " OR EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.merged_into AND j.is_current = 1)))"
+
 /* A member of `done` and `refuse`: every resident of the group may read the note. */
 #define MERGED_FOR_GROUP "for_group"
 
@@ -39,6 +45,10 @@ struct query;
 /* Hub: why the request cannot be merged into that one, whoever asks. With NULL: why into none. */
 enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
                                   instant now);
+/* Whether this move of staff must be made on the lead while that has a job. */
+bool merged_ends_job(enum op_kind kind);
+/* Hub: whether the former lead's withdrawal ended a job, and staff have arranged nothing since. */
+bool merged_has_lost_job(struct store *store, const char *ticket);
 /* In an effect: gives each open request of the group this event. */
 void merged_tell_group(struct application *a, const char *lead, const char *kind, const char *note);
 /* After an op's effect: the rows (ticket, kind of event) of the merged requests that it has moved,

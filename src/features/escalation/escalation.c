@@ -222,7 +222,7 @@ static void reset_news(struct store *store, const char *kind, instant now)
 static void reset_job_reminders(struct store *store, const char *kind, instant now)
 {
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND at > ?2", "si", kind, now + DAY_S);
-    if (db_changes(store->db) > 0) {
+    if (watch_has_channels(store)) {
         job_back_wake_all(store, now);
     }
 }

@@ -52,19 +52,24 @@ static const char *make_key(struct store *store, const char *ticket, struct aren
                : arena_printf(arena, "%s/%d.%" PRId64, ticket, (int)back.why, back.at);
 }
 
-void job_back_attend(struct store *store, const struct due_row *due, instant now)
+static void plan_reminder(struct store *store, const char *ticket, instant now)
 {
     struct arena arena = {0};
     instant at = 0;
-    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
-    party_tell(store, due->key, now);
-    const char *key = make_key(store, due->key, &arena, &at);
+    const char *key = make_key(store, ticket, &arena, &at);
     if (key[0] != '\0') {
         db_run(store->db,
                "INSERT INTO due(kind, key, at) VALUES(?1, ?2, ?3) ON CONFLICT DO NOTHING", "ssi",
                JOB_BACK_DUE, key, at > now ? at : now);
     }
     arena_fini(&arena);
+}
+
+void job_back_attend(struct store *store, const struct due_row *due, instant now)
+{
+    db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
+    party_tell(store, due->key, now);
+    plan_reminder(store, due->key, now);
 }
 
 void job_back_run(struct store *store, const struct due_row *due, instant now)
@@ -79,6 +84,7 @@ void job_back_run(struct store *store, const struct due_row *due, instant now)
     } else {
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
+        plan_reminder(store, ticket, now); /* The key also changes when a wrong time is reached. */
     }
     arena_fini(&arena);
 }

@@ -36,11 +36,13 @@ struct job_return job_back_find(struct store *store, const char *ticket, struct 
     if (!job_find_current(store, ticket, arena, job)) {
         return (struct job_return){JOB_WHY_NONE, 0};
     }
-    struct job_return back = job_find_return(job);
+    instant now = store->env->wall(store->env->ctx);
+    struct job_return back = job_find_return(job, now);
     struct party_reach reach =
         back.why == JOB_WHY_SILENT ? party_find_reach(store, job) : (struct party_reach){0};
     back.at = reach.told == PARTY_FAILED && reach.at < back.at ? reach.at : back.at;
-    if (job_allows(job->state, OP_JOB_REMIND, true) && job->reminded_at >= back.at) {
+    if (job_allows(job->state, OP_JOB_REMIND, true) && job->reminded_at >= back.at &&
+        !job_step_is_ahead(job->reminded_at, now)) {
         back.at = job_answer_by(job->reminded_at, job->due_at, 0);
     }
     return back;

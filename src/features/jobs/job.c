@@ -131,7 +131,7 @@ bool job_has_released_photo(const struct job *job, const char *photo)
            strstr(job->photos, photo) != NULL;
 }
 
-struct job_return job_find_return(const struct job *job)
+static struct job_return find_recorded_return(const struct job *job)
 {
     bool has_visit = job->comes_at == 0 && job->agreed_until >= job->accepted_at;
     instant comes_at = has_visit ? job->agreed_until : job->comes_at;
@@ -153,9 +153,22 @@ struct job_return job_find_return(const struct job *job)
     }
 }
 
+bool job_step_is_ahead(instant at, instant now)
+{
+    return at > now + HOUR_S;
+}
+
+struct job_return job_find_return(const struct job *job, instant now)
+{
+    struct job_return back = find_recorded_return(job);
+    instant since = back.why == JOB_WHY_SILENT ? job->passed_at : back.at;
+    back.at = back.why != JOB_WHY_OVERDUE && job_step_is_ahead(since, now) ? 1 : back.at;
+    return back;
+}
+
 enum job_why job_find_why(const struct job *job, instant now)
 {
-    struct job_return back = job_find_return(job);
+    struct job_return back = job_find_return(job, now);
     return back.at <= now ? back.why : job->untold_op != 0 ? JOB_WHY_UNTOLD : JOB_WHY_NONE;
 }
 

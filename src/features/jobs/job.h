@@ -86,8 +86,11 @@ bool job_is_live(struct store *store, const struct job *job);
 bool job_may_see_contact(struct store *store, const struct job *job);
 bool job_has_released_photo(const struct job *job, const char *photo);
 /* Why and since when it needs its responsible member. `at` may be in the future, with `why` as it
- * will be then. JOB_BACK_AT in features/jobs/job_sql.h is the same time. */
-struct job_return job_find_return(const struct job *job);
+ * will be then. JOB_BACK_AT in features/jobs/job_sql.h is the same time. A job whose state was
+ * recorded under a clock that was ahead has waited for an unknown time, so its `at` is 1. */
+struct job_return job_find_return(const struct job *job, instant now);
+/* Whether a step with this time was recorded under a clock that has since been set back. */
+bool job_step_is_ahead(instant at, instant now);
 /* Why staff's lists show it now. JOB_IS_BACK agrees with this. */
 enum job_why job_find_why(const struct job *job, instant now);
 /* Whether the party may name a time of its own, which it may not while a visit is agreed. */

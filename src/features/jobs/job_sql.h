@@ -26,9 +26,14 @@
     " WHEN j.comes_at BETWEEN 1 AND r.due_at THEN j.comes_at + 1"                                  \
     " WHEN j.comes_at = 0 AND r.agreed_until BETWEEN j.accepted_at AND r.due_at"                   \
     " THEN r.agreed_until + 1 ELSE r.due_at + 1 END"
+/* Its state was recorded under a clock that was ahead (job_find_return). */
+#define JOB_IS_AHEAD(now)                                                                          \
+    "(j.state <> 'accepted' AND CASE WHEN j.state = 'passed' AND j.disputes = 0 THEN j.passed_at"  \
+    " ELSE " JOB_BACK_AT " END - 3600 > " now ")"
 /* This one needs only `request r`. */
 #define JOB_IS_BACK(now)                                                                           \
     "EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.ticket AND j.is_current = 1"                   \
-    " AND (" JOB_BACK_AT " <= " now " OR " JOB_UNTOLD_CHANGE " IS NOT NULL))"
+    " AND (" JOB_BACK_AT " <= " now " OR " JOB_IS_AHEAD(now) " OR " JOB_UNTOLD_CHANGE              \
+                                                             " IS NOT NULL))"
 
 #endif

@@ -17,9 +17,11 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
+#include "features/duplicates/merged.h"
 #include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
 #include "features/requests/follow_up.h"
+#include "features/requests/times.h"
 #include "features/requests/words.h"
 #include "features/riders/amenity.h"
 #include "features/riders/card.h"
@@ -111,9 +113,9 @@ static void put_agreed(struct store *store, const struct member *member, const c
     }
 }
 
-/* All but the closing brace. */
-static void put_row(struct store *store, const struct member *member, struct query *query,
-                    struct buf *out)
+/* All but the closing brace. Returns the due time that it has put. */
+static instant put_row(struct store *store, const struct member *member, struct query *query,
+                       struct buf *out)
 {
     struct request_standing standing = {0};
     struct member owner;
@@ -146,6 +148,7 @@ static void put_row(struct store *store, const struct member *member, struct que
     put_int(out, "is_own", str_equal(standing.owner, member->id));
     put_int(out, "is_of_own_grid", member_has_grid(member, grid));
     put_agreed(store, member, query_text(query, TICKET), out);
+    return due_at;
 }
 
 bool matter_contact_is_phone(const unsigned char *contact, size_t len)
@@ -403,17 +406,37 @@ static void put_moves(struct store *store, const struct member *member, const ch
     if (is_known && is_told(store, member, ticket) && follow_up_awaits_contact(store, ticket)) {
         put_int(out, "awaits_contact", 1);
     }
+    /* A kiosk only hides these moves. It does not refuse them, because its row may be out of date.
+     */
+    bool follows_job =
+        !is_hub(store) &&
+        db_int(store->db, 0, "SELECT 1 FROM request r WHERE ticket = ?1 AND " MERGED_FOLLOWS_JOB,
+               "s", ticket) != 0;
     buf_puts(out, ",\"moves\":[");
     for (int kind = 0; is_known && kind < OP_KIND_COUNT; kind++) {
         /* Who works on it rings up; afterwards whoever may read the number. */
         bool is_anothers =
             kind == OP_FOLLOW_UP && standing->status.state != REQUEST_DONE && !matter.is_own;
-        if (!is_anothers && request_offers(&standing->status, (enum op_kind)kind, MOVER_STAFF) &&
+        if (!is_anothers && !(follows_job && merged_ends_job((enum op_kind)kind)) &&
+            request_offers(&standing->status, (enum op_kind)kind, MOVER_STAFF) &&
             member_may(member->role, right_of_move((enum op_kind)kind), &matter) &&
             apply_find_veto(store, (enum op_kind)kind, ticket) == REASON_NONE) {
             buf_printf(out, "%s\"%s\"", separator, op_kind_word((enum op_kind)kind));
             separator = ",";
         }
+    }
+    buf_putc(out, ']');
+}
+
+/* A kiosk does not know the week of another station, so it is sent the dates. */
+static void put_delays(struct store *store, const char *station, instant due_at, struct buf *out)
+{
+    const struct catalogue *catalogue = store_catalogue_locked(store);
+    instant now = store->env->wall(store->env->ctx);
+    buf_puts(out, ",\"delays\":[");
+    for (int i = 0; catalogue != NULL && i < DELAYS; i++) {
+        buf_printf(out, "%s%lld", i > 0 ? "," : "",
+                   (long long)times_delayed(catalogue, station, due_at, times_delays[i], now));
     }
     buf_putc(out, ']');
 }
@@ -439,7 +462,8 @@ bool matter_put_opened(struct store *store, const struct hub_keys *keys,
     bool is_told_all = is_told(store, member, ticket);
     str_copy(kind, sizeof kind, query_text(query, KIND));
     request_stands(store, ticket, &standing);
-    put_row(store, member, query, out);
+    instant due_at = put_row(store, member, query, out);
+    put_delays(store, query_text(query, STATION), due_at, out);
     put_int(out, "rating", query_int(query, RATING));
     struct arena arena = {0};
     const struct request_kind *of = retired_find_request(store, kind, &arena);

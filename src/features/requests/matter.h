@@ -39,6 +39,7 @@ int64_t matter_count_open(struct store *store, const char *station);
  *   taker is_need                  who does it, or ""; one may be looked for
  *                                  (features/matching/need.h)
  *   may_open                       whom to call; of what is not is_own, with a reason
+ *   delays [AT…]                   the dates to offer for postponing it
  *   moves ["take"…]                what this member may do with it now
  * Answers and notes of what is confidential are there for those who may open it. false: there is no
  * such request. */

@@ -13,6 +13,7 @@
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
+#include "features/duplicates/merged.h"
 #include "features/publishing/publish.h"
 #include "features/requests/agreed.h"
 #include "features/requests/attachments.h"
@@ -454,8 +455,8 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     struct query *query =
         db_query(store->db,
                  "SELECT kind, grid, urgency, owner, filed_at, due_at, closed_at, rating,"
-                 " party_name, party_name_en, party_comes_at, " REQUEST_STATUS_COLUMNS
-                 " FROM request r WHERE ticket = ?1",
+                 " party_name, party_name_en, party_comes_at, " MERGED_FOLLOWS_JOB
+                 ", " REQUEST_STATUS_COLUMNS " FROM request r WHERE ticket = ?1",
                  "s", ticket);
     struct agreed agreed;
     if (!query_next(query)) {
@@ -465,7 +466,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     put_text(out, "grid", query_text(query, 1));
     put_text(out, "urgency", query_text(query, 2));
     bool is_discreet = retired_is_discreet(store, true, query_text(query, 0));
-    struct request_status status = request_status_read(store, query, 11);
+    struct request_status status = request_status_read(store, query, 12);
     if (is_discreet) {
         status.passed = PASSED_NO;
         status.has_system = false;
@@ -487,6 +488,7 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
         put_int(out, "party_comes_at", query_int(query, 10));
     }
     if (!is_discreet) {
+        buf_puts(out, query_int(query, 11) != 0 ? ",\"follows_job\":1" : "");
         agreed_read(store, ticket, &agreed);
         agreed_put(&agreed, out);
         agreed_put_word(store, keys, &agreed, MSG_TYPED_WORD_TOLD, out);
@@ -500,7 +502,7 @@ static void forget_copy(struct store *store, const char *ticket)
 {
     db_run(store->db,
            "DELETE FROM desk_copy WHERE op IN (SELECT op FROM request r WHERE ticket = ?1"
-           " AND NOT " REQUEST_IS_OPEN ")",
+           " AND NOT (" REQUEST_IS_AWAITED "))",
            "s", ticket);
 }
 
@@ -521,11 +523,13 @@ static void merge_request(struct store *store, const char *ticket, const struct 
         db_run(store->db,
                "UPDATE request SET state = ?2, due_at = ?3, closed_at = nullif(?4, 0),"
                " rating = nullif(?5, 0), owner = ?6, passed = ?7, party_name = ?8,"
-               " party_name_en = ?9, party_comes_at = ?10, is_referred = ?11 WHERE ticket = ?1",
-               "ssiiissssii", ticket, row_text(body, "state"), row_int(body, "due_at"),
+               " party_name_en = ?9, party_comes_at = ?10, is_referred = ?11,"
+               " merged_into = ?12 WHERE ticket = ?1",
+               "ssiiissssiis", ticket, row_text(body, "state"), row_int(body, "due_at"),
                row_int(body, "closed_at"), row_int(body, "rating"), row_text(body, "owner"),
                row_text(body, "passed"), row_text(body, "party"), row_text(body, "party_en"),
-               row_int(body, "party_comes_at"), row_int(body, "is_referred"));
+               row_int(body, "party_comes_at"), row_int(body, "is_referred"),
+               row_int(body, "follows_job") != 0 ? ticket : "");
         merge_kind_and_urgency(store, ticket, body);
         agreed_merge(store, ticket, body);
         forget_copy(store, ticket);
@@ -537,7 +541,8 @@ static void reset_request(struct store *store, int64_t op)
     db_run(store->db,
            "UPDATE request SET state = 'provisional', closed_at = NULL, rating = NULL,"
            " agreed_at = 0, agreed_until = 0, door_word = '', passed = '', is_referred = 0,"
-           " party_name = '', party_name_en = '', party_comes_at = 0 WHERE op = ?1",
+           " party_name = '', party_name_en = '', party_comes_at = 0, merged_into = ''"
+           " WHERE op = ?1",
            "i", op);
 }
 

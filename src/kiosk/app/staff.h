@@ -132,6 +132,8 @@ void staff_submit(struct app *app, const struct intent *intent, struct effects *
 void staff_pass(struct app *app, const char *note, const char *to, struct effects *effects);
 /* Puts the matter that is looked at off by so many days, from when it was due. */
 void staff_delay(struct app *app, const char *note, int days, struct effects *effects);
+/* The date to which staff_delay postpones the request. */
+instant staff_find_delay(const struct app *app, int days);
 /* Somebody comes for it between these, as was agreed on the phone. */
 void staff_agree(struct app *app, instant from, instant until, struct effects *effects);
 /* 交接班: all that this member has taken is to be the chosen colleague's (`words`), who signs in

@@ -257,13 +257,24 @@ void staff_pass(struct app *app, const char *note, const char *to, struct effect
     }
 }
 
+instant staff_find_delay(const struct app *app, int days)
+{
+    const struct clerk *clerk = &app->visit.staff.clerk;
+    for (int i = 0; i < DELAYS; i++) {
+        if (times_delays[i] == days && clerk->delays[i] != 0) {
+            return clerk->delays[i];
+        }
+    }
+    return times_delayed(app->setup.catalogue, app->setup.station, clerk->one.due_at, days,
+                         app->setup.now);
+}
+
 void staff_delay(struct app *app, const char *note, int days, struct effects *effects)
 {
     struct staff_state *staff = &app->visit.staff;
     if (begin(app)) {
         const struct clerk_matter *one = &staff->clerk.one;
-        staff->move.work.until = times_delayed(app->setup.catalogue, app->setup.station,
-                                               one->due_at, days, app->setup.now);
+        staff->move.work.until = staff_find_delay(app, days);
         fill(app, OP_DELAY, one->ticket, note);
         send(app, &staff->move, effects);
     }

@@ -139,6 +139,7 @@ static void add_answers(const struct job_reader *reader, const char *ticket, con
         const struct field *field = &kind->fields[i];
         if (field->kind == FIELD_PLACE && sheet->place[0] == '\0') {
             sheet->place = say_place(reader, ticket, filing, field);
+            sheet->lacks_place = sheet->place[0] == '\0';
         }
         bool is_fixed = field->class == FIELD_CLASS_OPEN && field->kind != FIELD_TEXT &&
                         field->kind != FIELD_PLACE;

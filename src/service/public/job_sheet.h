@@ -23,6 +23,7 @@ struct job_sheet {
     const char *kind, *party;
     const char *tail;  /* the end of the ticket's number; the whole number opens her ticket */
     const char *place; /* the estate; also the building or landmark if that answer is open */
+    bool lacks_place;  /* The form asks for one, and the answer was typed, spoken or left out. */
     struct job_answer *answers;
     size_t answers_len;
 };

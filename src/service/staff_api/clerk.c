@@ -200,6 +200,9 @@ static void take_one(struct clerk *clerk, const json_t *matter)
         TAKE(clerk->one.door_word, clerk->made_word.word);
     }
     clerk->awaits_contact = row_int(matter, "awaits_contact") != 0;
+    for (size_t k = 0; k < DELAYS; k++) {
+        clerk->delays[k] = json_integer_value(json_array_get(json_object_get(matter, "delays"), k));
+    }
     TAKE(clerk->promise_zh, row_text(matter, "promise"));
     TAKE(clerk->promise_en, row_text(matter, "promise_en"));
     TAKE(clerk->danger_zh, row_text(matter, "danger"));

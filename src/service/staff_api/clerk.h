@@ -17,6 +17,7 @@
 #include "features/booking/party.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
+#include "features/requests/times.h"
 #include "service/staff_api/sign_in.h"
 
 enum {
@@ -214,7 +215,8 @@ struct clerk {
         char ticket[TICKET_SIZE], word[DOOR_WORD_SIZE];
     } made_word;
     char promise_zh[160], promise_en[160]; /* which may be more than the due time */
-    bool awaits_contact; /* The promise is only a contact, and nobody has made it. */
+    bool awaits_contact;    /* The promise is only a contact, and nobody has made it. */
+    instant delays[DELAYS]; /* the dates for postponing it; 0 from a hub of an earlier release */
     char taker[96];
     char danger_zh[CLERK_DANGER_SIZE], danger_en[CLERK_DANGER_SIZE]; /* of its open alarm, or "" */
     bool is_need;                                                    /* a taker may be looked for */

@@ -9,6 +9,7 @@
 #include "features/consent/form.h"
 #include "features/escalation/party.h"
 #include "features/escalation/stage.h"
+#include "features/jobs/job_sql.h"
 #include "features/jobs/route.h"
 #include "support/check.h"
 
@@ -392,6 +393,33 @@ static void test_reminders_go_on_after_a_wrong_clock(struct stage *stage)
     expect_news(stage, DAY_S, "Liu: Firm has not reported it finished in time");
 }
 
+static void step_ahead(struct stage *stage, enum op_kind kind, struct job_body body, int ahead_s)
+{
+    instant right = stage->world.clock.wall;
+    leap(stage, ahead_s);
+    step(stage, kind, body);
+    leap(stage, 0);
+    stage->world.clock.wall = right;
+}
+
+static void test_a_step_under_a_wrong_clock_keeps_nobody_waiting(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    pass_leak(stage, "firm", "usual", ticket);
+    step(stage, OP_JOB_ACCEPT,
+         (struct job_body){ticket, .until = stage->world.clock.wall + HOUR_S});
+    step_ahead(stage, OP_JOB_REMIND, (struct job_body){ticket, .by = "liu"}, 365 * DAY_S);
+    expect_news(stage, HOUR_S, "Liu: Firm has not reported it finished in time");
+    step_ahead(stage, OP_JOB_DECLINE, (struct job_body){ticket, .note = MARKER}, 2 * DAY_S);
+    for (int day = 0; day < 4; day++) { /* They go on when the wrong time has come. */
+        expect_news(stage, day > 0 ? DAY_S : 0, "Firm has declined");
+        CHECK_INT(db_int(hub(stage)->db, 0,
+                         "SELECT count(*) FROM request r WHERE " JOB_IS_BACK("?1"), "i",
+                         stage->world.clock.wall),
+                  1);
+    }
+}
+
 static void test_an_urgent_job_climbs_the_ladder_again(struct stage *stage)
 {
     char ticket[TICKET_SIZE];
@@ -537,6 +565,7 @@ int main(void)
         test_phones_are_used_by_day_and_without_a_robot,
         test_each_cause_reaches_the_member,
         test_reminders_go_on_after_a_wrong_clock,
+        test_a_step_under_a_wrong_clock_keeps_nobody_waiting,
         test_confirmed_work_is_reported_as_done_once,
         test_an_urgent_job_climbs_the_ladder_again,
         test_the_group_hears_who_has_an_urgent_job,

@@ -1,5 +1,7 @@
 /* An edit of a shared form concerns the station that it names, and the review says what else a
  * draft does. */
+#include <string.h>
+
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/later_keys.h"
 #include "core/content/diff/offer.h"
@@ -8,6 +10,7 @@
 #include "features/escalation/on_duty.h"
 #include "features/jobs/route.h"
 #include "features/objects/office.h"
+#include "features/requests/matter.h"
 #include "features/requests/times.h"
 #include "features/riders/concern.h"
 #include "features/rota/week.h"
@@ -222,6 +225,13 @@ static void test_postponing(struct office *office)
     CHECK_INT(due_at, instant_of_day(monday, 17 * HOUR_S));
     CHECK_INT(times_delayed(in_force(office), "demo", due_at, 1, world->clock.wall),
               due_at + 7 * DAY_S);
+    /* A manager of all stations gets the dates of the request's own station. */
+    struct buf json = {0};
+    CHECK(matter_put(world->hub.store, &(struct member){.id = "all", .role = MEMBER_HEAD}, ticket,
+                     &json));
+    CHECK(strstr(json.data,
+                 arena_printf(&office->arena, "\"delays\":[%lld,", due_at + 7LL * DAY_S)) != NULL);
+    buf_fini(&json);
     CHECK_INT(work(world, &office->clerks[1], OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
     CHECK_INT(
         work_to(world, &office->clerks[1], OP_DELAY, ticket, "缺货", "", due_at + DAY_S).due_at,

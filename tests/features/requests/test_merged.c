@@ -5,6 +5,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/ready.h"
 #include "core/store/query.h"
+#include "features/duplicates/merged.h"
 #include "features/jobs/job.h"
 #include "features/requests/matter.h"
 #include "features/requests/notes.h"
@@ -220,6 +221,7 @@ static void test_work_of_outsiders_and_visits_stand_in_the_way(struct stage *s)
     const char *visit =
         arena_printf(&s->arena, ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
                      now, now + HOUR_S);
+    move(s, OP_TAKE, s->b, "");
     CHECK_INT(say(s, OP_AGREE, s->b, visit).reason, REASON_NONE);
     file_as(&s->world, "leak", "", "", s->a);
     CHECK_INT(merge(s, s->b, s->a), REASON_VISIT_AGREED);
@@ -406,6 +408,60 @@ static void test_the_party_hears_only_what_a_neighbour_changes(struct stage *s)
     CHECK(job_list_visits(hub_of(s), &job, &s->arena) == NULL);
 }
 
+static bool offers_done(struct stage *s, const char *ticket)
+{
+    struct buf json = {0};
+    CHECK(matter_put(s->world.kiosks[0].store, &s->head.member, ticket, &json));
+    const char *moves = strstr(json.data, "\"moves\":");
+    bool offers = strstr(moves, "done") != NULL;
+    CHECK(strstr(moves, "agree") != NULL && offers == (strstr(moves, "refuse") != NULL) &&
+          offers == (strstr(moves, "transfer") != NULL));
+    buf_fini(&json);
+    return offers;
+}
+
+static void test_an_offline_kiosk_leaves_the_job_to_the_lead(struct stage *s)
+{
+    struct job job;
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, ",\"by\":\"li\",\"desk\":\"plumber\"").reason, REASON_NONE);
+    CHECK(offers_done(s, s->a) && !offers_done(s, s->b));
+    CHECK(job_find_current(hub_of(s), s->a, &s->arena, &job));
+    const char *more =
+        arena_printf(&s->arena, ",\"by\":\"li\",\"op\":\"%s\",\"note\":\"no\"", job.id);
+    CHECK_INT(say(s, OP_JOB_DECLINE, s->a, more).reason, REASON_NONE);
+    CHECK(!offers_done(s, s->b));
+    CHECK_INT(say(s, OP_JOB_RECALL, s->a, more).reason, REASON_NONE);
+    CHECK(offers_done(s, s->b));
+}
+
+static void test_staff_must_take_over_from_a_withdrawn_job(struct stage *s)
+{
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    CHECK_INT(say(s, OP_JOB_PASS, s->a, ",\"by\":\"li\",\"desk\":\"plumber\"").reason, REASON_NONE);
+    CHECK(!merged_has_lost_job(hub_of(s), s->b));
+    CHECK_INT(say(s, OP_WITHDRAW, s->a, "").reason, REASON_NONE);
+    check_states(s, "withdrawn", "filed");
+    move(s, OP_TAKE, s->b, "");
+    CHECK(merged_has_lost_job(hub_of(s), s->b) && offers_done(s, s->b));
+    move(s, OP_WORK, s->b, "");
+    CHECK(!merged_has_lost_job(hub_of(s), s->b));
+}
+
+static void test_a_neighbour_has_agreed_to_no_postponement(struct stage *s)
+{
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
+    move(s, OP_TAKE, s->a, "");
+    for (int i = 0; i < 2; i++) {
+        const char *words = text_get(LANG_ZH, ready_words(OP_DELAY, i));
+        instant until = READ(s, "due_at", s->a) + DAY_S;
+        CHECK_INT(work_to(&s->world, &s->head, OP_DELAY, s->a, words, "", until).code,
+                  VERDICT_ACCEPTED);
+        CHECK(strstr(told(s, hub_of(s), s->a), words) != NULL);
+        CHECK_INT(strstr(told(s, hub_of(s), s->b), words) != NULL, i);
+    }
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage * s) = {
@@ -413,6 +469,9 @@ int main(void)
         test_the_higher_urgency_and_the_earlier_times_hold,
         test_groups_are_merged_whole_and_never_in_a_circle,
         test_the_lead_withdraws,
+        test_an_offline_kiosk_leaves_the_job_to_the_lead,
+        test_staff_must_take_over_from_a_withdrawn_job,
+        test_a_neighbour_has_agreed_to_no_postponement,
         test_a_duplicate_withdraws,
         test_a_step_from_an_offline_kiosk_moves_both,
         test_a_colleague_who_leaves_frees_both,

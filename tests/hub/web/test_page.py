@@ -31,7 +31,11 @@ class CounterTest(PageTest):
         browser.follow("[value=take] ~ .primary")
         browser.click(".actions summary")
         browser.follow("a[href$='/agree']")
+        offered = "document.querySelectorAll('.visit-time:not([hidden]) :enabled').length == %d"
+        browser.click("[name=day]")
+        browser.wait(offered % 8)  # At ten, two of today's hours are over.
         browser.click(".choice:nth-of-type(2) [name=day]")
+        browser.wait(offered % 10)
         browser.click("[name=time]")
         self.show(browser, "agree")
         browser.click(".dock .primary")

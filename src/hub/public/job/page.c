@@ -94,7 +94,8 @@ static void put_task(struct job_work *work, const struct job_sheet *sheet)
     html_write(html, "<div class=\"body stack close\"><dl class=\"facts\">");
     put_time(work, MSG_JOB_PAGE_DUE, work->job.due_at);
     put_time(work, MSG_JOB_PAGE_COMES, work->job.state == JOB_ACCEPTED ? work->job.comes_at : 0);
-    html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE), sheet->place);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE),
+              sheet->lacks_place ? html_say(html, MSG_JOB_PAGE_ASK_PLACE) : sheet->place);
     for (size_t i = 0; i < sheet->answers_len; i++) {
         html_fact(html, sheet->answers[i].question, sheet->answers[i].answer);
     }

@@ -328,6 +328,10 @@ static void put_words(struct html *html, const struct public_ticket *ticket)
         } else if (has_words_of_staff(event)) {
             shown[0] = event;
             shown[1] = NULL;
+        } else if (str_equal(event->kind, JOB_EVENT_FINISHED) ||
+                   op_kind_parse(event->kind) == OP_DONE ||
+                   op_kind_parse(event->kind) == OP_DELAY) {
+            shown[0] = NULL; /* The reason for an earlier postponement no longer applies. */
         }
     }
     for (size_t i = 0; i < 2; i++) {

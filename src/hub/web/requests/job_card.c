@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/typed.h"
+#include "features/duplicates/merged.h"
 #include "features/matching/content.h"
 #include "hub/web/requests/job_parts.h"
 #include "hub/web/requests/job_slip.h"
@@ -227,7 +228,11 @@ void request_put_job(const struct request_view *view)
 {
     struct html *html = view->html;
     if (view->job == NULL && !view->summary.status.has_system) {
-        html_write(html, "<section id=\"job\" data-live hidden></section>\n");
+        bool is_lost =
+            !view->summary.is_discreet && merged_has_lost_job(html->store, view->summary.ticket);
+        html_write(html, "<section id=\"job\" data-live%a>", html_flag(!is_lost, "hidden"));
+        html_notice(html, "warn", is_lost ? html_say(html, MSG_PASSED_LEAD_WITHDREW) : NULL);
+        html_write(html, "</section>\n");
         return;
     }
     struct attributes label = html_attribute(html, "aria-label", html_say(html, MSG_PASSED_WHO));

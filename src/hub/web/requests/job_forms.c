@@ -11,6 +11,7 @@
 #include "features/requests/photos.h"
 #include "hub/form/form.h"
 #include "hub/web/requests/job_parts.h"
+#include "service/public/job_sheet.h"
 
 enum { DESK_CHARACTERS = 40, NOON_S = 12 * HOUR_S, EVENING_S = 18 * HOUR_S };
 
@@ -67,6 +68,12 @@ static void put_released(const struct request_view *view, const struct job *job,
 {
     struct html *html = view->html;
     const char *words = draft_field(draft, "words", html->arena);
+    const struct job_reader reader = {html->store, view->reader.keys, html->arena, html->lang,
+                                      html->now};
+    const struct job planned = {.ticket = view->summary.ticket, .kind = "", .name = {"", ""}};
+    if (job_sheet_read(&reader, &planned).lacks_place) {
+        html_notice(html, "warn", html_say(html, MSG_PASSED_LACKS_PLACE));
+    }
     put_words(html, "words",
               words[0] == '\0' && job != NULL ? request_job_read(view, job->words) : words,
               (struct web_field){.label = html_say(html, MSG_PASSED_WORDS)}, false);

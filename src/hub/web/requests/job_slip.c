@@ -68,7 +68,8 @@ static void put_facts(struct html *html, const struct job *job, const struct job
 {
     html_write(html, "<h3>%s</h3><dl>", sheet->kind);
     html_fact(html, html_say(html, MSG_JOB_PAGE_PARTY), sheet->party);
-    html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE), sheet->place);
+    html_fact(html, html_say(html, MSG_JOB_PAGE_PLACE),
+              sheet->lacks_place ? html_say(html, MSG_JOB_PAGE_ASK_PLACE) : sheet->place);
     for (size_t i = 0; i < sheet->answers_len; i++) {
         html_fact(html, sheet->answers[i].question, sheet->answers[i].answer);
     }

@@ -118,6 +118,17 @@ static void put_colleagues(const struct request_view *view, const struct web_dra
 static void put_delays(const struct request_view *view, const struct web_draft *draft)
 {
     struct html *html = view->html;
+    for (const struct job_visit *visit = job_list_visits(
+             html->store, &(struct job){.ticket = view->summary.ticket}, html->arena);
+         visit != NULL; visit = visit->next) {
+        enum msg words =
+            visit->is_neighbours ? MSG_PASSED_DELAY_KEEPS_VISIT : MSG_PASSED_DELAY_ENDS_VISIT;
+        bool may_read = !view->summary.is_discreet || row_int(view->details, "agreed_at") != 0;
+        if (may_read && visit->until > html->now) {
+            html_notice(html, "warn",
+                        html_say(html, words, job_say_visit(visit, html->lang, html->arena)));
+        }
+    }
     begin_choices(html, MSG_COUNTER_UNTIL);
     for (int i = 0; i < DELAYS; i++) {
         instant until = times_delayed(store_catalogue(html->store), view->summary.station,
@@ -142,7 +153,12 @@ static void put_visit(struct html *html, const struct web_draft *draft)
     begin_choices(html, MSG_COUNTER_TIME);
     for (int i = 0; i < COMING_TIMES; i++) {
         struct coming coming = times_coming(today, i);
+        const char *condition =
+            coming.until <= html->now ? arena_printf(html->arena, "!day=%d", (int)today) : NULL;
+        html_write(html, "<span class=\"visit-time\"%a>",
+                   html_attribute(html, "data-if", condition));
         put_number(html, draft, "time", i, -1, text_span(html->arena, coming.from, coming.until));
+        html_write(html, "</span>");
     }
     end_choices(html);
 }

@@ -313,11 +313,16 @@ static void put_delays(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     struct choice *choices = arena_array(canvas->arena, DELAYS, sizeof *choices);
     for (int i = 0; i < DELAYS; i++) {
-        instant until =
-            times_delayed(app->setup.catalogue, app->setup.station,
-                          app->visit.staff.clerk.one.due_at, times_delays[i], app->setup.now);
+        instant until = staff_find_delay(app, times_delays[i]);
         choices[i] = last_choice(canvas, "delay", times_delays[i],
                                  text_moment(canvas->arena, canvas->lang, until, app->setup.now));
+    }
+    const struct clerk_matter *one = &app->visit.staff.clerk.one;
+    if (one->agreed_until > app->setup.now) {
+        column_banner(column,
+                      &(struct banner){
+                          TONE_YELLOW, "info",
+                          TF(canvas, MSG_PASSED_DELAY_ENDS_VISIT, work_coming(canvas, one)), NULL});
     }
     column_question(column, T(canvas, MSG_STAFF_UNTIL), choices, DELAYS, 3);
 }

@@ -101,17 +101,20 @@ struct answers {
     bool may_decrypt;
 };
 
-static const json_t *find_answer(struct answers *answers, const struct field *field)
+static const json_t *find_personal(struct answers *answers, const struct field *field)
 {
-    const json_t *value = json_object_get(json_object_get(answers->open, "fields"), field->id);
-    if (value != NULL || field->class != FIELD_CLASS_PERSONAL) {
-        return value;
-    }
     if (answers->may_decrypt) {
         answers->may_decrypt = false;
         answers->personal = request_reader_open(answers->reader, answers->ticket, answers->op);
     }
     return json_object_get(json_object_get(answers->personal, "fields"), field->id);
+}
+
+static const json_t *find_answer(struct answers *answers, const struct field *field)
+{
+    const json_t *value = json_object_get(json_object_get(answers->open, "fields"), field->id);
+    return value != NULL || field->class != FIELD_CLASS_PERSONAL ? value
+                                                                 : find_personal(answers, field);
 }
 
 /* The answer as the visitor read it, which outlasts a change of the content. */
@@ -218,6 +221,13 @@ static const char *say_where(struct answers *answers, const struct catalogue *ca
         if (place != NULL) {
             const char *name = name_place(answers->reader, catalogue, place);
             return name[0] != '\0' ? name : find_shown(answers, field);
+        }
+        /* A public place that was typed is encrypted, like any typed text. */
+        if (field->kind == FIELD_PLACE && field->class == FIELD_CLASS_OPEN) {
+            const char *words = row_text(find_personal(answers, field), "words");
+            if (words[0] != '\0') {
+                return cut_first_words(answers->reader->arena, words);
+            }
         }
     }
     return "";

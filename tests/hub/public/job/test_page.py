@@ -205,6 +205,29 @@ class LinkTest(JobTest):
         self.assertEqual(self.get("?photo=" + photo).status, 410)
         self.assert_closed(410)
 
+    def test_a_typed_place_and_a_postponement(self):
+        def desk(page):
+            return text(self.staff.get("/counter/matter/" + self.ticket + page))
+        self.assertNotIn("没有地点", desk("/transfer").split("外单位来办")[1])
+        send(self.staff, self.staff.get("/counter/new/request/street-light"),
+             {"f.a.what": "out", "f.a.place.words": "北门口"})
+        self.ticket = self.hub.report("request", kind="street-light")[0]["ticket"]
+        self.assertIn("北门口", text(self.staff.get("/counter/requests")))
+        self.assertIn("没有地点", desk("/transfer"))
+        self.path = self.pass_on()
+        self.assertIn("请打电话问", text(self.get()))
+        self.assertNotIn("北门口", text(self.get()))
+
+        self.post("accept")
+        tomorrow = (int(self.stage.clocks.now().timestamp()) + 8 * 3600) // 86400 + 1
+        self.act("/agree", "agree", day=str(tomorrow), time="1")
+        self.assertIn("延期会取消约好的上门", desk("/delay"))
+        self.act("/delay", "delay", why="2")
+        slip = scan(self.staff.get("/counter/slip/" + self.ticket).body.decode())[len(self.url):]
+        self.assertEqual(text(self.phone.get(slip)).count("在等材料"), 2)
+        self.post("finish", note="好了")  # Only the history keeps the reason.
+        self.assertEqual(text(self.phone.get(slip)).count("在等材料"), 1)
+
     def test_a_visit_and_the_endings(self):
         self.post("accept")
         tomorrow = (int(self.stage.clocks.now().timestamp()) + 8 * 3600) // 86400 + 1
