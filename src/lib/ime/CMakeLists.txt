@@ -65,8 +65,8 @@ target_include_directories(ime SYSTEM PUBLIC ${PINYIN_INCLUDE_DIRS} ${ZINNIA_INC
 # in a debug build, too, for a question compares with thousands of characters.
 set_source_files_properties(cloud.c grid.c PROPERTIES COMPILE_OPTIONS
   "-O3;-fno-math-errno;-ffinite-math-only;-fno-signed-zeros")
-# One key asks this model many thousand times.
-set_source_files_properties(wording.c PROPERTIES COMPILE_OPTIONS -O2)
+# One key asks these models many thousand times.
+set_source_files_properties(names.c wording.c PROPERTIES COMPILE_OPTIONS -O2)
 target_compile_definitions(ime PRIVATE
   YIZHAN_PINYIN_DIR="${pinyin_data}"
   YIZHAN_IME_DICTIONARY="${IME_DICTIONARY}"

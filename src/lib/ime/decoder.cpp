@@ -25,8 +25,7 @@ struct decoder : libime::PinyinIME {
 namespace
 {
 
-constexpr size_t SENTENCES = 2;
-/* A second sentence is offered only if its log10 probability is this close to the first one's. */
+/* A further sentence is offered only if its log10 probability is this close to the first one's. */
 constexpr float SENTENCE_DISTANCE = 1.5F;
 /* libime leaves the last pointer's worth of a state to a model that builds on its own. */
 constexpr size_t HISTORY_AT = libime::StateSize - sizeof(void *);
@@ -69,7 +68,7 @@ class weighed_model : public libime::LanguageModel
             result = question.weigh(question.ctx, &history, word.data(), word.size(), result);
         }
         out = with_history(out, history);
-        return result;
+        return word.empty() && question.is_name ? 0 : result;
     }
 
   private:
@@ -175,7 +174,7 @@ bool decoder_ask(struct decoder *decoder, const struct decoder_question *questio
         const libime::SegmentGraph graph =
             libime::PinyinEncoder::parseUserPinyin(question->letters, decoder->fuzzyFlags());
         libime::Lattice lattice;
-        if (search.decode(lattice, graph, SENTENCES,
+        if (search.decode(lattice, graph, question->sentences,
                           weighed_model::with_history(model.nullState(), question->start),
                           SENTENCE_DISTANCE, decoder->minPath(), decoder->beamSize(),
                           decoder->frameSize(), &matches)) {

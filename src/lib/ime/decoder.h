@@ -23,6 +23,8 @@ enum decoder_find {
 struct decoder_question {
     const char *letters; /* a to z, with single apostrophes between them */
     unsigned fuzzy;      /* a set of enum entry_fuzzy */
+    size_t sentences;    /* how many are reported at most */
+    bool is_name;        /* it does not matter how well its last character ends a sentence */
     void *ctx;
     /* Corrects the general model's log10 probability of a word. *history describes the words before
      * it, and is moved on. It is `start` before the first word and 0 where nothing is known. */

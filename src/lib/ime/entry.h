@@ -58,11 +58,12 @@ enum entry_fuzzy {
     ENTRY_FUZZY_ALL = (1 << 7) - 1,
 };
 
-/* What the visitor is writing. It decides which words are preferred. */
-enum entry_purpose { ENTRY_TEXT, ENTRY_NAME, ENTRY_PURPOSE_COUNT };
+/* What the visitor is writing. It decides which words are preferred. A given name is the
+ * rest of a name whose beginning is already written. */
+enum entry_purpose { ENTRY_TEXT, ENTRY_NAME, ENTRY_GIVEN_NAME };
 
 /* Appends the station's own texts, whose Chinese wording is then preferred. It is called by the
- * first pinyin question of each purpose after the models were closed. */
+ * first pinyin question for ENTRY_TEXT or for ENTRY_NAME after the models were closed. */
 typedef void entry_gather(void *ctx, enum entry_purpose purpose, struct buf *out);
 
 /* NULL stands for the place where this build's packages and programs have it. */

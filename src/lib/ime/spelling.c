@@ -13,8 +13,10 @@
 #include "base/library.h"
 #include "base/log.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "base/wipe.h"
 #include "lib/ime/decoder.h"
+#include "lib/ime/names.h"
 #include "lib/ime/unoffered.h"
 #include "lib/ime/wording.h"
 
@@ -24,6 +26,10 @@ enum { WHY_SIZE = 600, LIST_BYTES_MAX = 1 << 20 };
 
 /* The share of the local wording in a word's probability. The rest is the general model's. */
 static const float LOCAL_SHARE = 0.2F;
+/* In a name, the general model only orders the characters that the list of names lacks. */
+static const float NAME_SHARE = 0.999F;
+/* How many readings of all the letters are offered. Many names sound alike. */
+enum { SENTENCES = 2, WHOLE_NAMES = 4 };
 
 struct calls {
     struct decoder *(*open)(const char *, const char *, char *, size_t);
@@ -41,8 +47,8 @@ struct spelling {
     void *module;
     struct calls calls;
     struct decoder *decoder;
-    struct wording
-        *wordings[ENTRY_PURPOSE_COUNT]; /* NULL until the first question of that purpose */
+    struct wording *wording; /* these two are NULL until a question needs them */
+    struct name_model *names;
     entry_gather *gather;
     void *gather_ctx;
 };
@@ -57,13 +63,15 @@ struct letters {
 
 struct rank {
     bool is_sentence;
+    bool is_unlikely; /* an ordinary word where a name is written */
     int letters;
     float score;
 };
 
 /* One question while it is answered. */
 struct asking {
-    const struct wording *wording;
+    const struct wording *wording; /* either this or names is NULL */
+    const struct name_model *names;
     struct letters letters;
     bool syllable_ends[ENTRY_LETTERS_MAX + 1];
     struct rank ranks[ENTRY_CANDIDATES_MAX];
@@ -102,9 +110,8 @@ void spelling_destroy(struct spelling *self)
     if (self->decoder != NULL) {
         self->calls.close(self->decoder);
     }
-    for (int i = 0; i < ENTRY_PURPOSE_COUNT; i++) {
-        wording_destroy(self->wordings[i]);
-    }
+    wording_destroy(self->wording);
+    name_model_destroy(self->names);
     library_close(self->module);
     free(self);
 }
@@ -126,18 +133,22 @@ static void append_list(const char *name, struct buf *out)
     arena_fini(&arena);
 }
 
-static const struct wording *wording_for(struct spelling *self, enum entry_purpose purpose)
+static void open_model(struct spelling *self, bool is_name)
 {
-    if (self->wordings[purpose] == NULL) {
-        struct buf text = {0};
-        append_list(purpose == ENTRY_NAME ? "pinyin-names.txt" : "pinyin-words.txt", &text);
-        if (self->gather != NULL) {
-            self->gather(self->gather_ctx, purpose, &text);
-        }
-        wording_create(text.data, text.len, &self->wordings[purpose]);
-        buf_fini(&text);
+    if (is_name ? self->names != NULL : self->wording != NULL) {
+        return;
     }
-    return self->wordings[purpose];
+    struct buf text = {0};
+    append_list(is_name ? "pinyin-names.txt" : "pinyin-words.txt", &text);
+    if (self->gather != NULL) {
+        self->gather(self->gather_ctx, is_name ? ENTRY_NAME : ENTRY_TEXT, &text);
+    }
+    if (is_name) {
+        name_model_create(text.data, text.len, &self->names);
+    } else {
+        wording_create(text.data, text.len, &self->wording);
+    }
+    buf_fini(&text);
 }
 
 /* ---- letters ---- */
@@ -196,14 +207,18 @@ static void divide(const struct asking *asking, char *out)
 static float weigh(void *ctx, uint32_t *history, const char *word, size_t len, float general)
 {
     const struct asking *asking = ctx;
-    float local = wording_follow(asking->wording, history, word, len);
-    return log10f((1 - LOCAL_SHARE) * powf(10, general) + LOCAL_SHARE * local);
+    float share = asking->names ? NAME_SHARE : LOCAL_SHARE;
+    float local = asking->names ? name_model_follow(asking->names, history, word, len)
+                                : wording_follow(asking->wording, history, word, len);
+    return log10f((1 - share) * powf(10, general) + share * local);
 }
 
 static bool knows(void *ctx, const char *word, size_t len)
 {
     const struct asking *asking = ctx;
-    return wording_has(asking->wording, word, len);
+    uint32_t history = 0;
+    return asking->names ? name_model_follow(asking->names, &history, word, len) > 0
+                         : wording_has(asking->wording, word, len);
 }
 
 static bool has_part(const char *text, const char *const *parts)
@@ -228,6 +243,9 @@ static bool is_before(struct rank a, struct rank b)
 {
     if (a.is_sentence != b.is_sentence) {
         return a.is_sentence;
+    }
+    if (a.is_unlikely != b.is_unlikely) {
+        return b.is_unlikely;
     }
     return a.letters != b.letters ? a.letters > b.letters : a.score > b.score;
 }
@@ -266,25 +284,34 @@ static void take_candidate(void *ctx, enum decoder_find kind, const char *text, 
     size_t len = strlen(text);
     /* Several words are offered together only where they are a local term, such as a place. */
     if (len == 0 || len >= ENTRY_CANDIDATE_SIZE || !is_offered(text) ||
-        (kind == DECODER_PREFIX && !wording_has(asking->wording, text, len))) {
+        (kind == DECODER_PREFIX && !knows(asking, text, len))) {
         return;
     }
-    insert(
-        asking, text,
-        (struct rank){kind == DECODER_SENTENCE, letters_typed(&asking->letters, (int)end), score});
+    bool is_unlikely = asking->names && kind == DECODER_WORD && utf8_count(text) > 1;
+    insert(asking, text,
+           (struct rank){kind == DECODER_SENTENCE, is_unlikely,
+                         letters_typed(&asking->letters, (int)end), score});
 }
 
 enum status spelling_ask(struct spelling *self, const char *letters, enum entry_fuzzy fuzzy,
                          enum entry_purpose purpose, struct entry_answer *out)
 {
     assert(strlen(letters) <= ENTRY_LETTERS_MAX);
-    struct asking asking = {.wording = wording_for(self, purpose), .answer = out};
+    bool is_name = purpose != ENTRY_TEXT;
+    open_model(self, is_name);
+    struct asking asking = {.wording = is_name ? NULL : self->wording,
+                            .names = is_name ? self->names : NULL,
+                            .answer = out};
+    uint32_t name_start = purpose == ENTRY_NAME ? NAME_MODEL_START : 0;
     letters_clean(letters, &asking.letters);
     const struct decoder_question question = {.letters = asking.letters.text,
                                               .fuzzy = (unsigned)fuzzy,
+                                              .sentences = is_name ? WHOLE_NAMES : SENTENCES,
+                                              .is_name = is_name,
                                               .ctx = &asking,
                                               .weigh = weigh,
-                                              .start = wording_start(asking.wording),
+                                              .start = is_name ? name_start
+                                                               : wording_start(asking.wording),
                                               .knows = knows,
                                               .found = take_candidate,
                                               .divided = note_syllable_end};

@@ -104,6 +104,36 @@ static void test_names(struct entry *entry)
     entry_set_purpose(entry, ENTRY_TEXT);
 }
 
+static void test_whole_names(struct entry *entry)
+{
+    static const char *const rows[][3] = {{"wangli", "王丽", "王"},
+                                          {"liuyang", "刘洋", "刘"},
+                                          {"lijing", "李静", "李"},
+                                          {"chenjie", "陈杰", "陈"},
+                                          {"zhuyi", "朱怡", "朱"},
+                                          {"gaofeng", "高峰", "高"},
+                                          {"zhangxiuying", "张秀英", "张"},
+                                          {"wangxiaoming", "王晓明", "王"},
+                                          {"ouyangna", "欧阳娜", "欧阳"},
+                                          {"lele", "乐乐", "乐"},
+                                          {"li", "李", "黎"}};
+    struct entry_answer answer;
+    entry_set_purpose(entry, ENTRY_NAME);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        CHECK_INT(entry_pinyin(entry, rows[i][0], &answer), OK);
+        check_promises(rows[i][0], &answer);
+        CHECK_STR(answer.items[0].text, rows[i][1]);
+        int surname = place_of(&answer, rows[i][2]);
+        CHECK_STR(surname >= 0 && surname < 7 ? rows[i][2] : "", rows[i][2]);
+    }
+    entry_set_purpose(entry, ENTRY_GIVEN_NAME);
+    CHECK_INT(entry_pinyin(entry, "li", &answer), OK);
+    CHECK_STR(answer.items[0].text, "丽");
+    entry_set_purpose(entry, ENTRY_TEXT);
+    CHECK_INT(entry_pinyin(entry, "zhuyi", &answer), OK);
+    CHECK_STR(answer.items[0].text, "注意");
+}
+
 /* The same question has the same answer, whatever was asked between. */
 static void test_stateless(struct entry *entry)
 {
@@ -193,6 +223,7 @@ int main(void)
     entry_create(NULL, &entry);
     test_table(entry);
     test_names(entry);
+    test_whole_names(entry);
     test_nothing_obscene(entry);
     test_stateless(entry);
     test_edges(entry);
