@@ -40,7 +40,14 @@ const char *typing_guess(const struct app *app)
     const struct typing *typing = &app->visit.typing;
     bool is_read = typing->now.ink.n_strokes > 0 && typing->recognise_at_ms == 0 &&
                    !typing->is_drawing && is_answered(typing) && typing->news.answer.n > 0;
-    return is_read && app_screen(app)->takes_name ? typing->news.answer.items[0].text : "";
+    return is_read && app_screen(app)->written_name ? typing->news.answer.items[0].text : "";
+}
+
+bool typing_must_choose(const struct app *app)
+{
+    const struct typing *typing = &app->visit.typing;
+    return app_screen(app)->written_name && has_letters(app) &&
+           (!is_answered(typing) || typing->news.answer.n > 0);
 }
 
 const char *typing_composed(const struct app *app)
@@ -68,13 +75,22 @@ static enum entry_fuzzy fuzzy_of(const struct app *app)
     return station ? (enum entry_fuzzy)station->fuzzy_sounds : ENTRY_FUZZY_NONE;
 }
 
+static enum entry_purpose purpose_of(const struct app *app)
+{
+    const struct screen *screen = app_screen(app);
+    if (screen->written_name == NULL) {
+        return ENTRY_TEXT;
+    }
+    return screen->written_name(app)[0] == '\0' ? ENTRY_NAME : ENTRY_GIVEN_NAME;
+}
+
 static void ask(struct app *app, enum entry_ask what, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
     typing->now.ask = what;
     typing->now.serial = app_number(app);
     typing->now.fuzzy = fuzzy_of(app);
-    typing->now.purpose = app_screen(app)->takes_name ? ENTRY_NAME : ENTRY_TEXT;
+    typing->now.purpose = purpose_of(app);
     typing->was_asked = true;
     effects_add(effects, &(struct effect){.kind = EFFECT_ENTRY, .entry = &typing->now});
 }
@@ -151,16 +167,16 @@ static void choose(struct app *app, int64_t index, struct effects *effects)
         return;
     }
     struct entry_candidate chosen = typing->news.answer.items[index];
+    give_text(app, chosen.text, effects);
     if (has_letters(app)) {
         drop_letters(app, chosen.letters, effects);
     } else {
         clear_ink(typing);
     }
-    give_text(app, chosen.text, effects);
 }
 
 /* What is under way becomes text: the best candidate, or the letters where there is none or where
- * letters are looked for as they stand. */
+ * letters are looked for as they stand. A name also stays in letters. */
 static void settle(struct app *app, struct effects *effects)
 {
     struct typing *typing = &app->visit.typing;
@@ -170,7 +186,7 @@ static void settle(struct app *app, struct effects *effects)
     if (!has_letters(app)) {
         return;
     }
-    bool takes_letters = app_screen(app)->takes_letters;
+    bool takes_letters = app_screen(app)->takes_letters || typing_must_choose(app);
     if (!takes_letters && is_answered(typing) && typing->news.answer.n > 0) {
         struct entry_candidate first = typing->news.answer.items[0];
         size_t len = strlen(typing->now.letters), done = (size_t)first.letters;
@@ -228,7 +244,7 @@ void typing_answered(struct app *app, const struct event *event, struct effects 
         return;
     }
     typing->news = *event->entry;
-    if (typing_guess(app)[0] != '\0' && app->visit.draft.contact.name[0] == '\0') {
+    if (typing_guess(app)[0] != '\0' && purpose_of(app) == ENTRY_NAME) {
         prefer_surname(app);
     }
     app->is_stale = true;
@@ -456,7 +472,7 @@ bool typing_act(struct app *app, const struct action *action, struct effects *ef
     if (action->kind != ACT_KEY) {
         release_keys(app, false, effects);
     }
-    if (ends_writing(action->kind)) {
+    if (ends_writing(action->kind) && !(action->kind == ACT_ADDRESS && typing_must_choose(app))) {
         settle(app, effects);
     }
     switch ((enum action_kind)action->kind) {

@@ -74,6 +74,9 @@ void typing_open_pad(struct app *app);
 /* Where a name is written: what the ink most likely is. It counts without being chosen; "": none.
  */
 const char *typing_guess(const struct app *app);
+/* Whether a name's pinyin waits for the visitor to choose its characters. Names that sound alike
+ * are too common for the kiosk to choose. */
+bool typing_must_choose(const struct app *app);
 /* The letters under way, or that guess, to be shown behind the text; "" when there are none. */
 const char *typing_composed(const struct app *app);
 

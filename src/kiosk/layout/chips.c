@@ -1,6 +1,13 @@
 /* Chips between a field and its keys, where a pager would take the room of both. */
 #include "kiosk/layout/chrome.h"
 
+#include "kiosk/layout/writing.h"
+
+static bool has_one_line(const struct canvas *canvas)
+{
+    return chrome_is_low(canvas) || (canvas->has_keys && writing_is_below(canvas));
+}
+
 /* How many of them a line holds; one at least. */
 static size_t count_on_line(const struct ui *ui, int width_px, const struct chip *chips, size_t n)
 {
@@ -13,7 +20,7 @@ static size_t count_on_line(const struct ui *ui, int width_px, const struct chip
 
 int column_chips_above_keys_px(const struct column *column, const struct chip *chips, size_t n)
 {
-    size_t shown = chrome_is_low(column->canvas) ? 1 : n;
+    size_t shown = has_one_line(column->canvas) ? 1 : n;
     return n > 0 ? column->canvas->app->style.gap_px +
                        column_height(column, widget_chips, chips, shown)
                  : 0;
@@ -26,7 +33,7 @@ void column_chips_above_keys(struct column *column, const struct chip *chips, si
     if (n == 0) {
         return;
     }
-    if (!chrome_is_low(canvas) || widget_chips_width(&ui, chips, n) <= column->box.w) {
+    if (!has_one_line(canvas) || widget_chips_width(&ui, chips, n) <= column->box.w) {
         column_chips(column, chips, n);
         return;
     }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "kiosk/app/speak.h"
+#include "kiosk/layout/writing.h"
 
 /* Of a panel 1080 wide: a keyboard beside its question, and one below low content. */
 enum { BESIDE_PX = 1060, KEYBOARD_LOW_PX = 480 };
@@ -297,17 +298,20 @@ void chrome_keyboard(const struct canvas *canvas, struct box *rest, enum key_cas
     keys.is_done_enabled = is_done_enabled;
     struct ui quiet = widget_dry(&canvas->ui);
     struct box from = *rest;
-    if (style->orientation == LANDSCAPE) {
+    bool is_flat = writing_is_below(canvas),
+         is_beside = style->orientation == LANDSCAPE && !is_flat;
+    if (is_beside) {
         int keys_px = 10 * style->key_px + 9 * style->key_gap_px + 2 * style->margin_px;
         int beside = style_px(style, BESIDE_PX);
         from = box_cut_right(rest, beside > keys_px ? beside : keys_px);
     }
     struct box at = {from.x + style->margin_px, from.y, from.w - 2 * style->margin_px, 0};
     at.h = chrome_is_low(canvas) ? style_px(style, KEYBOARD_LOW_PX)
+           : is_flat             ? 5 * style->key_px + 4 * style->key_gap_px
                                  : input_keyboard(&quiet, at, &keys, key_case);
     at.y = from.y + from.h - style->gap_px - at.h;
     input_keyboard(&canvas->ui, at, &keys, key_case);
-    if (style->orientation == PORTRAIT) {
+    if (!is_beside) {
         box_cut_bottom(rest, at.h + style->gap_px);
     }
 }

@@ -9,6 +9,21 @@ bool column_box_is_broad(const struct style *style, struct box box)
     return style->orientation == LANDSCAPE && box.w > style_type_px(style, TYPE_BODY, 1000);
 }
 
+struct box column_side(const struct column *column, struct box box, bool is_right)
+{
+    enum { FILTERS_PX = 720 };
+    const struct style *style = &column->canvas->app->style;
+    struct box half = box_column(box, is_right, 2, style->margin_px);
+    int filters_px = style_type_px(style, TYPE_BODY, FILTERS_PX);
+    if (column->plan != COLUMN_BESIDE || !column->canvas->is_beside || half.w <= filters_px + 1) {
+        return half;
+    }
+    /* A list gets the width that its filters do not need. */
+    struct box left = box_cut_left(&box, filters_px);
+    box_cut_left(&box, style->margin_px);
+    return is_right ? box : left;
+}
+
 /* The height that the head takes from the first column of every page. */
 static int around_px(const struct column *column)
 {
@@ -154,7 +169,7 @@ void column_content(struct column *column)
     if (column->plan == COLUMN_ABOVE) {
         box_cut_top(&rest, column->head_px + style->gap_px);
     } else if (column->plan == COLUMN_BESIDE) {
-        rest = box_column(rest, 1, 2, style->margin_px);
+        rest = column_side(column, rest, true);
     }
     column->is_pager_elsewhere =
         column->plan == COLUMN_BESIDE && column->head_px + column->pager_px <= rest.h;
@@ -389,7 +404,7 @@ struct column column_run(const struct canvas *canvas, const struct layout *layou
     /* The head may use the whole height. */
     column.is_pager_elsewhere = layout->plan != COLUMN_FLOW;
     if (column_is_aside(&column)) {
-        box = box_column(box, 0, 2, canvas->app->style.margin_px);
+        box = column_side(&column, box, false);
     }
     fill(&column, box, layout->plan == COLUMN_FLOW ? layout->columns : 1);
     if (layout->plan == COLUMN_FLOW) {

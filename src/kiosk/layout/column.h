@@ -16,6 +16,8 @@ struct layout {
 
 /* Whether the box has room for two columns side by side. */
 bool column_box_is_broad(const struct style *style, struct box box);
+/* The left or right side of a box that holds a head and its content, or two columns. */
+struct box column_side(const struct column *column, struct box box, bool is_right);
 /* Whether the whole of it fits into one column of a page. */
 bool column_holds_whole(const struct column *column, column_putter *put, const void *what);
 /* Runs the body in that layout. `how` says whether to measure or which page to draw, and where the

@@ -182,6 +182,21 @@ static void try_mends(struct measured *chosen, struct column_mends mends, int pa
     }
 }
 
+/* Takes this correction only if it pushes nothing to the last page. */
+static void level_lists(struct measured *chosen, int pages, column_body *body)
+{
+    struct column_mends mends = chosen->layout.mends;
+    mends.levels_lists = true;
+    if (chosen->run.wanted_mends.keeps_lists) {
+        struct measured tried = *chosen;
+        try_mends(&tried, mends, pages, body);
+        if (pages == 1 ||
+            (tried.run.chunk == chosen->run.chunk && tried.run.filled_y == chosen->run.filled_y)) {
+            *chosen = tried;
+        }
+    }
+}
+
 /* The free area below the right or left column of the last page but one. If that page becomes
  * the only one, the pager's place is free too. */
 static struct box free_below(const struct column *run, bool is_right, int pages)
@@ -190,7 +205,7 @@ static struct box free_below(const struct column *run, bool is_right, int pages)
     bool is_beside = run->plan == COLUMN_BESIDE;
     struct box box = run->whole;
     if (is_beside || run->columns > 1) {
-        box = box_column(box, is_right, 2, style->margin_px);
+        box = column_side(run, box, is_right);
     }
     int end_y = is_beside && !is_right ? box.y + run->head_px : run->ends_y[is_right];
     bool has_pager = pages > 2 && is_right != run->is_pager_elsewhere;
@@ -285,13 +300,16 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
         mends.keeps_lists = true;
         try_mends(&chosen, mends, pages, body);
     }
+    struct column_tail tail = place_tail(&chosen, spare, pages, body);
+    if (tail.page == 0 && (pages == 1 || !canvas->is_submitting)) {
+        level_lists(&chosen, pages, body);
+    }
     struct layout layout = chosen.layout;
     if (pages == 1) {
         layout.air = air_of(canvas, layout, body);
         view_title(column_run(canvas, &layout, &(struct column){0}, body));
         return 0;
     }
-    struct column_tail tail = place_tail(&chosen, spare, pages, body);
     struct column_mends wanted = chosen.run.wanted_mends;
     if (tail.page == 0 && (wanted.evened_list > 0 || wanted.yielding_list > 0) &&
         style->orientation == LANDSCAPE) {
@@ -313,7 +331,7 @@ static int view_column(const struct canvas *canvas, struct box rest, struct box 
     view_title(column);
     struct box foot = box_cut_bottom(&box, style->inline_button_px);
     if (layout.plan == COLUMN_BESIDE || column.columns > 1) {
-        foot = box_column(foot, column.is_pager_elsewhere ? 0 : 1, 2, style->margin_px);
+        foot = column_side(&column, foot, !column.is_pager_elsewhere);
     }
     view_pager(canvas, foot, page, pages);
     int matter = column.matter_page - (tail.page > 0 && column.matter_page >= tail.page ? 1 : 0);

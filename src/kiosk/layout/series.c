@@ -46,6 +46,7 @@ static void put_series(struct column *column, const void *what)
 {
     const struct series_of *all = what;
     size_t n_before = 0;
+    bool was_below = false; /* its last piece had something else above it */
     int page = column_page(column), long_list = column->long_list;
     column_space(column);
     struct ui ui = column_measuring(column);
@@ -67,7 +68,8 @@ static void put_series(struct column *column, const void *what)
         struct box box = column_take(column, height);
         if (done > 0 && !begins_page) {
             column->wanted_mends.keeps_lists = true;
-        } else if (n == 1 && n_before * (size_t)column->columns > 2 && n_before > 1) {
+        } else if (n == 1 && (n_before * (size_t)column->columns > 2 || was_below) &&
+                   n_before > 1) {
             column->wanted_mends.evened_list = column->lists; /* unless something follows */
         }
         if (all->n == 1 && column_page(column) > page) {
@@ -75,20 +77,35 @@ static void put_series(struct column *column, const void *what)
         }
         column->long_list = n > 1 && n * (size_t)column->columns > 2 ? column->lists : 0;
         n_before = n;
+        was_below = box.y > column->box.y;
         if (column->ui.list != NULL) {
             put_some(&column->ui, box, all, done, n);
         }
         done += n;
         if (done < all->n) {
+            bool is_level = column->mends.levels_lists && column_left(column) > 0;
             column_break(column);
+            column->y = is_level ? box.y : column->y;
         }
     }
+}
+
+/* Whether rows could begin at the lower left and go on at the upper right, or the other way round.
+ * Large type needs both columns, except beside filters. */
+static bool could_jump(const struct column *column)
+{
+    if (column->canvas->app->style.type_scale == SCALE_LARGE && !column->canvas->is_beside) {
+        return false;
+    }
+    return column->plan == COLUMN_BESIDE ||
+           (column_left(column) > 0 && 4 * (column->y - column->box.y) > column->box.h);
 }
 
 static void column_series(struct column *column, const struct series_of *all)
 {
     column->lists++;
-    if (column->mends.keeps_lists && column_holds_whole(column, put_series, all)) {
+    if ((all->rows && could_jump(column)) ||
+        (column->mends.keeps_lists && column_holds_whole(column, put_series, all))) {
         column_group(column, put_series, all);
     } else {
         put_series(column, all);

@@ -123,11 +123,31 @@ static size_t drop_repeated(struct arena *arena, const struct moment *moments, s
     return kept;
 }
 
+/* A listener cannot see the empty dot of a step that has not happened. */
+static const char *say_ahead(const struct canvas *canvas, const struct moment *moment)
+{
+    const char *parts[] = {TF(canvas, MSG_SPEAK_STEP_AHEAD, moment->title), moment->when,
+                           moment->line};
+    size_t n = 0;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        if (parts[i] != NULL && parts[i][0] != '\0' &&
+            !str_equal(parts[i], T(canvas, MSG_WALL_NOT_YET))) {
+            parts[n++] = parts[i];
+        }
+    }
+    return text_join(canvas->arena, canvas->lang, parts, n);
+}
+
 void column_history(struct column *column, const char *title, const struct moment *moments,
                     size_t n)
 {
     struct arena *arena = column->canvas->arena;
     struct moment *shown = arena_array(arena, n + 1, sizeof *shown);
     n = drop_repeated(arena, moments, n, shown);
+    for (size_t i = 0; i < n; i++) {
+        if (shown[i].state == MOMENT_NEXT) {
+            shown[i].spoken = say_ahead(column->canvas, &shown[i]);
+        }
+    }
     column_group(column, put_history, &(struct history){title, shown, n});
 }

@@ -81,10 +81,14 @@ static bool put_title_and_search(struct column *column, const char *title)
     return true;
 }
 
-/* Normal type has the height for the search field even beside the content. */
+/* Normal type has the height for the search field even beside the content, unless the column
+ * is so narrow that the filters take many lines. */
 static bool is_cramped(const struct column *column)
 {
-    return column_is_aside(column) && column->canvas->app->style.type_scale == SCALE_LARGE;
+    enum { ROOMY_PX = 700 };
+    const struct style *style = &column->canvas->app->style;
+    return column_is_aside(column) &&
+           (style->type_scale == SCALE_LARGE || column->box.w < style_px(style, ROOMY_PX));
 }
 
 void column_title_search(struct column *column, const char *title)

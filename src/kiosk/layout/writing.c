@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "kiosk/app/missing.h"
 #include "kiosk/app/typing.h"
 #include "kiosk/layout/chrome.h"
 
@@ -10,6 +11,9 @@
 enum { BESIDE_PX = 1060, BESIDE_HIGH_PX = 680, BESIDE_LARGE_HIGH_PX = 700 };
 /* The same: a field and a line of chips above low keys. */
 enum { ABOVE_LOW_PX = 300 };
+/* The least width beside a keyboard: for a question on that panel, and in real pixels for a list.
+ */
+enum { QUESTION_LEAST_PX = 600, LIST_LEAST_PX = 480 };
 
 /* What stands where candidates will. */
 static enum msg wait_words(const struct typing *typing, enum pad_mode mode)
@@ -93,18 +97,45 @@ static struct pad pad_of(const struct canvas *canvas, enum typing_done done)
     };
 }
 
+bool writing_is_below(const struct canvas *canvas)
+{
+    const struct style *style = &canvas->app->style;
+    int left = style->width_px - style_px(style, BESIDE_PX);
+    struct ui dry = widget_dry(&canvas->ui);
+    /* Below a bar, such a low panel has no height left for the results. */
+    bool has_list = app_location(canvas->app)->screen == SCREEN_SEARCH &&
+                    chrome_bar(canvas, &dry, (struct box){0, 0, style->width_px, 0}) == 0;
+    return style->orientation == LANDSCAPE &&
+           (left < style_px(style, QUESTION_LEAST_PX) || (has_list && left < LIST_LEAST_PX));
+}
+
+void writing_await_choice(const struct canvas *canvas, struct button *onward)
+{
+    if (typing_must_choose(canvas->app)) {
+        onward->tap =
+            missing_lead((struct tap){.id = onward->tap.id, .state = TAP_DISABLED}, "candidate");
+        onward->label = T(canvas, MSG_CONTACT_CHOOSE_FIRST);
+        onward->icon = NULL;
+    }
+}
+
 void writing_put(const struct canvas *canvas, struct box *rest, int least_px, enum typing_done done,
                  const struct button *instead)
 {
     const struct style *style = &canvas->app->style;
     struct pad pad = pad_of(canvas, done);
+    struct ui quiet = widget_dry(&canvas->ui);
     pad.instead = instead;
+    if (writing_is_below(canvas)) {
+        pad.size = PAD_FLAT;
+        pad_put(&canvas->ui, box_cut_bottom(rest, pad_put(&quiet, *rest, &pad)), &pad);
+        return;
+    }
     if (style->orientation == LANDSCAPE) {
         struct box beside = box_cut_right(rest, style_px(style, BESIDE_PX));
         pad_put(&canvas->ui, beside, &pad);
         return;
     }
-    struct ui quiet = widget_dry(&canvas->ui);
     int height = pad_put(&quiet, (struct box){0, 0, rest->w, 0}, &pad);
     /* Titles stand elsewhere then. */
     if (chrome_is_low(canvas) && least_px > style_px(style, ABOVE_LOW_PX)) {
@@ -120,7 +151,8 @@ bool writing_has_room(const struct canvas *canvas, int height_px)
     const struct style *style = &canvas->app->style;
     bool is_large = style->type_scale == SCALE_LARGE;
     return style->orientation == PORTRAIT ||
-           height_px >= style_px(style, is_large ? BESIDE_LARGE_HIGH_PX : BESIDE_HIGH_PX);
+           (!writing_is_below(canvas) &&
+            height_px >= style_px(style, is_large ? BESIDE_LARGE_HIGH_PX : BESIDE_HIGH_PX));
 }
 
 struct textbox writing_textbox(const struct canvas *canvas, const struct writing *writing)
@@ -151,7 +183,10 @@ void writing_fit(const struct canvas *canvas, struct box room, struct textbox *t
     struct textbox one_line = *textbox;
     one_line.text = textbox->text[0] != '\0' ? "0" : "";
     if (textbox_put(&dry, natural, &one_line) > room.h) {
-        textbox->count = NULL;
+        textbox->count = one_line.count = NULL;
+        /* A shorter text would not make a single line any lower. */
+        int line_px = textbox_put(&dry, natural, &one_line);
+        room.h = room.h > line_px ? room.h : line_px;
     }
     const char *end = textbox->text;
     while (textbox_put(&dry, natural, textbox) > room.h && utf8_count(end) > KEPT) {
@@ -164,7 +199,7 @@ void writing_fit(const struct canvas *canvas, struct box room, struct textbox *t
 
 void column_textbox(struct column *column, struct textbox textbox, int below_px)
 {
-    if (chrome_is_low(column->canvas)) {
+    if (chrome_is_low(column->canvas) || writing_is_below(column->canvas)) {
         struct box room = column_natural(column);
         room.h = column_room(column) - below_px;
         writing_fit(column->canvas, room, &textbox);

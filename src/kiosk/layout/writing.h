@@ -11,6 +11,10 @@ enum typing_done { TYPING_WITHOUT_DONE, TYPING_DONE };
 /* instead: the button of what may be done instead of writing, NULL: nothing. */
 void writing_put(const struct canvas *canvas, struct box *rest, int least_px, enum typing_done done,
                  const struct button *instead);
+/* Whether a wide window is too narrow for a keyboard beside the page. It is then flat and below. */
+bool writing_is_below(const struct canvas *canvas);
+/* Disables the button that leads on while the characters of a name are still to be chosen. */
+void writing_await_choice(const struct canvas *canvas, struct button *onward);
 /* Whether all ways to write fit beside their question in a wide window of this height; upright they
  * always do. */
 bool writing_has_room(const struct canvas *canvas, int height_px);

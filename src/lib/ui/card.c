@@ -272,8 +272,12 @@ int widget_timeline(const struct ui *ui, struct box box, const struct moment *mo
                       0, st->accent.mid);
         }
         moment_dot(ui, at, moment->state);
-        part_plain_node(ui, (struct box){when.x, y, box.w - 2 * pad, height}, ROLE_TEXT,
-                        moment->title, part_join(ui, moment->when, moment->line, NULL));
+        draw_node(ui->list, (struct box){when.x, y, box.w - 2 * pad, height},
+                  &(struct draw_node){.role = ROLE_TEXT,
+                                      .trait = moment->spoken ? TRAIT_TERSE : TRAIT_NONE,
+                                      .name = moment->title,
+                                      .value = part_join(ui, moment->when, moment->line, NULL),
+                                      .about = moment->spoken});
         y += step;
     }
     y += pad;

@@ -382,30 +382,73 @@ static void sort_by(size_t *at, size_t n, const int *key)
     }
 }
 
-/* Nodes whose heights overlap form a band; bands are read from top to bottom. */
+/* Nodes that are read together. They begin at `from` in the order, and were drawn between the
+ * commands `first` and `last`. */
+struct band {
+    size_t from, first, last;
+    bool is_joined;
+};
+enum { BANDS_MAX = 128 }; /* the last band takes all further nodes */
+
+/* A column is drawn whole before the next one. So if two bands were drawn in turns, the gap between
+ * them merely runs through several columns by chance, and they are one. Returns the new count. */
+static size_t join_bands(struct band *bands, size_t n)
+{
+    for (;
+         n > 1 && bands[n - 1].first < bands[n - 2].last && bands[n - 1].last > bands[n - 2].first;
+         n--) {
+        struct band *kept = &bands[n - 2], *next = &bands[n - 1];
+        kept->first = next->first < kept->first ? next->first : kept->first;
+        kept->last = next->last > kept->last ? next->last : kept->last;
+        kept->is_joined = true;
+    }
+    return n;
+}
+
+/* Sorts nodes into bands that do not overlap, downwards or across. Joined bands are sorted across
+ * in their turn. Within the others, nodes come as they were drawn. */
+static void sort_bands(const struct draw_list *list, size_t *at, size_t n, bool is_across)
+{
+    struct band bands[BANDS_MAX];
+    size_t count = 0;
+    int *key = list->order->key, end = 0;
+    for (size_t k = 0; k < n; k++) {
+        key[at[k]] = is_across ? list->cmds[at[k]].seen.x : list->cmds[at[k]].seen.y;
+    }
+    sort_by(at, n, key);
+    for (size_t k = 0; k < n; k++) {
+        size_t i = at[k];
+        int own_end = key[i] + (is_across ? list->cmds[i].seen.w : list->cmds[i].seen.h);
+        if (count == 0 || (key[i] >= end && count < BANDS_MAX)) {
+            bands[count++] = (struct band){k, i, i, false};
+        }
+        struct band *band = &bands[count - 1];
+        band->first = i < band->first ? i : band->first;
+        band->last = i > band->last ? i : band->last;
+        count = list->window.w > list->window.h ? join_bands(bands, count) : count;
+        end = own_end > end ? own_end : end;
+        key[i] = (int)i;
+    }
+    for (size_t b = 0; b < count; b++) {
+        size_t len = (b + 1 < count ? bands[b + 1].from : n) - bands[b].from;
+        if (bands[b].is_joined && !is_across) {
+            sort_bands(list, at + bands[b].from, len, true);
+        } else {
+            sort_by(at + bands[b].from, len, key);
+        }
+    }
+}
+
 static void order_make(const struct draw_list *list, struct draw_order *order)
 {
-    int *key = order->key;
     order->n = 0;
     order->n_cmds = list->n;
     for (size_t i = first_listed(list); i < list->n; i++) {
-        if (list->cmds[i].kind != DRAW_NODE || box_is_empty(list->cmds[i].seen)) {
-            continue;
+        if (list->cmds[i].kind == DRAW_NODE && !box_is_empty(list->cmds[i].seen)) {
+            order->at[order->n++] = i;
         }
-        key[i] = list->cmds[i].seen.y;
-        order->at[order->n++] = i;
     }
-    sort_by(order->at, order->n, key);
-    int band = 0, end = 0;
-    for (size_t k = 0; k < order->n; k++) {
-        const struct box *seen = &list->cmds[order->at[k]].seen;
-        if (k > 0 && seen->y >= end) {
-            band++;
-        }
-        end = seen->y + seen->h > end ? seen->y + seen->h : end;
-        key[order->at[k]] = band * (int)list->n + (int)order->at[k];
-    }
-    sort_by(order->at, order->n, key);
+    sort_bands(list, order->at, order->n, false);
 }
 
 const struct draw_cmd *draw_next_node(const struct draw_list *list, const struct draw_cmd *prev)

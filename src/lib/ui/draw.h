@@ -201,7 +201,7 @@ bool draw_list_equal(const struct draw_list *a, const struct draw_list *b);
 const struct draw_cmd *draw_hit(const struct draw_list *list, int x, int y);
 /* Visible nodes in reading order: the first with prev NULL; NULL after the last. cmd->seen is its
  * rect. What stands wholly above comes first, whenever it was drawn; nodes side by side, and those
- * inside another, come as they were drawn. */
+ * inside another, come as they were drawn. A wide window is read column by column. */
 const struct draw_cmd *draw_next_node(const struct draw_list *list, const struct draw_cmd *prev);
 const struct draw_cmd *draw_find_id(const struct draw_list *list, const char *id);
 /* Equal in kind, argument and reference. */

@@ -7,10 +7,10 @@
 #include "lib/ui/part.h"
 
 /* Widths of keys in hundredths of a letter's; ten letters fill a row. */
-enum { LETTER = 100, BROAD = 130, WIDE = 150, DONE = 190, ROW = 1000, ROWS = 4, ROW_KEYS_MAX = 12 };
+enum { LETTER = 100, BROAD = 130, WIDE = 150, DONE = 190, ROW = 1000, ROWS = 4, ROW_KEYS_MAX = 14 };
 /* Of a panel 1080 wide: between the parts, and below the last row. */
 enum { GAP = 12, FOOT = 20, KEY = 116, KEY_LOW = 92, KEY_LANDSCAPE = 98, KEY_LEAST = 72 };
-enum { KEY_LOW_LEAST = 68 };
+enum { KEY_LOW_LEAST = 68, KEY_FLAT = 78 };
 
 struct key_row {
     struct key keys[ROW_KEYS_MAX];
@@ -31,11 +31,11 @@ static void row_put(const struct ui *ui, struct box box, const struct pad *pad,
     for (int i = 0; i < row->n; i++) {
         total += row->widths[i];
     }
-    int done = (ROW - total) / 2;
+    int whole = pad->size == PAD_FLAT ? total : ROW, done = (whole - total) / 2;
     for (int i = 0; i < row->n; i++) {
-        int from = span * done / ROW;
+        int from = span * done / whole;
         done += row->widths[i];
-        struct box at = {box.x + from, box.y, span * done / ROW - from - gap, box.h};
+        struct box at = {box.x + from, box.y, span * done / whole - from - gap, box.h};
         key_paint(ui, at, pad->key_kind, &row->keys[i]);
     }
 }
@@ -179,6 +179,32 @@ static void row_fit_words(const struct ui *ui, int row_px, struct key_row *row)
     }
 }
 
+/* A flat keyboard has the keys of the fourth row at the ends of the other three. */
+static void rows_flatten(struct key_row rows[ROWS])
+{
+    enum { SPACE = 200 };
+    for (int i = 0; i < rows[3].n; i++) {
+        struct key key = rows[3].keys[i];
+        if (key.command_kind != 0) {
+            struct key_row *row = &rows[i];
+            memmove(row->keys + 1, row->keys, (size_t)row->n * sizeof *row->keys);
+            memmove(row->widths + 1, row->widths, (size_t)row->n++ * sizeof *row->widths);
+            row->keys[0] = key;
+            row->widths[0] = i == 0 ? WIDE : SPACE;
+        } else if (key.arg == KEY_CLEAR) {
+            row_add(&rows[0], key, WIDE);
+        } else if (key.arg == KEY_SPACE) {
+            row_add(&rows[1], key, SPACE);
+        } else if (key.arg == KEY_DONE) {
+            row_add(&rows[2], key, WIDE);
+        } else {
+            struct key last = rows[2].keys[--rows[2].n]; /* the key that deletes */
+            row_add(&rows[2], key, LETTER);
+            row_add(&rows[2], last, WIDE);
+        }
+    }
+}
+
 static void keys_put(const struct ui *ui, struct box box, const struct pad *pad)
 {
     struct key_row rows[ROWS] = {0};
@@ -191,9 +217,14 @@ static void keys_put(const struct ui *ui, struct box box, const struct pad *pad)
     }
     row_third(ui, &rows[2], pad);
     row_foot(&rows[3], pad);
-    row_fit_words(ui, box.w, &rows[3]);
-    for (int i = 0; i < ROWS; i++) {
-        row_put(ui, box_row(box, i, ROWS, ui->style->key_gap_px), pad, &rows[i]);
+    int n = pad->size == PAD_FLAT ? ROWS - 1 : ROWS;
+    if (pad->size == PAD_FLAT) {
+        rows_flatten(rows);
+    } else {
+        row_fit_words(ui, box.w, &rows[3]);
+    }
+    for (int i = 0; i < n; i++) {
+        row_put(ui, box_row(box, i, n, ui->style->key_gap_px), pad, &rows[i]);
     }
 }
 
@@ -298,8 +329,46 @@ static int key_px(const struct ui *ui, enum pad_size size)
     return part_px(ui, size == PAD_LOW ? KEY_LOW : KEY);
 }
 
+/* The strip shares a row with the candidates or the digits, if that leaves them room. */
+static int flat_put(const struct ui *ui, struct box box, const struct pad *pad)
+{
+    const struct style *st = ui->style;
+    int gap = st->key_gap_px, key = part_max(part_px(ui, KEY_FLAT), st->key_px);
+    int bar_px = part_max(key, st->chip_px), side = part_px(ui, 22);
+    int strip_px =
+        pad_ways_px(ui, pad) + (pad->instead ? widget_button_width(ui, pad->instead) : 0);
+    bool is_shared = box.w - 2 * side - strip_px >= 10 * (st->key_px + gap);
+    box.h = 3 * key + bar_px + 5 * gap + (is_shared ? 0 : key + gap);
+    if (ui->list == NULL) {
+        return box.h;
+    }
+    draw_rect(ui->list, box, 0, st->sunk);
+    struct box inner = box_inset(box, side, gap);
+    if (pad->is_open) {
+        pad_list(ui, inner, pad, ROWS);
+    } else if (pad->mode == PAD_INK) {
+        pad_ink_put_flat(ui, inner, pad);
+    } else {
+        struct box bar = box_cut_top(&inner, bar_px);
+        struct box strip = is_shared ? box_cut_right(&bar, strip_px) : bar;
+        box_cut_right(&bar, gap);
+        box_cut_top(&inner, gap);
+        if (!is_shared) {
+            bar = box_cut_top(&inner, key);
+            box_cut_top(&inner, gap);
+        }
+        pad_strip(ui, strip, pad);
+        bar_put(ui, bar, pad);
+        keys_put(ui, inner, pad);
+    }
+    return box.h;
+}
+
 int pad_put(const struct ui *ui, struct box box, const struct pad *pad)
 {
+    if (pad->size == PAD_FLAT) {
+        return flat_put(ui, box, pad);
+    }
     if (box.h <= 0) {
         box.h = pad->mode == PAD_INK ? pad_ink_natural_px(ui, pad->size)
                                      : letters_natural(ui, key_px(ui, pad->size));

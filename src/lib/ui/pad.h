@@ -41,8 +41,9 @@ struct pad_words {
     const char *wait;    /* where candidates will stand */
 };
 
-/* LOW: nearer to the foot, for whoever does not reach far up. */
-enum pad_size { PAD_FULL, PAD_LOW };
+/* LOW: nearer to the foot, for whoever does not reach far up. FLAT: four long rows, across a
+ * small wide panel. */
+enum pad_size { PAD_FULL, PAD_LOW, PAD_FLAT };
 
 struct pad {
     enum pad_mode mode;

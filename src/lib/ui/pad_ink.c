@@ -216,6 +216,25 @@ static void beside_put(const struct ui *ui, struct box box, const struct pad *pa
     }
 }
 
+/* The square has the whole height. Beside it are the strip, two rows of candidates and the keys. */
+void pad_ink_put_flat(const struct ui *ui, struct box box, const struct pad *pad)
+{
+    const struct style *st = ui->style;
+    int gap = st->key_gap_px;
+    struct box card = box_cut_left(&box, box.h);
+    draw_frame(ui->list, card, st->radius_card_px, st->surface, st->tile_line, st->edge_px,
+               EDGE_SOLID);
+    square_put(ui, box_inset(card, gap, gap), pad);
+    box_cut_left(&box, gap);
+    pad_strip(ui, box_cut_top(&box, st->chip_px), pad);
+    box_cut_top(&box, gap);
+    few_put(ui, box_union(box_row(box, 0, 3, gap), box_row(box, 1, 3, gap)), pad, (GRID + 1) / 2);
+    for (int i = 0; i < 4; i++) {
+        struct key key = side_key(pad, i);
+        key_paint(ui, box_column(box_row(box, 2, 3, gap), i, 4, gap), pad->key_kind, &key);
+    }
+}
+
 void pad_ink_put(const struct ui *ui, struct box box, const struct pad *pad)
 {
     int gap = part_px(ui, 12), foot = part_px(ui, 20);

@@ -15,7 +15,7 @@ static const struct {
 static struct group way_group(const struct pad *pad, size_t i)
 {
     bool is_on = pad->mode == ways[i].mode;
-    return (struct group){.icon = ways[i].icon,
+    return (struct group){.icon = pad->size == PAD_FLAT ? NULL : ways[i].icon,
                           .label = ways[i].mode == PAD_INK ? pad->words.ink : pad->words.pinyin,
                           .label_px = 34,
                           .icon_px = 34,
@@ -80,24 +80,27 @@ static void strip_words(const struct ui *ui, struct box box, const struct pad *p
     widget_text(ui, (struct box){box.x, box.y + (box.h - line) / 2, box.w, line}, &words);
 }
 
+int pad_ways_px(const struct ui *ui, const struct pad *pad)
+{
+    return way_width(ui, pad, 0) + way_width(ui, pad, 1) + 2 * ui->style->key_gap_px;
+}
+
 void pad_strip(const struct ui *ui, struct box box, const struct pad *pad)
 {
     enum { N = sizeof ways / sizeof ways[0] };
-    int gap = ui->style->key_gap_px, widths[N], all = 0;
-    for (size_t i = 0; i < N; i++) {
-        widths[i] = way_width(ui, pad, i);
-        all += widths[i] + gap;
-    }
-    struct box right = box_cut_right(&box, all);
+    int gap = ui->style->key_gap_px;
+    struct box right = box_cut_right(&box, pad_ways_px(ui, pad));
     if (pad->instead) {
         int width = widget_button_width(ui, pad->instead);
         widget_button(ui, box_cut_left(&box, width), pad->instead);
         box_cut_left(&box, gap);
     }
-    strip_words(ui, box, pad);
+    if (box.w > 0) {
+        strip_words(ui, box, pad);
+    }
     for (size_t i = 0; i < N; i++) {
         box_cut_left(&right, gap);
-        way_paint(ui, box_cut_left(&right, widths[i]), pad, i);
+        way_paint(ui, box_cut_left(&right, way_width(ui, pad, i)), pad, i);
     }
 }
 

@@ -179,7 +179,11 @@ static void header_texts(const struct ui *ui, struct box box, const struct page_
                                     .max_lines = 1,
                                     .ink = accent->head_soft,
                                     .back = accent->head}};
-    if (is_tight(ui) && part_has(header->brief_title)) {
+    struct text_block name = texts.first;
+    fit_title(ui, box.w, &name);
+    name.max_lines = 0;
+    bool is_long = widget_text_lines(ui, box.w, &name).n > 2;
+    if ((is_tight(ui) || (is_long && part_is_large(ui))) && part_has(header->brief_title)) {
         texts.first.utf8 = header->brief_title;
         texts.second.utf8 = part_has(header->offline) ? header->brief_title : header->brief_line;
     }

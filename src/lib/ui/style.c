@@ -209,6 +209,10 @@ static void style_set_sizes(struct style *style)
     style->digit_px = at_least(size_px(style, digit_size), style->touch_px);
 }
 
+/* A wide panel that is lower than one of 15.6 inches cannot hold a page at the floors above. It
+ * shows that panel's layout, scaled down. */
+enum { WIDE_LEAST_MM = 194 };
+
 static int panel_px_per_m(const struct panel *panel)
 {
     int64_t w = panel->width_px, h = panel->height_px, square = w * w + h * h, px = w > h ? w : h;
@@ -216,7 +220,8 @@ static int panel_px_per_m(const struct panel *panel)
         px++;
     }
     int64_t tenths = panel->diagonal_tenths > 0 ? panel->diagonal_tenths : PANEL_USUAL_TENTHS;
-    return (int)(px * 100000 / (tenths * 254));
+    int64_t real = px * 100000 / (tenths * 254), most = h * 1000 / WIDE_LEAST_MM;
+    return (int)(w > h && real > most ? most : real);
 }
 
 /* On small glass words and targets keep what eyes and fingers need, while what is around them

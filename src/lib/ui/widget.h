@@ -180,6 +180,7 @@ enum moment_state { MOMENT_DONE, MOMENT_OPEN, MOMENT_NEXT }; /* NEXT: after the 
 struct moment {
     const char *when, *title, *line;
     enum moment_state state;
+    const char *spoken; /* said in place of all its words; may be NULL */
 };
 int widget_timeline(const struct ui *ui, struct box box, const struct moment *moments, size_t n);
 

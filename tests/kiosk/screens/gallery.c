@@ -1,8 +1,8 @@
 /* yizhan-gallery DIR [VARIANT…]: a PNG of every screen of the demo station, as
  * DIR/GLASS-LANGUAGE-SIZE-THEME/SCREEN.png, drawn off screen by playing tour.script. GLASS is
- * portrait, landscape or small, a wide one of 15.6 inches. VARIANT is the start of the names
- * wanted, such as portrait-zh; without one all are drawn. GALLERY_SCRIPT in the environment names
- * another script. */
+ * portrait, landscape, small (1366x768), 1280x1024, 1024x768 or 1024x600. VARIANT is the start of
+ * the names wanted, such as portrait-zh; without one all are drawn. GALLERY_SCRIPT in the
+ * environment names another script. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,11 +24,9 @@ static const char usage[] = "usage: yizhan-gallery DIR [VARIANT…]\n"
 
 static void look_name(const struct look *look, char *out, size_t size)
 {
-    static const char *const glasses[] = {
-        [GLASS_UPRIGHT] = "portrait", [GLASS_WIDE] = "landscape", [GLASS_SMALL] = "small"};
     (void)snprintf(
-        out, size, "%s-%s-%s-%s%s", glasses[look->glass], look->lang == LANG_ZH ? "zh" : "en",
-        look->type_scale == SCALE_NORMAL ? "normal" : "large",
+        out, size, "%s-%s-%s-%s%s", glass_kinds[look->glass].name,
+        look->lang == LANG_ZH ? "zh" : "en", look->type_scale == SCALE_NORMAL ? "normal" : "large",
         look->theme == THEME_LIGHT ? "light" : "contrast", look->reach == REACH_LOW ? "-low" : "");
 }
 
@@ -93,7 +91,7 @@ static bool is_wanted(const char *name, int n, char **wanted)
 static void tour_all(struct render *render, const char *dir, int n, char **wanted)
 {
     char name[64];
-    for (unsigned i = 0; i < 48; i++) {
+    for (unsigned i = 0; i < 16 * GLASS_COUNT; i++) {
         struct look look = {(enum glass)(i / 16), i & 8 ? LANG_EN : LANG_ZH,
                             i & 4 ? SCALE_LARGE : SCALE_NORMAL,
                             i & 2 ? THEME_CONTRAST : THEME_LIGHT, i & 1 ? REACH_LOW : REACH_NORMAL};

@@ -567,13 +567,19 @@ static void play_file(struct player *player, struct arena *arena)
     }
 }
 
+const struct glass_kind glass_kinds[GLASS_COUNT] = {
+    [GLASS_UPRIGHT] = {"portrait", {1080, 1920, 0}},
+    [GLASS_WIDE] = {"landscape", {1920, 1080, 0}},
+    [GLASS_SMALL] = {"small", {1366, 768, 156}},
+    [GLASS_SXGA] = {"1280x1024", {1280, 1024, 170}},
+    [GLASS_XGA] = {"1024x768", {1024, 768, 150}},
+    [GLASS_WSVGA] = {"1024x600", {1024, 600, 101}},
+};
+
 void player_run(struct player *player, const char *content_dir)
 {
     struct arena arena = {0};
-    static const struct panel glasses[] = {[GLASS_UPRIGHT] = {1080, 1920, 0},
-                                           [GLASS_WIDE] = {1920, 1080, 0},
-                                           [GLASS_SMALL] = {1366, 768, 156}};
-    const struct panel *panel = &glasses[player->look.glass];
+    const struct panel *panel = &glass_kinds[player->look.glass].panel;
     player->content = content_dir;
     world_open(player->world, content_dir, player->measure, panel->width_px, panel->height_px);
     if (panel->diagonal_tenths > 0) {

@@ -66,9 +66,20 @@
 #include "kiosk/screens/world.h"
 #include "lib/printer/slip.h"
 
-/* How a visitor likes it, and the glass it is shown on: 1080×1920, 1920×1080, or, of 15.6 inches,
- * 1366×768. */
-enum glass { GLASS_UPRIGHT, GLASS_WIDE, GLASS_SMALL };
+/* How a visitor likes it, and the glass it is shown on. */
+enum glass {
+    GLASS_UPRIGHT,
+    GLASS_WIDE,
+    GLASS_SMALL,
+    GLASS_SXGA,
+    GLASS_XGA,
+    GLASS_WSVGA,
+    GLASS_COUNT
+};
+extern const struct glass_kind {
+    const char *name;
+    struct panel panel;
+} glass_kinds[GLASS_COUNT];
 struct look {
     enum glass glass;
     enum lang lang;

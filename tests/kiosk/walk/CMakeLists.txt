@@ -1,14 +1,26 @@
 # Walks through the whole terminal without a window, with the real fonts, and looks at every screen:
 # WIDTH:HEIGHT:TENTHS_OF_INCH:language:type:theme:reach. Every panel is walked with every language,
-# type and theme; reach mode and the 32 inches in those that differ most; an old panel of 4:3 in one.
+# type and theme; reach mode and the 32 inches in those that differ most; three small panels in the light theme.
 add_executable(walk walk.c walk_alarm.c walk_help.c walk_look.c walk_light.c walk_flows.c walk_forms.c walk_groups.c walk_lone.c walk_lend.c walk_reach.c walk_riders.c
   walk_ring.c walk_room.c walk_staff.c walk_studio.c walk_transcript.c walk_visit.c)
 target_link_libraries(walk PRIVATE flags screens_world m)
 set(walks
     tall_low:1080:1920:320:zh:normal:contrast:low low_en:1080:1920:215:en:normal:light:low
     low_large:1080:1920:215:zh:large:light:low tall_low_large_en:1080:1920:320:en:large:contrast:low
-    wide_en:1920:1080:320:en:normal:contrast:high wide_large_en:1920:1080:320:en:large:light:high
-    square_zh:1024:768:170:zh:normal:light:high)
+    wide_en:1920:1080:320:en:normal:contrast:high wide_large_en:1920:1080:320:en:large:light:high)
+foreach(panel 1280:1024:170 1024:768:150 1024:600:101)
+  string(REGEX REPLACE "^([0-9]+):([0-9]+):.*" "\\1x\\2" name "${panel}")
+  foreach(look zh:normal zh:large en:normal en:large)
+    string(REPLACE ":" "_" suffix "${look}")
+    list(APPEND walks "${name}_${suffix}:${panel}:${look}:light:high")
+  endforeach()
+  # CI checks only a sample of their screens.
+  string(REPLACE ":" ";" size "${panel}")
+  add_test(NAME walk_${name}_sample COMMAND ${CMAKE_COMMAND} -E env
+    WALK_SCRIPT=${CMAKE_CURRENT_SOURCE_DIR}/keyboards.script $<TARGET_FILE:walk>
+    ${PROJECT_SOURCE_DIR} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin ${size} zh normal light high)
+  yizhan_long_tests(walk_${name}_sample)
+endforeach()
 foreach(panel portrait:1080:1920:215 landscape:1920:1080:215 small:1366:768:156)
   string(REPLACE ":" ";" parts "${panel}")
   list(GET parts 0 name)

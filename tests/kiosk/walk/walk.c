@@ -217,6 +217,10 @@ static void walk_script(struct walk *walk, const char *script, const char *root)
     enum glass glass = how->width_px < how->height_px ? GLASS_UPRIGHT
                        : how->height_px < 1080        ? GLASS_SMALL
                                                       : GLASS_WIDE;
+    for (enum glass i = 0; i < GLASS_COUNT; i++) {
+        const struct panel *panel = &glass_kinds[i].panel;
+        glass = panel->width_px == how->width_px && panel->height_px == how->height_px ? i : glass;
+    }
     struct player player = {.world = walk->world,
                             .path = script,
                             .look = {glass, how->lang, how->type_scale, how->theme, how->reach},

@@ -173,6 +173,7 @@ static void choose_name(struct walk *walk)
         look_at_pads(walk, "pads of a name");
         type(walk, walk->is_direct ? "ABC" : "Wang");
         walk_see(walk);
+        walk_tap(walk, "#candidate.0");
         return;
     }
     for (int page = 0; page < 6 && !id[0]; page++) {

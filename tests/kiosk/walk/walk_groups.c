@@ -3,9 +3,24 @@
  * or is wholly at the left of all earlier ones. */
 #include "kiosk/walk/walk.h"
 
+/* The voice reads each group without interruption, in the order in which they were put. */
+static void check_reading(struct walk *walk, const struct draw_list *list)
+{
+    int before = 0, highest = 0;
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
+        if (cmd->group != 0 && cmd->group != before && cmd->group <= highest) {
+            walk_tell(walk, "a group is read out of order", cmd->node.name, cmd->seen);
+            return;
+        }
+        before = cmd->group;
+        highest = before > highest ? before : highest;
+    }
+}
+
 void walk_groups(struct walk *walk)
 {
     const struct draw_list *list = app_frame(&walk->world->app);
+    check_reading(walk, list);
     const struct draw_cmd *last = NULL;
     int left_x = 0;
     for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {

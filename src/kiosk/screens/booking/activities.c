@@ -155,17 +155,27 @@ static struct listing listing_make(const struct canvas *canvas)
     };
 }
 
+/* Names the row's day. In a wide row the place and the seats share a line, so that more rows fit.
+ */
+static void date_row(const struct column *column, int days_ahead, struct row *row)
+{
+    enum { DAY_WORD_PX = 80 };
+    const struct canvas *canvas = column->canvas;
+    int word_px = style_type_px(&canvas->app->style, TYPE_TAG, DAY_WORD_PX);
+    row->lead =
+        arena_printf(canvas->arena, "%s %s", days_word(canvas, days_ahead, word_px), row->lead);
+    if (column->box.w > column->whole.w / 2 && row->line[0] != '\0') {
+        row->line2 =
+            text_join(canvas->arena, canvas->lang, (const char *[]){row->line, row->line2}, 2);
+        row->line = NULL;
+    }
+}
+
 static void listing_add(const struct canvas *canvas, struct listing *listing,
                         const struct session_info *info, enum row_lead lead)
 {
     listing->rows[listing->n] = session_row(canvas, info, lead, &listing->buttons[listing->n]);
     listing->n++;
-}
-
-static void put_listing(struct column *column, const void *what)
-{
-    const struct listing *listing = what;
-    column_rows(column, listing->rows, listing->n);
 }
 
 /* ---- by day ---- */
@@ -199,8 +209,7 @@ struct part_of_day {
     enum msg dated, alone; /* how its heading says it */
 };
 
-/* The first heading of a day says its date, too. Beside the days the list has no heading.
- * Returns how many rows there are. */
+/* The first heading of a day says its date, too. Returns how many rows there are. */
 static size_t put_part_of_day(const struct canvas *canvas, struct column *column, day_number day,
                               const struct part_of_day *part, bool is_first)
 {
@@ -216,10 +225,6 @@ static size_t put_part_of_day(const struct canvas *canvas, struct column *column
     }
     if (listing.n == 0) {
         return 0;
-    }
-    if (column->plan == COLUMN_BESIDE) {
-        column_group(column, put_listing, &listing);
-        return listing.n;
     }
     const char *date = text_date(canvas->arena, canvas->lang, instant_of_day(day, 0));
     const char *heading =
@@ -268,6 +273,35 @@ static void put_moved_away(const struct canvas *canvas, struct column *column, d
     }
 }
 
+static void put_none(const struct canvas *canvas, struct column *column)
+{
+    column_banner(column,
+                  &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ACTIVITIES_NONE), NULL});
+}
+
+/* The chosen day, and then whole days until the first page is full. */
+static void put_days_from(const struct canvas *canvas, struct column *column, day_number chosen)
+{
+    const struct agenda *agenda = &canvas->app->model.agenda;
+    day_number today = day_of_instant(canvas->app->setup.now);
+    struct listing listing = listing_make(canvas);
+    bool has_room = true;
+    for (day_number day = chosen; has_room && day < today + DAYS_SHOWN; day++) {
+        for (size_t i = 0; i < agenda->n; i++) {
+            if (is_on(&agenda->items[i], day)) {
+                listing_add(canvas, &listing, &agenda->items[i], LEAD_CLOCK);
+                date_row(column, (int)(day - today), &listing.rows[listing.n - 1]);
+            }
+        }
+        if (listing.n == 0 && day == chosen) {
+            put_none(canvas, column);
+        }
+        int height = column_height(column, widget_rows, ROWS_CARD, listing.rows, listing.n);
+        has_room = height + canvas->app->style.row_px <= column_room(column);
+    }
+    column_rows(column, listing.rows, listing.n);
+}
+
 static void put_by_day(const struct canvas *canvas, struct column *column)
 {
     int counts[DAYS_SHOWN];
@@ -282,15 +316,16 @@ static void put_by_day(const struct canvas *canvas, struct column *column)
         {12, 18, MSG_DAY_AFTERNOON, MSG_ACTIVITIES_AFTERNOON},
         {18, 24, MSG_DAY_EVENING, MSG_ACTIVITIES_EVENING},
     };
-    static const struct part_of_day whole = {.until_hour = 24};
-    bool is_whole = column->plan == COLUMN_BESIDE;
+    if (canvas->app->style.orientation == LANDSCAPE) {
+        put_days_from(canvas, column, day);
+        return;
+    }
     size_t n = 0;
-    for (size_t i = 0; i < (is_whole ? 1 : sizeof parts / sizeof parts[0]); i++) {
-        n += put_part_of_day(canvas, column, day, is_whole ? &whole : &parts[i], n == 0);
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        n += put_part_of_day(canvas, column, day, &parts[i], n == 0);
     }
     if (n == 0) {
-        column_banner(column,
-                      &(struct banner){TONE_BLUE, "info", T(canvas, MSG_ACTIVITIES_NONE), NULL});
+        put_none(canvas, column);
     }
 }
 
@@ -390,6 +425,7 @@ static void body(const struct canvas *canvas, struct column *column)
 
 static void view(const struct app *app, struct canvas *canvas)
 {
+    (void)app;
     struct box rest = chrome_begin(canvas);
     struct button mine = {
         .tap = {.id = "activities.mine", .action = {ACT_GO, SCREEN_TICKETS, ""}},
@@ -397,7 +433,7 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "ticket",
     };
     chrome_bottom(canvas, &rest, &mine, 1);
-    canvas->is_beside = !is_by_kind(app_location(app));
+    canvas->is_beside = true;
     chrome_column(canvas, rest, "list.activities", T(canvas, MSG_ACTIVITIES_TITLE), body);
 }
 

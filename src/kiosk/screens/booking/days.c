@@ -45,8 +45,7 @@ int days_shown(const struct app *app, const int counts[DAYS_SHOWN])
     return 0;
 }
 
-/* “Tomorrow” where the tab is wide enough for the word. */
-static const char *day_word(const struct canvas *canvas, int d, int width_px)
+const char *days_word(const struct canvas *canvas, int d, int width_px)
 {
     const char *word = T(canvas, d == 0 ? MSG_DAY_TODAY : MSG_DAY_TOMORROW);
     struct text_block text = {.utf8 = word, .type = TYPE_TAG, .px = 28};
@@ -80,11 +79,16 @@ static int tab_room(const struct canvas *canvas, const struct column *column, in
     return column->box.w / across - style_px(&canvas->app->style, 16);
 }
 
-/* All days beside each other, unless that leaves no room for their shortest words. */
+/* All days beside each other, unless that leaves no room for a finger or for their shortest words.
+ */
 static int days_across(const struct canvas *canvas, const struct column *column)
 {
     instant today = canvas->app->setup.now;
+    const struct style *style = &canvas->app->style;
     int room = tab_room(canvas, column, DAYS_SHOWN);
+    if (box_column(column->box, 0, DAYS_SHOWN, style->key_gap_px).w < style->touch_px) {
+        return (DAYS_SHOWN + 1) / 2;
+    }
     for (int d = 0; d <= DAYS_SHOWN; d++) {
         const char *word = d < DAYS_SHOWN ? text_weekday(canvas->lang, today + d * DAY_S)
                                           : T(canvas, MSG_ACTIVITIES_COUNT_NONE);
@@ -126,7 +130,7 @@ void days_put(const struct canvas *canvas, struct column *column, const int coun
             .tap = {.id = arena_printf(canvas->arena, "day.%d", before + d),
                     .action = {ACT_DAY, before + d, NULL},
                     .state = d == shown ? TAP_CHOSEN : TAP_NORMAL},
-            .over = day_word(canvas, before + d, width),
+            .over = days_word(canvas, before + d, width),
             .number = TN(canvas, date_of_day(days_first(app) + d).day),
             .under = has_words ? count_words(canvas, counts[d], some)
                                : arena_printf(canvas->arena, "(%d)", counts[d]),

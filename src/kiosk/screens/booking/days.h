@@ -17,6 +17,8 @@ int days_shown(const struct app *app, const int counts[DAYS_SHOWN]);
 /* The tabs, day.0 …; some: how a number that is not 0 is said. */
 void days_put(const struct canvas *canvas, struct column *column, const int counts[DAYS_SHOWN],
               enum msg some);
+/* The weekday d days from today, or "today" or "tomorrow" if that fits in small type. */
+const char *days_word(const struct canvas *canvas, int d, int width_px);
 /* For ACT_DAY. */
 void days_choose(struct app *app, const struct action *action);
 

@@ -332,6 +332,7 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "ticket",
     };
     chrome_bottom(canvas, &rest, &mine, 1);
+    canvas->is_beside = true;
     bool is_services = app_location(app)->screen == SCREEN_SERVICES;
     chrome_column(canvas, rest, is_services ? "list.services" : "list.requests",
                   T(canvas, is_services ? MSG_CATALOGUE_TITLE : MSG_REQUESTS_TITLE), body);

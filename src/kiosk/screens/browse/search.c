@@ -2,6 +2,7 @@
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/browse/crisis_panel.h"
 #include "kiosk/screens/browse/found.h"
+#include "kiosk/screens/browse/found_cards.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/forms/flow.h"
@@ -17,6 +18,8 @@
 enum { CHIPS_MAX = 12, PLACE_OPENED = 1 };
 /* Of a panel 1080 wide: the field and two of what was found. */
 enum { FOUND_LEAST_PX = 480, FOUND_LEAST_LARGE_PX = 640 };
+/* The same, above a flat keyboard: the field with the help for a crisis, and a text with chips. */
+enum { FLAT_CRISIS_PX = 370, FLAT_ROOMY_PX = 210 };
 
 /* ---- what was found ---- */
 
@@ -172,7 +175,9 @@ static void put_empty(const struct canvas *canvas, struct column *column)
 {
     char word[FINDER_TYPED_SIZE];
     bool is_large = canvas->app->visit.type_scale == SCALE_LARGE;
-    if (!is_large || !common_word(canvas->app, 0, word)) {
+    bool is_cramped =
+        writing_is_below(canvas) && column->whole.h < style_px(&canvas->app->style, FLAT_ROOMY_PX);
+    if (!(is_large || is_cramped) || !common_word(canvas->app, 0, word)) {
         column_text(column, &(struct text_block){.utf8 = T(canvas, MSG_SEARCH_WHAT),
                                                  .type = TYPE_BODY,
                                                  .role = ROLE_TEXT,
@@ -247,7 +252,7 @@ static void put_field(const struct canvas *canvas, struct box *rest)
                                                   .lines_least = 1});
     struct box box = {rest->x + style->margin_px, rest->y + style->gap_px,
                       rest->w - 2 * style->margin_px, 0};
-    if (chrome_is_low(canvas)) {
+    if (chrome_is_low(canvas) || writing_is_below(canvas)) {
         writing_fit(canvas, (struct box){box.x, box.y, box.w, style->field_px}, &textbox);
     }
     box_cut_top(rest, textbox_put(&canvas->ui, box, &textbox) + style->gap_px);
@@ -369,10 +374,94 @@ static void view_crisis(const struct app *app, struct canvas *canvas)
                   is_low ? body_crisis_low : body_crisis);
 }
 
+/* ---- a small wide panel ---- */
+
+static struct button services_button(const struct canvas *canvas)
+{
+    return (struct button){.tap = {.id = "search.all", .action = {ACT_GO, SCREEN_SERVICES, ""}},
+                           .label = T(canvas, MSG_SEARCH_ALL),
+                           .icon = "list"};
+}
+
+/* Beside the field, one button hides the keyboard for all results and brings it back. */
+static void put_field_and_switch(const struct canvas *canvas, struct box *rest)
+{
+    const struct style *style = &canvas->app->style;
+    struct button button = {.tap = {.id = "search.list", .action = {ACT_FILTER, 0, FILTER_LIST}},
+                            .label = T(canvas, MSG_SEARCH_RESULTS),
+                            .icon = "list",
+                            .size = BUTTON_INLINE};
+    if (!canvas->has_keys) {
+        button.tap = (struct tap){.id = "search.keys", .action = {ACT_FILTER, 0, ""}};
+        button.label = T(canvas, MSG_SEARCH_KEYS);
+        button.icon = "keyboard";
+    }
+    const struct finder *finder = &canvas->app->visit.finder;
+    bool has_button = finder->crisis == CRISIS_NONE ? finder->n > 0 : finder->state == FINDER_FOUND;
+    int width = widget_button_width(&canvas->ui, &button), top = rest->y + style->gap_px;
+    struct box field = *rest;
+    field.w -= has_button ? width + style->gap_px : 0;
+    put_field(canvas, &field);
+    if (has_button) {
+        widget_button(
+            &canvas->ui,
+            (struct box){rest->x + rest->w - style->margin_px - width, top, width, field.y - top},
+            &button);
+    }
+    box_cut_top(rest, field.y - rest->y);
+}
+
+static void body_nothing_flat(const struct canvas *canvas, struct column *column)
+{
+    struct chip ask[2];
+    column_banner(column, &(struct banner){TONE_BLUE, "search", T(canvas, MSG_SEARCH_NONE), NULL});
+    size_t n = ask_chips(canvas, ask);
+    if (column_chips_above_keys_px(column, ask, n) <= column_room(column)) {
+        column_chips_above_keys(column, ask, n);
+    }
+}
+
+/* The best results, or the numbers for a crisis, are between the field and a flat keyboard. */
+static void view_flat(const struct app *app, struct canvas *canvas)
+{
+    const struct finder *finder = &app->visit.finder;
+    bool is_crisis = finder->crisis != CRISIS_NONE, is_found = finder->state == FINDER_FOUND;
+    const char *title = T(canvas, MSG_SEARCH_TITLE);
+    canvas->has_keys = finder->n == 0 || !str_equal(app_location(app)->filter, FILTER_LIST);
+    struct box rest = chrome_begin(canvas);
+    struct button onward = is_crisis                   ? crisis_panel_button(canvas)
+                           : is_found && can_send(app) ? send_button(canvas)
+                                                       : services_button(canvas);
+    chrome_bottom(canvas, &rest, &onward, 1);
+    if (!canvas->has_keys) {
+        put_field_and_switch(canvas, &rest);
+        chrome_column(canvas, rest, "list.found", title, is_crisis ? body_crisis : body);
+        return;
+    }
+    writing_put(canvas, &rest, 0, TYPING_WITHOUT_DONE, NULL);
+    if (!is_crisis || rest.h >= style_px(&app->style, FLAT_CRISIS_PX)) {
+        put_field_and_switch(canvas, &rest);
+    }
+    struct box room = box_inset(rest, app->style.margin_px, app->style.key_gap_px);
+    draw_name(canvas->ui.list, title);
+    if (is_crisis) {
+        crisis_panel_put(&canvas->ui, room, &(struct crisis_panel){canvas, room.h, false});
+    } else if (is_found) {
+        found_cards_put(canvas, room);
+    } else {
+        chrome_column(canvas, rest, "list.found", title,
+                      finder->state == FINDER_EMPTY ? put_empty : body_nothing_flat);
+    }
+}
+
 /* ---- what the screen does ---- */
 
 static void view(const struct app *app, struct canvas *canvas)
 {
+    if (writing_is_below(canvas)) {
+        view_flat(app, canvas);
+        return;
+    }
     if (app->visit.finder.crisis != CRISIS_NONE) {
         view_crisis(app, canvas);
         return;
@@ -382,11 +471,7 @@ static void view(const struct app *app, struct canvas *canvas)
     bool is_above = canvas->has_keys && chrome_is_low(canvas);
     bool is_large = app->visit.type_scale == SCALE_LARGE;
     int least = is_large ? FOUND_LEAST_LARGE_PX : FOUND_LEAST_PX;
-    struct button all = {
-        .tap = {.id = "search.all", .action = {ACT_GO, SCREEN_SERVICES, ""}},
-        .label = T(canvas, MSG_SEARCH_ALL),
-        .icon = "list",
-    };
+    struct button all = services_button(canvas);
     struct button list = {
         .tap = {.id = "search.list", .action = {ACT_FILTER, 0, FILTER_LIST}},
         .label = TF(canvas, MSG_SEARCH_LIST, TN(canvas, (int64_t)app->visit.finder.n)),

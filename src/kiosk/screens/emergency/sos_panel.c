@@ -181,7 +181,8 @@ static int put_note(const struct painter *painter, struct box box, const char *n
     return put_card(painter, box, &card);
 }
 
-enum part { PART_MESSAGE, PART_PHONE, PART_NUMBERS, PART_ADDRESS, PART_NOTE, PART_COUNT };
+/* Two columns are drawn, and therefore spoken, in this order: the emergency numbers come early. */
+enum part { PART_MESSAGE, PART_NUMBERS, PART_ADDRESS, PART_PHONE, PART_NOTE, PART_COUNT };
 
 static int put_part(const struct painter *painter, struct box box, const struct sos_panel *panel,
                     enum part part)
@@ -218,37 +219,26 @@ static void drop_part(struct stack *stack, enum part part)
     stack->len = kept;
 }
 
+/* Where a part goes, and how large its words are. sizes is NULL if it is left out. */
+struct placing {
+    struct box box;
+    const struct sizes *sizes;
+};
+
 /* Returns the height that is left over, which is negative if the parts do not fit. The parts share
  * spare_px between them. */
-static int put_stack(const struct painter *painter, const struct stack *stack,
-                     const struct sos_panel *panel, int spare_px)
+static int place_stack(const struct painter *painter, const struct stack *stack,
+                       const struct sos_panel *panel, int spare_px, struct placing *out)
 {
-    struct painter dry = {painter->canvas, widget_dry(&painter->ui), painter->sizes};
     struct box at = stack->box;
     int gap = painter->ui.style->gap_px;
     for (int i = 0; i < stack->len; i++) {
         at.h = 0;
-        at.h = put_part(&dry, at, panel, stack->parts[i]) + spare_px / stack->len;
-        if (painter->ui.list != NULL) {
-            put_part(painter, at, panel, stack->parts[i]);
-        }
+        at.h = put_part(painter, at, panel, stack->parts[i]) + spare_px / stack->len;
+        out[stack->parts[i]] = (struct placing){at, painter->sizes};
         at.y += at.h + gap;
     }
     return stack->box.y + stack->box.h - (at.y - gap);
-}
-
-/* The buttons have the foot of *box. */
-static void put_buttons(const struct canvas *canvas, struct box *box, const struct sos_panel *panel)
-{
-    const struct style *style = canvas->ui.style;
-    if (panel->buttons_len == 0) {
-        return;
-    }
-    struct box row = box_cut_bottom(box, style->inline_button_px);
-    box_cut_bottom(box, style->gap_px);
-    for (int i = 0; i < panel->buttons_len; i++) {
-        widget_button(&canvas->ui, box_column(row, i, 2, style->gap_px), &panel->buttons[i]);
-    }
 }
 
 void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos_panel *panel)
@@ -275,17 +265,30 @@ void sos_panel_put(const struct canvas *canvas, struct box box, const struct sos
     if (desk_phone(canvas->app).is_unanswered) {
         drop_part(&stacks[0], PART_PHONE);
     }
-    put_buttons(canvas, &stacks[0].box, panel);
+    struct box row = {0};
+    if (panel->buttons_len > 0) {
+        row = box_cut_bottom(&stacks[0].box, own->inline_button_px);
+        box_cut_bottom(&stacks[0].box, own->gap_px);
+    }
+    struct placing places[PART_COUNT] = {0};
     for (int i = 0; i < len; i++) {
         struct painter painter = {canvas, widget_dry(&canvas->ui), all_sizes};
         painter.ui.style = &style;
-        int spare_px = put_stack(&painter, &stacks[i], panel, 0);
+        int spare_px = place_stack(&painter, &stacks[i], panel, 0, places);
         while (spare_px < 0 && painter.sizes < &all_sizes[SIZES_LEN - 1]) {
             painter.sizes++;
-            spare_px = put_stack(&painter, &stacks[i], panel, 0);
+            spare_px = place_stack(&painter, &stacks[i], panel, 0, places);
         }
-        painter.ui = canvas->ui;
+        place_stack(&painter, &stacks[i], panel, spare_px > 0 ? spare_px : 0, places);
+    }
+    for (enum part part = 0; part < PART_COUNT; part++) {
+        struct painter painter = {canvas, canvas->ui, places[part].sizes};
         painter.ui.style = &style;
-        put_stack(&painter, &stacks[i], panel, spare_px > 0 ? spare_px : 0);
+        if (painter.sizes != NULL) {
+            put_part(&painter, places[part].box, panel, part);
+        }
+    }
+    for (int i = 0; i < panel->buttons_len; i++) {
+        widget_button(&canvas->ui, box_column(row, i, 2, own->gap_px), &panel->buttons[i]);
     }
 }

@@ -48,7 +48,8 @@ static void body(const struct canvas *canvas, struct column *column)
     const struct app *app = canvas->app;
     const char *nth = has_several(app) ? TF(canvas, MSG_CHILDREN_NTH, number_of(canvas)) : NULL;
     /* Beside a pad there is room for the field alone. */
-    if (chrome_is_low(canvas) || column->box.h >= style_px(&app->style, ROOMY_PX)) {
+    if (chrome_is_low(canvas) || writing_is_below(canvas) ||
+        column->box.h >= style_px(&app->style, ROOMY_PX)) {
         column_title(column, question(canvas),
                      nth ? TF(canvas, MSG_CHILDREN_ONE_EACH, TN(canvas, app->visit.draft.seats))
                          : T(canvas, MSG_NAMED_CHILD_LINE));
@@ -75,6 +76,7 @@ static void view(const struct app *app, struct canvas *canvas)
                           .label = T(canvas, is_ready ? onward : missing),
                           .kind = BUTTON_FILLED};
     int question_px = app->visit.type_scale == SCALE_LARGE ? QUESTION_LARGE_PX : QUESTION_PX;
+    writing_await_choice(canvas, &next);
     chrome_bottom(canvas, &rest, &next, 1);
     writing_put(canvas, &rest, style_px(&app->style, question_px), TYPING_WITHOUT_DONE, NULL);
     chrome_column(canvas, rest, "list.children", question(canvas), body);
@@ -123,9 +125,14 @@ static bool types(const struct app *app)
     return true;
 }
 
+static const char *written_name(const struct app *app)
+{
+    return app->visit.draft.children[child_of(app)];
+}
+
 const struct screen screen_children = {.name = "children",
                                        .is_entering = true,
-                                       .takes_name = true,
+                                       .written_name = written_name,
                                        .view = view,
                                        .act = act,
                                        .key = key,

@@ -66,15 +66,18 @@ void form_text_put(const struct canvas *canvas, struct column *column, const str
     struct box at = column_natural(column);
     int room = column_room(column) - column_chips_above_keys_px(column, chips, n);
     /* A long text shows its end, or the field would leave the page while somebody types. Unless the
-     * page is lowered, the phrases make way for one line and the counter. */
+     * room is low, the phrases make way for one line and the counter. */
     struct textbox one_line = textbox;
     one_line.text = "0";
-    int least = chrome_is_low(canvas) ? 0 : textbox_put(&quiet, at, &one_line);
-    if (answer->text[0] != '\0' || chrome_is_low(canvas)) {
+    bool is_low = chrome_is_low(canvas) || writing_is_below(canvas);
+    int least = is_low ? 0 : textbox_put(&quiet, at, &one_line);
+    if (answer->text[0] != '\0' || is_low) {
         writing_fit(canvas, (struct box){at.x, at.y, at.w, room > least ? room : least}, &textbox);
     }
     int height = textbox_put(&quiet, at, &textbox), most = style_px(style, TEXTBOX_MOST_PX);
     room = room < most ? room : most;
     textbox_put(&column->ui, column_take(column, height > room ? height : room), &textbox);
-    column_chips_above_keys(column, chips, n);
+    if (!writing_is_below(canvas) || height <= room) {
+        column_chips_above_keys(column, chips, n);
+    }
 }

@@ -139,7 +139,7 @@ static void body_name(const struct canvas *canvas, struct column *column)
                                       : MSG_CONTACT_NAME_CHOOSE;
     bool is_naming = app->visit.draft.kind == DRAFT_NAMING;
     /* Beside a pad there is room for the field alone. */
-    if (!is_written(app) || chrome_is_low(canvas) ||
+    if (!is_written(app) || chrome_is_low(canvas) || writing_is_below(canvas) ||
         column->box.h >= style_px(&app->style, ROOMY_PX)) {
         column_title(column, T(canvas, title_of(app)), T(canvas, line));
     }
@@ -189,6 +189,7 @@ static void view_name(const struct app *app, struct canvas *canvas)
         .icon = is_ready ? "check" : NULL,
         .kind = BUTTON_FILLED,
     };
+    writing_await_choice(canvas, &done);
     chrome_bottom(canvas, &rest, &done, 1);
     if (canvas->has_keys) {
         writing_put(canvas, &rest, style_px(&app->style, is_large ? NAME_LARGE_PX : NAME_PX),
@@ -232,7 +233,8 @@ static bool act_name(struct app *app, const struct action *action, struct effect
     case ACT_ADDRESS:
         draft_set_address(&app->visit.draft, app->setup.catalogue, (int)action->arg);
         /* Behind a written surname it is the last thing to say. */
-        if (is_written(app) && draft_policy(app)->name != NAME_FULL && contact->name[0] != '\0') {
+        if (is_written(app) && draft_policy(app)->name != NAME_FULL && contact->name[0] != '\0' &&
+            !typing_must_choose(app)) {
             app_back(app);
         }
         return true;
@@ -241,9 +243,14 @@ static bool act_name(struct app *app, const struct action *action, struct effect
     }
 }
 
+static const char *written_name(const struct app *app)
+{
+    return app->visit.draft.contact.name;
+}
+
 const struct screen screen_name = {.name = "name",
                                    .is_entering = true,
-                                   .takes_name = true,
+                                   .written_name = written_name,
                                    .view = view_name,
                                    .act = act_name,
                                    .key = key_name,

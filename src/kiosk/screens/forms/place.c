@@ -1,4 +1,5 @@
 #include "kiosk/layout/answers.h"
+#include "kiosk/layout/column.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/form.h"
 
@@ -332,6 +333,11 @@ void place_put(const struct canvas *canvas, struct column *column, const struct 
     if (place->is_in_words) {
         put_words(canvas, column, field, place);
         return;
+    }
+    /* In a single low column, only the question has room on every page. */
+    if (canvas->app->style.orientation == LANDSCAPE &&
+        !column_box_is_broad(&canvas->app->style, column->whole)) {
+        column_content(column);
     }
     put_chosen(canvas, column, field, place);
     column_content(column);

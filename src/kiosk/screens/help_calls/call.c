@@ -124,6 +124,15 @@ static void put_aids(const struct canvas *canvas, struct column *column)
     if (n == 0) {
         return;
     }
+    /* In a wide window, the few rows stay together. */
+    for (int i = 0; i < column->columns && app->style.orientation == LANDSCAPE; i++) {
+        struct column trial = column_trial(column);
+        column_section(&trial, T(canvas, MSG_CALL_AIDS), "");
+        column_rows(&trial, rows, n);
+        if (column_page(&trial) > column_page(column)) {
+            column_break(column);
+        }
+    }
     column_section(column, T(canvas, MSG_CALL_AIDS), "");
     column_rows(column, rows, n);
 }

@@ -215,8 +215,8 @@ static int put_week(const struct ui *ui, struct box box, const struct canvas *ca
     return top + height + gap;
 }
 
-static void put_days(const struct canvas *canvas, struct column *column,
-                     const struct outline_part *parts, size_t n)
+static void put_weeks(const struct canvas *canvas, struct column *column,
+                      const struct outline_part *parts, size_t n)
 {
     bool has_names = true;
     column_space(column);
@@ -231,6 +231,18 @@ static void put_days(const struct canvas *canvas, struct column *column,
         column_put(column, put_week, canvas, parts + at, len, has_names);
         has_names = false;
     }
+}
+
+/* A month that the left column does not hold begins in the right one. */
+static void put_days(const struct canvas *canvas, struct column *column,
+                     const struct outline_part *parts, size_t n)
+{
+    struct column trial = column_trial(column);
+    put_weeks(canvas, &trial, parts, n);
+    if (column_left(column) > 0 && trial.chunk != column->chunk) {
+        column_break(column);
+    }
+    put_weeks(canvas, column, parts, n);
 }
 
 /* One that leads somewhere is a row. */

@@ -1,0 +1,167 @@
+/* The search on small panels, lists and speech on a wide one, and pinyin in a name's box. */
+#include "support/check.h"
+
+#include "base/str.h"
+#include "kiosk/accessibility/narrate.h"
+#include "kiosk/app/screen.h"
+#include "kiosk/screens/player.h"
+
+static const struct draw_cmd *shown(struct world *world, const char *id)
+{
+    return draw_find_id(app_frame(&world->app), id);
+}
+
+static void tap_all(struct world *world, const char *const *ids)
+{
+    for (; *ids != NULL; ids++) {
+        CHECK_STR(world_tap(world, *ids) ? *ids : "", *ids);
+    }
+}
+
+static void type(struct world *world, const char *text)
+{
+    world_type(world, text, 100);
+    world_wait(world, 1000);
+}
+
+static void start_on(struct world *world, enum glass glass)
+{
+    const struct panel *panel = &glass_kinds[glass].panel;
+    CHECK(world_end(world));
+    world_set_screens(world, panel->diagonal_tenths);
+    world->app.setup.width_px = panel->width_px;
+    world->app.setup.height_px = panel->height_px;
+    app_restyle(&world->app);
+}
+
+/* Counts the rows of the page, and checks that none is above the first one. */
+static int count_rows(struct world *world, struct box *first)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    int n = 0;
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_NODE && cmd->node.role == ROLE_ITEM) {
+            *first = n++ == 0 ? cmd->seen : *first;
+            CHECK(cmd->seen.y >= first->y);
+        }
+    }
+    return n;
+}
+
+/* Checks that the voice says these in this order. */
+static void check_said(struct world *world, const char *const *words)
+{
+    struct narration said = {0};
+    narrate_page(&(struct listener){.style = &world->app.style, .lang = LANG_ZH},
+                 app_frame(&world->app), &said);
+    for (const char *at = said.text; at != NULL && *words != NULL; words++) {
+        at = strstr(at, *words);
+        CHECK_STR(at != NULL ? *words : said.text, *words);
+    }
+}
+
+static void test_results_are_above_the_keys(struct world *world, enum glass glass)
+{
+    struct box first = {0};
+    start_on(world, glass);
+    CHECK(world_tap(world, "#home.search"));
+    type(world, "lf");
+    int found = (int)world->app.visit.finder.n;
+    CHECK(count_rows(world, &first) >= (glass == GLASS_WSVGA ? 2 : 3));
+    CHECK(first.w >= 470 && first.y + first.h <= shown(world, "candidate.0")->seen.y);
+    CHECK(world_tap(world, "#search.list"));
+    CHECK(shown(world, "key.q") == NULL);
+    CHECK_INT(count_rows(world, &first), found);
+    tap_all(world, (const char *[]){"#search.keys", "#key.clear", NULL});
+    type(world, "zhongfeng");
+    check_said(world, (const char *[]){"120", NULL});
+    CHECK(shown(world, "crisis.call") != NULL);
+}
+
+static void test_lists_begin_at_their_top(struct world *world)
+{
+    static const char *const tiles[] = {"#menu.book", "#menu.services", "#menu.report",
+                                        "#menu.rooms"};
+    for (size_t i = 0; i < sizeof tiles / sizeof tiles[0]; i++) {
+        struct box first = {0};
+        start_on(world, GLASS_WIDE);
+        CHECK(world_tap(world, tiles[i]));
+        CHECK_STR(count_rows(world, &first) >= 5 ? tiles[i] : "", tiles[i]);
+    }
+}
+
+static void test_a_ticket_is_read_by_columns(struct world *world)
+{
+    char qr[QR_TEXT_MAX + 1];
+    start_on(world, GLASS_WIDE);
+    tap_all(world, (const char *[]){"#menu.haircut", "#session.haircut-day.2026-12-10",
+                                    "#session.book", "#field.name", "#key.王", "#name.done", NULL});
+    type(world, "13800376021");
+    tap_all(world, (const char *[]){"#field.agree", "#contact.next", "#submit", NULL});
+    CHECK(str_copy(qr, sizeof qr, world->app.visit.submission.answer.qr));
+    CHECK(world_end(world));
+    world_type(world, qr, 1);
+    world_type(world, "\n", 1);
+    world_wait(world, 1000);
+    check_said(world,
+               (const char *[]){"改时间", "经过", "\n您预约了", "\n还没到的一步：请您到场", NULL});
+}
+
+/* The rows of both columns end at the same heights, and the right column is drawn first. */
+static void test_level_columns_are_not_mixed(void)
+{
+    static const struct {
+        const char *name;
+        struct box box;
+    } nodes[] = {{"a", {0, 0, 200, 10}},   {"f", {0, 90, 200, 10}}, {"d", {110, 20, 90, 10}},
+                 {"e", {110, 40, 90, 10}}, {"b", {0, 20, 90, 10}},  {"c", {0, 40, 90, 10}}};
+    struct arena arena = {0};
+    struct draw_list list;
+    struct buf order = {0};
+    draw_list_begin(&list, &arena, 200, 100);
+    for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
+        draw_node(&list, nodes[i].box, &(struct draw_node){.name = nodes[i].name});
+    }
+    for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(&list, cmd)) != NULL;) {
+        buf_puts(&order, cmd->node.name);
+    }
+    CHECK_STR(order.data, "abcdef");
+    buf_fini(&order);
+    arena_fini(&arena);
+}
+
+static void test_the_visitor_chooses_the_name(struct world *world)
+{
+    const struct draft *draft = &world->app.visit.draft;
+    start_on(world, GLASS_UPRIGHT);
+    tap_all(world, (const char *[]){"#visitor.family", "#menu.after-school", "#course.3",
+                                    "#party.1", NULL});
+    type(world, "wangli");
+    CHECK_STR(shown(world, "candidate.0")->node.name, "王丽");
+    CHECK_INT(shown(world, "children.next")->node.enabled, NODE_DISABLED);
+    CHECK(world_tap(world, "王"));
+    CHECK_STR(shown(world, "candidate.0")->node.name, "丽");
+    tap_all(world, (const char *[]){"莉", "#children.next", "#field.name", NULL});
+    CHECK_STR(draft->children[0], "王莉");
+    type(world, "liuyang");
+    CHECK_STR(shown(world, "candidate.0")->node.name, "刘洋");
+    CHECK_INT(shown(world, "name.done")->node.enabled, NODE_DISABLED);
+    CHECK(world_tap(world, "#nav.back"));
+    CHECK_STR(draft->contact.name, "Liuyang");
+}
+
+int main(void)
+{
+    static struct world world;
+    text_init();
+    test_level_columns_are_not_mixed();
+    world_open(&world, "kiosk-config", &world_measure, 1920, 1080);
+    for (enum glass glass = GLASS_SXGA; glass < GLASS_COUNT; glass++) {
+        test_results_are_above_the_keys(&world, glass);
+    }
+    test_lists_begin_at_their_top(&world);
+    test_a_ticket_is_read_by_columns(&world);
+    test_the_visitor_chooses_the_name(&world);
+    world_close(&world);
+    return check_done();
+}
