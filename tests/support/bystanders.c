@@ -171,7 +171,7 @@ static uint64_t digest_rows(sqlite3_stmt *rows)
     return sum;
 }
 
-static void add_rows(struct bystanders *all, bool has_near)
+void bystanders_add(struct bystanders *all, bool has_near)
 {
     if (!all->has_deferred_keys) {
         /* The look-alikes' ops are not in the log. This holds until the transaction ends. */
@@ -199,7 +199,37 @@ static void free_statements(struct bystanders *all)
     sqlite3_finalize(all->filled);
 }
 
+void bystanders_remove(struct bystanders *all, const char *cause)
+{
+    for (struct table_copy *table = all->tables; table < all->tables + all->tables_len; table++) {
+        if (table->digest != 0 && digest_rows(table->remove) != table->digest) {
+            check_fail("%s changed a bystander in the table %s (support/bystanders.h)", cause,
+                       table->name);
+        }
+        table->digest = 0;
+    }
+}
+
+struct bystanders *bystanders_open(struct store *hub)
+{
+    struct bystanders *all = xalloc(sizeof *all);
+    all->db = db_handle(hub->db);
+    list_tables(all, hub);
+    return all;
+}
+
+void bystanders_close(struct bystanders *all)
+{
+    free_statements(all);
+    free(all);
+}
+
 /* ---- effects ---- */
+
+bool bystanders_suit(enum op_kind kind)
+{
+    return !is_listed(shared_ops, op_kind_word(kind));
+}
 
 static bool names_its_record(const struct application *a)
 {
@@ -213,23 +243,17 @@ static bool names_its_record(const struct application *a)
 static void add_bystanders(struct application *a)
 {
     struct bystanders *all = (struct bystanders *)a->store->mechanisms;
-    if (is_listed(shared_ops, a->op->kind) || all->ops[a->kind]++ >= OPS_OF_A_KIND) {
+    if (!bystanders_suit(a->kind) || all->ops[a->kind]++ >= OPS_OF_A_KIND) {
         return;
     }
-    add_rows(all, names_its_record(a));
+    bystanders_add(all, names_its_record(a));
 }
 
 static void remove_bystanders(struct application *a)
 {
-    struct bystanders *all = (struct bystanders *)a->store->mechanisms;
-    for (struct table_copy *table = all->tables; table < all->tables + all->tables_len; table++) {
-        if (table->digest != 0 && digest_rows(table->remove) != table->digest) {
-            check_fail(
-                "the op %s changed a bystander in the table %s (support/bystanders.h): %.200s",
-                a->op->kind, table->name, a->op->body);
-        }
-        table->digest = 0;
-    }
+    char cause[300];
+    (void)snprintf(cause, sizeof cause, "the op %s %.200s", a->op->kind, a->op->body);
+    bystanders_remove((struct bystanders *)a->store->mechanisms, cause);
 }
 
 static void put_filled_tables(struct bystanders *all, struct buf *out)
@@ -360,7 +384,7 @@ void bystanders_check_pages(struct store *hub, const struct hub_keys *keys)
         crawl.pages[i].text = read_page(&crawl, &crawl.pages[i]);
     }
     list_tables(&all, hub);
-    add_rows(&all, false);
+    bystanders_add(&all, false);
     for (const struct crawled_page *page = crawl.pages; page < crawl.pages + crawl.len; page++) {
         const char *text = read_page(&crawl, page);
         if (!str_equal(text, page->text)) {

@@ -5,8 +5,8 @@
  * in their ids. They are made just before the op's effect, and must be unchanged after it. An
  * effect that reads one of them makes the rebuilt tables differ from the live ones.
  *
- * The test itself never sees them, so they do not check rules, timers or a kiosk. A hub on
- * PostgreSQL has none. */
+ * The test itself never sees them, so system/rights/test_op_bystanders.c checks rules, timers and
+ * a kiosk's merges. A hub on PostgreSQL has none. */
 #ifndef SUPPORT_BYSTANDERS_H
 #define SUPPORT_BYSTANDERS_H
 
@@ -17,5 +17,15 @@
 enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, size_t size);
 /* Fails the test if the other stations' look-alikes change a ledger page of the station demo. */
 void bystanders_check_pages(struct store *hub, const struct hub_keys *keys);
+
+/* The following let a test place them itself, within one transaction on SQLite. */
+struct bystanders *bystanders_open(struct store *hub);
+void bystanders_close(struct bystanders *all);
+/* Returns false for an op that rightly changes the records of all stations. */
+bool bystanders_suit(enum op_kind kind);
+/* With `has_near`, there are also look-alikes at each record's own station. */
+void bystanders_add(struct bystanders *all, bool has_near);
+/* Fails the test, and names the cause, if one has changed. */
+void bystanders_remove(struct bystanders *all, const char *cause);
 
 #endif

@@ -240,6 +240,14 @@ static struct verdict submit_as_hub(struct story *story, const struct story_row 
     return verdict;
 }
 
+struct verdict story_submit_as_first(struct story *story, const struct story_row *row)
+{
+    char actor = row->who[0];
+    return actor == '-'
+               ? submit_as_hub(story, row)
+               : story_submit(story, row, actor, actor == 'w' ? STORY_ON_WEB : STORY_AT_KIOSK);
+}
+
 /* ---- the file ---- */
 
 static char *take_word(char **at)
@@ -272,10 +280,7 @@ static void play_line(struct story *story, int line, char *text,
     }
     if (keep[0] == '+') {
         char id[2 * OP_ID_SIZE + 1];
-        struct verdict verdict =
-            row.who[0] == '-' ? submit_as_hub(story, &row)
-                              : story_submit(story, &row, row.who[0],
-                                             row.who[0] == 'w' ? STORY_ON_WEB : STORY_AT_KIOSK);
+        struct verdict verdict = story_submit_as_first(story, &row);
         if (verdict.code > VERDICT_WAITING) {
             check_fail("ops.txt:%d: %s: %s", line, word, reason_word(verdict.reason));
         }

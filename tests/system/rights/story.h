@@ -55,6 +55,8 @@ void story_play(struct story *story, void (*before)(struct story *, const struct
 /* A visitor's op names the manager in "by" if it is of a kind for staff, but is not signed. */
 struct verdict story_submit(struct story *story, const struct story_row *row, char actor,
                             enum story_way way);
+/* The first actor of the row makes its op. */
+struct verdict story_submit_as_first(struct story *story, const struct story_row *row);
 
 /* Everything between these two calls is undone. They nest. */
 void story_mark(struct story *story);
