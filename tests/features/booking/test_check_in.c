@@ -336,6 +336,18 @@ static void test_answers(void)
     arena_fini(&arena);
 }
 
+static void test_staff_admit_a_waiting_party_from_the_start(void)
+{
+    struct scene scene;
+    begin(&scene, NULL);
+    wait_until(&scene, START - 1);
+    world_settle(&scene.world);
+    CHECK_INT(do_at(&scene, 0, OP_CHECK_IN, scene.waits, BY_STAFF).code, VERDICT_REFUSED);
+    wait_until(&scene, START);
+    CHECK_INT(do_at(&scene, 0, OP_CHECK_IN, scene.waits, BY_STAFF).code, VERDICT_PROVISIONAL);
+    world_stop(&scene.world);
+}
+
 int main(void)
 {
     test_late_scan_removes_absence();
@@ -347,5 +359,6 @@ int main(void)
     test_scan_before_an_offer_lapses();
     test_which_children_came();
     test_answers();
+    test_staff_admit_a_waiting_party_from_the_start();
     return check_done();
 }

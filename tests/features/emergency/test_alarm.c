@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/alarm_names.h"
@@ -435,6 +436,43 @@ static void test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing(void)
     world_stop(&world);
 }
 
+static void check_row(struct world *world, const struct clerk *clerk, const char *id,
+                      bool is_urgent, bool is_chosen)
+{
+    static const struct ledger_place place = {.path = "alarm"};
+    struct arena arena = {0};
+    struct ledger_asker asker = {world->kiosks[0].store, NULL, &clerk->member, world->clock.wall,
+                                 LANG_EN};
+    struct outline page = ledger_make(&asker, &place, &arena).outline;
+    int rows = 0;
+    for (const struct outline_part *row = page.parts; row < page.parts + page.n; row++) {
+        if (row->id != NULL && str_equal(row->id, id)) {
+            rows++;
+            CHECK_INT(str_equal(row->tag, "Urgent"), is_urgent);
+            CHECK_INT(row->tone, is_urgent ? OUTLINE_WRONG : OUTLINE_INFO);
+            CHECK_INT(row->state, is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN);
+            CHECK_INT(row->mark, OUTLINE_UNMARKED);
+        }
+    }
+    CHECK_INT(rows, 1);
+    arena_fini(&arena);
+}
+
+static void test_the_list_marks_open_alarms(void)
+{
+    struct world world;
+    struct clerk wang;
+    world_start_with(&world, 1, content);
+    hire(&world, "wang", MEMBER_GREETER, "demo", &wang);
+    struct done done = make(&world.kiosks[0], &wang, OP_WHISTLE, whistle);
+    check_row(&world, &wang, "alarm.1", true, true);
+    CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_TAKE, done.id, ""), REASON_NONE);
+    check_row(&world, &wang, "alarm.1", true, false);
+    CHECK_INT(move(&world.kiosks[0], &wang, OP_ALARM_CLOSE, done.id, ALARM_FALSE), REASON_NONE);
+    check_row(&world, &wang, "past.1", false, false);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_an_alarm_that_kiosk_and_hub_both_lost_stops_ringing();
@@ -448,5 +486,6 @@ int main(void)
     test_wrong_clocks();
     test_ended_without_clock();
     test_asking_leaves_the_content();
+    test_the_list_marks_open_alarms();
     return check_done();
 }

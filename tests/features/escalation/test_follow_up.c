@@ -399,6 +399,24 @@ static void test_she_is_away_until_tomorrow(void)
     stage_stop(&stage);
 }
 
+static void test_only_a_phone_that_rang_gets_the_all_clear(void)
+{
+    for (int has_rung = 0; has_rung <= 1; has_rung++) {
+        struct stage stage;
+        char id[ALARM_ID_SIZE];
+        start(&stage);
+        stage.asleep = has_rung ? LIU_MOBILE : NULL;
+        stage.failing = has_rung ? "text" : "";
+        raise_sos(&stage, id);
+        stage_pass(&stage, 100);
+        CHECK(strstr(stage_take_routes(&stage), CALL(LIU_MOBILE)) != NULL);
+        stage.failing = NULL;
+        move(&stage, &stage.head, OP_ALARM_CLOSE, id);
+        CHECK_INT(strstr(stage_take_routes(&stage), TEXT(LIU_MOBILE)) != NULL, has_rung);
+        stage_stop(&stage);
+    }
+}
+
 int main(void)
 {
     test_she_says_yes_and_does_nothing();
@@ -414,5 +432,6 @@ int main(void)
     test_the_door_has_its_own_templates();
     test_another_alert_does_not_wait_for_that_door();
     test_she_is_away_until_tomorrow();
+    test_only_a_phone_that_rang_gets_the_all_clear();
     return check_done();
 }

@@ -248,6 +248,10 @@ static void test_board_words_are_struck_and_erased(struct stage *stage)
     pass_days(stage, 120);
     CHECK(!is_anywhere(stage));
     CHECK(!offers(write_for_board(stage, "后来的话"), "concern.publish"));
+
+    /* The erasure of one concern does not hold back the next. */
+    close_concern(stage);
+    CHECK(offers(write_for_board(stage, "后来的话"), "concern.publish"));
 }
 
 /* A hub of an earlier release has sent a closing reply with the board. */

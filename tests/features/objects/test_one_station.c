@@ -143,6 +143,7 @@ static void test_declining(struct office *office, const char *id)
     change_everywhere(office, id, "各站都改");
     const char *name = catalogue_find_station(in_force(office), "hill")->name.zh;
     CHECK(review_says(chief, arena_printf(&office->arena, "别的驿站也会变：%s", name)));
+    CHECK(!review_says(chief, "发警报")); /* The form's alarms are unchanged. */
     (void)office_publish(office, chief);
 
     CHECK_INT(

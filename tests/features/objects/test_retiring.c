@@ -201,6 +201,36 @@ static void test_requests(struct office *office)
     CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "\"may_open\":0") != NULL);
 }
 
+/* The studio removes a form, or its urgency, while a visitor is filling it in. */
+static void test_a_late_request_keeps_its_term(struct office *office, bool is_retired)
+{
+    struct world *world = &office->world;
+    struct test_kiosk *kiosk = &world->kiosks[0];
+    char ticket[TICKET_SIZE];
+    const char *id = office_create(office, &office->head, CONTENT_REQUEST, "{" FORM "}");
+    struct apply_context begun = {.arrived_at = world->clock.wall,
+                                  .revision = store_catalogue(kiosk->store)->revision};
+    if (is_retired) {
+        CHECK_INT(office_retire(office, &office->head, CONTENT_REQUEST, id).obstacles.n, 0);
+    } else {
+        CHECK_INT(office_change(office, &office->head, CONTENT_REQUEST, id,
+                                "'urgencies':[{'id':'slow','name':'一般','promise':'三天内',"
+                                "'within':{'unit':'hours','n':72}}]")
+                      .errors,
+                  0);
+    }
+    (void)office_publish(office, &office->head);
+    number_make(9, is_retired ? 2 : 3, ticket);
+    struct verdict verdict;
+    const char *body =
+        arena_printf(&office->arena,
+                     "{\"ticket\":\"%s\",\"request\":\"%s\",\"urgency\":\"urgent\"}", ticket, id);
+    CHECK_INT(store_submit(kiosk->store, OP_FILE, body, NULL, &begun, NULL, &verdict), OK);
+    CHECK_INT(verdict.code, VERDICT_PROVISIONAL);
+    station_settle(world);
+    CHECK_INT(summarise(office, ticket).due_at, verdict.judged_at + 48 * (instant)HOUR_S);
+}
+
 static void test_loans(struct office *office)
 {
     struct world *world = &office->world;
@@ -278,6 +308,8 @@ int main(void)
     test_tiles_go_at_all_stations(&office);
     test_bookings(&office);
     test_requests(&office);
+    test_a_late_request_keeps_its_term(&office, true);
+    test_a_late_request_keeps_its_term(&office, false);
     test_loans(&office);
     test_restored_object_is_forgotten(&office);
     test_a_cover_outlasts_its_form(&office);

@@ -564,6 +564,36 @@ static void test_strays_belong_to_one_station(void)
     stop(&stage);
 }
 
+/* In the 20th hour, the neighbour gets a care file and a visit, and opens her own door. */
+static void test_a_neighbour_gives_no_sign(void)
+{
+    struct stage stage;
+    struct verdict verdict;
+    start(&stage);
+    const char *silent = arena_strdup(&stage.arena, stage.person);
+    pass(&stage, 20 * (instant)HOUR);
+    CHECK_INT(people_enter(stage.hub, NULL, OP_RESIDENT,
+                           json_pack("{sssssi}", "station", "demo", "estate", "e", "building", 1),
+                           json_pack("{ssss}", "name", "Other", "room", "101"), NULL, &verdict),
+              OK);
+    world_settle(&stage.world);
+    CHECK(str_copy(
+        stage.person, PERSON_ID_SIZE,
+        select_text(&stage, "SELECT id FROM resident EXCEPT SELECT person FROM care_file")));
+    CHECK_INT(act(&stage, &stage.manager, OP_CARE_OPEN, ""), REASON_NONE);
+    CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_ATTACH,
+                  ",\"station\":\"demo\",\"source\":\"aep\",\"code\":\"d2\",\"type\":\"t\""),
+              REASON_NONE);
+    stage.code = "d2";
+    CHECK(push(&stage, "\"door\":1", 0));
+    note_visit(&stage, 0);
+    pass(&stage, 4 * (instant)HOUR);
+    CHECK_INT(find_alert(&stage), CARE_CALM);
+    CHECK(str_copy(stage.person, PERSON_ID_SIZE, silent));
+    CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
+    stop(&stage);
+}
+
 int main(void)
 {
     test_alarms();
@@ -586,5 +616,6 @@ int main(void)
     test_a_removed_type_dangles();
     test_strays();
     test_strays_belong_to_one_station();
+    test_a_neighbour_gives_no_sign();
     return check_done();
 }

@@ -128,6 +128,9 @@ static const char *seen(struct store *store, const char *grid)
     struct arena arena = {0};
     const struct portrait *portrait =
         portrait_read(store, store_catalogue(store), "demo", grid, &arena);
+    for (size_t i = 0; i < portrait->n; i++) {
+        CHECK(portrait->tables[i].n > 0); /* An empty table would be a heading above nothing. */
+    }
     const char *all = "";
     for (size_t i = 0; portrait->n > 0 && i < portrait->tables[0].n; i++) {
         const struct portrait_line *line = &portrait->tables[0].lines[i];
