@@ -30,6 +30,12 @@
 #define REQUEST_IS_GIVEN_UP "r.state IN('refused', 'withdrawn')"
 #define REQUEST_IS_CURRENT "(" REQUEST_HAS_OPEN_STATE " OR r.state = 'done')"
 
+/* It is a duplicate whose lead has a job. A kiosk is not told the lead's number, so it marks such a
+ * request as merged into itself. */
+#define MERGED_FOLLOWS_JOB                                                                         \
+    "(r.merged_into <> '' AND " REQUEST_IS_AWAITED " AND (r.merged_into = r.ticket"                \
+    " OR EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.merged_into AND j.is_current = 1)))"
+
 #define REQUEST_IS_UNTAKEN "r.state IN('filed', 'provisional')"
 #define REQUEST_IS_IN_HAND "r.state IN('taken', 'working')"
 /* It is open, and `owner` has taken it or was passed it. The owner may be an office outside, and

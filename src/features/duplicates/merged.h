@@ -30,12 +30,6 @@ struct query;
 #define MERGED_IS_IN_GROUP                                                                         \
     "(r.merged_into <> '' OR EXISTS (SELECT 1 FROM request g WHERE g.merged_into = r.ticket AND g.merged_into <> ''))"
 
-/* It is a duplicate whose lead has a job. A kiosk is not told the lead's number, so it marks such a
- * request as merged into itself. */
-#define MERGED_FOLLOWS_JOB                                                                         \
-    "(r.merged_into <> '' AND " REQUEST_IS_AWAITED " AND (r.merged_into = r.ticket"                \
-    " OR EXISTS (SELECT 1 FROM job j WHERE j.ticket = r.merged_into AND j.is_current = 1)))"
-
 /* A member of `done` and `refuse`: every resident of the group may read the note. */
 #define MERGED_FOR_GROUP "for_group"
 

@@ -13,7 +13,6 @@
 #include "core/staff/standing.h"
 #include "core/store/internal.h"
 #include "core/store/retired.h"
-#include "features/duplicates/merged.h"
 #include "features/publishing/publish.h"
 #include "features/requests/agreed.h"
 #include "features/requests/attachments.h"
