@@ -1,5 +1,6 @@
 /* 需求与资源 among the ledgers, and on the desk's own list. */
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "features/matching/pages.h"
 
@@ -46,8 +47,36 @@ static void offer_pages(struct ledger_call *call)
     }
 }
 
+/* A helper gets no message. A withdrawal is brought up for two weeks. */
+static void remind_of_helpers(struct ledger_call *call)
+{
+    struct need_reader reader = matching_reader(call);
+    struct need need;
+    struct query *row = db_query(
+        call->store->db,
+        "SELECT r.ticket FROM kiosk k CROSS JOIN request r ON r.kiosk = k.id"
+        " CROSS JOIN need_order n ON n.ticket = r.ticket WHERE k.station = ?1"
+        " AND r.state = 'withdrawn' AND r.closed_at > ?2 UNION ALL"
+        " SELECT r.ticket FROM kiosk k CROSS JOIN request r ON r.kiosk = k.id"
+        " CROSS JOIN need_order n ON n.ticket = r.ticket WHERE k.station = ?1 AND " REQUEST_HAS_OPEN_STATE
+        " AND r.owner LIKE ?3 ORDER BY 1",
+        "sis", call->station, call->now - 14 * (instant)DAY_S, "%" PASSED_SYSTEM_ENDING);
+    for (int n = 1; query_next(row); n++) {
+        bool may_recall =
+            need_find(&reader, query_text(row, 0), &need) &&
+            (str_equal(need.owner, call->member->id) || ledger_may(call, RIGHT_SETTLE, ""));
+        const char *warning = may_recall ? matching_warn_of_order(call, &need) : NULL;
+        if (warning != NULL) {
+            matching_add_link(call, LP(call, "matching.helper.%d", n), "phone", warning,
+                              matching_need_title(call, &need),
+                              LP(call, "matching/need/%s", need.ticket));
+        }
+    }
+}
+
 static void remind(struct ledger_call *call)
 {
+    remind_of_helpers(call);
     const struct matching *matching = catalogue_find_matching(call->catalogue, call->station);
     if (matching == NULL || !matching_may_edit(call)) {
         return;

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/passed.h"
 #include "core/staff/right.h"
+#include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
@@ -34,6 +35,9 @@ static enum reason judge_order(struct application *a, struct arena *arena)
     if (!is_need && !is_order && !is_hub(a->store)) {
         return REASON_NONE; /* Only the hub knows a retired form or kind of help. */
     }
+    if (is_need && !is_order && need.status.state == REQUEST_WITHDRAWN) {
+        return REASON_NONE;
+    }
     if (!is_need || need_offering(&reader, need.request->id) != NULL || need.is_closed) {
         return REASON_NOT_ALLOWED_NOW;
     }
@@ -51,12 +55,20 @@ static enum reason judge_order(struct application *a, struct arena *arena)
                                  : REASON_OFFER_GONE;
 }
 
+static bool is_withdrawn(struct application *a)
+{
+    return db_int(a->store->db, 0,
+                  "SELECT 1 FROM request WHERE ticket = ?1 AND state = 'withdrawn'", "s",
+                  a->body.ticket) != 0;
+}
+
 static void order_judge(struct application *a)
 {
     struct arena arena = {0};
     enum reason reason = judge_order(a, &arena);
     arena_fini(&arena);
     verdict_set_by_hub(a, reason);
+    a->verdict.concerns_others = reason == REASON_NONE && is_hub(a->store) && is_withdrawn(a);
 }
 
 static void order_effect(struct application *a)
@@ -74,8 +86,10 @@ static void order_effect(struct application *a)
                "INSERT INTO need_order(ticket, offer, partner, ordered_at) VALUES(?1, ?2, ?3, ?4)",
                "sssi", a->body.ticket, offer->id, offer->partner, a->judged_at);
     }
-    ticket_event_add(a, a->body.ticket, op_kind_word(a->kind),
-                     offer != NULL ? offer_from_words(catalogue, offer, LANG_ZH, &arena) : "");
+    if (!a->verdict.concerns_others) { /* A withdrawn request is not arranged in another way. */
+        ticket_event_add(a, a->body.ticket, op_kind_word(a->kind),
+                         offer != NULL ? offer_from_words(catalogue, offer, LANG_ZH, &arena) : "");
+    }
     arena_fini(&arena);
 }
 
@@ -95,10 +109,50 @@ static void vet_second_party(struct application *a)
     }
 }
 
-static void replace_order(struct application *a)
+/* Finds the merged request that takes the lead when this one, which has an order, is withdrawn. */
+static bool find_heir(struct application *a, char out[TICKET_SIZE])
 {
+    struct query *row = db_query(
+        a->store->db,
+        "SELECT r.ticket FROM need_order n JOIN request r ON r.merged_into = n.ticket"
+        " WHERE n.ticket = ?1 AND r.merged_into <> '' AND r.state <> 'withdrawn' ORDER BY r.op LIMIT 1",
+        "s", a->body.ticket);
+    bool has_heir = query_next(row) && str_copy(out, TICKET_SIZE, query_text(row, 0));
+    query_end(row);
+    return has_heir;
+}
+
+static void vet(struct application *a)
+{
+    char heir[TICKET_SIZE];
+    vet_second_party(a);
+    if (is_hub(a->store) && a->kind == OP_WITHDRAW && find_heir(a, heir)) {
+        a->verdict.concerns_others = true;
+        a->verdict.next[0] = '\0'; /* The ordered item does not go back on the list (offer.c). */
+    }
+}
+
+static void pass_order_on(struct application *a, const char *heir)
+{
+    struct arena arena = {0};
+    struct application later = *a; /* The heir's event of this turn says that it goes on. */
+    later.turn += TURN_STEP / 2;
+    const char *helper = need_helper(a->store, a->body.ticket, &arena);
+    if (helper[0] != '\0') {
+        db_run(a->store->db, "UPDATE need_order SET ticket = ?2 WHERE ticket = ?1", "ss",
+               a->body.ticket, heir);
+        ticket_event_add(&later, heir, op_kind_word(OP_NEED_ORDER), helper);
+    }
+    arena_fini(&arena);
+}
+
+static void after_apply(struct application *a)
+{
+    char heir[TICKET_SIZE];
     if (a->kind == OP_JOB_PASS && a->verdict.concerns_others) {
         db_run(a->store->db, "DELETE FROM need_order WHERE ticket = ?1", "s", a->body.ticket);
+    } else if (a->kind == OP_WITHDRAW && a->verdict.concerns_others && find_heir(a, heir)) {
+        pass_order_on(a, heir);
     }
 }
 
@@ -135,8 +189,8 @@ static void put_taker(struct store *store, const char *ticket, const struct requ
 }
 
 const struct mechanism mechanism_need = {.describe_request = put_taker,
-                                         .vet = vet_second_party,
-                                         .attend = replace_order,
+                                         .vet = vet,
+                                         .attend = after_apply,
                                          .ops = ops,
                                          .derived = derived,
                                          .ledger = &matching_ledger};

@@ -4,7 +4,8 @@
  *
  *   need_order   by ticket offer    (features/matching/offer.h); of one that is taken and has no
  *                                   taker
- *   need_recall  by ticket          takes that back
+ *   need_recall  by ticket          takes that back; after a withdrawal it notes that the
+ *                                   helper was told
  *
  * Both need RIGHT_SETTLE, and stand in the ticket's history with the taker's public name. A
  * terminal alone knows the needs that were filed at it. Any thread that has a store. */

@@ -371,6 +371,10 @@ const char *need_taker(const struct need_reader *reader, const char *ticket)
         ticket = arena_strdup(reader->arena, query_text(row, LEAD));
         if (system_len > 0) {
             party = arena_strndup(reader->arena, query_text(row, OWNER), system_len);
+            /* The API lets a system take a waiting request that a helper has. */
+            const char *helper = need_helper(reader->store, ticket, reader->arena);
+            party =
+                helper[0] != '\0' ? arena_printf(reader->arena, "%s + %s", party, helper) : party;
         } else if (passed_of(query_text(row, PASSED)) != PASSED_NO) {
             party = arena_strdup(reader->arena, query_text(row, PARTY));
         } else if (request_is_completed(request_state_of(query_text(row, STATE)))) {

@@ -341,7 +341,7 @@ static const char *find_resource(const struct application *a, const struct need_
         is_order ? row_text(a->body.json, "offer") : find_ordered(reader, need->ticket);
     const struct offer *offer = offer_by_id(a->store, reader->catalogue, id, reader->arena);
     if (offer == NULL || offer->sort != OFFER_RESOURCE || offer->until == 0 || a->kind == OP_DONE ||
-        a->kind == OP_CONFIRM) {
+        a->kind == OP_CONFIRM || need->status.state == REQUEST_WITHDRAWN) {
         return "";
     }
     int64_t left = is_order ? need_count_left(reader, offer) : -1;

@@ -45,6 +45,18 @@ static void add_helpers(struct ledger_call *call, const struct need *need)
     }
 }
 
+const char *matching_warn_of_order(struct ledger_call *call, const struct need *need)
+{
+    struct need_reader reader = matching_reader(call);
+    bool is_withdrawn = need->status.state == REQUEST_WITHDRAWN;
+    bool is_doubled = !need->is_closed && passed_measure_system(need->owner) > 0;
+    if (!(is_withdrawn || is_doubled) || need_taker_offer(&reader, need->ticket)[0] == '\0' ||
+        need_helper(call->store, need->ticket, call->arena)[0] == '\0') {
+        return NULL;
+    }
+    return LT(call, is_withdrawn ? MSG_MATCHING_WITHDRAWN : MSG_MATCHING_DOUBLED);
+}
+
 bool matching_show_need(struct ledger_call *call)
 {
     struct need_reader reader = matching_reader(call);
@@ -55,6 +67,10 @@ bool matching_show_need(struct ledger_call *call)
     const char *taker = matching_taker(call, &need);
     call->page.up = MATCHING_HOME;
     ledger_title(call, matching_need_title(call, &need), matching_need_terms(call, &need));
+    const char *warning = matching_warn_of_order(call, &need);
+    if (warning != NULL) {
+        ledger_note(call, OUTLINE_CAUTION, warning, LT(call, MSG_MATCHING_RING_HELPER));
+    }
     add_owner(call, &need);
     ledger_fact(call, LT(call, MSG_MATCHING_TAKER), taker);
     ledger_fact(call, LT(call, MSG_MATCHING_MEASURE), matching_measure(call, need.ticket));
@@ -65,16 +81,18 @@ bool matching_show_need(struct ledger_call *call)
     }
     if (!need.is_closed && taker[0] == '\0') {
         add_helpers(call, &need);
-    } else if (!need.is_closed && may_settle(call, &need) &&
+    } else if ((!need.is_closed || warning != NULL) && may_settle(call, &need) &&
                need_helper(call->store, need.ticket, call->arena)[0] != '\0') {
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = "need.recall",
-                             .icon = "undo",
-                             .label = LT(call, MSG_MATCHING_RECALL),
-                             .deed = ledger_deed(call, OP_NEED_RECALL,
-                                                 json_pack("{ss}", "ticket", need.ticket), NULL,
-                                                 NULL, LT(call, MSG_MATCHING_RECALL_SAID))});
+        ledger_add(
+            call,
+            (struct outline_part){
+                .kind = OUTLINE_ROW,
+                .id = "need.recall",
+                .icon = "undo",
+                .label = LT(call, MSG_MATCHING_RECALL),
+                .deed = ledger_deed(
+                    call, OP_NEED_RECALL, json_pack("{ss}", "ticket", need.ticket), NULL, NULL,
+                    LT(call, warning != NULL ? MSG_RECAP_SAVED : MSG_MATCHING_RECALL_SAID))});
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "need.matter",

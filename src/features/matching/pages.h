@@ -61,6 +61,8 @@ const char *matching_need_terms(struct ledger_call *call, const struct need *nee
 const char *matching_offer_terms(struct ledger_call *call, const struct offer *offer);
 /* In the member's language; "": none. */
 const char *matching_taker(struct ledger_call *call, const struct need *need);
+/* Says why staff must ring the helper who has an order for it, or returns NULL. */
+const char *matching_warn_of_order(struct ledger_call *call, const struct need *need);
 /* The n-th of their lists, from 1; they lead to its page. */
 struct outline_part matching_need_row(struct ledger_call *call, const struct need *need, size_t n);
 struct outline_part matching_offer_row(struct ledger_call *call, const struct offer *offer,

@@ -6,6 +6,7 @@
 #include "core/pages/ledger.h"
 #include "core/store/query.h"
 #include "features/matching/need.h"
+#include "features/stats/indicators/count.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -329,6 +330,83 @@ static void check_taker(struct stage *s, const char *ticket, const char *name, s
     CHECK_INT(need_list_ordered(&reader, "firm", NULL).len, given_to_firm);
 }
 
+static size_t count_ordered(struct stage *s)
+{
+    struct figure figure = {
+        .id = "ordered", .station = "demo", .measure = MEASURE_ORDERED, .sex = "", .share_of = ""};
+    instant now = s->world.clock.wall;
+    return count_rows(count_begin(s->world.hub.store, NULL, "demo", now, &s->arena), &figure,
+                      months_around(day_of_instant(now), A_YEAR), WHOLE_STATION)
+        .n;
+}
+
+static bool reminds(struct stage *s, const struct clerk *by, const char *ticket)
+{
+    struct buf json = {0};
+    ledger_put_reminders(&(struct ledger_asker){s->world.hub.store, &s->world.hub.keys, &by->member,
+                                                s->world.clock.wall, LANG_EN},
+                         "demo", &json);
+    bool has = strstr(json.data, TEXT("matching/need/%s", ticket)) != NULL;
+    buf_fini(&json);
+    return has;
+}
+
+static void move_at_hub(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
+{
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
+    CHECK_INT(store_submit(s->world.hub.store, kind,
+                           quoted(s, TEXT("{'ticket':'%s',%s}", ticket, more)), NULL, &context,
+                           &s->op, &verdict),
+              OK);
+    CHECK_INT(settle(s), REASON_NONE);
+}
+
+static void file_for_firm(struct stage *s, char ticket[TICKET_SIZE])
+{
+    file(&s->world, ticket);
+    work(&s->world, &s->li, OP_TAKE, ticket, "");
+    CHECK_INT(act(s, &s->li, OP_NEED_ORDER, TEXT("'ticket':'%s','offer':'firm.van'", ticket)),
+              REASON_NONE);
+}
+
+static void test_a_system_takes_what_a_helper_has(struct stage *s)
+{
+    char ticket[TICKET_SIZE];
+    struct clerk head;
+    hire(&s->world, "head", MEMBER_HEAD, "demo", &head);
+    file_for_firm(s, ticket);
+    move_at_hub(s, OP_TRANSFER, ticket, "'by':'li','note':'N'");
+    CHECK(!reminds(s, &head, ticket));
+    move_at_hub(s, OP_TAKE, ticket, "'by':'City (API)'");
+    check_taker(s, ticket, "City + Firm", 1);
+    CHECK(reminds(s, &head, ticket) && count_ordered(s) == 1);
+    CHECK_INT(act(s, &head, OP_NEED_RECALL, TEXT("'ticket':'%s'", ticket)), REASON_NONE);
+    check_taker(s, ticket, "City", 0);
+    CHECK(!reminds(s, &head, ticket) && count_ordered(s) == 1);
+    move_at_hub(s, OP_TRANSFER, ticket, "'by':'City (API)','note':'N'");
+    CHECK_INT(count_ordered(s), 0);
+}
+
+static void test_an_order_outlives_a_withdrawal(struct stage *s)
+{
+    char lead[TICKET_SIZE], other[TICKET_SIZE];
+    file_for_firm(s, lead);
+    file(&s->world, other);
+    move_at_hub(s, OP_MERGE, other, TEXT("'by':'li','into':'%s'", lead));
+    move_at_hub(s, OP_WITHDRAW, lead, "'by':'li'");
+    check_taker(s, other, "Firm", 1);
+    CHECK(!reminds(s, &s->li, lead) && count_ordered(s) == 1);
+    move_at_hub(s, OP_WITHDRAW, other, "'by':'li'");
+    CHECK(reminds(s, &s->li, other) &&
+          shows(s, &s->li, TEXT("matching/need/%s", other), "need.recall"));
+    CHECK_INT(act(s, &s->li, OP_NEED_RECALL, TEXT("'ticket':'%s'", other)), REASON_NONE);
+    CHECK(!reminds(s, &s->li, other));
+    CHECK_INT(world_int(s->world.hub.store,
+                        "SELECT count(*) FROM ticket_event WHERE kind = 'need_recall'"),
+              0);
+}
+
 static void test_only_one_party_does_it(struct stage *s)
 {
     char ticket[TICKET_SIZE];
@@ -358,6 +436,7 @@ static void test_only_one_party_does_it(struct stage *s)
     check_taker(s, ticket, "", 1);
     CHECK_INT(act(s, &s->li, OP_TRANSFER, to_system), REASON_NONE);
     check_taker(s, ticket, "City", 1);
+    CHECK_INT(count_ordered(s), 1);
 }
 
 int main(void)
@@ -368,6 +447,8 @@ int main(void)
                                              test_handed_in,
                                              test_orders,
                                              test_only_one_party_does_it,
+                                             test_a_system_takes_what_a_helper_has,
+                                             test_an_order_outlives_a_withdrawal,
                                              test_a_need_that_is_put_off_offline};
     static struct stage stage;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {

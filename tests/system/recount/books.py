@@ -156,8 +156,7 @@ class Books:
         if not lead["duplicates"]:
             return self._refuse(op, body)
         heir = min(lead["duplicates"], key=lambda one: one["place"])
-        lead.update({key: heir[key] for key in ("item", "filed", "was_delayed", "earlier_ratings", "ordered",
-                                                "passed_on")})
+        lead.update({key: heir[key] for key in ("item", "filed", "was_delayed", "earlier_ratings", "passed_on")})
 
     def _take(self, op, body):
         self.requests[body["ticket"]]["is_taken"] = True

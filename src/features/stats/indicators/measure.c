@@ -237,6 +237,10 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
     " JOIN " NEED_ASSIGNMENTS " AS o ON o.ticket = r.ticket"                                       \
     " WHERE (SELECT station FROM kiosk WHERE id = r.kiosk) = ?1" WITHIN(                           \
         "o.ordered_at") " AND " REQUEST_IS_COUNTED
+#define WITH_SYSTEMS                                                                               \
+    REQUESTS(NEED_SYSTEM_SINCE)                                                                    \
+    " WHERE r.kiosk" KIOSKS " AND " NEED_IS_ONLY_WITH_SYSTEM " AND " REQUEST_IS_COUNTED WITHIN(    \
+        NEED_SYSTEM_SINCE)
 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
 #define REFUSED(referred)                                                                          \
@@ -422,7 +426,7 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_DELAYED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_RATED] = {read_rated, RATED_BEFORE_REOPENING, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_SATISFIED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
-        [MEASURE_ORDERED] = OF_REQUESTS(ORDERED),
+        [MEASURE_ORDERED] = OF_REQUESTS(ORDERED " UNION ALL " WITH_SYSTEMS),
         [MEASURE_VISITS] = {read_plain, CARED("seen"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_CALLS] = {read_plain, CARED("phoned"), IN_BUILDINGS, "care/file/", true},
         [MEASURE_BOOKED] = {read_bookings, BOOKINGS("seats", "'booked', 'checked_in', 'missed'"),
