@@ -43,7 +43,12 @@ bool contact_is_missing(struct store *store, const char *ticket)
                                    "s", ticket);
     bool is_bare = query_next(query) && str_copy(session, sizeof session, query_text(query, 0));
     query_end(query);
-    return is_bare && contact_is_required(store, session);
+    return is_bare && contact_is_required(store, session) &&
+           (is_hub(store) ||
+            db_int(store->db, 0,
+                   "SELECT 1 FROM op WHERE n > (SELECT op FROM ticket WHERE number = ?1)"
+                   " AND ticket = ?1 AND kind = 'contact' AND code <> 'refused' LIMIT 1",
+                   "s", ticket) == 0);
 }
 
 bool contact_may_correct(struct store *store, const struct member *member, const char *ticket)

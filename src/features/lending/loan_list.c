@@ -112,10 +112,14 @@ struct loan_day loan_list_today(struct store *store, const char *station, instan
     size_t room =
         (size_t)db_int(store->db, 0, "SELECT count(*)" ACTS_SINCE, "si", station, midnight);
     struct loan_day day = {.returns = arena_array(arena, room + 1, sizeof *day.returns)};
-    struct query *query = db_query(store->db,
-                                   "SELECT grp, thing, at, delta" ACTS_SINCE
-                                   " AND act = 'back' AND delta > 0 ORDER BY at DESC, op DESC",
-                                   "si", station, midnight);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT grp, thing, at, CASE act WHEN 'back' THEN delta ELSE 1 END" ACTS_SINCE
+                 " AND ((act = 'back' AND delta > 0) OR (act = 'broken' AND thing <> ''"
+                 "  AND (SELECT p.act FROM thing_act p WHERE p.thing = thing_act.thing"
+                 "  AND p.thing <> '' AND (p.at, p.op) < (thing_act.at, thing_act.op)"
+                 "  ORDER BY p.at DESC, p.op DESC LIMIT 1) = 'lent')) ORDER BY at DESC, op DESC",
+                 "si", station, midnight);
     while (day.returns_len < room && query_next(query)) {
         struct loan_event *event = &day.returns[day.returns_len++];
         *event = (struct loan_event){.at = query_int(query, 2), .n = query_int(query, 3)};

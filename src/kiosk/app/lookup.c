@@ -9,12 +9,14 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/domain/booking.h"
+#include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/staff/standing.h"
 #include "core/store/query.h"
 #include "features/riders/sighting.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"
+#include "service/public/short_code.h"
 #include "service/staff_api/token.h"
 
 struct text lookup_programme(const struct catalogue *catalogue, enum ticket_kind kind,
@@ -510,6 +512,40 @@ void lookup_follow_staff(struct app *app, struct effects *effects)
     }
 }
 
+/* ---- by short number ---- */
+
+static void finish_short(struct app *app, const char *found, struct effects *effects)
+{
+    char number[TICKET_SIZE];
+    struct lookup *lookup = &app->visit.lookup;
+    wipe_memory(lookup->number, sizeof lookup->number);
+    lookup->is_short_unknown = found == NULL || !number_parse(found, number);
+    if (!lookup->is_short_unknown) {
+        lookup_number(app, number, "", effects);
+        lookup->shown = SHOWN_SLIP;
+        app_go(app, SCREEN_TICKET, number);
+    } else if (lookup_wait_ms(app, TRIES_SHORT) <= 0) {
+        lookup_count_try(app, TRIES_SHORT);
+    }
+}
+
+void lookup_short(struct app *app, uint32_t short_number, struct effects *effects)
+{
+    char number[TICKET_SIZE];
+    struct lookup *lookup = &app->visit.lookup;
+    bool may_try = app->setup.store != NULL && lookup_wait_ms(app, TRIES_SHORT) <= 0;
+    if (may_try && short_code_find(app->setup.store, app->setup.station, short_number,
+                                   app->setup.now, number)) {
+        finish_short(app, number, effects);
+    } else if (may_try && app->link.state == LINK_ONLINE) {
+        (void)snprintf(lookup->question, sizeof lookup->question,
+                       "{\"ask\":\"ticket\",\"short\":\"%08u\"}", (unsigned)short_number);
+        send_question(app, LOOKUP_BY_SHORT, effects);
+    } else {
+        finish_short(app, NULL, effects);
+    }
+}
+
 /* ---- by phone ---- */
 
 void lookup_phone(struct app *app, struct effects *effects)
@@ -570,6 +606,10 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
         wipe_memory(lookup->phone, sizeof lookup->phone);
         if (lookup->state == LOOKUP_FOUND && app_location(app)->screen == SCREEN_TICKET_PHONE) {
             app_go(app, SCREEN_TICKET_LIST, "");
+        }
+    } else if (lookup->by == LOOKUP_BY_SHORT) {
+        if (app_location(app)->screen == SCREEN_TICKET_NUMBER) {
+            finish_short(app, json_string_value(json_object_get(answer, "number")), effects);
         }
     } else if (lookup->by != LOOKUP_BY_TICKET) {
         lookup_take_advice(lookup, answer);

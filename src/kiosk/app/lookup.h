@@ -156,7 +156,13 @@ struct lookup {
     bool is_asking; /* the hub was asked and has not answered */
     bool is_late;   /* something changed since it was asked: its answer may be of before */
     int64_t ask_id; /* of the question asked last: what answers another one is not for it */
-    enum lookup_by { LOOKUP_BY_TICKET, LOOKUP_BY_PHONE, LOOKUP_BY_LIMIT, LOOKUP_BY_SESSION } by;
+    enum lookup_by {
+        LOOKUP_BY_TICKET,
+        LOOKUP_BY_PHONE,
+        LOOKUP_BY_LIMIT,
+        LOOKUP_BY_SESSION,
+        LOOKUP_BY_SHORT
+    } by;
     char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 80];
     char number[TICKET_SIZE]; /* as typed so far */
     bool is_short_unknown;    /* the short one that was typed last led nowhere */

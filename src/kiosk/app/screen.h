@@ -177,9 +177,9 @@ void lookup_scan_by_staff(struct app *app, const char *number, const char *token
  * awaited.
  */
 void lookup_follow_staff(struct app *app, struct effects *effects);
-/* The one ticket of this station that has this short number (core/domain/number.h); false: none,
- * two, or too many were tried. Needs no network. */
-bool lookup_find_short(struct app *app, uint32_t short_number, char out[TICKET_SIZE]);
+/* Opens the station's ticket that has this short number (core/domain/number.h). Without a network
+ * it finds only the kiosk's own tickets. */
+void lookup_short(struct app *app, uint32_t short_number, struct effects *effects);
 /* The ticket looked at may have changed: reads and asks again. */
 void lookup_refresh(struct app *app, struct effects *effects);
 /* The database or the line changed: a ticket that is looked at may be another one now. */

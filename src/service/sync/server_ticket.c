@@ -11,6 +11,7 @@
 #include "features/booking/party.h"
 #include "lib/db/db.h"
 #include "service/public/instructions.h"
+#include "service/public/short_code.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
 #include "service/sync/server_private.h"
@@ -202,8 +203,24 @@ static void put_party(struct handling *h, const char *number, bool has_code, str
     keys_wipe(&party, sizeof party);
 }
 
+static void put_number(struct handling *h, uint32_t code, struct buf *out)
+{
+    char number[TICKET_SIZE];
+    struct public_ticket ticket = {.station = NULL};
+    if (short_code_find(h->server->store, h->session->station, code, now_of(h), number)) {
+        public_ticket_find(h->server->store, h->arena, number, "", now_of(h), &ticket);
+    }
+    bool is_here = ticket.station != NULL && str_equal(ticket.station->id, h->session->station);
+    buf_printf(out, "{\"number\":\"%s\"}", is_here ? number : "");
+}
+
 void server_ask_ticket(struct handling *h, struct buf *out)
 {
+    uint32_t code = 0;
+    if (number_parse_short(wire_text(h->body, "short"), &code)) {
+        put_number(h, code, out);
+        return;
+    }
     char number[TICKET_SIZE];
     struct ticket said;
     const char *token = wire_text(h->body, "token");

@@ -7,6 +7,7 @@
 #include "core/store/internal.h"
 #include "core/store/repair/examine.h"
 #include "core/store/search_block.h"
+#include "features/contacts/contact.h"
 #include "features/record_search/find.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -18,6 +19,11 @@
     {                                                                                              \
         .json = "{\"name\":\"Zhao\",\"phone\":\"" WRONG "\"}", .phone = WRONG, .erase_days = 2     \
     }
+
+static const char content[] =
+    "[\"series\",\"class\",{\"id\":\"class\",\"station\":\"demo\",\"name\":\"C\",\"capacity\":2,"
+    "\"repeat\":{\"every\":\"day\"},\"starts\":\"10:00\",\"ends\":\"11:00\","
+    "\"contact\":{\"phone\":\"required\"}}]";
 
 static struct world world;
 static struct clerk head;
@@ -131,8 +137,11 @@ static void test_an_offline_walk_in(void)
     struct intent_answer slip = submit(
         0, &(struct intent){.kind = OP_BOOK,
                             .helper = "li",
-                            .book = {.session = "small.2026-11-24", .seats = 1, .is_there = true}});
-    CHECK_INT(settle(correct(0, slip.ticket, RIGHT)), REASON_NONE);
+                            .book = {.session = "class.2026-11-24", .seats = 1, .is_there = true}});
+    CHECK(contact_is_missing(world.kiosks[0].store, slip.ticket));
+    struct intent_answer added = correct(0, slip.ticket, RIGHT);
+    CHECK(!contact_is_missing(world.kiosks[0].store, slip.ticket));
+    CHECK_INT(settle(added), REASON_NONE);
     CHECK_STR(world_state(world.hub.store, slip.ticket), "checked_in");
     CHECK_INT(count_found(RIGHT), 1);
     check_erased_in_time(slip.ticket);
@@ -164,7 +173,7 @@ int main(void)
     void (*const tests[])(void) = {test_every_date_follows, test_an_offline_walk_in,
                                    test_a_request_and_a_restore};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
-        world_start(&world, 2);
+        world_start_with(&world, 2, content);
         hire(&world, "li", MEMBER_HEAD, "demo", &head);
         tests[i]();
         world_stop(&world);

@@ -7,6 +7,7 @@
 #include "core/crypto/member.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/calendar.h"
+#include "core/domain/number.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/submit.h"
@@ -194,6 +195,28 @@ static void test_a_scan_opens_the_other_dates_of_its_slip(struct stage *s)
     CHECK(!has(ask(s, second, "", NULL), "starts_at"));
 }
 
+static const char *ask_by_code(struct stage *s, const char *ticket)
+{
+    struct test_kiosk *kiosk = &s->world.kiosks[1];
+    char code[NUMBER_SHORT_SHOWN_SIZE];
+    number_show_short(ticket, code);
+    CHECK(sync_client_ask(
+        kiosk->client,
+        arena_printf(&s->arena, "{\"ask\":\"ticket\",\"short\":\"%.4s%s\"}", code, code + 5)));
+    CHECK(link_exchange(kiosk, &s->world.hub, false));
+    return arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
+}
+
+static void test_a_second_kiosk_finds_a_code(struct stage *s)
+{
+    const char *ticket = file(s, "repair");
+    CHECK(has(ask_by_code(s, ticket), ticket));
+    CHECK_STR(move(s, OP_WITHDRAW, ticket, "token", ""), "withdrawn");
+    s->world.clock.wall += 31 * (instant)DAY_S;
+    world_settle(&s->world);
+    CHECK_STR(ask_by_code(s, ticket), "{\"number\":\"\"}");
+}
+
 int main(void)
 {
     static struct stage stage;
@@ -205,6 +228,7 @@ int main(void)
     test_a_discreet_request_is_moved_only_with_the_code(&stage, "meet");
     test_a_confidential_booking(&stage);
     test_a_scan_opens_the_other_dates_of_its_slip(&stage);
+    test_a_second_kiosk_finds_a_code(&stage);
     world_stop(&stage.world);
     arena_fini(&stage.arena);
     return check_done();

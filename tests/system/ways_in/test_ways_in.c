@@ -6,25 +6,28 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/code.h"
 #include "core/domain/number.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"
 #include "hub/public/ticket/phone.h"
 #include "kiosk/transcripts/visitor.h"
+#include "service/api/api.h"
 #include "service/public/report_code.h"
+#include "service/public/short_code.h"
 #include "service/public/switch.h"
 #include "support/check.h"
 #include "system/ways_in/web.h"
 
-enum way { KIOSK, NO_PAPER, DESK, PHONE, WALK_IN_DESK, WALK_IN_KIOSK, WAYS };
+enum way { KIOSK, NO_PAPER, DESK, PHONE, API, WALK_IN_DESK, WALK_IN_KIOSK, WAYS };
 enum answer { CHILD = 1, NUMBER = 2, NAME = 4, WHAT = 8 };
 enum told { FACTS = 1, WARNING = 2, ARRIVAL = 4, COLLECTION = 8 };
-enum sort { EVENT, ROOM, REQUEST };
+enum sort { EVENT, ROOM, REQUEST, LOAN };
 
 static const struct kind {
     const char *id, *shown;
     enum sort sort;
-    enum way last;     /* Rooms are not booked by phone, and only events take walk-ins. */
+    enum way last;     /* Only requests come by the API, and only events take walk-ins. */
     unsigned required; /* A name is also required with any phone number. */
     unsigned told;
 } kinds[] = {
@@ -32,8 +35,9 @@ static const struct kind {
     {"class", "课堂", EVENT, WALK_IN_KIOSK, CHILD | NUMBER | NAME, FACTS | COLLECTION},
     {"advice", "面谈", EVENT, WALK_IN_KIOSK, NUMBER | NAME, 0},
     {"room", "会议室", ROOM, DESK, NUMBER | NAME, FACTS},
-    {"hazard", "隐患", REQUEST, PHONE, WHAT, FACTS | WARNING},
-    {"repair", "维修", REQUEST, PHONE, WHAT | NUMBER | NAME, FACTS | WARNING},
+    {"hazard", "隐患", REQUEST, API, WHAT, FACTS | WARNING},
+    {"repair", "维修", REQUEST, API, WHAT | NUMBER | NAME, FACTS | WARNING},
+    {"chairs", "轮椅", LOAN, DESK, NUMBER | NAME, 0},
 };
 
 static const struct {
@@ -48,6 +52,7 @@ static struct visitor_at_kiosk her = {.walk = {.world = &world, .is_direct = tru
                                       .paper = &paper};
 static struct phone phone;
 static const char *poster_path;
+static char api_key[API_KEY_TEXT_SIZE];
 
 #define TEXT(...) arena_printf(&paper.arena, __VA_ARGS__)
 
@@ -126,6 +131,22 @@ static const char *recall(const char *label)
 
 /* ---- the ways ---- */
 
+/* Each way lends another item. */
+static const char *name_item(const struct ticket_trial *trial)
+{
+    return TEXT("CHAIR%04d", (int)trial->way + 1);
+}
+
+static void scan_item(const struct ticket_trial *trial)
+{
+    struct code code = {.kind = CODE_THING};
+    char label[CODE_SHOWN_SIZE];
+    str_copy(code.body, sizeof code.body, name_item(trial));
+    code_show(&code, label);
+    visitor_arrive(&her);
+    visitor_scan(&her, label);
+}
+
 /* She leaves out whatever the kiosk lets her. */
 static void use_kiosk(const struct ticket_trial *trial)
 {
@@ -135,6 +156,11 @@ static void use_kiosk(const struct ticket_trial *trial)
     her.errand.ref = is_request ? trial->kind->id : trial->session;
     her.errand.first = is_request ? "#item.go" : "#session.book";
     world.prints = trial->way == KIOSK ? PRINTER_JOB_CONFIRMED : PRINTER_JOB_FAILED;
+    if (trial->kind->sort == LOAN) {
+        scan_item(trial);
+        expect(trial, visitor_finish(&her, &slip), "the kiosk lends nothing");
+        return;
+    }
     visitor_begin(&her);
     walk_go_through(&her.walk, false);
     expect(trial, visitor_finish(&her, &slip), "the kiosk gives no ticket");
@@ -145,11 +171,41 @@ static const char *write_answers(const struct ticket_trial *trial, unsigned give
 {
     bool is_walk_in = trial->way == WALK_IN_DESK;
     return TEXT(
-        "%s=%s&%s=%s&f.name=%s&f.a.what=%s&f.session=%s&f.seats=1&f.minutes=60&f.consent=1&part=contact.save",
+        "%s=%s&%s=%s&%s=%s&f.a.what=%s&f.session=%s&f.seats=1&f.minutes=60&f.consent=1&part=contact.save",
         is_walk_in ? "f.child_1" : "f.children", (given & CHILD) != 0 ? "Lele" : "",
         is_walk_in ? "f.phone" : "phone",
         (given & NUMBER) != 0 ? TEXT("139%08d", (int)find_last_op()) : "",
-        (given & NAME) != 0 ? "Wang" : "", (given & WHAT) != 0 ? "sparks" : "", trial->session);
+        trial->kind->sort == LOAN ? "move=lend&name" : "f.name", (given & NAME) != 0 ? "Wang" : "",
+        (given & WHAT) != 0 ? "sparks" : "", trial->session);
+}
+
+static void call_api(const struct ticket_trial *trial, unsigned given)
+{
+    const char *body =
+        TEXT("{\"station\":\"demo\",\"kind\":\"%s\",\"answers\":{\"what\":\"%s\"},"
+             "\"contact\":{\"name\":\"%s\",\"phone\":\"%s\"}}",
+             trial->kind->id, (given & WHAT) != 0 ? "sparks" : "",
+             (given & NAME) != 0 ? "Wang" : "", (given & NUMBER) != 0 ? "13600000001" : "");
+    struct api_call call = {.env = &world.env,
+                            .keys = &world.hub_keys,
+                            .cost = &contact_cost_least,
+                            .arena = &paper.arena,
+                            .now = world.now,
+                            .method = "POST",
+                            .path = "/requests",
+                            .authorization = TEXT("Bearer %s", api_key),
+                            .idempotency_key = TEXT("%s-%u", trial->kind->id, given),
+                            .body = body,
+                            .body_len = strlen(body)};
+    CHECK(api_authenticate(&call, world.store));
+    api_read(&call, world.store);
+    if (call.status == 0 && store_begin(world.store) == OK) {
+        api_change(&call, world.store);
+        CHECK_INT(store_commit(world.store), OK);
+        api_finish(&call, world.store);
+    }
+    expect(trial, call.status == 201 || call.status == 422, call.json);
+    api_end(&call);
 }
 
 /* Returns whether the form was taken. */
@@ -161,8 +217,13 @@ static bool send_form(const struct ticket_trial *trial, unsigned given)
         (void)web_send("contact.save", write_answers(trial, given));
         return read_stored() != 0;
     }
-    if (trial->way == DESK) {
-        (void)web_get(TEXT("/new/%s/%s", kind->sort == REQUEST ? "request" : "book", kind->id));
+    if (trial->way == API) {
+        call_api(trial, given);
+    } else if (trial->way == DESK) {
+        (void)web_get(
+            kind->sort == LOAN
+                ? TEXT("/shelf?code=%s", name_item(trial))
+                : TEXT("/new/%s/%s", kind->sort == REQUEST ? "request" : "book", kind->id));
         (void)web_send("name=\"phone\"", write_answers(trial, given));
     } else {
         phone.client++;
@@ -203,6 +264,9 @@ static void walk_in_at_desk(const struct ticket_trial *trial)
         (void)web_get(link);
         use_form(trial);
         expect(trial, strstr(web_get("/guests"), link) == NULL, "the reminder stays");
+        const char *form = web_get(link);
+        expect(trial, strstr(form, "正确的电话") != NULL && strstr(form, "已经保存") == NULL,
+               "a new form claims to be saved");
     }
 }
 
@@ -244,7 +308,7 @@ static void walk_in_at_kiosk(const struct ticket_trial *trial)
 static void run(const struct kind *kind, enum way way)
 {
     static void (*const ways[WAYS])(const struct ticket_trial *) = {
-        use_kiosk, use_kiosk, use_form, use_form, walk_in_at_desk, walk_in_at_kiosk};
+        use_kiosk, use_kiosk, use_form, use_form, use_form, walk_in_at_desk, walk_in_at_kiosk};
     char session[CONTENT_ID_SIZE];
     int64_t before = find_last_op();
     session_id_make(kind->id, day_of_instant(world.now),
@@ -254,8 +318,15 @@ static void run(const struct kind *kind, enum way way)
     ways[way](&trial);
     expect(&trial, find_last_op() > before, "there is no ticket");
     expect(&trial, read_stored() == (kind->required & ~(unsigned)WHAT), "other details are stored");
+    if (kind->sort == LOAN) {
+        return; /* A loan has no slip. */
+    }
     const char *slip = web_get(TEXT("/slip/%s", find_last_ticket()));
     check_told(&trial, "the desk's slip", slip);
+    expect(&trial, (strstr(slip, "冒火花") != NULL) == (kind->sort == REQUEST),
+           "the slip is wrong about the answer");
+    expect(&trial, strstr(slip, short_code_say(&paper.arena, LANG_ZH, find_last_ticket())) != NULL,
+           "the slip lacks the look-up code");
     expect(&trial, strstr(slip, TEXT("<h2>%s</h2>", kind->shown)) != NULL, "the title is wrong");
 }
 
@@ -284,11 +355,17 @@ int main(void)
     her.now = world.now;
     CHECK_INT(public_switch_set(world.store, true), OK);
     hang_poster();
+    CHECK_INT(api_key_add(world.store,
+                          &(struct api_key){.name = "City", .stations = "demo", .rights = "file"},
+                          api_key),
+              OK);
     web_open(world.store, &world.env, &world.hub_keys, world_badge, world_pin);
     phone_open(&phone, world.store, &world.env, &world.hub_keys);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         for (enum way way = KIOSK; way <= kinds[i].last; way++) {
-            run(&kinds[i], way);
+            if (way != API || kinds[i].sort == REQUEST) {
+                run(&kinds[i], way);
+            }
         }
     }
     CHECK_INT(her.walk.problems, 0);

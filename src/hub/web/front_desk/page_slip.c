@@ -18,6 +18,7 @@
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
 #include "hub/web/sessions/session.h"
+#include "service/public/short_code.h"
 #include "service/public/switch.h"
 #include "service/public/ticket.h"
 #include "service/staff_api/token.h"
@@ -96,6 +97,25 @@ static struct request_status read_status(const struct html *html, const json_t *
     return found.status;
 }
 
+/* These are only the answers that anybody may read, as on a kiosk's slip. */
+static void put_answers(struct html *html, const char *ticket)
+{
+    struct buf json = {0};
+    bool has_any = query_asked_json(html->store, store_catalogue(html->store), ticket, &json);
+    json_t *pairs = has_any ? json_loads(json.data, 0, NULL) : NULL, *pair = NULL;
+    const char *id = NULL;
+    json_object_foreach(pairs, id, pair)
+    {
+        const char *question = json_string_value(json_array_get(pair, 0));
+        const char *answer = json_string_value(json_array_get(pair, 1));
+        if (question != NULL && answer != NULL) {
+            html_fact(html, question, answer);
+        }
+    }
+    json_decref(pairs);
+    buf_fini(&json);
+}
+
 /* What comes out of the printer, and nothing else of the page does. */
 static void put_slip(struct html *html, const json_t *guest, const json_t *matter,
                      const json_t *slip)
@@ -113,6 +133,7 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
     html_write(html, "<h2>%s</h2>\n", matter_title(guest, html->lang));
     put_standing(html, ticket, qr);
     size_t mark = html_mark(html);
+    put_answers(html, ticket);
     const char *warning = told_put_facts(html, &found.view);
     if (found.station != NULL) {
         html_fact(html, html_say(html, MSG_SLIP_PHONE), found.station->phone);
@@ -127,9 +148,9 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
         use = is_request ? MSG_BY_PHONE_FOOTER : MSG_BY_PHONE_FOOTER_BOOKING;
     }
     use = is_request && read_status(html, guest).is_unrated ? MSG_WORDING_FOOTER : use;
-    html_write(html, "</dl>\n%s<dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
-               markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)), facts,
-               html_say(html, use));
+    html_write(html, "</dl>\n%s<p>%s</p><dl class=\"told\">%s</dl><p class=\"use\">%s</p></div>\n",
+               markup_code(html, qr, html_say(html, MSG_COUNTER_SLIP_CODE)),
+               short_code_say(html->arena, html->lang, ticket), facts, html_say(html, use));
 }
 
 /* ---- what else can be done for them ---- */

@@ -183,6 +183,8 @@ void ledger_finish(struct counter_job *job, bool is_stored, struct arena *arena,
         char path[LEDGER_PATH_SIZE];
         ledger_path_after(job->then, &job->op, path);
         link = ledger_link_with(arena, path, job->then_query);
+        /* The list of guests does not show this outcome, so it would appear on a later form. */
+        session->deed.is_there = !str_equal(path, LEDGER_TO_GUESTS);
         session->deed.form = job->form;
         (void)str_copy(session->deed.link, sizeof session->deed.link, link);
     }

@@ -10,6 +10,7 @@
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"
+#include "features/contacts/contact.h"
 #include "features/lending/label.h"
 #include "hub/form/form.h"
 #include "hub/web/lending/parts.h"
@@ -171,6 +172,10 @@ static enum counter_next take_loan(struct lending_place *place, bool is_look)
         return refuse(place, "", "changed");
     }
     struct lending_typed typed = take_borrower(place, &item.lendable->contact, phone);
+    if (!is_look && typed.name[0] == '\0' &&
+        contact_needs_name(&item.lendable->contact, typed.phone[0] != '\0')) {
+        typed.name_error = text_get(place->turn->lang, MSG_INTAKE_MISSING);
+    }
     if (typed.phone_error != NULL || typed.name_error != NULL) {
         return lending_answer(place, &item, &typed);
     }

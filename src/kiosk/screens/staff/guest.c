@@ -238,7 +238,10 @@ void work_put_guest(const struct canvas *canvas, struct column *column, bool has
         n++;
     }
     if (lacks_contact(canvas->app, &guest)) {
-        rows[n] = (struct row){.icon = "phone", .title = T(canvas, MSG_DETAILS_ADD)};
+        /* Once the hub has the booking, the desk may have added them. */
+        bool is_sure = guest.is_known || lookup->ticket.is_pending;
+        rows[n] = (struct row){.icon = "phone",
+                               .title = T(canvas, is_sure ? MSG_DETAILS_ADD : MSG_DETAILS_TITLE)};
         n += lead_to_contact(canvas->app, &rows[n]);
     }
     if (has_slip) {

@@ -19,6 +19,7 @@
 #include "kiosk/screens/tickets/ticket_home.h"
 #include "kiosk/screens/tickets/ticket_wording.h"
 #include "service/public/instructions.h"
+#include "service/public/short_code.h"
 #include "service/public/switch.h"
 
 static const char *words(enum lang lang, struct text text)
@@ -205,15 +206,6 @@ static enum msg footer_of(const struct app *app)
                                                 : MSG_SLIP_FOOTER_BOOKING;
 }
 
-/* Two groups of four digits would read as a telephone number. */
-static const char *short_in_pairs(struct arena *arena, const char *ticket)
-{
-    char digits[NUMBER_SHORT_SHOWN_SIZE];
-    number_show_short(ticket, digits);
-    const char *second = strchr(digits, ' ') + 1;
-    return arena_printf(arena, "%.2s %.2s %.2s %.2s", digits, digits + 2, second, second + 2);
-}
-
 static void fill_ticket(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct submission *submission = &app->visit.submission;
@@ -260,9 +252,9 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     number_show(submission->answer.ticket, number);
     out->number = (struct slip_field){text_get(lang, MSG_RESULT_NUMBER), number};
     out->qr = submission->answer.qr;
-    const char *digits = short_in_pairs(arena, submission->answer.ticket);
     /* One that is printed again may be another station's. */
-    out->uses[0] = submission->is_recalled ? NULL : text_fmt(arena, lang, MSG_SLIP_SHORT, digits);
+    out->uses[0] =
+        submission->is_recalled ? NULL : short_code_say(arena, lang, submission->answer.ticket);
     out->uses[2] = text_get(lang, footer_of(app));
     out->printed_at = slip_printed_at(&(struct canvas){.app = app, .arena = arena, .lang = lang});
 }

@@ -174,7 +174,8 @@ static const char *number_trouble(const struct canvas *canvas)
     if (app->visit.lookup.is_short_unknown && app->visit.lookup.number[0] == '\0') {
         return wait_ms > 0 ? TF(canvas, MSG_TICKETS_SHORT_LIMIT,
                                 TN(canvas, (wait_ms + MINUTE_S * 1000 - 1) / (MINUTE_S * 1000)))
-                           : T(canvas, MSG_TICKETS_SHORT_UNKNOWN);
+                           : T(canvas, app->link.state == LINK_OFFLINE ? MSG_TICKETS_SHORT_OFFLINE
+                                                                       : MSG_TICKETS_SHORT_UNKNOWN);
     }
     bool is_whole = strlen(app->visit.lookup.number) == NUMBER_DIGITS;
     return is_whole && !number_is_good(app, number) ? T(canvas, MSG_TICKETS_NUMBER_BAD) : NULL;
@@ -239,12 +240,10 @@ static void look_up(struct app *app, struct effects *effects)
     char number[TICKET_SIZE];
     uint32_t short_number;
     if (number_parse_short(app->visit.lookup.number, &short_number)) {
-        app->visit.lookup.is_short_unknown = !lookup_find_short(app, short_number, number);
-        wipe_memory(app->visit.lookup.number, sizeof app->visit.lookup.number);
-        if (app->visit.lookup.is_short_unknown) {
-            return;
-        }
-    } else if (!number_is_good(app, number)) {
+        lookup_short(app, short_number, effects);
+        return;
+    }
+    if (!number_is_good(app, number)) {
         return;
     }
     lookup_number(app, number, "", effects);

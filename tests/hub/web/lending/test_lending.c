@@ -19,7 +19,7 @@
     "\",\"name\":\"" name "\"," rest "}]"
 #define CHAIRS                                                                                     \
     "\"lent\":\"scanned\",\"days\":3,\"count\":4,\"pause_after_days\":7,\"pause_days\":7,"         \
-    "\"contact\":{\"phone\":\"required\"}"
+    "\"contact\":{\"phone\":\"required\",\"name\":\"none\"}"
 #define FAR                                                                                        \
     ",[\"station\",\"far\",{\"id\":\"far\",\"name\":\"远站\",\"phone\":\"1\","                   \
     "\"counter_page\":true,\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]"
@@ -260,7 +260,9 @@ static void test_overdue_loans(struct scene *s)
     press(li, "undo", "");
     CHECK(open_loans(s) == 3 && doomed_envelopes(s) == 0);
     look(li, "/shelf?code=CHAIR0001");
+    CHECK(says(li, "还回 0 件"));
     press(li, "broken", "");
+    CHECK(says(li, "还回 1 件"));
     look(li, "/shelf?view=wrong");
     CHECK(says(li, "轮椅 1 号") && says(li, "坏了") && left(s, "chair", 4) == 1);
     press(li, "scan", "code=" CHAIR_1);

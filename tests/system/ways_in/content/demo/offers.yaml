@@ -117,3 +117,13 @@ requests:
     urgencies:
       - {id: usual, name: 一般, promise: 2 小时内处理好, within: {unit: hours, n: 2}}
     contact: {phone: required, name: full}
+lendables:
+  - id: chairs
+    icon: wheelchair
+    group: chair
+    name: 轮椅
+    line: 在服务台取
+    lent: scanned
+    days: 3
+    count: 4
+    contact: {phone: required, name: surname}
