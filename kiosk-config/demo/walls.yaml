@@ -261,7 +261,7 @@ requests:
       unrated: true
       filed: {name: {zh: 您认领了, en: Claimed by you}, line: {zh: 社区会联系您。有东西请送到驿站，由我们转交。, en: "We will contact you. Bring any item to the station, and we pass it on."}}
       taken: {name: {zh: 社区知道了, en: Claim noted}, line: {zh: 东西请送到驿站；出时间的，社区和您约。, en: "Bring any item to the station. If you give time, we arrange it with you."}}
-      done: {name: {zh: 心愿圆了, en: Wish granted}, line: {zh: 谢谢您，好邻居。, en: Thank you for being a good neighbour.}}
+      done: {name: {zh: 心意收到了, en: Help received}, line: {zh: 谢谢您，好邻居。, en: Thank you for being a good neighbour.}}
       refused: {name: {zh: 认领已结束, en: Claim ended}, line: {zh: 谢谢您的心意。还想帮忙，请到心愿墙看看。, en: "Thank you for offering. To help again, please see the wish wall."}}
 
 # Kiosks on earlier releases show these texts instead of the walls.

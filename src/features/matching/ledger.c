@@ -82,7 +82,7 @@ static void remind(struct ledger_call *call)
         return;
     }
     struct need_reader reader = matching_reader(call);
-    int64_t n = (int64_t)need_list_handed_in(&reader).len;
+    int64_t n = (int64_t)need_list_handed_in(&reader, call->now).len;
     if (n > 0) {
         matching_add_link(call, "matching.incoming", "raise", LT(call, MSG_MATCHING_INCOMING),
                           LF(call, MSG_MATCHING_INCOMING_N, LN(call, n)), "matching/incoming");

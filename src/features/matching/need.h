@@ -44,8 +44,9 @@ struct need_reader {
 struct needs need_list_open(const struct need_reader *reader);
 /* The last one first. */
 struct needs need_list_closed(const struct need_reader *reader, instant since);
-/* Open requests by which somebody offers something, and that are no offers yet. */
-struct needs need_list_handed_in(const struct need_reader *reader);
+/* Open requests by which somebody offers something, and that are no offers yet. The hub adds those
+ * that a release completed in the last 90 days without listing them. */
+struct needs need_list_handed_in(const struct need_reader *reader, instant now);
 /* Hub: what a partner, or else one offer, has been given; the last one first. */
 struct needs need_list_ordered(const struct need_reader *reader, const char *partner,
                                const char *offer);

@@ -193,8 +193,8 @@ static struct needs read_all(const struct need_reader *reader, struct query *que
         }
         bool is_offering = need_offering(reader, query_text(query, 1)) != NULL;
         if (is_offering == (wanted == WANTED_HANDED_IN) && read_need(reader, query, &all[n]) &&
-            (wanted == WANTED_ANY || !all[n].is_closed)) {
-            n += is_offering ? !offer_is_entered(reader->store, all[n].ticket)
+            (wanted == WANTED_ANY || is_offering || !all[n].is_closed)) {
+            n += is_offering ? offer_may_enter(reader->store, all[n].ticket, all[n].status.state)
                              : all[n].kinds[0] != '\0';
         }
     }
@@ -220,14 +220,32 @@ struct needs need_list_open(const struct need_reader *reader)
     return read_all(reader, query_open(reader, ""), WANTED_OPEN);
 }
 
-struct needs need_list_handed_in(const struct need_reader *reader)
+struct needs need_list_handed_in(const struct need_reader *reader, instant now)
 {
     const struct matching *matching = catalogue_find_matching(reader->catalogue, reader->station);
     const char *kinds = " ";
     for (size_t i = 0; matching != NULL && i < matching->forms_len; i++) {
         kinds = arena_printf(reader->arena, "%s%s ", kinds, matching->forms[i].request);
     }
-    return read_all(reader, query_open(reader, kinds), WANTED_HANDED_IN);
+    struct needs open = read_all(reader, query_open(reader, kinds), WANTED_HANDED_IN);
+    if (!is_hub(reader->store)) {
+        return open;
+    }
+    struct needs done = read_all(
+        reader,
+        db_query(reader->store->db,
+                 NEED_SELECT
+                 " FROM kiosk k CROSS JOIN request r INDEXED BY request_listed"
+                 " ON r.kiosk = k.id CROSS JOIN op o ON o.n = r.op WHERE k.station = ?1"
+                 " AND r.state IN('done', 'confirmed') AND r.closed_at > ?3"
+                 " AND instr(?2, ' ' || r.kind || ' ') > 0"
+                 " AND NOT EXISTS (SELECT 1 FROM offer f WHERE f.ticket = r.ticket) ORDER BY r.op",
+                 "ssi", reader->station, kinds, now - 90 * (instant)DAY_S),
+        WANTED_HANDED_IN);
+    struct need *all = arena_array(reader->arena, open.len + done.len + 1, sizeof *all);
+    memcpy(all, open.all, open.len * sizeof *all);
+    memcpy(all + open.len, done.all, done.len * sizeof *all);
+    return (struct needs){all, open.len + done.len};
 }
 
 struct needs need_list_closed(const struct need_reader *reader, instant since)

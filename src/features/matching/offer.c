@@ -111,9 +111,9 @@ static enum reason judge_ticket(struct application *a, const struct matching *ma
     }
     enum request_state state = request_state_of(query_text(query, 1));
     query_end(query);
-    bool is_open = request_is_open(state);
-    return !is_offering || !is_here                                 ? REASON_BAD_BODY
-           : !is_open || offer_is_entered(a->store, a->body.ticket) ? REASON_NOT_ALLOWED_NOW
+    a->verdict.is_followed = request_is_completed(state); /* It is not closed a second time. */
+    return !is_offering || !is_here                            ? REASON_BAD_BODY
+           : !offer_may_enter(a->store, a->body.ticket, state) ? REASON_NOT_ALLOWED_NOW
            : right_holds(a, state == REQUEST_FILED ? RIGHT_TAKE : RIGHT_SETTLE, a->body.ticket)
                ? REASON_NONE
                : REASON_TAKEN;
@@ -256,7 +256,9 @@ static void enter_effect(struct application *a)
         return;
     }
     if (a->body.ticket[0] != '\0') {
-        close_request(a);
+        if (!a->verdict.is_followed) {
+            close_request(a);
+        }
         adopt_request(a, id, a->body.station);
     } else if (a->op->has_envelope) {
         keep_contact(a, id, a->judged_at);

@@ -21,6 +21,7 @@
 #define FEATURES_MATCHING_OFFER_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/domain/request.h"
 #include "core/store/store.h"
 #include "features/matching/content.h"
 
@@ -68,8 +69,8 @@ const struct offer *offer_by_id(struct store *store, const struct catalogue *cat
 bool offer_stands(const struct offer *offer, instant now);
 /* How long one of this sort stands; 0: the station has none such. */
 int32_t offer_days(const struct matching *matching, enum offer_sort sort);
-/* Whether that request has become an offer. */
-bool offer_is_entered(struct store *store, const char *ticket);
+/* Whether a giver's request is open and not listed, or completed and was never listed. */
+bool offer_may_enter(struct store *store, const char *ticket, enum request_state state);
 
 /* ---- in words, for everybody ---- */
 /* The partner or employer; of a private person no more than that it is a neighbour. */

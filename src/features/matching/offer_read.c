@@ -125,10 +125,13 @@ int32_t offer_days(const struct matching *matching, enum offer_sort sort)
     return matching == NULL ? 0 : sort == OFFER_JOB ? matching->jobs.days : matching->days;
 }
 
-bool offer_is_entered(struct store *store, const char *ticket)
+bool offer_may_enter(struct store *store, const char *ticket, enum request_state state)
 {
-    return db_int(store->db, 0, "SELECT 1 FROM offer WHERE ticket = ?1 AND is_ended <> 1 LIMIT 1",
-                  "s", ticket) != 0;
+    bool is_open = request_is_open(state);
+    return (is_open || request_is_completed(state)) &&
+           db_int(store->db, 0,
+                  "SELECT 1 FROM offer WHERE ticket = ?1 AND (is_ended <> 1 OR ?2 = 0) LIMIT 1",
+                  "si", ticket, (int64_t)is_open) == 0;
 }
 
 /* ---- in words ---- */

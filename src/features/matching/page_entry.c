@@ -40,7 +40,8 @@ static bool read_source(struct ledger_call *call, enum offer_sort sort, struct e
     if (need_find(&reader, source, &handed)) {
         entry->offer.what = short_text(handed.what);
         entry->is_handed_in = true;
-        return !handed.is_closed && need_offering(&reader, handed.request->id) != NULL;
+        return offer_may_enter(call->store, handed.ticket, handed.status.state) &&
+               need_offering(&reader, handed.request->id) != NULL;
     }
     return source[0] == '\0';
 }

@@ -249,7 +249,7 @@ bool matching_show_confirm(struct ledger_call *call)
 bool matching_show_incoming(struct ledger_call *call)
 {
     struct need_reader reader = matching_reader(call);
-    struct needs handed = need_list_handed_in(&reader);
+    struct needs handed = need_list_handed_in(&reader, call->now);
     call->page.up = LEDGER_TO_DESK;
     ledger_title(call, LT(call, MSG_MATCHING_INCOMING), NULL);
     for (size_t i = 0; i < handed.len; i++) {

@@ -62,6 +62,7 @@ LITERAL = re.compile(r'"((?:[^"\\]|\\.)*)"')
 # A piece of SQL with a name.
 NAMED = re.compile(r'^#define (\w+)((?:[ \t]|\\\n|"(?:[^"\\]|\\.)*")+)$', re.M)
 REQUEST_SQL = Path(__file__).resolve().parents[3] / "src/core/domain/request_sql.h"
+STATUS_SQL = REQUEST_SQL.parents[1] / "store/request_status.h"
 
 
 def without_comments(text):
@@ -76,7 +77,7 @@ def named_in_headers(folders):
 
 def with_request_terms(text):
     """Writes out the macros of request_sql.h, which use each other and take arguments."""
-    terms = without_comments(REQUEST_SQL.read_text(encoding="utf-8")).replace("\\\n", "")
+    terms = without_comments(REQUEST_SQL.read_text("utf-8") + STATUS_SQL.read_text("utf-8")).replace("\\\n", "")
     macros = re.findall(r"^#define (\w+)(\(.*?\))? (.*)", terms, re.M)
     # Those with arguments come first, and each before the ones that it uses.
     for name, parameters, body in sorted(reversed(macros), key=lambda macro: not macro[1]):

@@ -129,6 +129,23 @@ static void test_several_items(struct street *s)
     CHECK(order(s, id, "") && order(s, id, ",'last':1") && !order(s, id, ""));
 }
 
+static void test_a_giver_whom_a_release_closed(struct street *s)
+{
+    const char *barber = street_file_taken(s, "barber", "");
+    const char *entry =
+        TEXT("'station':'demo','sort':'skill','what':'W','kinds':'aid','ticket':'%s'", barber);
+    s->is_release = true;
+    CHECK(street_move(s, OP_DONE, barber));
+    s->is_release = false;
+    instant closed_at = world_int(s->store, "SELECT closed_at FROM request");
+    pass_days(s, 1);
+    CHECK(street_reminds(s, "matching/incoming") && street_shows(s, "matching/incoming", barber));
+    CHECK(street_do(s, OP_OFFER_ENTER, entry) &&
+          street_do(s, OP_OFFER_END, TEXT("'op':'%s'", s->op)));
+    CHECK(!street_reminds(s, "matching/incoming") && !street_do(s, OP_OFFER_ENTER, entry));
+    CHECK_INT(world_int(s->store, "SELECT closed_at FROM request"), closed_at);
+}
+
 /* Today is Tuesday 24 November, and a contact gives five working days. */
 static void test_an_invitation(struct street *s)
 {
@@ -148,9 +165,9 @@ static void test_an_invitation(struct street *s)
 
 int main(void)
 {
-    void (*const tests[])(struct street *) = {test_a_mistaken_delivery, test_the_public_sentence,
-                                              test_the_ops_of_a_release, test_several_items,
-                                              test_an_invitation};
+    void (*const tests[])(struct street *) = {
+        test_a_mistaken_delivery, test_the_public_sentence,           test_the_ops_of_a_release,
+        test_several_items,       test_a_giver_whom_a_release_closed, test_an_invitation};
     static struct street street;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         street_start(&street);

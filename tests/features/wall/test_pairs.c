@@ -243,7 +243,7 @@ static void compare_lists(struct street *s, const struct model *m, struct totals
     CHECK_INT(street_shows(s, "matching/delivery/settled", m->tickets[FIRST]),
               m->fates[FIRST] != OPEN);
     CHECK_INT(need_list_open(&reader).len, sum->needs);
-    CHECK_INT(need_list_handed_in(&reader).len, sum->fates[OPEN] - sum->needs);
+    CHECK_INT(need_list_handed_in(&reader, s->world.clock.wall).len, sum->fates[OPEN] - sum->needs);
     CHECK_INT(street_count(s, MEASURE_OFFERS, NULL), sum->offers);
     CHECK_INT(street_count(s, MEASURE_ORDERED, NULL), sum->ordered);
 }
