@@ -39,7 +39,9 @@ class NeighboursTest(PageTest):
 
     def a_wish_is_claimed_by_phone(self):
         wish = self.take("small-wish", {"what": "lamp", "handover": "fetch"})
+        self.at("/counter/slip/" + wish, "最晚时间")
         path = self.post("wish-wall", wish, "一盏台灯")
+        self.assertNotIn("最晚时间", self.at("/counter/slip/" + wish, "查询码").text())
         self.at("/counter/new/request/wish-claim/" + path[-32:], "说的是：一盏台灯")
         first = self.at("walls/wish-wall", "替邻居认领").open("posting.1.claim")
         second = self.at(path).open("posting.claim")
@@ -70,7 +72,7 @@ class NeighboursTest(PageTest):
 
     def one_family_gets_both_wheelchairs(self):
         gift = self.take("donate", {"what": "aids", "state": "good", "count": "2"})
-        self.close(gift, "done", "“轮椅拐杖 ×2”会记入")
+        self.assertIn("记好了", self.close(gift, "done", "“轮椅拐杖 ×2”会记入").text())
         self.assertTrue(self.at("matching/list/resource").row("轮椅拐杖"))
         need = self.take("resource-need", {"what": "equipment", "when": "weekday",
                                            "house.at": "estate/fangji", "house.building": "3"})

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/store/body.h"
+#include "core/store/request_status.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/sessions/session.h"
 
@@ -66,11 +67,15 @@ void page_person(struct html *html, const struct session *session)
     json_decref(opened);
 }
 
-static const char *say_outcome(struct html *html, const struct session *session, const char *owner)
+static const char *say_outcome(struct html *html, const struct session *session,
+                               const json_t *matter)
 {
+    const char *owner = row_text(matter, "owner_name");
     const char *word = session->outcome_word;
     if (session->outcome == OUTCOME_DONE) {
-        return html_say_word(html, "staff_said", word);
+        bool is_final =
+            str_equal(word, op_kind_word(OP_DONE)) && request_status_parse(matter).is_unrated;
+        return is_final ? html_say(html, MSG_RECAP_SAVED) : html_say_word(html, "staff_said", word);
     }
     if (session->outcome == OUTCOME_FAILED) {
         return html_say(html, MSG_COUNTER_NOT_STORED);
@@ -88,8 +93,7 @@ void page_outcome(struct html *html, const struct session *session, const json_t
         return;
     }
     bool is_done = session->outcome == OUTCOME_DONE;
-    struct markup words =
-        html_format(html, "%s", say_outcome(html, session, row_text(matter, "owner_name")));
+    struct markup words = html_format(html, "%s", say_outcome(html, session, matter));
     if (session->outcome == OUTCOME_STANDS) {
         words = html_format(html, "%s%s%s", words, html->lang == LANG_EN ? " " : "",
                             html_say(html, MSG_COUNTER_STANDS));

@@ -140,7 +140,9 @@ static void put_slip(struct html *html, const json_t *guest, const json_t *matte
     }
     struct markup facts = html_cut(html, mark);
     html_write(html, "%s<dl>", html_some(html, "<p class=\"standing\">%s</p>", warning));
-    put_when(html, guest, matter);
+    if (!found.view.is_request || public_ticket_is_timed(&found)) {
+        put_when(html, guest, matter);
+    }
     put_line(html, MSG_PAGE_NUMBER, shown);
     bool is_request = row_int(guest, "is_request") != 0;
     enum msg use = is_request ? MSG_SLIP_FOOTER : MSG_SLIP_FOOTER_BOOKING;
