@@ -237,7 +237,7 @@ struct needs need_list_handed_in(const struct need_reader *reader, instant now)
                  NEED_SELECT
                  " FROM kiosk k CROSS JOIN request r INDEXED BY request_listed"
                  " ON r.kiosk = k.id CROSS JOIN op o ON o.n = r.op WHERE k.station = ?1"
-                 " AND r.state IN('done', 'confirmed') AND r.closed_at > ?3"
+                 " AND " REQUEST_IS_COMPLETED " AND r.closed_at > ?3"
                  " AND instr(?2, ' ' || r.kind || ' ') > 0"
                  " AND NOT EXISTS (SELECT 1 FROM offer f WHERE f.ticket = r.ticket) ORDER BY r.op",
                  "ssi", reader->station, kinds, now - 90 * (instant)DAY_S),
