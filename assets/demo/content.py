@@ -28,6 +28,8 @@ MONTHS_BEHIND = 6
 MARKER = ".sample-data"
 # Files are read in the order of their names, so these notices come before those of notices.yaml.
 SAMPLE_NOTICES = Path(__file__).with_name("demo-notices.yaml")
+# The logo and the posters are not in kiosk-config, so that no real station inherits them.
+SAMPLE_LOOK = Path(__file__).with_name("look")
 ESTIMATE_REMARK = "仅供演示，日期是估计的 Only for the demo: these dates are an estimate."
 DATE = re.compile(r"^[^#\n]*\d{4}-\d\d-\d\d", re.MULTILINE)
 ENGLISH_MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August",
@@ -284,6 +286,8 @@ def write_current(source: Path, target: Path, today: date) -> None:
     target.mkdir(parents=True)
     (target / MARKER).touch()
     shutil.copytree(source, target, dirs_exist_ok=True, copy_function=shutil.copyfile)
+    shutil.copytree(SAMPLE_LOOK, target / STATION, dirs_exist_ok=True,
+                    copy_function=shutil.copyfile)
     month = today.replace(day=1)
     holidays = write_calendars(target, month)
     write_sample_notices(target, month)

@@ -1,5 +1,6 @@
 #include "kiosk/paper.h"
 
+#include "base/str.h"
 #include "core/crypto/keys.h"
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"
@@ -38,15 +39,29 @@ enum status paper_put(const struct slip_data *data, const struct printer_facts *
     return status;
 }
 
+/* The reprint of another station's ticket has that station's name. */
+static bool names_this_station(const struct app *app, const struct slip_data *data)
+{
+    const struct station *station =
+        catalogue_find_station(app->setup.catalogue, app->setup.station);
+    return station != NULL && data->station != NULL &&
+           (str_equal(data->station, text_in(station->name, LANG_ZH)) ||
+            str_equal(data->station, text_in(station->name, LANG_EN)));
+}
+
 enum status paper_print(const struct app *app, struct render *render, struct printer *printer,
                         int64_t job)
 {
     struct arena arena = {0};
     struct slip_data data;
     struct printer_facts facts = facts_of(app);
-    enum status status = submission_slip(app, &arena, &data)
-                             ? paper_put(&data, &facts, render, printer, job)
-                             : ERR_NOT_FOUND;
+    enum status status = ERR_NOT_FOUND;
+    if (submission_slip(app, &arena, &data)) {
+        if (app->model.logo.hash != NULL && names_this_station(app, &data)) {
+            data.logo = app->model.logo;
+        }
+        status = paper_put(&data, &facts, render, printer, job);
+    }
     arena_fini(&arena);
     return status;
 }

@@ -68,7 +68,8 @@ enum { CONTENT_NAME_MAX = 32 };
     X(ESCALATION, "escalation") /* how a station's staff are told of alarms and news */            \
     X(SENSOR, "sensor")         /* a type of device, and the meaning of its events */              \
     X(SUBJECT, "subject")       /* a trouble or need, with the words that people search by */      \
-    X(ORIGIN, "origin")         /* where a programme came from, and whether it is stopped */
+    X(ORIGIN, "origin")         /* where a programme came from, and whether it is stopped */       \
+    X(LOOK, "look")             /* a station's logo and colour */
 
 #define CONTENT_KIND_ENUM(name, word) CONTENT_##name,
 enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };

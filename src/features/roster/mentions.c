@@ -77,7 +77,7 @@ static const char *editor_path(const struct finder *finder, enum content_kind ki
                                const char *station)
 {
     const struct editable_kind *editable = editable_find(kind);
-    if (editable == NULL) {
+    if (editable == NULL || kind == CONTENT_NOTICE) {
         const char *at = station[0] != '\0' ? station : finder->search->station;
         return arena_printf(finder->search->arena, "/studio/%s/%s/%s/%s", at,
                             kind == CONTENT_MENU || kind == CONTENT_SEASON ? "tiles" : "thing",

@@ -7,14 +7,14 @@
 
 #define ID_PREFIX "upload"
 
-/* Returns the set of the ids of the photos that pages and maps show. The caller owns it. */
+/* Returns the set of the ids of the photos that other objects show. The caller owns it. */
 static json_t *find_shown(const json_t *copy)
 {
     const char *name;
     json_t *object, *shown = json_object();
     json_object_foreach((json_t *)copy, name, object)
     {
-        if (copy_is_of_kind(name, "page") || copy_is_of_kind(name, "map")) {
+        if (json_object_get(object, "photo") != NULL) {
             json_object_set_new(shown, json_word(object, "photo"), json_true());
         }
     }
@@ -58,6 +58,8 @@ void page_photos_settle(const json_t *before, json_t *after, const char *station
     json_t *photos = copy_list(before, "photo");
     add_photos(after, "page", station);
     add_photos(after, "map", station);
+    add_photos(after, "notice", station);
+    add_photos(after, "look", station);
     json_t *shown = find_shown(before), *still_shown = find_shown(after);
     for (size_t i = 0; i < json_array_size(photos); i++) {
         const char *id = json_word(json_array_get(photos, i), "id");

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/i18n/opening_words.h"
+#include "features/studio/page_photo.h"
 #include "features/studio/pages.h"
 
 static void put_link(struct maker *maker, const char *id, const char *icon, const char *label,
@@ -257,6 +258,7 @@ static void clear_over(struct doing *doing, const struct studio_deed *deed)
             &(struct thing){deed->thing.kind, json_string_value(json_array_get(ids, i)), "", ""},
             NULL);
     }
+    page_photos_settle(doing->studio->copy, after, doing->studio->station);
     (void)studio_step(doing->studio, after, STEP_LENIENT, doing->lang);
     json_decref(ids);
 }

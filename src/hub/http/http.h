@@ -43,7 +43,8 @@ struct http_answer {
     const char *cookie; /* Set-Cookie */
     const char *second_cookie;
     const char *disposition; /* Content-Disposition */
-    bool is_kept_for_back;   /* The browser may show it again with Back. Nothing else is cached. */
+    bool is_kept_for_back;   /* The browser may show it again with Back. */
+    bool is_immutable; /* It is public, and its address names its bytes. Nothing else is cached. */
 };
 
 struct http_handler {

@@ -63,7 +63,9 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
         add_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, answer->type);
     }
     add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL,
-               answer->is_kept_for_back ? "private, max-age=0" : "no-store");
+               answer->is_immutable       ? "max-age=604800, immutable"
+               : answer->is_kept_for_back ? "private, max-age=0"
+                                          : "no-store");
     add_header(response, "X-Content-Type-Options", "nosniff");
     if (answer->retry_after_s > 0) {
         snprintf(number, sizeof number, "%d", answer->retry_after_s);

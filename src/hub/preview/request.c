@@ -52,14 +52,8 @@ static void put_row(struct buf *out, const struct content_row *row)
     buf_putc(out, ']');
 }
 
-static void put_picture(struct buf *out, const struct preview_request *request, struct store *store,
-                        struct arena *arena)
+static void put_picture(struct buf *out, const char *hash, struct store *store, struct arena *arena)
 {
-    const json_t *object =
-        copy_object(request->copy, content_kind_word(request->kind), request->id);
-    const json_t *photo =
-        copy_object(request->copy, content_kind_word(CONTENT_PHOTO), json_word(object, "photo"));
-    const char *hash = json_word(photo, "picture");
     struct buf bytes = {0};
     int64_t size = 0;
     if (hash[0] != '\0' && picture_get(store, hash, 0, PICTURE_BYTES_MAX, &bytes, &size)) {
@@ -70,6 +64,43 @@ static void put_picture(struct buf *out, const struct preview_request *request, 
                          arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash)});
     }
     buf_fini(&bytes);
+}
+
+static const char *find_hash(const struct preview_request *request, const json_t *object)
+{
+    return json_word(copy_object(request->copy, "photo", json_word(object, "photo")), "picture");
+}
+
+/* Returns the picture of the station's last object of this kind that is shown that day, or "". */
+static const char *find_shown_hash(const struct preview_request *request, const char *kind)
+{
+    json_t *all = copy_list(request->copy, kind);
+    day_number day = day_of_instant(request->at);
+    const char *hash = "";
+    for (size_t i = json_array_size(all); hash[0] == '\0' && i-- > 0;) {
+        const json_t *object = json_array_get(all, i);
+        day_number until = json_day(json_object_get(object, "until"));
+        if (str_equal(json_word(object, "station"), request->station) &&
+            json_day(json_object_get(object, "from")) <= day && (until == 0 || day <= until)) {
+            hash = find_hash(request, object);
+        }
+    }
+    json_decref(all);
+    return hash;
+}
+
+/* The preview gets the logo and one more picture, so it shows no other poster than that one. */
+static void put_pictures(struct buf *out, const struct preview_request *request,
+                         struct store *store, struct arena *arena)
+{
+    const char *logo = find_shown_hash(request, "look");
+    const char *other =
+        request->kind == CONTENT_LOOK
+            ? find_shown_hash(request, "notice")
+            : find_hash(request,
+                        copy_object(request->copy, content_kind_word(request->kind), request->id));
+    put_picture(out, logo, store, arena);
+    put_picture(out, str_equal(other, logo) ? "" : other, store, arena);
 }
 
 const char *preview_request_write(const struct preview_request *request,
@@ -94,7 +125,7 @@ const char *preview_request_write(const struct preview_request *request,
             put_row(&out, &rows[i]);
         }
     }
-    put_picture(&out, request, store, arena);
+    put_pictures(&out, request, store, arena);
     buf_puts(&out, "]}");
     const char *input = arena_strdup(arena, out.data);
     buf_fini(&out);

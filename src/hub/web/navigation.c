@@ -72,6 +72,7 @@ static const struct {
     {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0},
     {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0},
     {NAV_CONTENT, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0},
+    {NAV_CONTENT, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0},
     {NAV_CONTENT, MSG_HOURS_TITLE, "/hours", may_edit, 0},
     {NAV_CONTENT, MSG_PROGRAMMES_SETTINGS, "/settings", may_edit, 0},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0},

@@ -56,6 +56,7 @@ static void act_common(struct app *app, const struct action *action, struct effe
     case ACT_END:
         if (!visit_asks_first(app, LEAVES_VISIT)) {
             app_wipe(app, SCREEN_HOME, effects);
+            app->visit.idle.has_left = app->model.poster != NULL;
         }
         break;
     case ACT_LANG:

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/look.h"
 #include "kiosk/app/screen.h"
 
 /* Of these only the last one counts. */
@@ -84,6 +85,8 @@ void app_restyle(struct app *app)
                clerk_is_in(&app->visit.staff.clerk) ? AUDIENCE_STAFF
                                                     : visitor_audience(app->visit.visitor),
                app->visit.type_scale, &panel);
+    struct look_shades shades = look_get_shades(look_find_colour(catalogue, app->setup.station));
+    style_set_house(&app->style, shades.deep, shades.tint, shades.mid, shades.dark);
     app->is_stale = true;
 }
 

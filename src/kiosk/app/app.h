@@ -349,6 +349,7 @@ struct idle {
     int64_t since_ms; /* of the last touch, or of the warning */
     /* The warning asks who touched 结束 or 首页 in the middle of a form whether they mean it. */
     enum leaves { LEAVES_NOT, LEAVES_VISIT, LEAVES_FORM } leaves;
+    bool has_left; /* The last touch ended a visit. */
 };
 
 /* The intent under way and what became of it. */
@@ -499,8 +500,10 @@ struct model {
     int64_t charges; /* of who is signed in, for the hand-over (core/staff/owner.h) */
     const struct posting *postings;
     size_t postings_n;
-    const struct photo *photo;  /* of what is shown, if its picture is here */
-    const struct offer *offers; /* features/matching/offer.h */
+    struct draw_image logo;      /* look.h */
+    const struct notice *poster; /* whose turn it is, or NULL */
+    const struct photo *photo;   /* of what is shown, if its picture is here */
+    const struct offer *offers;  /* features/matching/offer.h */
     size_t offers_len;
     const struct recap
         *lately; /* set by each screen that shows it (kiosk/screens/booking/sessions.h) */

@@ -7,6 +7,7 @@
 #include "base/wipe.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/evacuation.h"
+#include "kiosk/app/look.h"
 #include "kiosk/app/promise.h"
 #include "service/sync/client.h"
 
@@ -15,6 +16,7 @@ void app_load(struct app *app)
     const struct screen *screen = app_screen(app);
     arena_reset(&app->model.arena);
     app->model.agenda = (struct agenda){0};
+    look_load(app);
     app->model.has_session = false;
     app->model.queues = NULL;
     wipe_memory(app->model.repeated, sizeof app->model.repeated);

@@ -55,6 +55,7 @@ bool visit_is_on(const struct app *app)
 
 void visit_touched(struct app *app, int64_t at_ms)
 {
+    app->visit.idle.has_left = false;
     /* Who steps through the warning needs time to come to its answer. */
     if (app->visit.idle.state == IDLE_NO || app->visit.ring.is_shown) {
         app->visit.idle.since_ms = at_ms;
@@ -174,6 +175,19 @@ static bool wipe_behind_alarm(struct app *app, struct effects *effects)
     return true;
 }
 
+/* Returns when an unused home screen gives way to the posters, or INT64_MAX. A station without
+ * posters keeps its home screen, which saves the next visitor a touch. */
+static int64_t find_rest_ms(const struct app *app)
+{
+    enum { AFTER_END_S = 15 };
+    const struct idle *idle = &app->visit.idle;
+    if (app->model.poster == NULL || app_location(app)->screen != SCREEN_HOME || visit_is_on(app) ||
+        app->is_speaking || alert_is_waited_for(app)) {
+        return INT64_MAX;
+    }
+    return idle->since_ms + (idle->has_left ? (int64_t)AFTER_END_S : (int64_t)IDLE_AFTER_S) * 1000;
+}
+
 void visit_time(struct app *app, struct effects *effects)
 {
     int64_t idle_ms = app->setup.at_ms - app->visit.idle.since_ms;
@@ -182,6 +196,13 @@ void visit_time(struct app *app, struct effects *effects)
         (is_restyled(app) || app->visit.scan.news != SCAN_NOTHING)) {
         if (idle_ms >= visit_idle_ms(app) && !app->is_speaking) {
             app_wipe(app, SCREEN_HOME, effects);
+        }
+        return;
+    }
+    int64_t rest_ms = find_rest_ms(app);
+    if (rest_ms != INT64_MAX) {
+        if (app->setup.at_ms >= rest_ms) {
+            app_wipe(app, SCREEN_ATTRACT, effects);
         }
         return;
     }
@@ -216,7 +237,8 @@ int64_t visit_deadline_ms(const struct app *app)
         return app->setup.at_ms + RING_STEP_MS;
     }
     if (!visit_is_on(app) || is_busy(app)) {
-        return minute;
+        int64_t rest_ms = find_rest_ms(app);
+        return rest_ms < minute ? rest_ms : minute;
     }
     int64_t warning = app->visit.idle.since_ms + visit_idle_ms(app);
     return warning < minute ? warning : minute;
@@ -430,8 +452,8 @@ bool visit_asks_first(struct app *app, enum leaves leaves)
                                         : is_half_filled(app) && !can_keep_form(app);
     bool asks =
         app->visit.idle.state == IDLE_NO && loses && app_location(app)->screen != SCREEN_RESULT;
-    app->visit.idle = asks ? (struct idle){IDLE_WARNING, app->setup.at_ms, leaves}
-                           : (struct idle){IDLE_NO, app->setup.at_ms, LEAVES_NOT};
+    app->visit.idle = asks ? (struct idle){IDLE_WARNING, app->setup.at_ms, leaves, false}
+                           : (struct idle){IDLE_NO, app->setup.at_ms, LEAVES_NOT, false};
     return asks;
 }
 

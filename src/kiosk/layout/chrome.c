@@ -86,6 +86,7 @@ struct box chrome_begin(const struct canvas *canvas)
     if (called != NULL && app_location(app)->screen != SCREEN_HOME) {
         header.title = called;
     } else {
+        header.logo = app->model.logo;
         chrome_offline(canvas, &header);
     }
     if (header.n_tools > 0 && header.title != called) {

@@ -44,7 +44,8 @@ static enum screen_id screen_of(enum content_kind kind)
                    {CONTENT_SERIES, SCREEN_SERIES},  {CONTENT_SERVICE, SCREEN_SERVICE},
                    {CONTENT_ROOM, SCREEN_ROOM},      {CONTENT_PAGE, SCREEN_PAGE},
                    {CONTENT_LENDABLE, SCREEN_THING}, {CONTENT_SUPPLY, SCREEN_SUPPLY},
-                   {CONTENT_QUEUE, SCREEN_QUEUES},   {CONTENT_REQUEST, SCREEN_REQUEST}};
+                   {CONTENT_QUEUE, SCREEN_QUEUES},   {CONTENT_REQUEST, SCREEN_REQUEST},
+                   {CONTENT_LOOK, SCREEN_ATTRACT},   {CONTENT_NOTICE, SCREEN_ATTRACT}};
     for (size_t i = 0; i < sizeof screens / sizeof screens[0]; i++) {
         if (screens[i].kind == kind) {
             return screens[i].screen;
@@ -184,6 +185,11 @@ static instant find_offer(struct scene *scene)
         return queue == NULL || catalogue_queue_is_open(&scene->catalogue, queue, input->at)
                    ? 0
                    : catalogue_queue_opens(&scene->catalogue, queue, input->at);
+    }
+    for (size_t i = 0; input->kind == CONTENT_NOTICE && i < scene->catalogue.notices_len; i++) {
+        if (str_equal(scene->catalogue.notices[i].id, input->id)) {
+            return instant_of_day(scene->catalogue.notices[i].from, 0);
+        }
     }
     return input->kind == CONTENT_SEASON && scene->menu != NULL
                ? instant_of_day(scene->menu->from, SEASON_HOUR * HOUR_S)
@@ -352,6 +358,12 @@ static void show_object(struct scene *scene)
         show_screen(scene, SCREEN_SESSION, session->id);
     }
     show_screen(scene, screen_of(input->kind), input->id);
+    if (input->kind == CONTENT_NOTICE) {
+        show_screen(scene, SCREEN_NOTICES, input->id);
+    } else if (input->kind == CONTENT_LOOK) {
+        app_home(&scene->app);
+        show_pages(scene);
+    }
     if (request != NULL && request->fields_len > 0) {
         show_questions(scene, request);
     }

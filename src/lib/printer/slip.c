@@ -207,6 +207,38 @@ static void put_remark(struct pen *pen, const char *id, const char *text)
     pen->y += sizes->gap / 2;
 }
 
+/* The logo is beside the name, or above it if the name would need a second line there. */
+static void put_station(struct pen *pen, const struct slip_data *data)
+{
+    enum { LOGO_PX = 64 };
+    const struct slip_sizes *sizes = pen->sizes;
+    struct box logo = {pen->left, pen->y, 0, 0};
+    int room_px = content_px(pen), top = pen->y, taken_px = 0;
+
+    if (data->logo.hash != NULL) {
+        logo = draw_fit_image((struct box){pen->left, top, room_px, LOGO_PX}, data->logo);
+        int least_px = measure_px(pen, (struct font){FACE_BOLD, sizes->station_min}, data->station);
+        taken_px = logo.w + sizes->gap + least_px <= room_px ? logo.w + sizes->gap : 0;
+        pen->y += LOGO_PX;
+    }
+    int foot = pen->y;
+    room_px -= taken_px;
+    struct setting name = setting_of(
+        FACE_BOLD,
+        fit_px(pen, FACE_BOLD, sizes->station, sizes->station_min, room_px, data->station),
+        ALIGN_CENTRE);
+    if (taken_px > 0) {
+        logo.x = pen->left + (room_px - measure_px(pen, name.font, data->station)) / 2;
+        pen->y = top + (LOGO_PX - line_height_px(name.font)) / 2;
+    }
+    if (data->logo.hash != NULL) {
+        draw_picture(pen->list, logo, data->logo.hash, PICTURE_BLACK);
+    }
+    put_text(pen, &name, pen->left + taken_px, room_px, "slip.station", data->station);
+    pen->y = pen->y > foot ? pen->y : foot;
+    put_rule(pen, EDGE_SOLID);
+}
+
 static void put_head(struct pen *pen, const struct slip_data *data)
 {
     const struct slip_sizes *sizes = pen->sizes;
@@ -227,10 +259,7 @@ static void put_head(struct pen *pen, const struct slip_data *data)
         pen->y += sizes->gap / 2;
     }
     if (has_text(data->station)) {
-        int name_px =
-            fit_px(pen, FACE_BOLD, sizes->station, sizes->station_min, width_px, data->station);
-        put_line(pen, FACE_BOLD, name_px, ALIGN_CENTRE, "slip.station", data->station);
-        put_rule(pen, EDGE_SOLID);
+        put_station(pen, data);
     }
     int px = fit_px(pen, FACE_BOLD, sizes->title, sizes->title_min, width_px, data->title);
     put_line(pen, FACE_BOLD, px, ALIGN_CENTRE, "slip.title", data->title);
@@ -461,7 +490,7 @@ void slip_data_keep(struct slip_data *data, struct arena *arena)
 {
     static_assert(offsetof(struct slip_data, plan) % sizeof(char *) == 0, "it begins with texts");
     const char *texts[offsetof(struct slip_data, plan) / sizeof(char *)];
-    assert(data->plan == NULL);
+    assert(data->plan == NULL && data->logo.hash == NULL);
 
     memcpy(texts, data, sizeof texts);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {

@@ -83,6 +83,7 @@ struct slip_data {
         link; /* for a phone: a second code, out of the sight of a scanner at the first */
     const char *destroy;          /* what becomes of the paper: framed, the very last */
     const struct slip_plan *plan; /* below the remark; not of a slip that is kept */
+    struct draw_image logo;       /* beside the station; not of a slip that is kept */
     bool is_large;                /* for a visitor who reads large type, however long it gets */
 };
 /* Has every text lie in arena, so that the slip outlives what it was made from. It shows no plan.

@@ -97,14 +97,18 @@ struct icon_entry;
 void scene_paint(const struct canvas *canvas, struct box box, const uint8_t *bgra,
                  const struct icon_entry *entry);
 
-/* One picture on the screen and one on its way to paper, each in the size it has there. */
+/* One picture on the screen and one on its way to paper, each in the size it has there. Small
+ * pictures, such as the logo in its few sizes, are kept beside them. */
+enum { SMALL_PICTURES = 4 };
 struct pictures {
     const struct render_pictures *source;
     struct painted_picture {
         char *hash;
         int w, h;
         uint32_t *dots;
-    } painted[PICTURE_BLACK + 1];
+        enum picture_ink ink;
+    } painted[PICTURE_BLACK + 1], small[SMALL_PICTURES];
+    size_t small_made;
 };
 void pictures_fini(struct pictures *pictures);
 void pictures_paint(struct pictures *pictures, const struct canvas *canvas,

@@ -14,6 +14,9 @@ static void forget(struct painted_picture *painted)
 
 void pictures_fini(struct pictures *pictures)
 {
+    for (size_t i = 0; i < SMALL_PICTURES; i++) {
+        forget(&pictures->small[i]);
+    }
     forget(&pictures->painted[PICTURE_COLOURS]);
     forget(&pictures->painted[PICTURE_BLACK]);
 }
@@ -23,13 +26,32 @@ void pictures_forget_paper(struct pictures *pictures)
     forget(&pictures->painted[PICTURE_BLACK]);
 }
 
+static bool holds(const struct painted_picture *painted, const struct draw_cmd *cmd)
+{
+    return painted->hash != NULL && strcmp(painted->hash, cmd->picture.hash) == 0 &&
+           painted->w == cmd->box.w && painted->h == cmd->box.h && painted->ink == cmd->picture.ink;
+}
+
+static struct painted_picture *choose_slot(struct pictures *pictures, const struct draw_cmd *cmd)
+{
+    enum { SMALL_PIXELS = 100 * 1000 };
+    if ((int64_t)cmd->box.w * cmd->box.h > SMALL_PIXELS) {
+        return &pictures->painted[cmd->picture.ink];
+    }
+    for (size_t i = 0; i < SMALL_PICTURES; i++) {
+        if (holds(&pictures->small[i], cmd)) {
+            return &pictures->small[i];
+        }
+    }
+    return &pictures->small[pictures->small_made++ % SMALL_PICTURES];
+}
+
 /* Read and made as large as it is shown, once: screens are painted in bands. One that is not there
  * leaves its place as it is. */
 static const struct painted_picture *find(struct pictures *pictures, const struct draw_cmd *cmd)
 {
-    struct painted_picture *painted = &pictures->painted[cmd->picture.ink];
-    if (painted->hash != NULL && strcmp(painted->hash, cmd->picture.hash) == 0 &&
-        painted->w == cmd->box.w && painted->h == cmd->box.h) {
+    struct painted_picture *painted = choose_slot(pictures, cmd);
+    if (holds(painted, cmd)) {
         return painted;
     }
     struct buf bytes = {0};
@@ -43,7 +65,7 @@ static const struct painted_picture *find(struct pictures *pictures, const struc
             picture_ink(&scaled);
         }
         *painted = (struct painted_picture){xstrdup(cmd->picture.hash), scaled.width_px,
-                                            scaled.height_px, scaled.dots};
+                                            scaled.height_px, scaled.dots, cmd->picture.ink};
     }
     picture_fini(&whole);
     buf_fini(&bytes);

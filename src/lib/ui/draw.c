@@ -204,6 +204,17 @@ void draw_qr(struct draw_list *list, struct box box, const char *payload)
     list_append(list, &cmd);
 }
 
+struct box draw_fit_image(struct box room, struct draw_image image)
+{
+    int64_t w = room.w, h = (w * image.height + image.width - 1) / image.width;
+    if (h > room.h) {
+        h = room.h;
+        w = (h * image.width + image.height - 1) / image.height;
+    }
+    return (struct box){room.x + (room.w - (int)w) / 2, room.y + (room.h - (int)h) / 2, (int)w,
+                        (int)h};
+}
+
 void draw_picture(struct draw_list *list, struct box box, const char *hash, enum picture_ink ink)
 {
     if (list == NULL) {

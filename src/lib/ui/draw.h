@@ -100,6 +100,14 @@ enum draw_kind {
 /* On paper a picture has no greys. */
 enum picture_ink { PICTURE_COLOURS, PICTURE_BLACK };
 
+/* A picture of the content, with its own size. A NULL hash means that there is none. */
+struct draw_image {
+    const char *hash;
+    int width, height;
+};
+/* Returns the largest box with the image's proportions in the middle of `room`. */
+struct box draw_fit_image(struct box room, struct draw_image image);
+
 enum rect_edge { EDGE_SOLID, EDGE_DASHED };
 
 struct draw_cmd {

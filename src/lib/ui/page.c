@@ -157,6 +157,39 @@ static void header_alarm(const struct ui *ui, struct box box, const struct page_
     widget_text(ui, inner, &words);
 }
 
+int page_logo(const struct ui *ui, struct box box, struct draw_image logo)
+{
+    if (logo.hash == NULL || ui->style->theme == THEME_CONTRAST) {
+        return 0;
+    }
+    int pad = box.h / 14;
+    struct box widest = {box.x, box.y, 2 * box.h, box.h};
+    box.w = part_max(draw_fit_image(box_inset(widest, pad, pad), logo).w + 2 * pad, box.h);
+    if (ui->list != NULL) {
+        draw_rect(ui->list, box, box.h / 5, 0xFFFFFFFF);
+        draw_picture(ui->list, draw_fit_image(box_inset(box, pad, pad), logo), logo.hash,
+                     PICTURE_COLOURS);
+    }
+    return box.w + box.h / 6;
+}
+
+/* Returns the width taken. The title may become smaller for the logo, but no text is cut. */
+static int header_logo(const struct ui *ui, struct box box, struct draw_image logo,
+                       struct pair texts)
+{
+    struct ui dry = widget_dry(ui);
+    struct box plate = box_inset(box, 0, (box.h - part_px(ui, 76)) / 2);
+    int rest = box.w - page_logo(&dry, plate, logo);
+    if (rest == box.w) {
+        return 0;
+    }
+    fit_title(ui, rest, &texts.first);
+    return widget_text_width(ui, &texts.first) <= rest &&
+                   (!part_has(texts.second.utf8) || widget_text_width(ui, &texts.second) <= rest)
+               ? page_logo(ui, plate, logo)
+               : 0;
+}
+
 /* The station's name, or that there is no network: that comes and goes while somebody aims at what
  * stands below, so it has its place where none is taken from anything. */
 static void header_texts(const struct ui *ui, struct box box, const struct page_header *header)
@@ -188,6 +221,9 @@ static void header_texts(const struct ui *ui, struct box box, const struct page_
         texts.second.utf8 = part_has(header->offline) ? header->brief_title : header->brief_line;
     }
     texts.second.px = is_tight(ui) ? TIGHT_PX : 0;
+    if (!part_has(header->offline)) {
+        box_cut_left(&box, header_logo(ui, box, header->logo, texts));
+    }
     fit_title(ui, box.w, &texts.first);
     /* What is read aloud is said there, too. */
     if (widget_text_width(ui, &texts.second) > box.w) {

@@ -23,9 +23,13 @@ struct page_header {
     const char *offline_icon; /* NULL: a broken network's */
     /* The phone numbers of an open alarm, role alert. They take the place of all these texts. */
     const char *alarm, *alarm_spoken;
+    struct draw_image logo; /* It is left out where the texts need its room. */
     const struct tool *tools;
     size_t n_tools;
 };
+/* Puts the logo on a white plate at the left of `box`, as high as that. Returns the width that it
+ * takes with the gap after it, which is 0 without a logo and in high contrast. */
+int page_logo(const struct ui *ui, struct box box, struct draw_image logo);
 /* Style's header_px high. */
 int page_header(const struct ui *ui, struct box box, const struct page_header *header);
 /* The tools as a band at the foot of box, above the bottom bar, for a visitor who sits. */

@@ -250,6 +250,7 @@ void style_init(struct style *style, enum theme theme, enum audience audience,
     assert(width_px > 0 && height_px > 0 && panel->diagonal_tenths >= 0);
     *style = (struct style){.theme = theme,
                             .audience = audience,
+                            .house = accents[AUDIENCE_RESIDENT],
                             .type_scale = type_scale,
                             .orientation = width_px > height_px ? LANDSCAPE : PORTRAIT,
                             .width_px = width_px,
@@ -262,10 +263,16 @@ void style_init(struct style *style, enum theme theme, enum audience audience,
     style_set_sizes(style);
 }
 
+void style_set_house(struct style *style, colour deep, colour tint, colour mid, colour dark)
+{
+    style->house = (struct accent)ACCENT(deep, tint, mid, dark);
+    style->accent = style_accent(style, style->audience);
+}
+
 struct accent style_accent(const struct style *style, enum audience audience)
 {
     if (style->theme == THEME_LIGHT) {
-        return accents[audience];
+        return audience == AUDIENCE_RESIDENT ? style->house : accents[audience];
     }
     struct accent accent = contrast_accent;
     if (audience == AUDIENCE_ALARM) {

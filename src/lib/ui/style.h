@@ -75,6 +75,7 @@ struct style {
     colour ring;                /* focus */
     colour shadow;              /* with alpha; 0 in high contrast */
     struct accent accent;
+    struct accent house; /* the residents' accent in the light theme */
     struct status_colour red, yellow, blue, good;
     struct {
         int px, line_px, title_line_px; /* em; line height of text (1.4) and of titles (1.25) */
@@ -96,6 +97,8 @@ struct style {
  * their floors. */
 void style_init(struct style *style, enum theme theme, enum audience audience,
                 enum type_scale type_scale, const struct panel *panel);
+/* Replaces the residents' green by the station's own colour. High contrast is not affected. */
+void style_set_house(struct style *style, colour deep, colour tint, colour mid, colour dark);
 /* Tenths of a millimetre on this panel, rounded up. */
 int style_mm(const struct style *style, int tenths);
 /* The accent another audience has in this style's theme (the row of audiences on home). */

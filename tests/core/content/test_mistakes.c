@@ -91,7 +91,7 @@ static const struct {
     {"[[[[[[[[[[[[[1]]]]]]]]]]]]]\n",
      "s/x.yaml:1:13: nested too deeply; expected at most 12 levels"},
     {"just words\n",
-     "s/x.yaml:1:1: the file does not start with a section; expected a first line such as \"services:\", one of: station, grids, categories, services, series, rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, notices, changes, calendar, limits, names, sounds, readings, staff, duties, texts, emergency, hardships, care, walls, photos, helps, partners, matching, teams, occasions, broadcasts, roster, figures, overviews, reports, maps, escalation, sensors, vocabulary, origins"},
+     "s/x.yaml:1:1: the file does not start with a section; expected a first line such as \"services:\", one of: station, grids, categories, services, series, rooms, queues, requests, menus, seasons, pages, estates, roads, plans, amenities, gifts, lendables, supplies, notices, changes, calendar, limits, names, sounds, readings, staff, duties, texts, emergency, hardships, care, walls, photos, helps, partners, matching, teams, occasions, broadcasts, roster, figures, overviews, reports, maps, escalation, sensors, vocabulary, origins, look"},
     {"lendables: [{id: a, icon: cup, group: rain-1, name: {zh: 伞, en: U}, line: {zh: 架, en: R},"
      " lent: counted, count: 3, hours: 2, days: 1, pause_days: 7, contact: {phone: required}}]\n",
      "s/x.yaml:1:39: \"rain-1\" is not a valid code prefix; expected 2 to 8 lowercase letters and digits\n"

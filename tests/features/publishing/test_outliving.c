@@ -191,6 +191,7 @@ static const struct retirement {
     {"reports", .warns = "They only arrange figures."},
     {"vocabulary", .warns = "It only adds words to the search."},
     {"origins", .warns = "No record names them."},
+    {"look", .warns = "The station is green again, and has no logo."},
     {"limits", .warns = "Verdicts keep the numbers that they were given."},
     {"names", .warns = "An envelope has the name itself."},
     {"readings", .warns = "They only change pinyin."},

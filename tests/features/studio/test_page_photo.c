@@ -241,8 +241,47 @@ static void test_the_picture_moves_to_another_hub_in_the_files(void)
     end(&source);
 }
 
+/* Without its picture a poster is a plain notice. Without its activity it goes altogether. */
+static void test_a_poster_after_retiring(enum content_kind kind)
+{
+    struct scene scene;
+    const struct object_entry *activities = NULL;
+    begin(&scene);
+    struct uploaded_picture picture = upload(&scene, 'a');
+    struct studio *studio = scene.editor.studio;
+    size_t photos = objects_count(studio, CONTENT_PHOTO);
+    CHECK(objects_list(studio, CONTENT_SERIES, LANG_EN, &scene.arena, &activities) > 0);
+    json_t *poster = json_pack("{ss ss ss ss ss s{ss ss si si}}", "kind", "news", "title", "请来",
+                               "from", "2027-01-01", "until", "2027-01-31", "series",
+                               activities[0].id, "photo", "name", "海报", "picture", picture.hash,
+                               "width", picture.width_px, "height", picture.height_px);
+    struct object_result result =
+        objects_put(studio, &(struct object_change){.kind = CONTENT_NOTICE, .object = poster},
+                    LANG_EN, &scene.arena);
+    json_decref(poster);
+    editor_do(&scene.editor, "@daily review publish");
+    CHECK_INT(scene.editor.verdict.code, VERDICT_ACCEPTED);
+    (void)editor_page(&scene.editor);
+    CHECK_INT(objects_count(studio, CONTENT_PHOTO), photos + 1);
+
+    poster = objects_get(studio, CONTENT_NOTICE, result.id);
+    const char *id = json_word(poster, kind == CONTENT_NOTICE ? "id" : content_kind_word(kind));
+    struct object_sentences obstacles =
+        objects_retire(studio, kind, id, LANG_EN, &scene.arena).obstacles;
+    CHECK_STR(obstacles.n > 0 ? obstacles.all[0] : "", "");
+    json_decref(poster);
+    poster = objects_get(studio, CONTENT_NOTICE, result.id);
+    CHECK_STR(json_word(poster, "title"), kind == CONTENT_PHOTO ? "请来" : "");
+    CHECK_INT(objects_count(studio, CONTENT_PHOTO), photos);
+    json_decref(poster);
+    end(&scene);
+}
+
 int main(void)
 {
+    test_a_poster_after_retiring(CONTENT_NOTICE);
+    test_a_poster_after_retiring(CONTENT_PHOTO);
+    test_a_poster_after_retiring(CONTENT_SERIES);
     test_a_take_back_restores_the_picture_that_was_replaced();
     test_a_draft_keeps_its_picture();
     test_a_picture_that_the_hub_lacks_is_not_published();

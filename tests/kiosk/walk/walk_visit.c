@@ -154,7 +154,7 @@ static void look_at_other_ways(struct walk *walk)
     if (app_location(app)->screen == SCREEN_RESULT) {
         app->visit.has_keys = true;
     } else if (app_location(app)->screen == SCREEN_REVIEW && walk_is_new(walk, "leaving")) {
-        app->visit.idle = (struct idle){IDLE_WARNING, app->setup.at_ms, LEAVES_FORM};
+        app->visit.idle = (struct idle){IDLE_WARNING, app->setup.at_ms, LEAVES_FORM, false};
     } else {
         return;
     }

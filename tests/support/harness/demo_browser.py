@@ -40,9 +40,16 @@ class DemoBrowserTest(RunningDemoTest):
         self.browser.resize(LAPTOP)
         self.browser.wait_for("#setup-station")
 
+    def wait_awake(self, holds, what):
+        """Like wait_kiosk, but first touches the idle screen if the posters have come meanwhile."""
+        tree = self.wait_kiosk(lambda tree: holds(tree) or tree.screen == "attract", what)
+        if not holds(tree):
+            self.click_at(*self.on_page(*tree.node("attract.start").centre))
+        return self.wait_kiosk(holds, what)
+
     def at(self, what):
         """Where a node of the kiosk's screen is on the page."""
-        tree = self.wait_kiosk(lambda tree: tree.has(what), what)
+        tree = self.wait_awake(lambda tree: tree.has(what), what)
         return self.on_page(*tree.node(what).centre)
 
     def on_page(self, x, y):

@@ -6,6 +6,7 @@ same day whenever they are taken.
 
 import datetime
 import pathlib
+import shutil
 import subprocess
 
 from demo_browser import LAPTOP, DemoBrowserTest
@@ -72,7 +73,10 @@ class KioskPictures(StageTest):
         self.take(kiosk, "attract", "attract")
 
     def test_take_them(self):
-        self.stage.start_hub(content=EXAMPLE)
+        content = shutil.copytree(EXAMPLE, self.stage.folder + "/content")
+        shutil.copytree(pathlib.Path(ROOT, "assets/demo/look"), content + "/demo",
+                        dirs_exist_ok=True)
+        self.stage.start_hub(content=content)
         kiosk = self.stage.start_kiosk(content=EXAMPLE)
         self.take(kiosk, "home", "home")
         kiosk.tap("nav.large")

@@ -119,7 +119,7 @@ class PageTest(DemoBrowserTest):
         def controls(tree):
             return [node for node in tree.nodes
                     if node.name == label and node.role in ("button", "item")]
-        tree = self.wait_kiosk(controls, "a button named " + label)
+        tree = self.wait_awake(controls, "a button named " + label)
         self.click_at(*self.on_page(*controls(tree)[0].centre))
 
     def find_label(self, label):

@@ -80,6 +80,7 @@ yizhan_e2e_test(note)
 yizhan_e2e_test(search)
 yizhan_e2e_test(missed_words)
 yizhan_e2e_test(plan)
+yizhan_e2e_test(look)
 
 yizhan_test_seconds(80 e2e_afternoon_bookings e2e_booking e2e_boxes_long e2e_link
   e2e_recordings e2e_reststop)

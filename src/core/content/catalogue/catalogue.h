@@ -297,7 +297,8 @@ struct notice {
     day_number from, until;      /* shown on these days */
     const char *const *sessions; /* ids of sessions that fall out */
     size_t sessions_len;
-    bool is_warning;  /* for everybody who is outside: who checks in reads it */
+    const char *photo, *series; /* of a poster (look.h); otherwise "" or NULL */
+    bool is_warning;            /* for everybody who is outside: who checks in reads it */
     bool is_sudden;   /* staff called off its one session; the title says no more than why */
     bool has_periods; /* They decide which sessions fall out (timetable.h). */
 };
@@ -407,6 +408,8 @@ struct catalogue {
     size_t duties_len;
     const struct photo *photos;
     size_t photos_len;
+    const struct station_look *looks; /* look.h */
+    size_t looks_len;
     struct calendar calendar; /* all years in one */
     const struct feast *feasts;
     size_t feasts_len;

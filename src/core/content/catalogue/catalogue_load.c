@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/content/catalogue/look.h"
 #include "core/content/catalogue/not_at.h"
 #include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/part.h"
@@ -40,6 +41,7 @@ static const struct list lists[] = {
     LIST(CONTENT_DUTY, struct duty, read_duty, duties),
     LIST(CONTENT_TEXT, struct catalogue_text, read_catalogue_text, texts),
     LIST(CONTENT_PHOTO, struct photo, read_photo, photos),
+    LIST(CONTENT_LOOK, struct station_look, look_read, looks),
 };
 
 struct parsed {

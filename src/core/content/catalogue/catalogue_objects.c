@@ -355,6 +355,8 @@ void read_notice(struct reader *reader, const json_t *row, void *out)
     notice->body = read_text(reader, row, "body");
     notice->from = read_day(reader, row, "from");
     notice->until = read_day(reader, row, "until");
+    notice->photo = read_string(reader, row, "photo");
+    notice->series = read_string(reader, row, "series");
     notice->is_warning = read_bool(reader, row, "warning");
     notice->sessions = read_strings(reader, row, "sessions", &notice->sessions_len);
 }

@@ -8,7 +8,8 @@
 #include "core/content/load/check.h"
 
 /* Stock is counted by its group, and a form for staff only is published as another kind of row.
- * Menus, seasons, notices and changes of a session have the studio's own pages instead. */
+ * Menus, seasons and changes of a session have the studio's own pages instead. Notices have both,
+ * because only a browser can upload a poster. */
 static const struct editable_kind kinds[] = {
     {CONTENT_SERIES, false, true, SHELF_OFFERS, ""},
     {CONTENT_SERVICE, false, true, SHELF_OFFERS, ""},
@@ -41,6 +42,8 @@ static const struct editable_kind kinds[] = {
     {CONTENT_EMERGENCY, true, true, SHELF_SAFETY, ""},
     {CONTENT_ESCALATION, true, true, SHELF_SAFETY, ""},
     {CONTENT_SENSOR, true, true, SHELF_SAFETY, ""},
+    {CONTENT_LOOK, false, true, SHELF_PLACES, ""},
+    {CONTENT_NOTICE, false, true, SHELF_PLACES, " sessions "},
     {CONTENT_AMENITY, false, true, SHELF_PLACES, ""},
     {CONTENT_GIFT, false, true, SHELF_PLACES, ""},
     {CONTENT_ROAD, true, true, SHELF_PLACES, ""},

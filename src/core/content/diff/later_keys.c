@@ -26,6 +26,8 @@ static const struct later_key keys[] = {
     {"station", "no_phone_lookup"},
     {"station", "week"},
     {"station", "declines"},
+    {"notice", "photo"},
+    {"notice", "series"},
 };
 
 size_t later_keys_count(void)

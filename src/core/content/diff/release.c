@@ -57,7 +57,8 @@ static void release(json_t *copy, const struct content_problem *problem)
     } else if (thing_has_tiles(&thing)) {
         thing.item = problem->item;
         (void)copy_set(copy, &thing, NULL);
-    } else if (kind == CONTENT_PAGE ||
+    } else if (kind == CONTENT_PAGE || kind == CONTENT_LOOK ||
+               (kind == CONTENT_NOTICE && str_equal(problem->path, "photo")) ||
                (kind == CONTENT_SUBJECT && json_object_get(object, "offered_as") != NULL)) {
         thing.key = problem->key;
         (void)copy_set(copy, &thing, NULL);
@@ -109,7 +110,8 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (edit_is_whole(&edit) && edit.now == NULL &&
-            editable_find(thing_kind(&edit.thing)) != NULL) {
+            editable_find(thing_kind(&edit.thing)) != NULL &&
+            thing_kind(&edit.thing) != CONTENT_NOTICE) {
             removes = edit_apply(bare, &edit);
         }
     }

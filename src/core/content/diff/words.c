@@ -112,7 +112,7 @@ static const char *words_of_kind(const struct wording *wording, const char *kind
 static bool is_nameless(const char *kind)
 {
     const uint64_t kinds = KIND(LIMITS) | KIND(NAMES) | KIND(SOUNDS) | KIND(READINGS) | KIND(CARE) |
-                           KIND(EMERGENCY) | KIND(ESCALATION) | KIND(MATCHING);
+                           KIND(EMERGENCY) | KIND(ESCALATION) | KIND(MATCHING) | KIND(LOOK);
     return (kinds >> thing_kind(&(struct thing){.kind = kind}) & 1U) != 0;
 }
 
@@ -327,7 +327,7 @@ static struct edit_words words_of_whole(const struct wording *wording, const str
 {
     const json_t *object = edit->now != NULL ? edit->now : edit->was;
     enum content_kind kind = thing_kind(&edit->thing);
-    const char *name = editable_find(kind) != NULL && kind != CONTENT_GIFT
+    const char *name = editable_find(kind) != NULL && kind != CONTENT_GIFT && kind != CONTENT_NOTICE
                            ? words_with_kind(wording, edit->thing.kind, object)
                            : words_of_object(wording, edit->thing.kind, object);
     if (kind != CONTENT_CHANGE) {

@@ -4,6 +4,7 @@
  * the keys that staff edit on a screen, in the order in which they see them
  * (core/content/load/keys.h). */
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/look.h"
 #include "core/content/load/schema_rules.h"
 #include "core/content/load/week.h"
 
@@ -340,6 +341,14 @@ static const struct rule photo_rules[] = {
 };
 SHAPE(photo, "a photo", NULL);
 
+VOCABULARY(look_colour, LOOK_COLOUR_LIST);
+static const struct rule look_rules[] = {
+    ID,
+    REF("photo", OPTIONAL, KIND(PHOTO)),
+    VALUE_OF("colour", REQUIRED, look_colour),
+};
+SHAPE(look, "a station's look", NULL);
+
 static const struct rule building_rules[] = {
     INT("first", REQUIRED, 1, 999), INT("last", OPTIONAL, 1, 999), INT("units", OPTIONAL, 1, 99),
     INT("floors", OPTIONAL, 1, 60), INT("rooms", OPTIONAL, 1, 40),
@@ -412,6 +421,8 @@ static const struct rule notice_rules[] = {
     DATE("until", REQUIRED),
     LIST_OF("sessions", OPTIONAL, &session_item, 1, MANY),
     FLAG("warning"),
+    REF("photo", OPTIONAL, KIND(PHOTO)),
+    REF("series", OPTIONAL, KIND(SERIES)),
 };
 DAILY_SHAPE(notice, "a notice", check_notice, "title body from until kind warning");
 
@@ -548,6 +559,7 @@ static const struct section sections[] = {
     {"photos", CONTENT_PHOTO, SECTION_LIST, SCOPE_STATION, &photo_shape},
     {"vocabulary", CONTENT_SUBJECT, SECTION_LIST, SCOPE_ANY, &subject_shape},
     {"origins", CONTENT_ORIGIN, SECTION_LIST, SCOPE_ANY, &origin_shape},
+    {"look", CONTENT_LOOK, SECTION_ONE, SCOPE_STATION, &look_shape},
     {0},
 };
 const struct schema core_schema = {.sections = sections};

@@ -5,9 +5,11 @@
 
 #include "base/str.h"
 #include "base/url.h"
+#include "core/content/catalogue/look.h"
 #include "core/content/catalogue/staffing.h"
 #include "core/fleet/safekeeping.h"
 #include "hub/public/files.h"
+#include "service/public/station_pages.h"
 #include "service/staff_api/token.h"
 
 #define POLICY                                                                                     \
@@ -34,6 +36,17 @@ static const char *link_in(const struct public_visit *visit, const char *path, e
 const char *public_link(const struct public_visit *visit, const char *path)
 {
     return link_in(visit, path, visit->html.lang);
+}
+
+const char *public_picture_link(const struct public_visit *visit, const struct photo *photo)
+{
+    if (photo == NULL) {
+        return NULL;
+    }
+    const char *path =
+        arena_printf(visit->html.arena, STATION_PAGES_PATH "%s/" PUBLIC_PICTURE_WORD "/%s",
+                     visit->station->id, photo->picture);
+    return link_in(visit, path, LANG_ZH);
 }
 
 const char *public_own_path(const struct public_visit *visit)
@@ -171,16 +184,20 @@ void public_frame_begin(struct html *html, const struct public_head *head,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                "<meta name=\"robots\" content=\"noindex\"><meta name=\"referrer\" content=\"%s\">"
-               "%s<title>%s · %s</title><style>%s%s</style></head>\n<body%a>",
+               "%s<title>%s · %s</title><style>%s%s%s</style></head>\n<body%a>",
                tag_language(html->lang), banner->is_sealed ? "no-referrer" : "same-origin",
                banner->is_sealed ? MARKUP("") : MARKUP("<link rel=\"icon\" href=\"data:,\">"),
                head->title, banner->name, markup_trust(public_frame_css), markup_trust(head->css),
+               markup_trust(banner->colours),
                html_attribute(html, "class", head->is_docked ? "docked" : NULL));
     html_write(html,
                "<header%a><div class=\"line\">%s<b class=\"grow\">%s</b>"
                "%s</div><h1>%s</h1>%s%s</header>\n"
                "<main class=\"stack\">\n",
-               html_attribute(html, "class", banner->classes), markup_icon(html, banner->icon),
+               html_attribute(html, "class", banner->classes),
+               banner->logo != NULL
+                   ? html_format(html, "<img class=\"logo\" src=\"%s\" alt=\"\">", banner->logo)
+                   : markup_icon(html, banner->icon),
                name,
                html_some(html, "<a href=\"%s\" lang=\"%s\">%s</a>", banner->other_language,
                          tag_language(other), text_get(other, MSG_LANG_NAME)),
@@ -188,17 +205,34 @@ void public_frame_begin(struct html *html, const struct public_head *head,
                html_some(html, "<p>%s</p>", head->subtitle_html));
 }
 
+static void add_look(const struct public_visit *visit, struct public_banner *banner)
+{
+    const unsigned rgb = 0xFFFFFF;
+    const struct catalogue *catalogue = store_catalogue(visit->html.store);
+    enum look_colour which = look_find_colour(catalogue, visit->station->id);
+    struct look_shades shades = look_get_shades(which);
+    banner->logo = public_picture_link(visit, look_find_logo(catalogue, visit->station->id));
+    if (which != LOOK_GREEN) {
+        banner->colours =
+            arena_printf(visit->html.arena, ":root{--deep:#%06x;--dark:#%06x;--tint:#%06x}",
+                         shades.deep & rgb, shades.dark & rgb, shades.tint & rgb);
+    }
+}
+
 void public_page_begin(struct public_visit *visit, const struct public_head *head)
 {
     struct html *html = &visit->html;
     enum lang other = html->lang == LANG_ZH ? LANG_EN : LANG_ZH;
-    const struct public_banner banner = {
+    struct public_banner banner = {
         .name = visit->station != NULL ? text_in(visit->station->name, html->lang)
                                        : html_say(html, MSG_PHONES_STATION),
         .icon = "home",
         .home = head->home != NULL ? public_link(visit, head->home) : NULL,
         .other_language =
             visit->holds_answers ? NULL : link_in(visit, public_own_path(visit), other)};
+    if (visit->station != NULL && html->store != NULL) {
+        add_look(visit, &banner);
+    }
     visit->script = head->script;
     (void)html_cut(html, 0);
     public_frame_begin(html, head, &banner);

@@ -26,8 +26,14 @@ struct public_banner {
     const char *name, *icon;
     const char *home, *other_language; /* addresses; either may be NULL */
     const char *classes;               /* of the header, or NULL */
-    bool is_sealed; /* The page sends no referrer, and its policy allows no picture. */
+    bool is_sealed;      /* The page sends no referrer, and its policy allows no picture. */
+    const char *logo;    /* its address, or NULL for the icon */
+    const char *colours; /* CSS, or NULL */
 };
+
+#define PUBLIC_PICTURE_WORD "picture"
+/* Returns the address of the logo or a poster of `visit->station`, or NULL for a NULL photo. */
+const char *public_picture_link(const struct public_visit *visit, const struct photo *photo);
 
 /* Writes the frame up to the content, for a page that has no visit. The caller closes <main>. */
 void public_frame_begin(struct html *html, const struct public_head *head,

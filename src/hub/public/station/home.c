@@ -1,4 +1,5 @@
 /* The station's first page, and its notices. */
+#include "core/content/catalogue/look.h"
 #include "core/content/catalogue/notices.h"
 #include "features/wall/content.h"
 #include "hub/public/station/station.h"
@@ -22,6 +23,18 @@ static const char *title_of(const struct station_visit *page, const struct notic
     return SAY_TEXT(page, notice->title);
 }
 
+static struct markup make_poster(struct station_visit *page, const struct notice *notice)
+{
+    const struct photo *photo = look_find_poster(page->catalogue, notice);
+    if (photo == NULL) {
+        return MARKUP("");
+    }
+    return html_format(
+        &page->visit.html,
+        "<img class=\"poster\" src=\"%s\" alt=\"%s\" width=\"%d\" height=\"%d\" loading=\"lazy\">",
+        public_picture_link(&page->visit, photo), photo->name, photo->width, photo->height);
+}
+
 enum route_next station_show_notices(struct station_visit *page)
 {
     struct html *html = &page->visit.html;
@@ -37,10 +50,11 @@ enum route_next station_show_notices(struct station_visit *page)
         struct text body = notice->is_sudden ? notice->title : notice->body;
         html_write(html,
                    "<article class=\"card\" id=\"notice-%s\"><div class=\"body stack close\">"
-                   "<h2%a>%s</h2>%s</div></article>\n",
+                   "<h2%a>%s</h2>%s%s</div></article>\n",
                    notice->id,
                    html_attribute(html, "class", notice->kind == NOTICE_NEWS ? NULL : "yellow"),
-                   title_of(page, notice), html_some(html, "<p class=\"lines\">%s</p>", body));
+                   title_of(page, notice), html_some(html, "<p class=\"lines\">%s</p>", body),
+                   make_poster(page, notice));
     }
     return station_end(page);
 }

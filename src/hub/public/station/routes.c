@@ -40,6 +40,13 @@ static enum route_next show(struct public_visit *visit)
     visit->station = find_station(visit);
     page->args[0] = parts[2];
     page->args[1] = parts[3];
+    /* A ticket's page has the logo even while these pages are switched off. */
+    if (visit->station != NULL && is_whole && str_equal(parts[1], PUBLIC_PICTURE_WORD)) {
+        return station_show_picture(page);
+    }
+    if (!visit->is_on) {
+        return public_notice(visit, NOTICE_OFF);
+    }
     if (visit->station == NULL || !is_whole) {
         return public_notice(visit, NOTICE_NOT_FOUND);
     }
@@ -94,8 +101,12 @@ static void end(struct public_visit *visit)
     keys_wipe(&page->confirm, sizeof page->confirm);
 }
 
-static const struct public_steps steps = {
-    .read = show, .change = change, .finish = finish, .end = end, .find_station = find_station};
+static const struct public_steps steps = {.read = show,
+                                          .change = change,
+                                          .finish = finish,
+                                          .end = end,
+                                          .find_station = find_station,
+                                          .is_shown_when_off = true};
 
 const struct route station_routes[] = {
     {.path = STATION_PAGES_PATH,

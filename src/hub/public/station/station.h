@@ -40,6 +40,7 @@ struct station_visit {
 
 /* Each of these answers, or returns ROUTE_CHANGES for a form that was posted. */
 enum route_next station_show_home(struct station_visit *page);
+enum route_next station_show_picture(struct station_visit *page);
 enum route_next station_show_notices(struct station_visit *page);
 enum route_next station_show_services(struct station_visit *page);
 enum route_next station_show_activities(struct station_visit *page);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/look.h"
 #include "core/content/diff/copy.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/pictures/field.h"
@@ -194,20 +195,32 @@ static void put_selects(const struct box *box, struct choices choices)
     html_write(box->html, "</fieldset>");
 }
 
+/* Returns the icon or the colour that a choice stands for. */
+static struct markup make_sample(const struct box *box, const char *value)
+{
+    if (box->sheet->kind != CONTENT_LOOK) {
+        return markup_icon(box->html, box->rule->type == VALUE_ICON ? value : NULL);
+    }
+    uint32_t deep = look_get_shades(look_parse_colour(value)).deep;
+    return html_format(box->html,
+                       "<svg class=\"i\" viewBox=\"0 0 2 2\" aria-hidden=\"true\">"
+                       "<circle cx=\"1\" cy=\"1\" r=\"1\" stroke=\"none\" fill=\"%s\"/></svg>",
+                       arena_printf(box->html->arena, "#%06x", deep & 0xFFFFFFU));
+}
+
 static void put_chip(const struct box *box, const struct choice *choice)
 {
     bool is_tick = box->rule->type == VALUE_LIST;
     const char *name =
         is_tick ? values_path(box->html->arena, box->path, choice->value) : box->path;
     const char *value = is_tick ? "1" : choice->value;
-    html_choose(
-        box->html,
-        (struct web_choice){
-            "", name_field(box, name), value,
-            .before = markup_icon(box->html, box->rule->type == VALUE_ICON ? choice->value : NULL),
-            .after = html_format(box->html, "<span>%s</span>", choice->label), .is_tick = is_tick,
-            .is_chosen = str_equal(values_get(box->sheet->values, name), value),
-            .more = describe(box)});
+    html_choose(box->html,
+                (struct web_choice){
+                    "", name_field(box, name), value, .before = make_sample(box, choice->value),
+                    .after = html_format(box->html, "<span>%s</span>", choice->label),
+                    .is_tick = is_tick,
+                    .is_chosen = str_equal(values_get(box->sheet->values, name), value),
+                    .more = describe(box)});
 }
 
 static void put_chips(const struct box *box, struct choices choices)

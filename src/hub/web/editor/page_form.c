@@ -36,12 +36,17 @@ static const struct section *find_section(const struct editor_place *place)
 }
 
 /* The form of a new object is told apart from others by its tab. */
+static bool has_tab(const struct editor_place *place)
+{
+    return place->page != EDITOR_EDIT && place->kind != CONTENT_LOOK;
+}
+
 static struct web_draft find_draft(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
     const char *link = place_link(place, place->page, place->id);
     const char *titles[LANG_COUNT];
-    if (place->page != EDITOR_EDIT) {
+    if (has_tab(place)) {
         link = counter_add_query(turn->arena, link, arena_printf(turn->arena, "tab=%s", turn->tab));
     }
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
@@ -198,7 +203,8 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
         sheet_put_homes(sheet, html, sheet->is_new ? 0 : place->entry.homes);
     }
     if (sheet->is_new && place->turn->member.station[0] == '\0' &&
-        find_section(place)->scope == SCOPE_ANY && place->kind != CONTENT_TEXT) {
+        find_section(place)->scope == SCOPE_ANY && place->kind != CONTENT_TEXT &&
+        place->kind != CONTENT_NOTICE) {
         html_write(html, "<div class=\"body\">");
         sheet_put_tick(sheet, html, SHARED, false, text_get(html->lang, MSG_EDITOR_SHARE));
         html_write(html, "</div>\n");
@@ -223,7 +229,8 @@ static struct markup make_buttons(struct html *html, bool is_main)
 static void put_notes(const struct sheet *sheet, struct html *html)
 {
     const char *note = text_word(html->lang, "editor_note", content_kind_word(sheet->kind));
-    bool is_foreign = html->lang != LANG_ZH && sheet->kind != CONTENT_SUBJECT;
+    bool is_foreign =
+        html->lang != LANG_ZH && sheet->kind != CONTENT_SUBJECT && sheet->kind != CONTENT_LOOK;
     html_write(html, "%s%s", html_some(html, "<p class=\"small form-note\">%s</p>", note),
                html_some(html, "<p class=\"small form-note\">%s</p>",
                          is_foreign ? html_say(html, MSG_EDITOR_IN_CHINESE) : NULL));
@@ -304,7 +311,9 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     const struct web_button retire = {html_say(html, MSG_EDITOR_RETIRE), "trash", "plain",
                                       .href = place_address(place, EDITOR_RETIRE, place->id)};
     html_write(html, "<footer>%s<span class=\"grow\"></span>%s</footer></form>\n",
-               !sheet->is_new && place->entry.may_retire ? markup_button(html, retire) : MARKUP(""),
+               !sheet->is_new && place->entry.may_retire && place->kind != CONTENT_LOOK
+                   ? markup_button(html, retire)
+                   : MARKUP(""),
                make_buttons(html, false));
 }
 
@@ -347,8 +356,12 @@ static void put_notices(const struct sheet *sheet, struct html *html, const stru
 
 static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
 {
-    place_begin_head(place, html, place_link(place, EDITOR_LIST, ""), place_kind_title(place),
-                     place->page == EDITOR_COPY && place->is_found
+    bool is_look = place->kind == CONTENT_LOOK;
+    place_begin_head(place, html, is_look ? NULL : place_link(place, EDITOR_LIST, ""),
+                     place->kind == CONTENT_NOTICE ? html_say(html, MSG_EDITOR_KIND_LOOK)
+                                                   : place_kind_title(place),
+                     is_look ? place_kind_title(place)
+                     : place->page == EDITOR_COPY && place->is_found
                          ? text_fmt(html->arena, html->lang, MSG_EDITOR_COPY_OF, place->entry.name)
                      : sheet->is_new ? place_say_new(place, html->lang)
                                      : place->entry.name);
@@ -387,6 +400,14 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     put_form(place, sheet, &html, *draft);
     struct markup form = html_cut(&html, mark);
     put_head(place, sheet, &html);
+    if (place->kind == CONTENT_LOOK) {
+        editor_put_stations(place, &html, COUNTER_CONTENT "/look");
+        editor_put_unpublished(place, &html);
+        mark = html_mark(&html);
+        editor_put_posters(*place, &html);
+        struct markup posters = html_cut(&html, mark);
+        form = html_format(&html, "<div class=\"stack station-look\">%s%s</div>", form, posters);
+    }
     put_notices(sheet, &html, draft);
     html_write(
         &html, "<div%a>%s",
@@ -407,7 +428,7 @@ enum counter_next editor_show_form(const struct editor_place *place)
         counter_refuse(turn, NOT_FOUND, MSG_EDITOR_NO_SUCH);
         return COUNTER_ANSWERS;
     }
-    if (place->page != EDITOR_EDIT && (tab == NULL || !str_equal(tab, turn->tab))) {
+    if (has_tab(place) && (tab == NULL || !str_equal(tab, turn->tab))) {
         return turn_go(turn, draft.link);
     }
     struct sheet *sheet = open_sheet(place, draft.fields);
@@ -423,9 +444,10 @@ enum counter_next editor_show_form(const struct editor_place *place)
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
     /* A new object's warnings wait until it is sent, as its errors do. */
     sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
-    sheet->focus = sheet->problems_len > 0      ? sheet->problems[0].path
-                   : sheet->is_new && !is_typed ? ""
-                                                : turn_query(turn, "focus");
+    sheet->focus = sheet->problems_len > 0 ? sheet->problems[0].path
+                   : sheet->is_new && !is_typed && place->kind != CONTENT_LOOK
+                       ? ""
+                       : turn_query(turn, "focus");
     enum counter_next next = put_page(place, sheet, &draft, &subject);
     json_decref(content);
     close_sheet(sheet);

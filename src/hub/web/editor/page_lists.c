@@ -38,7 +38,8 @@ static const char *const kind_icons[CONTENT_KIND_COUNT] = {
     [CONTENT_REPORT] = "doc",       [CONTENT_LIMITS] = "lock",
     [CONTENT_NAMES] = "users",      [CONTENT_READINGS] = "speaker",
     [CONTENT_TEXT] = "info",        [CONTENT_SOUNDS] = "speaker",
-    [CONTENT_STAFF] = "users"};
+    [CONTENT_STAFF] = "users",      [CONTENT_LOOK] = "star",
+    [CONTENT_NOTICE] = "bell"};
 
 const char *editor_find_icon(enum content_kind kind, const json_t *object)
 {

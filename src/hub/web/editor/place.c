@@ -56,6 +56,10 @@ const char *place_start(const struct editor_place *place)
 
 const char *place_link(const struct editor_place *place, enum editor_page page, const char *id)
 {
+    /* Posters are listed with the station's look. */
+    if (place->kind == CONTENT_NOTICE && page == EDITOR_LIST && place->page != EDITOR_LIST) {
+        return add_station(place, COUNTER_CONTENT "/look");
+    }
     return add_station(place,
                        arena_printf(place->turn->arena, COUNTER_CONTENT "/%s%s%s%s%s",
                                     content_kind_word(place->kind), page != EDITOR_LIST ? "/" : "",
@@ -141,6 +145,17 @@ static bool is_allowed(const struct editor_place *place)
     return true;
 }
 
+/* A station has one look, so each of its addresses leads to the one form. */
+static void aim_at_look(struct editor_place *place)
+{
+    struct turn *turn = place->turn;
+    const struct object_entry *all = NULL;
+    bool has_one =
+        objects_list(place->sitting->studio, CONTENT_LOOK, turn->lang, turn->arena, &all) > 0;
+    place->page = has_one ? EDITOR_EDIT : EDITOR_NEW;
+    place->id = has_one ? all[0].id : "";
+}
+
 /* Returns false if it has made a refusal the answer. */
 static bool find(struct turn *turn, struct editor_place *place)
 {
@@ -152,6 +167,9 @@ static bool find(struct turn *turn, struct editor_place *place)
     if (!parse(place)) {
         counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
         return false;
+    }
+    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
+        aim_at_look(place);
     }
     const struct studio *studio = place->sitting->studio;
     place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,

@@ -51,4 +51,7 @@ enum counter_next editor_follow_form(const struct editor_place *place);
 enum counter_next editor_show_retire(const struct editor_place *place);
 enum counter_next editor_take_retire(const struct editor_place *place);
 
+/* ---- posters.c ---- */
+void editor_put_posters(struct editor_place place, struct html *html);
+
 #endif

@@ -162,7 +162,13 @@ struct picture_field sheet_picture_field(const struct sheet *sheet, struct level
 {
     struct content_key key = content_key_of(level.shape, rule->key);
     bool is_own = rule->type == VALUE_STRING;
+    /* A logo needs no description, and a poster has its title. */
+    struct text name = {NULL, NULL};
+    if (sheet->kind == CONTENT_LOOK || sheet->kind == CONTENT_NOTICE) {
+        name = (struct text){content_key_label(&key, LANG_ZH), content_key_label(&key, LANG_EN)};
+    }
     return (struct picture_field){.studio = sheet->studio,
+                                  .name = name,
                                   .photo = is_own ? NULL : json_word(level.seen, rule->key),
                                   .fields = sheet->sent,
                                   .holder = is_own ? level.seen : NULL,

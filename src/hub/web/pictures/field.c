@@ -18,7 +18,7 @@ static const char *const name_fields[LANG_COUNT] = {
 struct picture_state {
     json_t *saved; /* the page's photo, owned; NULL: it has none */
     struct uploaded_picture upload;
-    bool has_upload, is_upload_gone, is_removed, is_own;
+    bool has_upload, is_upload_gone, is_removed, is_own, is_named;
     const char *name[LANG_COUNT];
 };
 
@@ -36,12 +36,16 @@ static struct picture_state read_state(const struct turn *turn, const struct pic
     state.is_upload_gone = hash[0] != '\0' && !state.has_upload;
     state.is_own = field->holder != NULL;
     state.is_removed = !state.is_own && form_find(field->fields, PICTURES_OFF_FIELD, &len) != NULL;
-    bool is_typed = form_find(field->fields, PICTURES_SEEN_FIELD, &len) != NULL;
+    state.is_named = field->name.zh != NULL;
+    bool is_typed = !state.is_named && form_find(field->fields, PICTURES_SEEN_FIELD, &len) != NULL;
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         const char *saved = json_text_only(json_object_get(state.saved, "name"), (enum lang)lang);
         state.name[lang] =
             is_typed ? form_take_pasted(field->fields, name_fields[lang], false, turn->arena)
                      : arena_strdup(turn->arena, saved);
+        if (state.is_named && state.has_upload) {
+            state.name[lang] = text_in(field->name, (enum lang)lang);
+        }
     }
     return state;
 }
@@ -64,7 +68,7 @@ static void put_chosen(struct html *html, const struct picture_state *state)
         html_write(html, "</div></div>");
         return;
     }
-    for (int lang = 0; lang < LANG_COUNT; lang++) {
+    for (int lang = 0; !state->is_named && lang < LANG_COUNT; lang++) {
         const char *hint = lang == LANG_ZH ? html_say(html, MSG_KEY_HINT_PHOTO_NAME) : NULL;
         html_field(html, &(struct web_field){.label = html_say(html, labels[lang])},
                    html_format(html, "<input name=\"%s\" value=\"%s\" autocomplete=\"off\">%s",

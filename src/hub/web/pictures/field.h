@@ -22,6 +22,8 @@ struct picture_field {
      * cannot be removed. */
     const json_t *holder;
     const char *label, *hint;
+    /* If this is set, staff are not asked to describe the picture, and a new one gets this name. */
+    struct text name;
 };
 
 /* Writes the field with its label and hint. `problem` is shown below it, and may be NULL. */

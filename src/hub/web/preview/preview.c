@@ -9,7 +9,8 @@
 bool preview_can_show(enum content_kind kind)
 {
     const uint64_t kinds = KIND(MENU) | KIND(SEASON) | KIND(SERIES) | KIND(SERVICE) | KIND(ROOM) |
-                           KIND(PAGE) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) | KIND(REQUEST);
+                           KIND(PAGE) | KIND(LENDABLE) | KIND(SUPPLY) | KIND(QUEUE) |
+                           KIND(REQUEST) | KIND(LOOK) | KIND(NOTICE);
     return (kinds >> kind & 1) != 0;
 }
 

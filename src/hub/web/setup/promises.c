@@ -20,7 +20,7 @@ static const enum content_kind first_kinds[] = {CONTENT_SERVICE, CONTENT_SERIES,
 static const uint64_t unnamed_kinds =
     KIND(SUBJECT) | KIND(CALENDAR) | KIND(LIMITS) | KIND(NAMES) | KIND(READINGS) | KIND(SOUNDS) |
     KIND(TEXT) | KIND(PICTURE) | KIND(PHOTO) | KIND(ESTATE) | KIND(STAFF) | KIND(FIGURE) |
-    KIND(CATEGORY) | KIND(HARDSHIP) | KIND(ESCALATION) | KIND(ORIGIN);
+    KIND(CATEGORY) | KIND(HARDSHIP) | KIND(ESCALATION) | KIND(ORIGIN) | KIND(LOOK);
 /* These hold no sentence for the public, so they are only named. */
 static const uint64_t staff_kinds =
     KIND(OVERVIEW) | KIND(REPORT) | KIND(JOT) | KIND(HELP) | KIND(SENSOR);

@@ -175,9 +175,10 @@ static const char *find_form(struct address address, struct arena *arena)
     const char *id = next_step(&address.path, arena);
     enum content_kind kind = thing_kind(&(struct thing){.kind = word});
     /* The review page leads from a problem of any object to "thing". */
-    bool is_of_form = (moved >> kind & 1U) != 0
-                          ? key_list_has("thing key list new", page)
-                          : str_equal(page, "thing") && editable_find(kind) != NULL;
+    bool is_of_form =
+        (moved >> kind & 1U) != 0
+            ? key_list_has("thing key list new", page)
+            : str_equal(page, "thing") && editable_find(kind) != NULL && kind != CONTENT_NOTICE;
     if (!is_of_form) {
         return NULL;
     }

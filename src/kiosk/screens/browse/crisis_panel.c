@@ -156,6 +156,8 @@ int crisis_panel_put(const struct ui *ui, struct box box, const struct crisis_pa
     style_init(&style, own->theme, own->audience, SCALE_NORMAL,
                &(struct panel){own->width_px, own->height_px,
                                station != NULL ? station->screen_tenths : 0});
+    style.house = own->house;
+    style.accent = own->accent;
     size_t first = own->type_scale == SCALE_NORMAL ? FIRST_NORMAL : own->orientation == LANDSCAPE;
     struct painter painter = {panel, crisis_find_help(app->visit.finder.crisis), widget_dry(ui),
                               &all_sizes[first], style.red};

@@ -1,5 +1,9 @@
+#include <string.h>
+
+#include "core/content/catalogue/look.h"
 #include "core/store/query.h"
 #include "features/requests/matter.h"
+#include "kiosk/app/look.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/alarm.h"
@@ -9,7 +13,8 @@
 #include "kiosk/screens/site_map/plan.h"
 
 /* The screen between two visits: the time, the house, what is on and what there is to say. Any
- * touch leads home; two buttons lead there in large type or in the other language. */
+ * touch leads home; two buttons lead there in large type or in the other language. A poster takes
+ * the place of the house and the programme, and may lead to its activity. */
 
 enum { SESSIONS = 3, NOTICES = 3, ALERT_LINES = 3 };
 /* Of the scene, drawn 1080 wide and 400 high: its sign, and the sky above the roofs. */
@@ -17,6 +22,8 @@ enum { SCENE_W = 1080, SCENE_H = 400, SCENE_SKY = 70 };
 enum { SIGN_X = 400, SIGN_Y = 226, SIGN_W = 300, SIGN_H = 52 };
 /* Its letters, as large as fit. */
 enum { SIGN_TEXT = 32, SIGN_TEXT_LEAST = 20 };
+/* The column beside a poster: its least width, and the width that holds the programme too. */
+enum { SIDE_PX = 520, ROOMY_PX = 980 };
 
 static void load(struct app *app)
 {
@@ -114,6 +121,23 @@ static int view_doors(const struct canvas *canvas, const struct ui *ui, struct b
     return used;
 }
 
+/* The logo, and beside it the name. Returns the height used. */
+static int view_name(const struct canvas *canvas, const struct ui *ui, struct box box,
+                     struct text_block name)
+{
+    struct ui quiet = widget_dry(ui);
+    struct box plate = {box.x, box.y, box.w, style_px(ui->style, 88)};
+    int logo_w = page_logo(ui, plate, canvas->app->model.logo);
+    if (logo_w == 0) {
+        return widget_text(ui, box, &name);
+    }
+    box_cut_left(&box, logo_w);
+    name.type = widget_text_width(ui, &name) > box.w ? TYPE_LEAD : name.type;
+    int spare = plate.h - widget_text(&quiet, box, &name);
+    box.y += spare > 0 ? spare / 2 : 0;
+    return widget_text(ui, box, &name) + (spare > 0 ? spare : 0);
+}
+
 /* The day stands beside the time, on its foot, or below it where there is no width. */
 static int view_head(const struct canvas *canvas, const struct ui *ui, struct box box)
 {
@@ -138,7 +162,7 @@ static int view_head(const struct canvas *canvas, const struct ui *ui, struct bo
     bool is_beside = clock_w + widget_text_width(ui, &day) < box.w;
     /* Where the mark for staff would break the name it stands in the day's line. */
     bool is_mark_low = !is_beside && widget_text_width(ui, &name) > line.w;
-    int y = box.y + widget_text(ui, is_mark_low ? whole : line, &name);
+    int y = box.y + view_name(canvas, ui, is_mark_low ? whole : line, name);
     if (!is_mark_low) {
         view_waiting(canvas, ui, &whole);
     }
@@ -180,6 +204,12 @@ static int view_plan(const struct canvas *canvas, const struct ui *ui, struct bo
     y += widget_rows(ui, (struct box){box.x, y, box.w, 0}, ROWS_BARE, plan->rows, plan->n);
     widget_card_end(ui, card, y);
     return y - box.y;
+}
+
+/* A queue call needs the screen, to be read from afar. */
+static bool shows_poster(const struct canvas *canvas)
+{
+    return canvas->app->model.poster != NULL && queue_call_words(canvas) == NULL;
 }
 
 /* The notices that matter most, as many as there is room for; returns the height used. */
@@ -269,15 +299,21 @@ static int view_start(const struct canvas *canvas, const struct ui *ui, struct b
                           .icon = "globe",
                           .kind = BUTTON_ON_FIELD,
                           .accent = &house};
-    int start_h = style_px(style, style->orientation == LANDSCAPE ? 180 : 240);
+    bool has_poster = shows_poster(canvas);
+    bool is_narrow = has_poster && box.w < style_px(style, ROOMY_PX);
+    int start_h = style_px(style, style->orientation == LANDSCAPE || has_poster ? 180 : 240);
+    if (is_narrow) {
+        start.line = start.icon = large.icon = lang.icon = NULL;
+    }
     struct box row = {box.x, box.y + start_h + style->gap_px, box.w, style->button_px};
     widget_button(ui, (struct box){box.x, box.y, box.w, start_h}, &start);
     struct button sos = sos_button(canvas);
-    int n = 3;
+    int n = is_narrow ? 2 : 3;
     widget_button(ui, box_column(row, 0, n, style->gap_px), &large);
     widget_button(ui, box_column(row, 1, n, style->gap_px), &lang);
-    widget_button(ui, box_column(row, 2, n, style->gap_px), &sos);
-    return start_h + style->gap_px + row.h;
+    row.y += is_narrow ? row.h + style->gap_px : 0;
+    widget_button(ui, is_narrow ? row : box_column(row, 2, n, style->gap_px), &sos);
+    return row.y + row.h - box.y;
 }
 
 /* What stands below the head, or beside it: the plan and the notices from top_y on, the ways in on
@@ -343,6 +379,111 @@ static void view_landscape(const struct canvas *canvas, struct box window, colou
     view_foot(canvas, inner, &foot);
 }
 
+/* ---- with a poster ---- */
+
+/* The time is beside the name, or below it in a narrow column. */
+static int view_brief_head(const struct canvas *canvas, struct box box)
+{
+    const struct ui *ui = &canvas->ui;
+    instant now = canvas->app->setup.now;
+    bool is_narrow = box.w < style_px(ui->style, ROOMY_PX);
+    struct text_block clock = head_text(ui, text_clock(canvas->arena, now), TYPE_CODE, FACE_BOLD);
+    char *facts = arena_printf(canvas->arena, "%s\n%s", text_day(canvas->arena, canvas->lang, now),
+                               plan_doors(canvas));
+    for (char *at; !is_narrow && (at = strchr(facts, '\n')) != NULL;) {
+        facts = arena_printf(canvas->arena, "%.*s   %s", (int)(at - facts), facts, at + 1);
+    }
+    struct text_block day = head_text(ui, facts, TYPE_SMALL, FACE_REGULAR);
+    struct box name = {box.x, box.y, box.w, 0}, time = name;
+    if (!is_narrow) {
+        time = box_cut_right(&name, widget_text_width(ui, &clock) + ui->style->gap_px);
+        clock.align = ALIGN_RIGHT;
+    }
+    int y = box.y + view_name(canvas, ui, name,
+                              head_text(ui, station_name(canvas), TYPE_TILE_LARGE, FACE_BOLD));
+    time.y = is_narrow ? y : time.y;
+    time.y += widget_text(ui, time, &clock);
+    struct box line = {box.x, y > time.y ? y : time.y, box.w, 0};
+    view_waiting(canvas, ui, &line);
+    return line.y + widget_text(ui, line, &day) - box.y;
+}
+
+/* Warnings, changes and cancellations come before the poster. They take the top of *box. */
+static void view_warnings(const struct canvas *canvas, struct box *box)
+{
+    const struct notice *notice;
+    for (size_t i = 0, n = 0; n < NOTICES && (notice = notice_shown(canvas->app, i)) != NULL; i++) {
+        if ((notice->is_warning || notice->kind != NOTICE_NEWS) &&
+            notice != canvas->app->model.poster) {
+            struct banner banner = notice_banner(canvas, notice);
+            banner.line = NULL;
+            int height =
+                widget_banner(&canvas->ui, (struct box){box->x, box->y, box->w, 0}, &banner);
+            box_cut_top(box, height + canvas->ui.style->key_gap_px);
+            n++;
+        }
+    }
+}
+
+/* The picture is never cropped. Its title is below it, for visitors who cannot make it out. */
+static void view_poster(const struct canvas *canvas, struct box box)
+{
+    const struct app *app = canvas->app;
+    const struct ui *ui = &canvas->ui;
+    const struct notice *poster = app->model.poster;
+    const struct photo *photo = look_find_poster(app->setup.catalogue, poster);
+    const struct series *activity =
+        look_find_activity(app->setup.catalogue, poster, app->setup.now);
+    const char *title = canvas_text(canvas, poster->title);
+    struct text_block caption =
+        head_text(ui, activity != NULL ? TF(canvas, MSG_ATTRACT_POSTER_LEADS, title) : title,
+                  TYPE_BODY, FACE_BOLD);
+    struct draw_node node = {
+        .role = ROLE_IMAGE, .name = canvas_text(canvas, photo->name), .id = "attract.poster"};
+    struct ui quiet = widget_dry(ui);
+    int gap = ui->style->key_gap_px;
+    caption.align = ALIGN_CENTRE;
+    box_cut_bottom(&box, widget_text(&quiet, (struct box){0, 0, box.w, 0}, &caption) + gap);
+    struct box picture = draw_fit_image(box, look_make_image(photo));
+    if (activity != NULL) {
+        node.role = ROLE_BUTTON;
+        node.action = (struct action){ACT_GO, SCREEN_SERIES, activity->id};
+    }
+    draw_picture(ui->list, picture, photo->picture, PICTURE_COLOURS);
+    draw_node(ui->list, picture, &node);
+    widget_text(ui, (struct box){box.x, picture.y + picture.h + gap, box.w, 0}, &caption);
+}
+
+static void view_with_poster(const struct canvas *canvas, struct box window)
+{
+    const struct style *style = &canvas->app->style;
+    struct ui quiet = widget_dry(&canvas->ui);
+    struct box rest = box_inset(window, style->margin_px, style_px(style, 28)), side = rest;
+    bool is_roomy = false; /* A tall poster leaves room on a wide panel. */
+    if (style->orientation == LANDSCAPE) {
+        const struct photo *photo =
+            look_find_poster(canvas->app->setup.catalogue, canvas->app->model.poster);
+        int spare = rest.w - style->margin_px - draw_fit_image(rest, look_make_image(photo)).w;
+        is_roomy = spare >= style_px(style, ROOMY_PX);
+        side = box_cut_right(&rest, style_px(style, is_roomy ? ROOMY_PX : SIDE_PX));
+        box_cut_right(&rest, style->margin_px);
+    }
+    box_cut_top(&side, view_brief_head(canvas, side) + style->key_gap_px);
+    struct box start = box_cut_bottom(&side, view_start(canvas, &quiet, side));
+    box_cut_bottom(&side, style->gap_px);
+    rest = style->orientation == LANDSCAPE ? rest : side;
+    view_warnings(canvas, is_roomy ? &side : &rest);
+    for (size_t most = SESSIONS; is_roomy && most > 0; most--) {
+        struct plan plan = plan_of(canvas, most);
+        if (view_plan(canvas, &quiet, side, &plan) <= side.h) {
+            view_plan(canvas, &canvas->ui, side, &plan);
+            break;
+        }
+    }
+    view_poster(canvas, rest);
+    view_start(canvas, &canvas->ui, start);
+}
+
 /* Nothing else matters then. */
 static void view_alert(const struct canvas *canvas, struct box window)
 {
@@ -392,7 +533,9 @@ static void view(const struct app *app, struct canvas *canvas)
     /* The house stands on ground that is clearly darker than its sky. */
     colour ground = colour_mix(accent.dark, 0xFF000000, 780);
     draw_rect(canvas->ui.list, window, 0, accent.head);
-    if (style->orientation == LANDSCAPE) {
+    if (shows_poster(canvas)) {
+        view_with_poster(canvas, window);
+    } else if (style->orientation == LANDSCAPE) {
         view_landscape(canvas, window, ground);
     } else {
         view_portrait(canvas, window, ground);

@@ -102,6 +102,9 @@ static bool is_mention(const struct content_problem *error, const json_t *holder
     if (str_equal(error->kind, "page")) {
         return str_equal(error->path, key);
     }
+    if (str_equal(error->kind, "notice") && str_equal(key, "series")) {
+        return false; /* A poster goes with its activity. */
+    }
     return key_list_has("series room photo grid", key) && !str_equal(error->kind, "broadcast");
 }
 

@@ -27,13 +27,15 @@ void start_with_example(void)
     CHECK_INT(content_read(mechanisms, "kiosk-config", day_of_instant(home.world.clock.wall),
                            &arena, &report, &example, &n),
               OK);
-    struct content_row *rows = arena_array(&arena, n + 1, sizeof *rows);
+    struct content_row *rows = arena_array(&arena, n + 2, sizeof *rows);
     memcpy(rows, example, n * sizeof *rows);
     rows[n] = (struct content_row){
         "sounds", "sounds",
         "{\"id\":\"sounds\",\"order\":0,\"recordings\":[{\"file\":\"a.wav\",\"hash\":\"00\","
         "\"station\":\"riverside\",\"text\":\"您好\"}],\"station\":\"\"}"};
-    CHECK_INT(revision_publish(home.world.hub.store, rows, n + 1, NULL, &revision), OK);
+    rows[n + 1] = (struct content_row){
+        "look", "look", "{\"colour\":\"teal\",\"id\":\"look\",\"order\":0,\"station\":\"demo\"}"};
+    CHECK_INT(revision_publish(home.world.hub.store, rows, n + 2, NULL, &revision), OK);
 }
 
 void arrive(struct browser *browser)

@@ -1,0 +1,43 @@
+/* A station's own look: its logo, its colour and the posters of its idle screen. A poster is a
+ * notice with a photo. Every function accepts a NULL catalogue. */
+#ifndef CORE_CONTENT_CATALOGUE_LOOK_H
+#define CORE_CONTENT_CATALOGUE_LOOK_H
+
+#include "core/content/catalogue/catalogue_read.h"
+
+/* Red is kept for emergencies, and yellow for riders. The first colour is the default. */
+#define LOOK_COLOUR_LIST(X)                                                                        \
+    X(GREEN, "green")                                                                              \
+    X(BLUE, "blue")                                                                                \
+    X(TEAL, "teal")                                                                                \
+    X(BROWN, "brown")
+#define X(name, word) LOOK_##name,
+enum look_colour { LOOK_COLOUR_LIST(X) LOOK_COLOUR_COUNT };
+#undef X
+
+/* Returns the default for an unknown word, because a newer hub may have more colours. */
+enum look_colour look_parse_colour(const char *word);
+
+struct station_look {
+    const char *id, *station;
+    const char *photo; /* the logo, or "" */
+    enum look_colour colour;
+};
+void look_read(struct reader *reader, const json_t *row, void *out);
+
+/* Each is 0xFFRRGGBB, and has the meaning that it has in lib/ui/style.h. */
+struct look_shades {
+    uint32_t deep, tint, mid, dark;
+};
+struct look_shades look_get_shades(enum look_colour which);
+enum look_colour look_find_colour(const struct catalogue *catalogue, const char *station);
+
+/* Both return NULL if there is no such picture. */
+const struct photo *look_find_logo(const struct catalogue *catalogue, const char *station);
+const struct photo *look_find_poster(const struct catalogue *catalogue,
+                                     const struct notice *notice);
+/* Returns the activity to which the notice leads, or NULL if it names none or that has ended. */
+const struct series *look_find_activity(const struct catalogue *catalogue,
+                                        const struct notice *notice, instant now);
+
+#endif

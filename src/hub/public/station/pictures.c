@@ -1,0 +1,51 @@
+/* Sends a station's logo and today's posters. No other picture of the content is public. */
+#include <string.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/look.h"
+#include "core/content/catalogue/notices.h"
+#include "core/store/parts.h"
+#include "hub/public/station/station.h"
+#include "lib/image/picture.h"
+
+static bool has_hash(const struct photo *photo, const char *hash)
+{
+    return photo != NULL && str_equal(photo->picture, hash);
+}
+
+static bool is_public(struct station_visit *page, const char *hash)
+{
+    const char *station = page->visit.station->id;
+    day_number today = day_of_instant(page->visit.html.now);
+    bool has_notices = page->visit.is_on && station_offers(page, STATION_PAGE_NOTICES);
+    const struct notice *notice = NULL;
+    for (size_t i = 0;
+         has_notices && (notice = notices_find_shown(page->catalogue, station, today, i)) != NULL;
+         i++) {
+        if (has_hash(look_find_poster(page->catalogue, notice), hash)) {
+            return true;
+        }
+    }
+    return has_hash(look_find_logo(page->catalogue, station), hash);
+}
+
+enum route_next station_show_picture(struct station_visit *page)
+{
+    struct public_visit *visit = &page->visit;
+    struct buf bytes = {0};
+    int64_t size = 0;
+    if (is_public(page, page->args[0]) &&
+        picture_get(visit->html.store, page->args[0], 0, PICTURE_PACKED_MAX, &bytes, &size) &&
+        bytes.len > 1) {
+        visit->call->answer = (struct http_answer){
+            .status = 200,
+            .type = bytes.data[1] == 'P' ? "image/png" : "image/jpeg",
+            .body = memcpy(arena_alloc(visit->html.arena, bytes.len), bytes.data, bytes.len),
+            .body_len = bytes.len,
+            .is_immutable = true};
+    } else {
+        (void)public_notice(visit, NOTICE_NOT_FOUND);
+    }
+    buf_fini(&bytes);
+    return ROUTE_ANSWERS;
+}

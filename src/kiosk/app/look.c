@@ -1,0 +1,41 @@
+#include "kiosk/app/look.h"
+
+#include "core/content/catalogue/look.h"
+#include "core/store/parts.h"
+
+static bool is_here(const struct app *app, const struct photo *photo)
+{
+    return photo != NULL && app->setup.store != NULL &&
+           picture_is_here(app->setup.store, photo->picture);
+}
+
+static const struct notice *choose_poster(struct app *app)
+{
+    const struct catalogue *catalogue = app->setup.catalogue;
+    if (catalogue == NULL || app->setup.has_lost_time) {
+        return NULL;
+    }
+    day_number today = day_of_instant(app->setup.now);
+    size_t *shown = arena_array(&app->model.arena, catalogue->notices_len, sizeof *shown), n = 0;
+    for (size_t i = 0; i < catalogue->notices_len; i++) {
+        const struct notice *notice = &catalogue->notices[i];
+        if (catalogue_is_for(notice->station, app->setup.station) && notice->from <= today &&
+            today <= notice->until && is_here(app, look_find_poster(catalogue, notice))) {
+            shown[n++] = i;
+        }
+    }
+    return n > 0 ? &catalogue->notices[shown[(size_t)(app->setup.now / MINUTE_S) % n]] : NULL;
+}
+
+struct draw_image look_make_image(const struct photo *photo)
+{
+    return photo != NULL ? (struct draw_image){photo->picture, photo->width, photo->height}
+                         : (struct draw_image){.hash = NULL};
+}
+
+void look_load(struct app *app)
+{
+    const struct photo *logo = look_find_logo(app->setup.catalogue, app->setup.station);
+    app->model.logo = look_make_image(is_here(app, logo) ? logo : NULL);
+    app->model.poster = choose_poster(app);
+}
