@@ -398,7 +398,13 @@ const char *need_taker(const struct need_reader *reader, const char *ticket)
         } else if (request_is_completed(request_state_of(query_text(row, STATE)))) {
             party = find_last_party(reader, ticket);
         }
+        bool is_withdrawn = request_state_of(query_text(row, STATE)) == REQUEST_WITHDRAWN;
         query_end(row);
+        /* An order that is taken back after a withdrawal leaves no event for need_helper. */
+        if (party == NULL && is_withdrawn && is_hub(reader->store) &&
+            need_taker_offer(reader, ticket)[0] == '\0') {
+            return "";
+        }
     }
     return party == NULL      ? need_helper(reader->store, ticket, reader->arena)
            : party[0] != '\0' ? party

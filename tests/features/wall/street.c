@@ -22,6 +22,7 @@ static const char content[] =
     FORM("show", "{'id':'day','kind':'date','class':'open','label':'D','min':1,'max':30}")
     WALL("wishes", "'neighbours':'claim','answers':'claim'") WALL("works", "'neighbours':'support'")
     "['page','p',{'id':'p','station':'demo','name':'P','icon':'heart','sections':[]}],"
+    "['partner','firm',{'id':'firm','station':'demo','name':'Firm'}],"
     "['help','aid',{'id':'aid','station':'demo','name':'Aid','needs':[{'request':'need'}],"
     "'offered':[{'request':'donate'},{'request':'barber'}]}],"
     "['matching','m',{'id':'m','station':'demo','page':'p','days':100,"

@@ -20,7 +20,7 @@ struct model {
     enum fate fates[PARTIES];
     bool is_claimed, has_begun, is_fulfilled, is_down, owes_call, has_closed_claim;
     int64_t supporters;
-    bool is_offered, has_order[PARTIES];
+    bool is_offered, is_partners, has_order[PARTIES];
 };
 
 static const struct move {
@@ -49,6 +49,7 @@ static const struct move {
     {'L', OP_POSTING_STEP, OWN, ",'step':'c','undo':1"},
     {'x', OP_POSTING_REMOVE, OWN, ",'zh':'" REPLY "'"},
     {'e', OP_OFFER_ENTER, OWN, ""},
+    {'p', OP_OFFER_ENTER, OWN, ",'partner':'firm'"},
     {'E', OP_OFFER_END, OWN, ""},
     {'1', OP_NEED_ORDER, FIRST, ""},
     {'2', OP_NEED_ORDER, SECOND, ""},
@@ -57,7 +58,7 @@ static const struct move {
 
 #define ON_WISHES "tdfworkDFWOcBlLx"
 #define ON_WORKS "tdfworksbBlLx"
-#define ON_OFFERS "tdfwrDFWOeE120"
+#define ON_OFFERS "tdfwrDFWOepE120"
 static const struct beginning {
     const char *subject, *first, *letters;
 } beginnings[] = {
@@ -65,7 +66,7 @@ static const struct beginning {
     {"wishes", "cdot", ON_WISHES}, {"works", "", ON_WORKS},     {"works", "b", ON_WORKS},
     {"works", "bl", ON_WORKS},     {"barber", "", ON_OFFERS},   {"barber", "d1", ON_OFFERS},
     {"donate", "e", ON_OFFERS},    {"donate", "d1", ON_OFFERS}, {"donate", "d1F2", ON_OFFERS},
-    {"donate", "e1rt", ON_OFFERS},
+    {"donate", "e1rt", ON_OFFERS}, {"donate", "p", ON_OFFERS},
 };
 
 static bool is_wall(const struct model *m)
@@ -119,7 +120,7 @@ static bool is_listed(const struct model *m)
 static void expect(struct model *m, const struct move *move)
 {
     enum fate *fate = &m->fates[move->party], was = *fate;
-    *fate = strchr("dDe", move->letter) != NULL    ? DONE
+    *fate = strchr("dDep", move->letter) != NULL   ? DONE
             : move->kind == OP_REFUSE              ? REFUSED
             : move->kind == OP_WITHDRAW            ? WITHDRAWN
             : strchr("oOrc", move->letter) != NULL ? OPEN
@@ -128,6 +129,9 @@ static void expect(struct model *m, const struct move *move)
         expect_on_wall(m, move->letter);
     } else if (move->party == OWN) {
         m->is_offered = *fate == DONE && move->kind != OP_OFFER_END;
+        if (move->kind == OP_OFFER_ENTER) {
+            m->is_partners = move->letter == 'p';
+        }
     } else if (strchr("120", move->letter) != NULL ||
                (was == REFUSED && str_equal(m->subject, "donate"))) {
         m->has_order[move->party] = move->kind == OP_NEED_ORDER;
@@ -135,6 +139,12 @@ static void expect(struct model *m, const struct move *move)
 }
 
 /* ---- the hub ---- */
+
+/* Each pair files new requests, so their count gives its offer a name of its own. */
+static const char *name_offer(struct street *s)
+{
+    return TEXT("Gift%dx", (int)s->tickets);
+}
 
 static bool submit(struct street *s, struct model *m, const struct move *move)
 {
@@ -149,14 +159,14 @@ static bool submit(struct street *s, struct model *m, const struct move *move)
         return claim != NULL;
     }
     const char *sort = str_equal(m->subject, "barber") ? "skill" : "resource";
-    bool is_accepted =
-        street_do(s, move->kind,
-                  is_wall(m)                   ? TEXT("'posting':'%s'%s", m->id, move->members)
-                  : move->kind == OP_OFFER_END ? TEXT("'op':'%s'", m->id)
-                  : move->kind == OP_NEED_ORDER
-                      ? TEXT("'ticket':'%s','offer':'%s'", ticket, m->id)
-                      : TEXT("'ticket':'%s','station':'demo','sort':'%s','what':'W','kinds':'aid'",
-                             ticket, sort));
+    bool is_accepted = street_do(
+        s, move->kind,
+        is_wall(m)                   ? TEXT("'posting':'%s'%s", m->id, move->members)
+        : move->kind == OP_OFFER_END ? TEXT("'op':'%s'", m->id)
+        : move->kind == OP_NEED_ORDER
+            ? TEXT("'ticket':'%s','offer':'%s'", ticket, m->id)
+            : TEXT("'ticket':'%s','station':'demo','sort':'%s','what':'%s','kinds':'aid'%s", ticket,
+                   sort, name_offer(s), move->members));
     if (move->kind == OP_POSTING_BACK) {
         CHECK_INT(is_accepted, !m->is_down && !m->is_fulfilled);
     } else if (move->kind == OP_NEED_ORDER) {
@@ -240,6 +250,8 @@ static void compare_lists(struct street *s, const struct model *m, struct totals
     sum->offers += is_listed(m);
     CHECK_INT(street_shows(s, "matching/list/skill", m->id), is_listed(m) && is_skill);
     CHECK_INT(street_shows(s, "matching/list/resource", m->id), is_listed(m) && !is_skill);
+    CHECK_INT(street_shows(s, "matching/list/partners", name_offer(s)),
+              is_listed(m) && m->is_partners);
     CHECK_INT(street_shows(s, "matching/delivery/settled", m->tickets[FIRST]),
               m->fates[FIRST] != OPEN);
     CHECK_INT(need_list_open(&reader).len, sum->needs);
