@@ -171,7 +171,7 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
     if (row->may_have_scanned) {
         put_int(out, "may_have_scanned", 1);
     }
-    if (guest->is_known && row->box == NULL && contact_is_missing(desk->store, row->ticket)) {
+    if (row->box == NULL && contact_is_missing(desk->store, row->ticket) && may_open(desk, row)) {
         put_int(out, "lacks_contact", 1);
     }
     put_int(out, "is_known", guest->is_known);

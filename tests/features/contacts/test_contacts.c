@@ -9,6 +9,7 @@
 #include "core/store/search_block.h"
 #include "features/contacts/contact.h"
 #include "features/record_search/find.h"
+#include "service/staff_api/guests.h"
 #include "support/check.h"
 #include "support/hire.h"
 
@@ -132,15 +133,28 @@ static void test_every_date_follows(void)
     check_erased_in_time(slip.ticket);
 }
 
+static bool is_marked_offline(const char *ticket)
+{
+    struct desk desk = {
+        .store = world.kiosks[0].store, .now = world.clock.wall, .member = head.member};
+    struct access_shown shown = {0};
+    struct buf list = {0};
+    guests_put_today(&desk, "", &shown, &list);
+    CHECK(strstr(list.data, ticket) != NULL);
+    bool is_marked = strstr(list.data, "lacks_contact") != NULL;
+    buf_fini(&list);
+    return is_marked;
+}
+
 static void test_an_offline_walk_in(void)
 {
     struct intent_answer slip = submit(
         0, &(struct intent){.kind = OP_BOOK,
                             .helper = "li",
                             .book = {.session = "class.2026-11-24", .seats = 1, .is_there = true}});
-    CHECK(contact_is_missing(world.kiosks[0].store, slip.ticket));
+    CHECK(is_marked_offline(slip.ticket));
     struct intent_answer added = correct(0, slip.ticket, RIGHT);
-    CHECK(!contact_is_missing(world.kiosks[0].store, slip.ticket));
+    CHECK(!is_marked_offline(slip.ticket));
     CHECK_INT(settle(added), REASON_NONE);
     CHECK_STR(world_state(world.hub.store, slip.ticket), "checked_in");
     CHECK_INT(count_found(RIGHT), 1);

@@ -1,6 +1,7 @@
 #include "kiosk/screens/tickets/ticket_home.h"
 
 #include "base/str.h"
+#include "core/domain/number.h"
 #include "kiosk/layout/promise_text.h"
 
 static struct text text_of(const struct lookup_words *words)
@@ -17,10 +18,14 @@ static struct text name_of(const struct lookup_home *home)
 
 const char *ticket_say_phone(const struct canvas *canvas)
 {
-    const struct lookup_home *home = &canvas->app->visit.lookup.home;
-    return !home->is_elsewhere          ? desk_phone(canvas->app).number
-           : home->phone_now[0] != '\0' ? home->phone_now
-                                        : T(canvas, MSG_TICKET_HOME_PHONE);
+    const struct lookup *lookup = &canvas->app->visit.lookup;
+    const struct lookup_home *home = &lookup->home;
+    /* The hub numbers the slips of every desk, so such a number names no station. */
+    bool is_unknown = lookup->state == LOOKUP_PROVEN_ONLY &&
+                      number_enrolment(lookup->ticket.number) == NUMBER_OF_HUB;
+    return !home->is_elsewhere && !is_unknown ? desk_phone(canvas->app).number
+           : home->phone_now[0] != '\0'       ? home->phone_now
+                                              : T(canvas, MSG_TICKET_HOME_PHONE);
 }
 
 struct readout ticket_tell_untold(const struct canvas *canvas, bool is_unreached)
