@@ -1,5 +1,6 @@
 #include "core/i18n/opening_words.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -122,10 +123,14 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
 static const char *replace_word(struct arena *arena, enum lang lang, const char *text,
                                 enum msg from, enum msg to)
 {
-    const char *word = text_get(lang, from);
+    const char *word = text_get(lang, from), *other = text_get(lang, to);
+    if (lang == LANG_EN && text[0] == toupper((unsigned char)word[0]) &&
+        strncmp(text + 1, word + 1, strlen(word) - 1) == 0) {
+        text = arena_printf(arena, "%c%s%s", toupper((unsigned char)other[0]), other + 1,
+                            text + strlen(word));
+    }
     for (const char *at = strstr(text, word); at != NULL; at = strstr(text, word)) {
-        text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, text_get(lang, to),
-                            at + strlen(word));
+        text = arena_printf(arena, "%.*s%s%s", (int)(at - text), text, other, at + strlen(word));
     }
     return text;
 }

@@ -10,6 +10,7 @@
 #include "core/fleet/known_keys.h"
 #include "core/fleet/manage.h"
 #include "core/fleet/name.h"
+#include "core/i18n/opening_words.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
@@ -183,8 +184,8 @@ static void note_promises(struct survey *survey)
             continue;
         }
         if (n++ < NAMED_MAX) {
-            add_note(survey, sentence,
-                     n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : NULL);
+            const char *advice = n == 1 ? text_get(survey->lang, MSG_HOURS_UNKEPT_LINE) : NULL;
+            add_note(survey, sentence, opening_say_promise(survey->arena, now->week, advice));
         } else {
             others = join(survey, others, text_in(form->name, survey->lang));
         }

@@ -130,6 +130,8 @@ class Growing(StationTest):
         for path in ("hours", "programmes/requests.praise", "programmes/services.lend-a-hand",
                      "new/request/message"):
             self.assertNotRegex(text(expect(self.open(path), "个值班日")), r"\d 个?工作日", path)
+        expect(self.open("content/request/new"), ">值班日<")
+        self.assertRegex(text(self.open("content")), r"不亮、一直闪 · \d 个值班日内")
 
 
 class Others(StationTest):

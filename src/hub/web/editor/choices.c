@@ -2,8 +2,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/staffing.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/opening_words.h"
 #include "core/staff/member.h"
 #include "features/stats/indicators/measure_list.h"
 #include "hub/web/editor/sheet.h"
@@ -284,6 +286,15 @@ bool sheet_choices_follow(const struct rule *rule)
            key_list_has("settles answers courses gate instead of", rule->key);
 }
 
+const char *sheet_fit_words(const struct sheet *sheet, struct level level, const char *words)
+{
+    if (!str_equal(level.shape->word, "within")) {
+        return words;
+    }
+    return opening_say_promise(
+        sheet->arena, staffing_find_week(store_catalogue(sheet->store), sheet->station), words);
+}
+
 struct choices sheet_choices(const struct sheet *sheet, struct level level, const struct rule *rule)
 {
     struct choices choices = {0};
@@ -292,7 +303,8 @@ struct choices sheet_choices(const struct sheet *sheet, struct level level, cons
     for (size_t i = 0; i < one->words.len; i++) {
         const char *word = one->words.list[i];
         add(sheet, &choices,
-            (struct choice){word, .label = content_key_word(&key, sheet->lang, word)});
+            (struct choice){word, .label = sheet_fit_words(
+                                      sheet, level, content_key_word(&key, sheet->lang, word))});
     }
     for (int32_t number = one->min; one->type == VALUE_INT && number <= one->max; number++) {
         const char *word = text_number(sheet->arena, number);

@@ -364,7 +364,7 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         return;
     }
     if (!is_front || (needs_hint(level, rule) && !is_later_entry(level))) {
-        box.hint = content_key_hint(&key, sheet->lang);
+        box.hint = sheet_fit_words(sheet, level, content_key_hint(&key, sheet->lang));
     }
     if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);

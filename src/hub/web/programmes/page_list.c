@@ -1,5 +1,6 @@
 /* The list of a station's programmes. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "core/i18n/opening_words.h"
@@ -107,6 +108,19 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
     return n;
 }
 
+/* A form's line gets the promise for its least urgent case, unless it has a figure already. */
+static const char *summarise(struct html *html, const json_t *object)
+{
+    const char *line = editor_summarise(html, object);
+    const json_t *all = json_object_get(object, "urgencies");
+    const json_t *usual = json_array_get(all, json_array_size(all) - 1);
+    const char *promise = json_text(json_object_get(usual, "promise"), html->lang);
+    if (promise[0] == '\0' || strpbrk(line, "0123456789") != NULL) {
+        return line;
+    }
+    return line[0] != '\0' ? arena_printf(html->arena, "%s · %s", line, promise) : promise;
+}
+
 static const char *say_line(const struct programme_page *page, struct html *html,
                             const struct row *row)
 {
@@ -122,11 +136,11 @@ static const char *say_line(const struct programme_page *page, struct html *html
         return row->update_line;
     }
     if (one->programme == NULL) {
-        return editor_summarise(html, one->objects[0].json);
+        return summarise(html, one->objects[0].json);
     }
     struct questions questions = questions_list(&page->examples, one->programme, html->lang);
     questions_read(&questions, page->adoption.content);
-    const char *own = questions.n == 0 ? editor_summarise(html, one->objects[0].json) : "";
+    const char *own = questions.n == 0 ? summarise(html, one->objects[0].json) : "";
     return own[0] != '\0' ? own : questions_summarise(&questions, page->adoption.content);
 }
 
