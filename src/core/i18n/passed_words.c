@@ -47,3 +47,10 @@ const char *request_say_move(enum lang lang, const struct request_status *status
                ? text_get(lang, kind == OP_DONE ? MSG_PASSED_CONFIRM : MSG_PASSED_NOT_MENDED)
                : text_word(lang, "staff_move", op_kind_word(kind));
 }
+
+const char *request_say_moved(enum lang lang, const struct request_status *status, const char *move)
+{
+    return status->is_unrated && op_kind_parse(move) == OP_DONE
+               ? text_get(lang, MSG_RECAP_SAVED)
+               : text_word(lang, "staff_said", move);
+}

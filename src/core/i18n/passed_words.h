@@ -21,5 +21,8 @@ const char *request_say(enum lang lang, const struct request_status *status,
 /* The label of the button for a move of staff. */
 const char *request_say_move(enum lang lang, const struct request_status *status,
                              enum op_kind kind);
+/* The sentence that staff read after the move with this word, or NULL if it has none. */
+const char *request_say_moved(enum lang lang, const struct request_status *status,
+                              const char *move);
 
 #endif

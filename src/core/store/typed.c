@@ -203,6 +203,12 @@ static struct typed_text open_text(struct store *store, const struct hub_keys *k
     return (struct typed_text){text[0] != '\0' ? TYPED_READ : TYPED_NONE, text};
 }
 
+int64_t typed_find_op(struct store *store, const char *stored)
+{
+    char member[TYPED_STORED_SIZE];
+    return follow_reference(store, stored, member);
+}
+
 struct typed_text typed_read(struct store *store, const struct hub_keys *keys, const char *stored,
                              struct arena *arena)
 {

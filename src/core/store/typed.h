@@ -77,6 +77,8 @@ struct typed_text typed_read(struct store *store, const struct hub_keys *keys, c
 /* The same for a member of the op in this row, where no table has it. */
 struct typed_text typed_read_op(struct store *store, const struct hub_keys *keys, int64_t op,
                                 const char *member, struct arena *arena);
+/* The row of the op that wrote a stored text, or 0 if the text is plain. */
+int64_t typed_find_op(struct store *store, const char *stored);
 /* Whether this is a ready-made sentence, which anybody may read. */
 bool typed_is_ready(const char *text);
 /* Whether the note of a ticket's event is a typed text, be it encrypted or an old plain one. */

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "core/store/typed.h"
 
@@ -12,6 +13,21 @@ static bool take(const json_t *body, struct agreed *out)
     return take_text(body, "word", out->word, sizeof out->word) && out->word[0] != '\0';
 }
 
+instant agreed_find_leak(struct store *store, const char *ticket)
+{
+    struct agreed agreed;
+    agreed_read(store, ticket, &agreed);
+    if (agreed.word[0] == '\0') {
+        return 0;
+    }
+    return db_int(store->db, 0,
+                  "SELECT ended_at FROM job WHERE ticket IN (" REQUEST_GROUP_TICKETS ")"
+                  " AND accepted_at <> 0 AND state IN('declined', 'recalled', 'stopped')"
+                  " AND ended_at >= coalesce((SELECT arrived_at FROM op WHERE n = ?2), 0)"
+                  " ORDER BY ended_at DESC LIMIT 1",
+                  "si", ticket, typed_find_op(store, agreed.word));
+}
+
 void agreed_judge(struct application *a)
 {
     struct agreed agreed;
@@ -19,6 +35,9 @@ void agreed_judge(struct application *a)
     if (!is_good || !request_may_agree(agreed.at, agreed.until, a->judged_at)) {
         bool is_over = is_good && agreed.at < agreed.until && agreed.until <= a->judged_at;
         verdict_set(a, VERDICT_REFUSED, is_over ? REASON_TOO_LATE : REASON_BAD_BODY);
+    } else if (is_hub(a->store) && a->context->arrived_at - a->judged_at < MINUTE_S) {
+        /* An op from an offline kiosk keeps the word, since nobody would tell her the new one. */
+        a->verdict.until = agreed_find_leak(a->store, a->body.ticket);
     }
 }
 
@@ -30,9 +49,9 @@ void agreed_write(struct application *a, int64_t op)
     }
     db_run(a->store->db,
            "UPDATE request SET agreed_at = ?2, agreed_until = ?3,"
-           " door_word = CASE door_word WHEN '' THEN ?4 ELSE door_word END,"
+           " door_word = CASE WHEN door_word = '' OR ?5 = 1 THEN ?4 ELSE door_word END,"
            " due_at = CASE WHEN due_at <> 0 AND due_at < ?3 THEN ?3 ELSE due_at END WHERE op = ?1",
-           "iiis", op, agreed.at, agreed.until, agreed.word);
+           "iiisi", op, agreed.at, agreed.until, agreed.word, (int64_t)(a->verdict.until != 0));
 }
 
 /* ---- reading ---- */

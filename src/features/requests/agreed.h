@@ -23,6 +23,10 @@ struct agreed {
     char word[DOOR_WORD_SIZE]; /* as it is stored (core/store/typed.h) */
 };
 
+/* Hub: when a party that could read the present word lost the job, or 0. The next `agree` has this
+ * time in its verdict's `until`, and then replaces the word. */
+instant agreed_find_leak(struct store *store, const char *ticket);
+
 /* Of an op that the rule for moves has accepted: whether its times and its word will do. */
 void agreed_judge(struct application *application);
 /* Writes what was agreed for the request of that row. Who was told a word keeps it when the time

@@ -195,9 +195,12 @@ static void take_one(struct clerk *clerk, const json_t *matter)
     str_copy(before, sizeof before, clerk->one.ticket);
     clerk->has_one = json_is_object(matter);
     take_matter(matter, &clerk->one);
-    if (row_int(matter, "is_word_sealed") != 0 && clerk->made_word.word[0] != '\0' &&
-        str_equal(clerk->made_word.ticket, clerk->one.ticket)) {
-        TAKE(clerk->one.door_word, clerk->made_word.word);
+    if (clerk->made_word.word[0] != '\0' && str_equal(clerk->made_word.ticket, clerk->one.ticket)) {
+        if (row_int(matter, "is_word_sealed") != 0) {
+            TAKE(clerk->one.door_word, clerk->made_word.word);
+        } else if (clerk->one.door_word[0] != '\0') { /* The hub may have replaced it. */
+            TAKE(clerk->made_word.word, clerk->one.door_word);
+        }
     }
     clerk->awaits_contact = row_int(matter, "awaits_contact") != 0;
     for (size_t k = 0; k < DELAYS; k++) {

@@ -4,6 +4,8 @@
 #include "core/domain/calendar.h"
 #include "core/domain/verdict.h"
 #include "core/i18n/door.h"
+#include "core/i18n/opening_words.h"
+#include "core/i18n/passed_words.h"
 #include "core/i18n/table.h"
 #include "core/i18n/text.h"
 
@@ -160,6 +162,21 @@ static void test_door_words(struct arena *arena)
     CHECK_STR(door_word_in(arena, LANG_EN, ""), "");
 }
 
+static void test_words_that_depend_on_the_case(void)
+{
+    struct request_status status = {.state = REQUEST_DONE};
+    CHECK_STR(request_say_moved(LANG_ZH, &status, "done"), "办好了，等居民确认。");
+    status.is_unrated = true;
+    CHECK_STR(request_say_moved(LANG_ZH, &status, "done"), "记好了");
+
+    struct arena arena = {0};
+    struct opening_week mondays = {0};
+    mondays.days[MONDAY][OPENING_STAFFED].n = 1;
+    CHECK_STR(opening_say_promise(&arena, &mondays, "Working days"), "Staffed days");
+    CHECK_STR(opening_say_promise(&arena, NULL, "Working days"), "Working days");
+    arena_fini(&arena);
+}
+
 static void test_ready_words(void)
 {
     CHECK_STR(text_said(LANG_EN, "已经办好了。"), text_get(LANG_EN, MSG_STAFF_WORDS_DONE_1));
@@ -173,6 +190,7 @@ int main(void)
     struct arena arena = {0};
     test_door_words(&arena);
     test_ready_words();
+    test_words_that_depend_on_the_case();
     test_every_message_is_there();
     test_every_reason_has_words();
     test_every_key_is_found();

@@ -7,6 +7,7 @@
 #include "core/store/typed.h"
 #include "features/jobs/job.h"
 #include "features/jobs/job_sql.h"
+#include "features/requests/agreed.h"
 #include "lib/db/db.h"
 #include "support/check.h"
 #include "support/hire.h"
@@ -335,9 +336,9 @@ static void test_texts_go_with_the_request(struct stage *s)
 
 static void agree(struct stage *s, instant from, instant until)
 {
-    const char *more =
-        arena_printf(&s->arena, ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"A B\"",
-                     (long long)from, (long long)until);
+    const char *more = arena_printf(
+        &s->arena, ",\"by\":\"li\",\"number\":%lld,\"until\":%lld,\"word\":\"" TYPED_MARK "\"",
+        (long long)from, (long long)until);
     CHECK_INT(world_do(hub_of(s), &s->world.hub.env, OP_AGREE, s->ticket, more, PROOF_GENUINE).code,
               VERDICT_ACCEPTED);
     world_settle(&s->world);
@@ -363,6 +364,33 @@ static void test_a_visit_replaces_the_time_of_the_party(struct stage *s)
     CHECK_INT(at_kiosk(s).agreed_at, now);
     resident(s, OP_REOPEN, "");
     CHECK_INT(at_kiosk(s).agreed_at, 0);
+}
+
+static bool does_agreeing_change_words(struct stage *s)
+{
+    struct agreed before, after;
+    let_pass(s, 1);
+    agreed_read(hub_of(s), s->ticket, &before);
+    agree(s, s->world.clock.wall, s->world.clock.wall + HOUR_S);
+    agreed_read(hub_of(s), s->ticket, &after);
+    return !str_equal(before.word, after.word);
+}
+
+static void test_words_that_a_former_party_knows_are_replaced(struct stage *s)
+{
+    static const enum op_kind ends[] = {OP_JOB_RECALL, OP_JOB_DECLINE};
+    STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
+    CHECK(does_agreeing_change_words(s));
+    STEP(s, OP_JOB_RECALL, .by = "li"); /* It never accepted, so it never saw them. */
+    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
+        STEP(s, OP_JOB_PASS, .by = "li", .party = "plumber");
+        STEP(s, OP_JOB_ACCEPT, BY_LINK);
+        CHECK(!does_agreeing_change_words(s));
+        STEP(s, ends[i], .by = "li", .note = "busy");
+        CHECK_INT(agreed_find_leak(hub_of(s), s->ticket), s->world.clock.wall);
+        CHECK(does_agreeing_change_words(s));
+        CHECK_INT(agreed_find_leak(hub_of(s), s->ticket), 0);
+    }
 }
 
 static void test_accepting_by_the_link_shows_the_visit(struct stage *s)
@@ -437,6 +465,7 @@ int main(void)
         test_texts_go_with_the_request,
         test_a_visit_gives_time_unless_the_party_is_late,
         test_a_visit_replaces_the_time_of_the_party,
+        test_words_that_a_former_party_knows_are_replaced,
         test_accepting_by_the_link_shows_the_visit,
         test_closing_credits_only_a_party_that_has_accepted,
         test_a_closing_of_an_earlier_release_keeps_its_effect,

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "features/requests/agreed.h"
 #include "hub/web/requests/job_parts.h"
 #include "system/moves/walk.h"
 
@@ -57,6 +58,7 @@ static const struct walk_move moves[] = {
     {"delay", ON_WEB, OP_DELAY, .fields = "number=*&why=0&note=#"},
     {"visit", ON_WEB, OP_AGREE, "day=*&time=*&text=#", .reader = ON_WEB},
     {"transfer", ON_WEB, OP_TRANSFER, .fields = "to=zhao&why=0&note=#"},
+    {"assign", ON_WEB, OP_TRANSFER, "to=zhao&why=5", .kept = "正在安排人来办"},
     {"merge", ON_WEB, OP_MERGE, .fields = "result=@0"},
     {"reclassify", ON_WEB, OP_RECLASSIFY, .fields = "result=*"},
     {"reply", ON_WEB, OP_REPLY, .fields = "text=#"},
@@ -167,6 +169,14 @@ static void compare(struct walk *walk, int slip)
         {"an open request has a rating", WHERE("r.closed_at IS NULL AND r.rating IS NOT NULL")},
     };
     check_words(walk, slip);
+    if ((agreed_find_leak(walk->hub, walk->tickets[slip]) != 0) !=
+        (strstr(walk_read(walk, ON_WEB, slip), "还知道这个口令") != NULL)) {
+        walk_fail(walk, slip, "the staff web page", "it is wrong about who knows the door words");
+    }
+    if (walk_read_slip(walk, walk->hub, slip).status.has_system &&
+        strstr(walk_read(walk, ON_PHONE, slip), "等驿站受理") != NULL) {
+        walk_fail(walk, slip, "the resident's page", "it waits for the station, not the system");
+    }
     bool has_rated =
         db_int(store_db(walk->hub), 0,
                "SELECT count(*) FROM op WHERE ticket = ?1 AND body ->> 'rating' IS NOT NULL", "s",

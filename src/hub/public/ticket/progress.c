@@ -90,7 +90,8 @@ static struct steps list_steps(const struct html *html, const struct public_tick
     const struct wording_step *posted = wording_find(wording, WORDING_POSTED);
     const struct wording_step *taken = wording_find(wording, WORDING_TAKEN);
     const struct wording_step *done = wording_find(wording, WORDING_DONE);
-    bool names_station = had_job(&ticket->view), is_posted = public_ticket_limit(ticket).is_posted;
+    bool names_station = had_job(&ticket->view) && !ticket->view.status.has_system;
+    bool is_posted = public_ticket_limit(ticket).is_posted;
     instant reopened_at = find_time(ticket, OP_REOPEN);
     size_t reached = count_steps(&ticket->view);
     struct steps steps = {.n = 0};

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/passed_words.h"
 #include "core/store/body.h"
 #include "core/store/request_status.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -73,9 +74,9 @@ static const char *say_outcome(struct html *html, const struct session *session,
     const char *owner = row_text(matter, "owner_name");
     const char *word = session->outcome_word;
     if (session->outcome == OUTCOME_DONE) {
-        bool is_final =
-            str_equal(word, op_kind_word(OP_DONE)) && request_status_parse(matter).is_unrated;
-        return is_final ? html_say(html, MSG_RECAP_SAVED) : html_say_word(html, "staff_said", word);
+        struct request_status status = request_status_parse(matter);
+        const char *said = request_say_moved(html->lang, &status, word);
+        return said != NULL ? said : word;
     }
     if (session->outcome == OUTCOME_FAILED) {
         return html_say(html, MSG_COUNTER_NOT_STORED);

@@ -178,7 +178,7 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
                html_say(html, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),
                request_view_format_audience(html, true));
     if (kind == OP_TRANSFER) {
-        put_number(html, draft, "why", usual, usual, text_get(html->lang, MSG_REQUESTS_ASSIGNED));
+        put_number(html, draft, "why", usual, usual, text_get(html->lang, MSG_REQUESTS_ARRANGING));
     }
     for (int i = 0; i < (view->is_referral ? 1 : READY_WORDS); i++) {
         put_number(html, draft, "why", i + 1, usual, text_get(html->lang, ready_words(kind, i)));

@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "features/emergency/life.h"
 #include "features/emergency/pages.h"
+#include "features/requests/agreed.h"
 #include "hub/web/administration/administration.h"
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -247,7 +248,12 @@ static void put_facts(const struct request_view *view)
     put_agreed(html, details);
     put_line(html, MSG_STAFF_PROMISED,
              row_text(details, html->lang == LANG_EN ? "promise_en" : "promise"));
-    html_write(html, "</dl></div>");
+    html_write(html, "</dl>");
+    if (row_text(details, "door_word")[0] != '\0' &&
+        agreed_find_leak(html->store, summary->ticket) != 0) {
+        html_notice(html, "warn", html_say(html, MSG_PASSED_WORD_KNOWN));
+    }
+    html_write(html, "</div>");
     html_card_end(html);
 }
 

@@ -94,12 +94,12 @@ static const char *done_words(const struct canvas *canvas)
         return T(canvas, is_reached ? MSG_CONTACTED_BUTTON : MSG_STAFF_RING_LATER);
     }
     const struct request_status referred = {REQUEST_REFUSED, .is_referred = true};
-    bool is_with_party = canvas->app->visit.staff.clerk.one.status.passed != PASSED_NO;
+    const struct request_status *status = &canvas->app->visit.staff.clerk.one.status;
     return ready_is_referral(move->kind, move->work.note)
                ? request_say(canvas->lang, &referred, TOLD_STAFF)
-           : move->kind == OP_REDO && is_with_party
+           : move->kind == OP_REDO && status->passed != PASSED_NO
                ? T(canvas, MSG_PASSED_DUE_STAYS)
-               : text_word(canvas->lang, "staff_said", op_kind_word(move->kind));
+               : request_say_moved(canvas->lang, status, op_kind_word(move->kind));
 }
 
 void work_put_news(const struct canvas *canvas, struct column *column)
