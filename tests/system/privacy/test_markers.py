@@ -143,6 +143,13 @@ class MarkerTest(StageTest):
         page = self.manager.get(PC_LOAN)
         self.writer.send(page, next(form for form in page.forms if "phone" in form.fields))
 
+    def stop_a_card(self):
+        """The hub accepts only the number of a card, so this form gets no new marker."""
+        phone, = (one.text for one in self.markers.values() if one.name.startswith("card "))
+        page = self.manager.get("/counter/ledger/cards/stop")
+        self.writer.send(page, next(form for form in page.forms if "f.phone" in form.fields),
+                         **{"f.phone": phone})
+
     def type_everywhere(self):
         self.lend_at_the_pc()
         type_at_kiosk(self.typist)
@@ -267,6 +274,7 @@ class MarkerTest(StageTest):
 
     def end_records(self):
         self.typist.return_thing()
+        self.stop_a_card()
         self.writer.press_buttons()
         for row in self.hub.rows("SELECT thing FROM loan"
                                  " WHERE returned_at IS NULL AND thing <> ''"):

@@ -25,6 +25,8 @@ STEPS_MAX = 40
 LAST_MOVES = ("/done", "/refuse", "/refer", "/transfer")
 # A transfer to this value and those that begin with it makes a job instead.
 TO_OFFICE = "job:"
+# With this tick, a clerk shows her words to every resident of a merged group.
+FOR_GROUP = "for_group"
 TABLE = "姓名,现住址,手机号码\n%s,纺机新村3栋2单元501室,%s\n"
 
 
@@ -62,7 +64,7 @@ def choose(form):
     values, groups = {}, set()
     for one in form.controls:
         name, value, kind = one["name"], one.get("value", ""), one.get("type", one["tag"])
-        if "disabled" in one or not name or value.startswith(TO_OFFICE):
+        if "disabled" in one or not name or value.startswith(TO_OFFICE) or name == FOR_GROUP:
             continue
         if kind == "radio" and ("checked" in one or value and name not in groups):
             values[name] = value
