@@ -1,8 +1,10 @@
 /* The station card on the kiosk's screens: when it is used and forgotten, who can end it, and what
  * the hub keeps of it. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/open_envelope.h"
 #include "core/store/repair/examine.h"
@@ -103,6 +105,7 @@ static const char *make_card(struct stage *s, const char *phone)
 {
     come(s, NULL);
     card_begin(&s->world.app);
+    CHECK(shows(s, text_get(LANG_ZH, MSG_CARD_OFFER)));
     go(s, arena_printf(&s->arena, NAME " %s contact.agree", phone));
     return save(s);
 }
@@ -173,6 +176,51 @@ static void test_another_phone_gets_nothing_of_it(struct stage *s, const char *c
     CHECK(shows(s, "#place.fangji") && !s->world.app.visit.rider.has_card);
 }
 
+static void test_a_scan_replaces_a_begun_number(struct stage *s, const char *card)
+{
+    come(s, NULL);
+    go(s, "menu.haircut session.haircut-day.2026-12-10 session.book 139");
+    scan(s, card);
+    go(s, "contact.next");
+    CHECK(shows(s, "#review.no_card"));
+}
+
+static void test_a_sharer_gives_his_own_name(struct stage *s, const char *card)
+{
+    for (int i = 0; i < 2; i++) {
+        come(s, card);
+        go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
+    }
+    go(s, "limit.sharer submit field.name name.list key.李 name.done contact.next submit");
+    CHECK(last_ticket_has(s, "李") && last_ticket_has(s, "13800000001"));
+}
+
+static void test_a_repeat_states_the_price(struct stage *s, const char *card)
+{
+    world_publish_changed(&s->world, "kiosk-config", "request", "errand-shop",
+                          "{\"cost\":\"3 yuan\"}");
+    come(s, card);
+    go(s, "again.errand-shop field.when.morning");
+    CHECK(shows(s, "3 yuan") && shows(s, "#submit"));
+    world_publish(&s->world, "kiosk-config");
+}
+
+static void test_an_errand_can_be_for_another_door(struct stage *s, const char *card)
+{
+    come(s, card);
+    go(s, RICE " review.other place.fangji place.3 place.2 place.402 submit");
+    CHECK(last_ticket_has(s, "13800000009") && last_ticket_has(s, "402 室"));
+
+    const char *cards[] = {card, make_card(s, "13800000007")};
+    for (size_t i = 0; i < 2; i++) {
+        come(s, cards[i]);
+        go(s, "menu.request item.home-service item.go field.what.hair field.for-whom.neighbour"
+              " field.when.2 form.next " DOOR " submit");
+        CHECK_STR(screen(s), "result");
+        CHECK_INT(s->world.app.visit.offer.parts, 0);
+    }
+}
+
 static void test_a_confidential_request_never_meets_it(struct stage *s, const char *card)
 {
     world_publish_changed(&s->world, "kiosk-config", "request", "errand-shop",
@@ -193,7 +241,7 @@ static void test_an_offline_request_is_typed(struct stage *s, const char *card)
     go(s, RICE);
     set_link(s, LINK_OFFLINE);
     go(s, "submit");
-    CHECK(shows(s, "#place.fangji"));
+    CHECK(shows(s, "#place.fangji") && shows(s, text_get(LANG_ZH, MSG_CARD_TYPE_OFFLINE)));
     come(s, card);
     CHECK(!shows(s, "#home.card"));
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book");
@@ -272,14 +320,24 @@ static void test_ending_erases_it_and_renews_no_quota(struct stage *s)
     CHECK_INT(take_share(s, make_card(s, "13800000003")), REASON_QUOTA);
 }
 
-static struct intent_answer submit_elsewhere(struct stage *s, const struct intent *intent)
+static struct intent_answer submit_at(struct test_kiosk *kiosk, const struct intent *intent)
 {
-    struct op_maker maker = {s->other.store, &s->other.env, &s->other.keys, &contact_cost_least,
-                             NULL};
+    struct op_maker maker = {kiosk->store, &kiosk->env, &kiosk->keys, &contact_cost_least, NULL};
     struct intent_answer answer;
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
     return answer;
+}
+
+static void test_a_card_that_ends_elsewhere_is_dropped(struct stage *s)
+{
+    static struct intent end = {.kind = OP_CARD_END};
+    CHECK(works(s, make_full_card(s, "13800000010")) && shows(s, "#home.card"));
+    memcpy(end.card.id, s->world.app.visit.rider.card, sizeof end.card.id);
+    (void)submit_at(&s->other, &end);
+    CHECK(link_settle(&s->other, &s->hub));
+    go(s, "visitor.elder");
+    CHECK(shows(s, "#menu.errand") && !shows(s, "#card.drop") && !shows(s, "#home.card"));
 }
 
 static void test_an_offline_card_renews_no_quota(struct stage *s)
@@ -288,7 +346,7 @@ static void test_an_offline_card_renews_no_quota(struct stage *s)
                                    .person = {.json = "{}", .phone = "13800000004"}};
     struct code code;
     char id[CARD_ID_SIZE];
-    struct intent_answer first = submit_elsewhere(s, &intent);
+    struct intent_answer first = submit_at(&s->other, &intent);
     CHECK(code_parse(first.qr, &code));
     card_id(&code, id);
     intent = (struct intent){.kind = OP_HAND_OUT,
@@ -298,7 +356,7 @@ static void test_an_offline_card_renews_no_quota(struct stage *s)
         str_copy(intent.hand_out.group, sizeof intent.hand_out.group,
                  catalogue_find_supply(s->world.app.setup.catalogue, "heat-packs")->article.group));
     intent_add_card(&intent.person, id);
-    CHECK_INT(submit_elsewhere(s, &intent).verdict.code, VERDICT_ACCEPTED);
+    CHECK_INT(submit_at(&s->other, &intent).verdict.code, VERDICT_ACCEPTED);
     come(s, NULL);
     go(s, "visitor.rider rider.card 13800000004 submit");
     const char *second = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
@@ -318,7 +376,7 @@ static void send_long_order(struct stage *s, const char *card)
     CHECK(intent_use_card(&intent, &app->visit.draft, app->setup.catalogue, app->visit.rider.card));
     intent.person.note = note;
     intent.person.note_len = sizeof note;
-    (void)submit_elsewhere(s, &intent);
+    (void)submit_at(&s->other, &intent);
 }
 
 static void test_a_late_envelope_is_filled_unless_the_card_has_ended(struct stage *s)
@@ -335,6 +393,67 @@ static void test_a_late_envelope_is_filled_unless_the_card_has_ended(struct stag
     CHECK(link_settle(&s->other, &s->hub));
     CHECK(last_ticket_has(s, "AAAAAAAA") && !last_ticket_has(s, "13800000005"));
     CHECK_INT(count(s, "SELECT count(*) FROM stage"), 0);
+}
+
+/* The hub hears again of a door that it had accepted before it was restored. */
+static void resend_door(struct stage *s, const char *card)
+{
+    struct verdict recorded = {.code = VERDICT_ACCEPTED, .judged_at = s->world.now, .left = -1},
+                   verdict;
+    struct apply_context context = {.arrived_at = s->world.now, .recorded = &recorded};
+    struct envelope envelope;
+    struct buf door = {0};
+    unsigned char *box = NULL;
+    buf_puts(&door, "{\"fields\":{\"door\":{\"estate\":\"fangji\",\"words\":\"Flat 7\"}}}");
+    CHECK_INT(envelope_seal(s->world.store, &s->world.env, NULL, &door, "", &box, &envelope), OK);
+    CHECK_INT(
+        store_submit(s->world.store, OP_CARD_ADD,
+                     arena_printf(&s->arena, "{\"card\":\"%s\",\"parts\":%d}", card, CARD_DOOR),
+                     &envelope, &context, NULL, &verdict),
+        OK);
+    free(box);
+    buf_fini(&door);
+}
+
+/* A Card, its Door and an Errand come from three kiosks. `sample` is a card with a door. */
+static void test_a_restored_hub_takes_any_order(struct stage *s, const char *sample)
+{
+    static const char *const orders[] = {"CDE", "CED", "DCE", "DEC", "ECD", "EDC"};
+    static const struct intent card = {
+        .kind = OP_CARD,
+        .card.parts = CARD_PHONE | CARD_SURNAME,
+        .person = {.json = "{\"phone\":\"13800000008\",\"name\":\"Li\"}", .phone = "13800000008"}};
+    static struct intent errand;
+    const struct app *app = &s->world.app;
+    struct test_kiosk third;
+    char token[96], id[CARD_ID_SIZE];
+    link_token(&s->hub, token);
+    link_kiosk_start(&third, s->folder, "third.db", &s->clock, token);
+    CHECK(link_settle(&third, &s->hub));
+    come(s, sample);
+    go(s, RICE);
+    for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
+        struct code code;
+        struct intent_answer made = submit_at(&third, &card);
+        CHECK(code_parse(made.qr, &code));
+        card_id(&code, id);
+        CHECK(intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &errand));
+        CHECK(intent_use_card(&errand, &app->visit.draft, app->setup.catalogue, id));
+        (void)submit_at(&s->other, &errand);
+        for (const char *step = orders[i]; *step != '\0'; step++) {
+            if (*step == 'D') {
+                resend_door(s, id);
+            } else {
+                CHECK(link_settle(*step == 'C' ? &third : &s->other, &s->hub));
+            }
+        }
+        CHECK(link_settle(&s->other, &s->hub));
+        CHECK(last_ticket_has(s, "13800000008") && last_ticket_has(s, "Flat 7"));
+        CHECK_INT(card_find_parts(s->world.store, id), CARD_PHONE | CARD_SURNAME | CARD_DOOR);
+        CHECK(count(s, "SELECT length(grid) FROM request ORDER BY op DESC LIMIT 1") > 0);
+        CHECK_INT(count(s, "SELECT count(*) FROM stage"), 0);
+    }
+    link_kiosk_stop(&third);
 }
 
 static void test_a_copy_and_an_erasure_cover_it(struct stage *s)
@@ -388,6 +507,12 @@ static void test_the_store_is_whole(struct stage *s)
     CHECK_INT(examine_store(s->world.store, why), OK);
     CHECK_INT(store_rebuild(s->world.store, &is_same, why, sizeof why), OK);
     CHECK_STR(why, "");
+    db_run(
+        store_db(s->world.store),
+        "UPDATE envelope SET box = ?1 WHERE op = (SELECT max(n) FROM op"
+        " WHERE instr(body, 'by_card') > 0 AND n IN (SELECT op FROM envelope WHERE contact IS NOT NULL))",
+        "b", "damage", sizeof "damage");
+    CHECK_INT(examine_store(s->world.store, why), ERR_PARSE);
 }
 
 int main(void)
@@ -409,6 +534,7 @@ int main(void)
     test_a_late_envelope_is_filled_unless_the_card_has_ended(&s);
 
     const char *card = make_full_card(&s, "13800000001");
+    test_a_restored_hub_takes_any_order(&s, card);
     test_the_next_visitor_is_not_served_on_it(&s, card);
     test_another_phone_gets_nothing_of_it(&s, card);
     test_an_offline_request_is_typed(&s, card);
@@ -416,7 +542,12 @@ int main(void)
     test_a_stranger_cannot_end_it_but_staff_can(&s);
     test_a_copy_and_an_erasure_cover_it(&s);
     test_an_old_cards_link_is_explained(&s);
-    test_a_confidential_request_never_meets_it(&s, card);
+    test_a_scan_replaces_a_begun_number(&s, card);
+    test_a_sharer_gives_his_own_name(&s, card);
+    test_a_repeat_states_the_price(&s, card);
+    test_a_card_that_ends_elsewhere_is_dropped(&s);
+    test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
+    test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));
     test_the_store_is_whole(&s);
     link_kiosk_stop(&s.other);
     fixture_remove(s.folder);

@@ -218,7 +218,7 @@ static const char back_to_1[] =
     "ALTER TABLE request DROP COLUMN party_name_en; ALTER TABLE request DROP COLUMN is_referred;"
     "ALTER TABLE request DROP COLUMN party_comes_at;"
     "ALTER TABLE request DROP COLUMN merged_into;"
-    "ALTER TABLE request DROP COLUMN first_kind;"
+    "ALTER TABLE request DROP COLUMN first_kind; ALTER TABLE envelope DROP COLUMN hash;"
     "DROP INDEX request_closed; DROP INDEX booking_ends; DROP TABLE ticket; CREATE INDEX op_refused ON op(ticket)"
     " WHERE kind IN('book','file') AND code IN('refused','parked');"
     "DROP VIEW report_call; DROP TABLE call;"

@@ -591,6 +591,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_42_visits},
     {format_43_leftovers},
     {format_44_cards},
+    {format_45_envelopes},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

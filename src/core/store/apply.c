@@ -8,6 +8,7 @@
 #include "core/store/early_move.h"
 #include "core/store/erasure.h"
 #include "core/store/internal.h"
+#include "core/store/stored_envelope.h"
 #include "core/store/typed.h"
 #include "core/store/vault_private.h"
 
@@ -165,6 +166,8 @@ static void envelope_insert(struct application *a)
            e->has_contact ? e->contact : NULL, (size_t)HASH_SIZE, (int64_t)e->erase_days, erase_at);
     if (e->later_len > 0) {
         parts_expect(a);
+    } else if (is_hub(a->store) && row_int(a->body.json, "by_card") != 0) {
+        stored_envelope_rehash(a->store, a->n); /* The hub has filled in the card's details. */
     }
 }
 

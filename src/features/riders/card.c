@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "core/store/stored_envelope.h"
 
 enum { ID_LEN = 32, ID_SIZE = ID_LEN + 1 };
 
@@ -137,11 +138,18 @@ static void move_shares(struct store *store, const char *id)
         card_find_holder(store, (const unsigned char *)id, &holder);
     }
     for (size_t i = 0; i < holder.n; i++) {
-        db_run(store->db,
-               "UPDATE envelope SET contact ="
-               " coalesce((SELECT e.contact FROM envelope e WHERE e.op = ?2), contact)"
-               " WHERE contact = ?1 AND EXISTS (SELECT 1 FROM hand_out h WHERE h.op = envelope.op)",
-               "bi", holder.keys[i], (size_t)HASH_SIZE, card_find_op(store, id));
+        for (int64_t op = 0;
+             (op = db_int(store->db, 0,
+                          "SELECT min(e.op) FROM envelope e JOIN hand_out h ON h.op = e.op"
+                          " WHERE e.contact = ?1 AND e.op > ?2",
+                          "bi", holder.keys[i], (size_t)HASH_SIZE, op)) != 0;) {
+            db_run(store->db,
+                   "UPDATE envelope SET contact ="
+                   " coalesce((SELECT e.contact FROM envelope e WHERE e.op = ?2), contact)"
+                   " WHERE op = ?1",
+                   "ii", op, card_find_op(store, id));
+            stored_envelope_rehash(store, op);
+        }
     }
 }
 

@@ -6,14 +6,18 @@
 #include "base/str.h"
 #include "core/crypto/card.h"
 #include "core/staff/envelope.h"
+#include "core/store/counted_changes.h"
 #include "core/store/internal.h"
 #include "core/store/open_envelope.h"
 #include "core/store/search_block.h"
+#include "core/store/stored_envelope.h"
 #include "core/store/typed.h"
 #include "features/riders/card.h"
 
 /* The table `stage` has such a row, with the op's row as its key, for each envelope that waits. */
 #define WAITING "'by_card'"
+/* It has such a row, with the card's id as its body, for a `card_add` that came before its card. */
+#define EARLY "'card_add'"
 
 /* ---- filling ---- */
 
@@ -67,6 +71,15 @@ static void copy_details(const json_t *details, json_t *person)
     }
 }
 
+static bool lacks_detail(const json_t *details, const json_t *fill)
+{
+    const char *name = row_text(fill, "name");
+    return (name[0] != '\0' && json_object_get(details, name) == NULL) ||
+           (json_is_true(json_object_get(fill, "children")) &&
+            json_object_get(details, "children") == NULL) ||
+           (row_text(fill, "door")[0] != '\0' && find_door(details, "fields") == NULL);
+}
+
 static bool read_contact(struct store *store, const char *card, unsigned char out[HASH_SIZE])
 {
     size_t len = 0;
@@ -117,7 +130,10 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
         memcpy(envelope->contact, card, HASH_SIZE);
     } else if (is_asked) {
         copy_details(details, person);
-        json_object_del(person, "fill");
+        /* After a restore, another kiosk may still bring the missing detail. */
+        if (details == NULL || !lacks_detail(details, json_object_get(person, "fill"))) {
+            json_object_del(person, "fill");
+        }
         seal(store, person, out);
         envelope->has_contact = details != NULL && read_contact(store, card, envelope->contact);
     }
@@ -137,6 +153,21 @@ const struct envelope *card_fill(struct store *store, const struct hub_keys *key
     return &out->envelope;
 }
 
+void card_recover_contact(struct store *store, const struct hub_keys *keys,
+                          const struct contact_cost *cost, struct envelope *envelope)
+{
+    json_t *details = envelope_open_box(keys, envelope->box, envelope->box_len);
+    envelope->has_contact =
+        envelope_contact(store, cost, row_text(details, "phone"), envelope->contact) == OK;
+    json_decref(details);
+}
+
+static const char *find_grid(struct store *store, const char *id, const char *station)
+{
+    const struct estate *estate = catalogue_find_estate(store_catalogue_locked(store), id);
+    return estate != NULL && catalogue_is_for(estate->station, station) ? estate->grid : "";
+}
+
 /* The verdict keeps the grid, because a rebuild opens no envelope. */
 static void set_grid(struct application *a)
 {
@@ -145,12 +176,9 @@ static void set_grid(struct application *a)
         row_int(a->body.json, "by_card") != CARD_USE_WITH_DOOR) {
         return;
     }
-    const struct estate *estate =
-        a->context->estate != NULL && a->verdict.next[0] == '\0'
-            ? catalogue_find_estate(store_catalogue_locked(a->store), a->context->estate)
-            : NULL;
-    if (estate != NULL && station_of_op(a, station) && catalogue_is_for(estate->station, station)) {
-        (void)str_copy(a->verdict.next, sizeof a->verdict.next, estate->grid);
+    if (a->context->estate != NULL && a->verdict.next[0] == '\0' && station_of_op(a, station)) {
+        (void)str_copy(a->verdict.next, sizeof a->verdict.next,
+                       find_grid(a->store, a->context->estate, station));
     }
     (void)str_copy(a->body.grid, sizeof a->body.grid, a->verdict.next);
 }
@@ -169,6 +197,41 @@ static void note_waiting(struct application *a)
                "INSERT INTO stage(tbl, key, deleted, body)"
                " VALUES(" WAITING ", CAST(?1 AS TEXT), 0, '') ON CONFLICT DO NOTHING",
                "i", a->n);
+    }
+    if (a->kind == OP_CARD_ADD) {
+        db_run(
+            a->store->db,
+            "INSERT INTO stage(tbl, key, deleted, body)"
+            " SELECT " WAITING ", CAST(e.op AS TEXT), 0, '' FROM envelope own"
+            " JOIN envelope e ON e.contact = own.contact WHERE own.op = ?1 AND e.hash IS NOT NULL"
+            " ON CONFLICT DO NOTHING",
+            "i", card_find_op(a->store, row_text(a->body.json, "card")));
+    }
+}
+
+static void set_late_grid(struct store *store, int64_t op, const char *estate)
+{
+    struct verdict verdict;
+    char ticket[TICKET_SIZE];
+    struct query *query =
+        db_query(store->db,
+                 "SELECT o.data, r.ticket, k.station FROM request r JOIN op o ON o.n = r.op"
+                 " JOIN kiosk k ON k.id = r.kiosk WHERE r.op = ?1 AND r.grid = ''"
+                 " AND CAST(o.body ->> 'by_card' AS INTEGER) = ?2",
+                 "ii", op, (int64_t)CARD_USE_WITH_DOOR);
+    bool is_found =
+        query_next(query) && verdict_from_json(query_text(query, 0), &verdict) == OK &&
+        str_copy(ticket, sizeof ticket, query_text(query, 1)) &&
+        str_copy(verdict.next, sizeof verdict.next, find_grid(store, estate, query_text(query, 2)));
+    query_end(query);
+    if (is_found) {
+        struct buf data = {0};
+        verdict_to_json(&verdict, &data);
+        db_run(store->db, "UPDATE op SET data = ?2 WHERE n = ?1", "is", op, data.data);
+        db_run(store->db, "UPDATE request SET grid = ?2 WHERE op = ?1", "is", op, verdict.next);
+        feed_mark_ticket(store, ticket);
+        counted_changes_mark_request(store, ticket);
+        buf_fini(&data);
     }
 }
 
@@ -199,6 +262,8 @@ static bool fill_stored(struct store *store, const struct hub_keys *keys, int64_
         db_run(store->db, "UPDATE envelope SET key_id = ?2, box = ?3, contact = ?4 WHERE op = ?1",
                "isbb", op, envelope->key_id, envelope->box, envelope->box_len,
                envelope->has_contact ? envelope->contact : NULL, (size_t)HASH_SIZE);
+        stored_envelope_rehash(store, op);
+        set_late_grid(store, op, filling.estate);
         search_block_drop(store, &id);
     }
     free(filling.box);
@@ -245,16 +310,50 @@ static void decide_addition(struct application *a)
     verdict_set_by_hub(a, reason);
 }
 
+static void store_parts(struct store *store, const char *card, int64_t added)
+{
+    int parts = card_find_parts(store, card);
+    db_run(store->db, "UPDATE card SET parts = ?2 WHERE id = ?1", "si", card,
+           parts | (added & card_lacks(parts)));
+    feed_mark(store, "card", card);
+}
+
 static void add_parts(struct application *a)
 {
     const char *card = row_text(a->body.json, "card");
-    int parts = card_find_parts(a->store, card);
-    if (is_hub(a->store) && parts != 0) {
-        db_run(a->store->db, "UPDATE card SET parts = ?2 WHERE id = ?1", "si", card,
-               parts | (row_int(a->body.json, "parts") & card_lacks(parts)));
-        a->over_at = a->judged_at + CARD_DAYS * (int64_t)DAY_S;
-        feed_mark(a->store, "card", card);
+    if (!is_hub(a->store)) {
+        return;
     }
+    a->over_at = a->judged_at + CARD_DAYS * (int64_t)DAY_S;
+    if (find_card(a) != 0) {
+        store_parts(a->store, card, row_int(a->body.json, "parts"));
+    } else {
+        db_run(a->store->db,
+               "INSERT INTO stage(tbl, key, deleted, body)"
+               " VALUES(" EARLY ", CAST(?1 AS TEXT), 0, ?2) ON CONFLICT DO NOTHING",
+               "is", a->n, card);
+    }
+}
+
+/* After a restore, the kiosks send their ops again in any order. */
+static void add_early_parts(struct application *a)
+{
+    if (a->kind != OP_CARD) {
+        return;
+    }
+    const char *card = row_text(a->body.json, "card");
+    struct db *db = a->store->db;
+    struct query *query = db_query(
+        db, "SELECT CAST(key AS INTEGER) FROM stage WHERE tbl = " EARLY " AND body = ?1 ORDER BY 1",
+        "s", card);
+    while (query_next(query)) {
+        int64_t op = query_int(query, 0);
+        store_parts(a->store, card,
+                    db_int(db, 0, "SELECT CAST(body ->> 'parts' AS INTEGER) FROM op WHERE n = ?1",
+                           "i", op));
+        db_run(db, "UPDATE typed_text SET record = ?2 WHERE op = ?1", "ii", op, a->n);
+    }
+    db_run(db, "DELETE FROM stage WHERE tbl = " EARLY " AND body = ?1", "s", card);
 }
 
 static const struct op_row ops[] = {
@@ -265,5 +364,8 @@ static const struct typed_row typed[] = {
     {.kind = OP_CARD_ADD, .members = "", .record = find_card},
     {0},
 };
-const struct mechanism mechanism_card_fill = {
-    .ops = ops, .typed = typed, .redirect = set_grid, .heard = note_waiting};
+const struct mechanism mechanism_card_fill = {.ops = ops,
+                                              .typed = typed,
+                                              .redirect = set_grid,
+                                              .attend = add_early_parts,
+                                              .heard = note_waiting};

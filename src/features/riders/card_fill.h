@@ -12,6 +12,7 @@
 #define FEATURES_RIDERS_CARD_FILL_H
 
 #include "core/crypto/keys.h"
+#include "core/crypto/personal.h"
 #include "core/store/store.h"
 
 struct card_filling {
@@ -24,6 +25,11 @@ struct card_filling {
  * that has ended fills in nothing, and the errand then has no contact. */
 const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
                                  const struct envelope *sent, struct card_filling *out);
+
+/* A card that its kiosk sends again after a restore has lost its contact key, without which nobody
+ * could stop it. This derives the key again, and takes tens of milliseconds. */
+void card_recover_contact(struct store *store, const struct hub_keys *keys,
+                          const struct contact_cost *cost, struct envelope *envelope);
 
 /* Hub, in a batch: fills the envelopes that had to wait. A long voice note follows its op in parts,
  * and a restored hub may hear of an errand before it hears of the card. */

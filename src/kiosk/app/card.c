@@ -36,6 +36,16 @@ void card_drop(struct app *app)
     app->is_stale = true;
 }
 
+/* Offline, staff read a request from the kiosk's own copy, so its details must be typed. */
+static bool suits_form(const struct app *app)
+{
+    const struct draft *draft = &app->visit.draft;
+    bool is_errand = draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_LOAN ||
+                     (draft->kind == DRAFT_REQUEST && app->link.state != LINK_OFFLINE);
+    return is_errand && card_is_in_use(app) && !clerk_is_in(&app->visit.staff.clerk) &&
+           card_can_save(app) && draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
+}
+
 void card_take(struct app *app, const struct code *code)
 {
     struct rider *rider = &app->visit.rider;
@@ -47,6 +57,13 @@ void card_take(struct app *app, const struct code *code)
     }
     if (rider->parts != 0) { /* It may be the previous visitor's. */
         wipe_memory(&app->visit.memo, sizeof app->visit.memo);
+    }
+    /* She has remembered her card after she began to type her number. */
+    struct draft_contact *contact = &app->visit.draft.contact;
+    if (rider->parts != 0 && contact->phone[0] != '\0' && contact->way == NOTIFY_OWN &&
+        suits_form(app)) {
+        wipe_memory(contact->phone, sizeof contact->phone);
+        contact->choice = PHONE_CHOICE_OPEN;
     }
 }
 
@@ -63,17 +80,12 @@ bool card_is_in_use(const struct app *app)
 
 /* ---- forms ---- */
 
-/* Offline, staff read a request from the kiosk's own copy, so its details must be typed. */
 static bool may_fill(const struct app *app)
 {
     const struct draft *draft = &app->visit.draft;
-    bool is_errand = draft->kind == DRAFT_BOOKING || draft->kind == DRAFT_LOAN ||
-                     (draft->kind == DRAFT_REQUEST && app->link.state != LINK_OFFLINE);
     bool is_blank = draft->contact.choice == PHONE_CHOICE_OPEN && draft->contact.phone[0] == '\0' &&
                     draft->contact.way == NOTIFY_OWN;
-    return is_errand && (is_blank || draft->card.is_used) && card_is_in_use(app) &&
-           !clerk_is_in(&app->visit.staff.clerk) && card_can_save(app) &&
-           draft_asks(draft, app->setup.catalogue)->phone != PHONE_NONE;
+    return (is_blank || draft->card.is_used) && suits_form(app);
 }
 
 void card_fill_draft(struct app *app)
@@ -82,9 +94,6 @@ void card_fill_draft(struct app *app)
     /* With another phone number, a finder could have the holder's door and name read to him. */
     if (draft->card.is_used && draft->contact.choice != PHONE_CHOICE_CARD) {
         card_drop(app);
-    }
-    if (app->visit.rider.parts != 0) {
-        read_row(app);
     }
     draft_use_card(draft, app->setup.catalogue, may_fill(app) ? app->visit.rider.parts : 0);
 }
@@ -293,7 +302,12 @@ void card_follow(struct app *app, struct effects *effects)
 {
     struct rider *rider = &app->visit.rider;
     bool is_home = app_location(app)->screen == SCREEN_HOME;
-    if (app->setup.at_ms >= card_deadline_ms(app) || (is_home && rider->is_spent)) {
+    bool had_card = rider->has_card;
+    if (had_card) {
+        read_row(app); /* Staff may have stopped it meanwhile. */
+    }
+    if (had_card != rider->has_card || app->setup.at_ms >= card_deadline_ms(app) ||
+        (is_home && rider->is_spent)) {
         card_drop(app);
     }
     if (app->visit.draft.card.is_used && app->visit.submission.state != SUBMISSION_SENT) {

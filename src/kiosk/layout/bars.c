@@ -131,7 +131,9 @@ static struct bar bar_of(const struct canvas *canvas)
                             SCREEN_HOME};
     }
     if (shows_card(canvas)) {
-        return (struct bar){.text = T(canvas, MSG_CARD_IN_USE),
+        bool must_type = app->visit.rider.parts != 0 && app->link.state == LINK_OFFLINE &&
+                         app_location(app)->screen == SCREEN_FORM;
+        return (struct bar){.text = T(canvas, must_type ? MSG_CARD_TYPE_OFFLINE : MSG_CARD_IN_USE),
                             .button = T(canvas, MSG_CARD_NOT_ME),
                             .icon = "scan",
                             .role = ROLE_TEXT,

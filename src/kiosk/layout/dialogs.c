@@ -67,6 +67,7 @@ static void put_words(const struct app *app, const struct canvas *canvas,
 {
     enum scan_news news = app->visit.scan.news;
     const struct amenity *amenity = news == SCAN_THING ? amenity_told(app) : NULL;
+    bool is_known = app->visit.rider.standing != CARD_UNKNOWN;
     /* Content may have changed meanwhile. */
     switch (news == SCAN_THING && !amenity ? SCAN_STRANGE_THING : news) {
     case SCAN_THING:
@@ -78,8 +79,8 @@ static void put_words(const struct app *app, const struct canvas *canvas,
         dialog->line = T(canvas, MSG_SCAN_STRANGE_LINE);
         break;
     case SCAN_NO_RIDERS:
-        dialog->title = T(canvas, MSG_SCAN_NO_RIDERS_TITLE);
-        dialog->line = T(canvas, MSG_SCAN_NO_RIDERS_LINE);
+        dialog->title = T(canvas, is_known ? MSG_SCAN_NO_RIDERS_TITLE : MSG_CARD_UNKNOWN);
+        dialog->line = T(canvas, is_known ? MSG_SCAN_NO_RIDERS_LINE : MSG_CARD_UNKNOWN_LINE);
         break;
     case SCAN_CARD_REPLACED:
         dialog->title = T(canvas, MSG_SCAN_REPLACED_TITLE);

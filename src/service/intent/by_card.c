@@ -22,13 +22,24 @@ bool draft_is_discreet(const struct draft *draft, const struct catalogue *catalo
            (kind != NULL && request_is_discreet(catalogue, kind));
 }
 
-/* Returns the field that must be answered with a home, or -1. A form with two doors does not say
+/* A question with the option `me` asks whom the errand is for. */
+static bool is_for_another(const struct field *field, const struct draft_answer *answer)
+{
+    const struct option *me = field_find_option(field, "me");
+    return me != NULL && me - field->options < DRAFT_OPTIONS_MAX &&
+           (answer->chosen & ~(UINT64_C(1) << (me - field->options))) != 0;
+}
+
+/* Returns the field that must be answered with her home, or -1. A form with two doors does not say
  * which is the visitor's. */
 static int find_door(const struct draft *draft, const struct request_kind *kind)
 {
     int found = -1, doors = 0;
     for (size_t i = 0; kind != NULL && i < kind->fields_len && i < DRAFT_ANSWERS_MAX; i++) {
         const struct field *field = &kind->fields[i];
+        if (is_for_another(field, &draft->answers[i])) {
+            return -1;
+        }
         if (field->kind == FIELD_PLACE && field->place == PLACE_DOOR &&
             draft_applies(draft, kind, i)) {
             found = field->class == FIELD_CLASS_PERSONAL && field->is_required ? (int)i : -1;
@@ -59,14 +70,18 @@ void draft_use_card(struct draft *draft, const struct catalogue *catalogue, int 
         contact->choice = uses ? PHONE_CHOICE_CARD : PHONE_CHOICE_OPEN;
     }
     int door = (parts & CARD_DOOR) != 0 ? find_door(draft, find_kind(draft, catalogue)) : -1;
-    contact->card_name = uses && contact->name[0] == '\0'
-                             ? choose_name(draft_asks(draft, catalogue)->name, parts)
-                             : 0;
+    bool is_for_children = draft_is_for_children(draft, catalogue);
+    /* Somebody who shares the number has another name. So has a further child, but not its parent.
+     */
+    bool is_holder =
+        uses && contact->name[0] == '\0' && (is_for_children || !draft->extras.is_sharer);
+    contact->card_name = is_holder ? choose_name(draft_asks(draft, catalogue)->name, parts) : 0;
     draft->card = (struct draft_card){
         .is_used = uses,
         .door = door >= 0 && !draft_has_begun(&draft->answers[door]) ? (size_t)door + 1 : 0,
-        /* The kiosk cannot ask which of the children comes, so it is all of them or none. */
-        .has_children = uses && draft_is_for_children(draft, catalogue) &&
+        /* The kiosk cannot ask which of the children comes, so it is all of them or none. With a
+           typed name, a finder would become their collector. */
+        .has_children = is_holder && is_for_children && !draft->extras.is_sharer &&
                         draft->children[0][0] == '\0' && draft->seats == parts / CARD_CHILD};
 }
 

@@ -121,9 +121,14 @@ static enum status apply(struct handling *h, const struct wire_op *op, struct ve
     if (plant_is(h->server->env, PLANT_JUDGED_AGAIN)) {
         context.recorded = NULL;
     }
+    struct envelope sent = op->envelope;
+    if (op->is_recorded && op->has_envelope && !sent.has_contact && h->server->own.cost != NULL &&
+        str_equal(op->op.kind, op_kind_word(OP_CARD))) {
+        card_recover_contact(h->server->store, h->server->keys, h->server->own.cost, &sent);
+    }
     struct card_filling filling;
     const struct envelope *envelope = card_fill(h->server->store, h->server->keys, op->op.body,
-                                                op->has_envelope ? &op->envelope : NULL, &filling);
+                                                op->has_envelope ? &sent : NULL, &filling);
     context.estate = filling.estate;
     enum status status = store_apply(h->server->store, &op->op, envelope, &context, out);
     free(filling.box);

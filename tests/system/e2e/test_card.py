@@ -88,6 +88,16 @@ class CardTest(AfternoonTest):
         self.assertEqual(self.errand("two children", 6, *CHILDREN, "course.4", "party.2"), first)
         self.assertIn("YOYO", first["children"].upper())
         self.come()
+        self.touch(*CHILDREN, "course.2", "party.2", "review.other")
+        for name in ("LELE", "NANA"):
+            self.spell(name)
+            self.touch("children.next")
+        self.touch("submit")
+        cousins = self.opened()[-1]
+        self.assertIn("NANA", cousins["children"].upper())
+        self.assertEqual(cousins["phone"], PHONE)
+        self.check_a_finder_cannot_collect()
+        self.come()
         listed = self.touch("home.card").text()
         self.assertIn("理发", listed)
         self.assertNotIn("四点半", listed)
@@ -98,9 +108,27 @@ class CardTest(AfternoonTest):
                                        self.card), [])
         self.check_restores(copy)
 
+    def check_a_finder_cannot_collect(self):
+        """He types his own name, scans the card, and leaves the children to it."""
+        self.kiosk.end_visit()
+        self.touch(*CHILDREN, "course.1", "party.2")
+        for name in "AB":
+            self.spell(name)
+            self.touch("children.next")
+        self.touch("field.name")
+        self.spell("FINDER")
+        self.touch("name.done")
+        self.kiosk.scan_until(self.card, lambda tree: "已扫卡" in tree.text())
+        self.touch("contact.next", "edit.5")
+        self.kiosk.key("BackSpace")
+        self.assertEqual(self.touch("nav.back", "submit").screen, "children")
+
     def check_restores(self, copy):
         """With the journal, and from the kiosk alone, which never had the details."""
         before = self.opened()
+        # Staff stop a card by its contact key.
+        contact = "SELECT hex(e.contact) AS contact FROM card c JOIN envelope e ON e.op = c.op"
+        key = self.hub.rows(contact)
         for has_journal in (True, False) if self.hub.has_journal else ():
             self.hub.stop()
             self.hub.ctl("rebuild")
@@ -112,6 +140,7 @@ class CardTest(AfternoonTest):
             self.kiosk.start().wait_online()
             wait_until(lambda: len(self.opened()) == len(before), "all tickets")
             self.assertEqual(self.opened(), before)
+            self.assertEqual(self.hub.rows(contact), key)
 
 
 if __name__ == "__main__":

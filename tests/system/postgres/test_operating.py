@@ -161,6 +161,7 @@ class OperatingTest(StageTest):
              "DROP TABLE consent; ALTER TABLE api_key DROP COLUMN reader;"
              "DROP TABLE rota_version;"
              "ALTER TABLE card DROP COLUMN parts, DROP COLUMN kin;"
+             "ALTER TABLE envelope DROP COLUMN hash;"
              "DROP TABLE warden, warden_elder, warden_report;"
              "DROP TABLE care_move; DROP INDEX care_file_sealed;"
              "DROP TABLE former_post, warden_card; DROP INDEX roster_card_ended;"

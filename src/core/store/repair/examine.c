@@ -9,10 +9,11 @@
 #include "core/store/location.h"
 #include "core/store/replica.h"
 #include "core/store/schema.h"
+#include "core/store/stored_envelope.h"
 #include "core/store/vault.h"
 #include "lib/sqlite/inspect.h"
 
-enum { QUICK_BYTES = 64 << 20 };
+enum { QUICK_BYTES = 64 << 20, FORMAT_WITH_NEW_HASHES = 45 };
 
 static void copy_bytes(struct query *query, int column, unsigned char *out, size_t size)
 {
@@ -100,6 +101,13 @@ static bool was_corrected(struct store *store, int64_t op)
                   "i", op) != 0;
 }
 
+static bool matches_new_hash(struct store *store, int64_t op, const unsigned char hash[HASH_SIZE])
+{
+    return schema_version_of(store->db) >= FORMAT_WITH_NEW_HASHES &&
+           db_int(store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND hash = ?2", "ib", op,
+                  hash, (size_t)HASH_SIZE) != 0;
+}
+
 /* An envelope is skipped if it may differ from its hash for a good reason: a kiosk erases contact
  * keys, the hub may replace the keys that it made, and a large box may have arrived only in part.
  */
@@ -108,27 +116,20 @@ static bool are_envelopes_whole(struct store *store, char *reason)
     bool is_whole = true;
     struct query *query =
         db_scan(store->db,
-                "SELECT o.n, o.envelope_hash, e.key_id, e.box, e.contact, e.erase_days"
+                "SELECT e.key_id, e.box, e.contact, e.erase_days, o.n, o.envelope_hash"
                 " FROM envelope e JOIN op o ON o.n = e.op WHERE o.code <> 'parked'"
-                /* The hub fills in an errand by card, and moves the shares of a card that ends. */
-                " AND instr(o.body, '\"by_card\"') = 0 AND (o.kind <> 'hand_out' OR o.acked = 0)"
                 " AND length(e.box) > 0 AND CASE o.kiosk WHEN 'hub' THEN e.contact IS NULL"
                 " ELSE e.contact IS NOT NULL AND length(e.box) < ?1 END",
                 "i", (int64_t)OUTBOX_BOX_MAX);
     while (is_whole && query_next(query)) {
         unsigned char stored[HASH_SIZE] = {0}, expected[HASH_SIZE];
-        struct envelope envelope = {.has_contact = !query_is_null(query, 4),
-                                    .erase_days = (int32_t)query_int(query, 5)};
-        copy_bytes(query, 1, stored, sizeof stored);
-        (void)str_copy(envelope.key_id, sizeof envelope.key_id, query_text(query, 2));
-        envelope.box = query_blob(query, 3, &envelope.box_len);
-        copy_bytes(query, 4, envelope.contact, sizeof envelope.contact);
-        envelope_hash(store->env, &envelope, expected);
+        int64_t op = query_int(query, 4);
+        copy_bytes(query, 5, stored, sizeof stored);
+        stored_envelope_hash(store, query, expected);
         if (memcmp(expected, stored, sizeof expected) != 0 &&
-            !was_corrected(store, query_int(query, 0))) {
+            !matches_new_hash(store, op, expected) && !was_corrected(store, op)) {
             (void)snprintf(reason, DAMAGE_REASON_SIZE,
-                           "the envelope of op %lld does not match its hash",
-                           (long long)query_int(query, 0));
+                           "the envelope of op %lld does not match its hash", (long long)op);
             is_whole = false;
         }
     }

@@ -57,7 +57,9 @@ static size_t consent_lines(const struct canvas *canvas, struct text_block out[C
         order,     words.kept,    is_large ? words.brief_withdrawal : words.withdrawal};
     size_t n = 0;
     if (!is_tight && words.readers == NULL && words.provider == NULL && order == NULL) {
-        out[n++] = (struct text_block){.utf8 = T(canvas, MSG_CONTACT_PRIVACY),
+        enum msg purpose =
+            canvas->app->visit.draft.kind == DRAFT_CARD ? MSG_CARD_OFFER : MSG_CONTACT_PRIVACY;
+        out[n++] = (struct text_block){.utf8 = T(canvas, purpose),
                                        .type = TYPE_LEAD,
                                        .face = FACE_BOLD,
                                        .role = ROLE_TEXT,

@@ -47,9 +47,9 @@ static bool can_submit(const struct app *app)
 }
 
 struct lines {
-    struct fact facts[DRAFT_ANSWERS_MAX + 7];
-    struct button buttons[DRAFT_ANSWERS_MAX + 7];
-    bool is_advice[DRAFT_ANSWERS_MAX + 7]; /* good to know, and nothing that is agreed to */
+    struct fact facts[DRAFT_ANSWERS_MAX + 8];
+    struct button buttons[DRAFT_ANSWERS_MAX + 8];
+    bool is_advice[DRAFT_ANSWERS_MAX + 8]; /* good to know, and nothing that is agreed to */
     size_t n, skipped;
 };
 
@@ -118,6 +118,15 @@ static void add_skipped(const struct canvas *canvas, struct lines *lines, const 
     lines->skipped++;
 }
 
+/* This errand may be for another door or child than the card has saved. */
+static void add_saved(const struct canvas *canvas, struct lines *lines, const char *icon,
+                      const char *label, int edit)
+{
+    add_line(canvas, lines, icon, label, T(canvas, MSG_CARD_ON_CARD), edit);
+    lines->buttons[lines->n - 1].tap.id = "review.other";
+    lines->skipped++;
+}
+
 static void add_request(const struct canvas *canvas, struct lines *lines,
                         const struct request_kind *kind)
 {
@@ -129,8 +138,9 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
         const char *words = answer_words(canvas, kind, i);
         int edit = form_page_arg((struct form_page){PAGE_QUESTION, i});
         if (words[0] == '\0') {
-            if (draft_applies(&canvas->app->visit.draft, kind, i) &&
-                canvas->app->visit.draft.card.door != i + 1) {
+            if (canvas->app->visit.draft.card.door == i + 1) {
+                add_saved(canvas, lines, "pin", canvas_text(canvas, kind->fields[i].label), edit);
+            } else if (draft_applies(&canvas->app->visit.draft, kind, i)) {
                 add_skipped(canvas, lines, &kind->fields[i], edit);
             }
             continue;
@@ -142,6 +152,13 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
              !place_is_public(&canvas->app->visit.draft.answers[i].place))) {
             keep_last_secret(lines);
         }
+    }
+    /* 照上次 skips the page with the price, which may have changed since. */
+    const struct visit *visit = &canvas->app->visit;
+    if (visit->draft.card.is_used && visit->trail.locations[1].screen == SCREEN_FORM &&
+        !text_is_empty(kind->facts.cost)) {
+        add_line(canvas, lines, "info", T(canvas, MSG_FIELD_COST),
+                 canvas_text(canvas, kind->facts.cost), EDIT_NONE);
     }
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
@@ -193,7 +210,9 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
                  info->series->is_collected ? seats : TF(canvas, MSG_SESSION_PARTY_COUNT, seats),
                  EDIT_SESSION);
     }
-    if (info->series->is_collected && !app->visit.draft.card.has_children) {
+    if (app->visit.draft.card.has_children) {
+        add_saved(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), EDIT_CHILDREN);
+    } else if (info->series->is_collected) {
         add_line(canvas, lines, "child", T(canvas, MSG_NAMED_IS_CHILD), children_words(canvas),
                  EDIT_CHILDREN);
         keep_last_secret(lines);
@@ -232,8 +251,7 @@ static const char *contact_words(const struct canvas *canvas, const char *phone)
 static void add_card(const struct canvas *canvas, struct lines *lines)
 {
     const struct draft *draft = &canvas->app->visit.draft;
-    int parts = CARD_PHONE | draft->contact.card_name | (draft->card.door > 0 ? CARD_DOOR : 0) |
-                (draft->card.has_children ? CARD_CHILD : 0);
+    int parts = CARD_PHONE | draft->contact.card_name;
     if (draft->contact.name[0] != '\0') {
         add_line(canvas, lines, "user", T(canvas, MSG_CONTACT_NAME), name_words(canvas),
                  EDIT_CONTACT);

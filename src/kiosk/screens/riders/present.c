@@ -63,7 +63,8 @@ const char *rider_greeting(const struct canvas *canvas)
         return n > 0 ? TF(canvas, MSG_CARD_WELCOME_COUNT, TN(canvas, (int64_t)n))
                      : T(canvas, MSG_CARD_WELCOME);
     }
-    return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : MSG_CARD_UNHEARD);
+    enum msg unknown = rider_is_offered(canvas->app) ? MSG_CARD_UNHEARD : MSG_CARD_UNKNOWN;
+    return T(canvas, rider->standing == CARD_IN_FORCE ? MSG_CARD_KNOWN : unknown);
 }
 
 /* ---- the page ---- */
