@@ -68,7 +68,8 @@ void scans_check(struct world *world, struct db *db)
                    SCANS " AND " IS_IN_TIME " AND NOT " IS_ELSEWHERE " AND b.state <> 'checked_in'"
                          " AND c.reason NOT IN('unknown_ticket', 'retired')"
                          " AND NOT EXISTS (SELECT 1 FROM ticket_event m WHERE m.ticket = b.ticket"
-                         "  AND m.kind = 'miss' AND m.at <= c.judged_at)",
+                         "  AND m.kind = 'miss' AND m.at <= c.judged_at)"
+                         " AND b.programme <> 'talk'", /* The talk has no check-in. */
                    "a scan in time has not checked in");
     expect_no_rows(world, db,
                    SCANS " AND NOT " IS_IN_TIME " AND c.code = 'accepted'"
