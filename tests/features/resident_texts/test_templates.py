@@ -43,7 +43,8 @@ class TemplatesTest(unittest.TestCase):
 
     def test_the_staff_page_has_the_same_wording(self):
         texts = (ROOT / "assets/lang/messages/zh.po").read_text("utf-8")
-        shown = dict(re.findall(r'"template_(?:wording|parted)\.(\w+)"\nmsgstr "(.+)"', texts))
+        shown = {name: text for group in ("wording", "parted") for name, text
+                 in re.findall(rf'"template_{group}\.(\w+)"\nmsgstr "(.+)"', texts)}
         del shown["staff_alarm_call"]  # The page lists it only for a channel that has it.
         self.assertEqual(shown, {name: re.sub(VARIABLE, "$", wording)
                                  for name, wording in WORDINGS.items()})
