@@ -59,6 +59,7 @@ class ShelfTest(PageTest):
         browser.wait("location.pathname.includes('/record/')")
 
     def label_lend_and_return(self, browser, kiosk):
+        kiosk.end_visit()
         browser.go("/shelf")
         browser.follow("a[href$='/shelf/labels']")
         browser.click("[name='g.chair']")
@@ -82,7 +83,6 @@ class ShelfTest(PageTest):
         self.assertIn("电动轮椅 1 号：还回来了", browser.text())
         self.check_both(browser, "returned")
 
-        kiosk.end_visit()
         kiosk.scan_until(third, lambda tree: "电动轮椅" in tree.text())
         self.assertIn("不留也能借", kiosk.settled().text())
         kiosk.tap("submit")

@@ -29,20 +29,30 @@ static void test_plant(enum plant plant)
     CHECK(result.violations > 0);
 }
 
+/* Histories are added until every row of TALLY_LIST has occurred, since some rows are rare. */
 static void test_no_plant(void)
 {
-    struct run_options options = {.histories = 9, .first_seed = 7000, .length_ms = LENGTH_MS};
-    struct run_result result;
-    run_histories(&options, &result);
-    if (result.violations > 0) {
-        fprintf(stderr, "seed %llu: %s\n", (unsigned long long)result.bad_seed,
-                result.first_violation);
+    enum { HISTORIES_MIN = 9 };
+    bool is_seen[TALLY_COUNT] = {false};
+    size_t seen = 0;
+    for (uint64_t n = 0; n < HISTORIES_MIN || (seen < TALLY_COUNT && n < HISTORIES_MAX); n++) {
+        struct run_options options = {
+            .histories = 1, .first_seed = 7000 + n, .length_ms = LENGTH_MS};
+        struct run_result result;
+        run_histories(&options, &result);
+        if (result.violations > 0) {
+            check_fail("seed %llu: %s", (unsigned long long)result.bad_seed,
+                       result.first_violation);
+        }
+        CHECK(result.operations > 110);
+        CHECK(result.faults > 11);
+        for (size_t i = 0; i < TALLY_COUNT; i++) {
+            seen += !is_seen[i] && result.tally[i] > 0;
+            is_seen[i] = is_seen[i] || result.tally[i] > 0;
+        }
     }
-    CHECK_INT(result.violations, 0);
-    CHECK(result.operations > 1000);
-    CHECK(result.faults > 100);
     for (size_t i = 0; i < TALLY_COUNT; i++) {
-        if (result.tally[i] == 0) {
+        if (!is_seen[i]) {
             check_fail("no history had what row %zu of TALLY_LIST counts", i);
         }
     }
