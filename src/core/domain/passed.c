@@ -38,6 +38,11 @@ enum request_state request_state_for(const struct request_status *status, enum o
     return !status->is_following ? state : is_unfollowing ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
 }
 
+bool request_move_ends_job(enum op_kind kind)
+{
+    return kind == OP_DONE || kind == OP_REFUSE || kind == OP_TRANSFER;
+}
+
 bool request_offers(const struct request_status *status, enum op_kind kind, enum request_mover by)
 {
     bool is_barred = kind == OP_WITHDRAW ? status->is_joined || status->passed == PASSED_FINISHED

@@ -46,6 +46,8 @@ size_t passed_measure_system(const char *owner);
 enum request_state request_state_for(const struct request_status *status, enum op_kind kind);
 /* Whether the move gets a button. Staff also need the right to it. */
 bool request_offers(const struct request_status *status, enum op_kind kind, enum request_mover by);
+/* Whether this move of staff must be made on a merged group's lead while that has a job. */
+bool request_move_ends_job(enum op_kind kind);
 /* The key of its messages, which says more than the stored state. It is "" for an unknown state. */
 const char *request_told_word(const struct request_status *status);
 

@@ -285,11 +285,6 @@ static void attend(struct application *a)
     arena_fini(&arena);
 }
 
-bool merged_ends_job(enum op_kind kind)
-{
-    return kind == OP_DONE || kind == OP_REFUSE || kind == OP_TRANSFER;
-}
-
 bool merged_has_lost_job(struct store *store, const char *ticket)
 {
     return db_int(
@@ -308,8 +303,8 @@ bool merged_has_lost_job(struct store *store, const char *ticket)
 static void vet(struct application *a)
 {
     struct request_ties ties;
-    bool ends_job =
-        merged_ends_job(a->kind) || (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
+    bool ends_job = request_move_ends_job(a->kind) ||
+                    (a->kind == OP_TAKE && passed_measure_system(a->body.by) > 0);
     bool needs_lead = a->kind == OP_JOB_PASS || a->kind == OP_NEED_ORDER;
     bool has_words =
         a->kind == OP_DONE || a->kind == OP_REFUSE || a->kind == OP_REOPEN || a->kind == OP_DELAY;

@@ -39,8 +39,6 @@ struct query;
 /* Hub: why the request cannot be merged into that one, whoever asks. With NULL: why into none. */
 enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
                                   instant now);
-/* Whether this move of staff must be made on the lead while that has a job. */
-bool merged_ends_job(enum op_kind kind);
 /* Hub: whether the former lead's withdrawal ended a job, and staff have arranged nothing since. */
 bool merged_has_lost_job(struct store *store, const char *ticket);
 /* In an effect: gives each open request of the group this event. */

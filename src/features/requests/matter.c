@@ -17,7 +17,6 @@
 #include "core/store/internal.h"
 #include "core/store/query.h"
 #include "core/store/retired.h"
-#include "features/duplicates/merged.h"
 #include "features/help_calls/call.h"
 #include "features/requests/agreed.h"
 #include "features/requests/follow_up.h"
@@ -417,7 +416,7 @@ static void put_moves(struct store *store, const struct member *member, const ch
         /* Who works on it rings up; afterwards whoever may read the number. */
         bool is_anothers =
             kind == OP_FOLLOW_UP && standing->status.state != REQUEST_DONE && !matter.is_own;
-        if (!is_anothers && !(follows_job && merged_ends_job((enum op_kind)kind)) &&
+        if (!is_anothers && !(follows_job && request_move_ends_job((enum op_kind)kind)) &&
             request_offers(&standing->status, (enum op_kind)kind, MOVER_STAFF) &&
             member_may(member->role, right_of_move((enum op_kind)kind), &matter) &&
             apply_find_veto(store, (enum op_kind)kind, ticket) == REASON_NONE) {

@@ -12,16 +12,6 @@
 #include "kiosk/app/promise.h"
 #include "kiosk/app/screen.h"
 
-bool app_can_send(const struct app *app, enum op_kind kind)
-{
-    return app->setup.store && store_hub_takes(app->setup.store, op_kind_word(kind));
-}
-
-bool app_can_book_more(const struct app *app)
-{
-    return app->setup.store && store_hub_takes(app->setup.store, BOOK_MORE);
-}
-
 void app_submit(struct app *app, struct intent *intent, struct effects *effects)
 {
     intent->link = app_intent_link(app);

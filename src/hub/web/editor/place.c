@@ -4,18 +4,19 @@
 
 #include "base/hash.h"
 #include "base/str.h"
-#include "core/content/diff/copy.h"
-#include "core/content/load/check.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/page_studio.h"
-
-enum { FORBIDDEN = 403, NOT_FOUND = 404 };
 
 static const char *const page_words[] = {[EDITOR_LIST] = "",
                                          [EDITOR_NEW] = "new",
                                          [EDITOR_COPY] = "copy",
                                          [EDITOR_EDIT] = "edit",
                                          [EDITOR_RETIRE] = "retire"};
+
+const char *place_page_word(enum editor_page page)
+{
+    return page_words[page];
+}
 
 static const char *find_station(const struct turn *turn)
 {
@@ -102,113 +103,6 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
                          ENCODED(up), markup_icon_as(html, "back", "i caret"), up_label),
                title,
                names_station ? html_some(html, " <small>%s</small>", station->name) : MARKUP(""));
-}
-
-/* ---- from an address to its page ---- */
-
-static const char *next_step(const char **at, struct arena *arena)
-{
-    const char *step = *at;
-    size_t len = strcspn(step, "/");
-    *at += len + (step[len] == '/');
-    return arena_strndup(arena, step, len);
-}
-
-static bool parse(struct editor_place *place)
-{
-    struct turn *turn = place->turn;
-    const char *at = turn->rest;
-    place->kind = thing_kind(&(struct thing){.kind = next_step(&at, turn->arena)});
-    const char *word = next_step(&at, turn->arena);
-    while (place->page < EDITOR_RETIRE && !str_equal(page_words[place->page], word)) {
-        place->page++;
-    }
-    place->id = at;
-    return place->kind < CONTENT_KIND_COUNT && str_equal(page_words[place->page], word) &&
-           (place->page > EDITOR_NEW ? id_is_valid(at) : at[0] == '\0');
-}
-
-static bool is_allowed(const struct editor_place *place)
-{
-    const struct studio *studio = place->sitting->studio;
-    switch (place->page) {
-    case EDITOR_LIST:
-        break;
-    case EDITOR_NEW:
-    case EDITOR_COPY:
-        return objects_may_create(studio, place->kind);
-    case EDITOR_EDIT:
-        return place->is_found ? place->entry.may_edit : objects_may_create(studio, place->kind);
-    case EDITOR_RETIRE:
-        return !place->is_found || place->entry.may_retire;
-    }
-    return true;
-}
-
-/* A station has one look, so each of its addresses leads to the one form. */
-static void aim_at_look(struct editor_place *place)
-{
-    struct turn *turn = place->turn;
-    const struct object_entry *all = NULL;
-    bool has_one =
-        objects_list(place->sitting->studio, CONTENT_LOOK, turn->lang, turn->arena, &all) > 0;
-    place->page = has_one ? EDITOR_EDIT : EDITOR_NEW;
-    place->id = has_one ? all[0].id : "";
-}
-
-/* Returns false if it has made a refusal the answer. */
-static bool find(struct turn *turn, struct editor_place *place)
-{
-    /* A form's draft is discarded only once its object is saved. */
-    turn->job->uses_kept = false;
-    if (!place_enter(turn, place)) {
-        return false;
-    }
-    if (!parse(place)) {
-        counter_refuse(turn, NOT_FOUND, MSG_COUNTER_BAD_ADDRESS);
-        return false;
-    }
-    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
-        aim_at_look(place);
-    }
-    const struct studio *studio = place->sitting->studio;
-    place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,
-                                                           turn->lang, turn->arena, &place->entry);
-    if (!objects_may_edit(studio, place->kind) || !is_allowed(place)) {
-        counter_refuse(turn, FORBIDDEN,
-                       place->is_found && place->entry.is_shared ? MSG_EDITOR_SHARED_NOT_YOURS
-                                                                 : MSG_EDITOR_NOT_YOURS);
-        return false;
-    }
-    return true;
-}
-
-enum counter_next editor_show(struct turn *turn)
-{
-    struct editor_place place;
-    if (!find(turn, &place)) {
-        return COUNTER_ANSWERS;
-    }
-    return place.page == EDITOR_LIST     ? editor_show_list(&place)
-           : place.page == EDITOR_RETIRE ? editor_show_retire(&place)
-                                         : editor_show_form(&place);
-}
-
-enum counter_next editor_take(struct turn *turn)
-{
-    struct editor_place place;
-    if (!find(turn, &place)) {
-        return COUNTER_ANSWERS;
-    }
-    return place.page == EDITOR_LIST     ? turn_go(turn, place_link(&place, EDITOR_LIST, ""))
-           : place.page == EDITOR_RETIRE ? editor_take_retire(&place)
-                                         : editor_take_form(&place);
-}
-
-enum counter_next editor_follow(struct turn *turn)
-{
-    struct editor_place place;
-    return find(turn, &place) ? editor_follow_form(&place) : COUNTER_ANSWERS;
 }
 
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)

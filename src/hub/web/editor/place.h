@@ -22,6 +22,7 @@ struct editor_place {
 bool place_enter(struct turn *turn, struct editor_place *out);
 /* Both return an address that follows COUNTER_ROOT. */
 const char *place_start(const struct editor_place *place);
+const char *place_page_word(enum editor_page page);
 const char *place_link(const struct editor_place *place, enum editor_page page, const char *id);
 /* The same with COUNTER_ROOT before it. */
 const char *place_address(const struct editor_place *place, enum editor_page page, const char *id);

@@ -1,0 +1,53 @@
+/* Saves a visitor's details on a new card, or adds them to the card in use. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/str.h"
+#include "base/wipe.h"
+#include "features/riders/card.h"
+#include "kiosk/app/card.h"
+#include "service/intent/compose.h"
+
+void card_begin(struct app *app)
+{
+    card_drop(app);
+    draft_begin(&app->visit.draft, DRAFT_CARD, "");
+    app_go(app, SCREEN_CONTACT, "");
+}
+
+void card_offer_draft(struct app *app)
+{
+    struct intent intent;
+    if (intent_compose(&app->visit.draft, app->setup.catalogue, 0, NULL, &intent)) {
+        card_details_take(&intent, &app->visit.draft, app->setup.catalogue, CARD_PARTS_ALL,
+                          &app->visit.offer);
+        app_go(app, SCREEN_CARD_OFFER, "");
+    }
+    wipe_memory(&intent.person, sizeof intent.person);
+}
+
+void card_save_offer(struct app *app, struct effects *effects)
+{
+    struct visit *visit = &app->visit;
+    struct intent intent = {
+        .kind = OP_CARD, .card.parts = visit->offer.parts, .person = visit->offer.person};
+    size_t len = strlen(intent.person.json);
+    if (visit->offer.parts == 0) {
+        return;
+    }
+    if ((visit->offer.parts & CARD_PHONE) == 0) {
+        intent.kind = OP_CARD_ADD;
+        (void)str_copy(intent.card.id, sizeof intent.card.id, visit->rider.card);
+    } else if (visit->visitor == VISITOR_RIDER || visit->rider.has_card) {
+        intent.card.parts |= CARD_OF_RIDER;
+    }
+    if (app_is_on_trail(app, SCREEN_RESULT)) {
+        if (intent.kind == OP_CARD) {
+            (void)snprintf(intent.person.json + len - 1, sizeof intent.person.json - len + 1,
+                           ",\"ticket\":\"%s\"}", visit->submission.answer.ticket);
+        }
+        app_go_final(app, SCREEN_CARD_OFFER); /* The result shows the last submission. */
+    }
+    app_send(app, &intent, effects);
+    wipe_memory(&intent.person, sizeof intent.person);
+}
