@@ -18,7 +18,7 @@ from pathlib import Path
 from lint_cache import LintCache
 
 RELEASE = "9652cf89"
-RECENT_FILES = 100
+RECENT_FILES = 50
 DEBIAN_PYTHON = "/usr/bin/python3"  # the one that has Debian's flake8 and mypy
 
 

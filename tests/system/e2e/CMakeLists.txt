@@ -98,3 +98,6 @@ foreach(name devices export home keyboard link monkey note programs remote_help 
   set_tests_properties(e2e_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+
+# In CI, the test `monkey` gives random input.
+yizhan_extra_tests(e2e_monkey)

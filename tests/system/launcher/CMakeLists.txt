@@ -18,3 +18,6 @@ set_tests_properties(launcher_demo PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_O
 yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts
   launcher_script_errors)
 yizhan_test_seconds(30 launcher launcher_browser launcher_demo)
+
+# In CI, demo_page shows the demo in a browser.
+yizhan_extra_tests(launcher_browser)

@@ -35,3 +35,6 @@ add_postgres_test(counter_intake 40 ${with_server} ${python} ${tests}/hub/web/te
 add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/stations/test_first_week.py
   FirstWeek.test_new_hours_name_the_requests_that_they_strand)
 yizhan_long_programs(prepare_statements test_engines test_equal_histories)
+
+# CI has restores and the intake on SQLite, and standbys in the test of a failover.
+yizhan_extra_tests(postgres_restore postgres_counter_intake postgres_standbys)

@@ -18,5 +18,6 @@ add_test(NAME programme_walked
   COMMAND ${play} ${YIZHAN_JOURNEYS} --walk=${YIZHAN_OPTIMISED}/walk ${walked})
 add_test(NAME programme_renamed
   COMMAND ${play} ${YIZHAN_JOURNEYS} --renamed ${scripts})
-yizhan_long_tests(programme_walked programme_renamed)
+yizhan_long_tests(programme_renamed)
+yizhan_extra_tests(programme_walked)
 yizhan_test_seconds(70 programme_walked programme_renamed)

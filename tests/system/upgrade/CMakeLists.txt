@@ -76,3 +76,7 @@ kept_test(kept_update_pages test_update_pages.py 78d5200c)
 yizhan_long_tests(kept_updates_110ee341 kept_update_pages)
 yizhan_extra_tests(kept_updates_6ec1134 kept_updates_9652cf89 kept_updates_78d5200c
   kept_updates_110ee341_postgres)
+
+# On PostgreSQL, CI opens only the latest release's data.
+yizhan_extra_tests(kept_programs_78d5200c_postgres kept_features_78d5200c_postgres
+  kept_held_78d5200c_postgres kept_care_78d5200c_postgres)
