@@ -152,7 +152,8 @@ class ApiTest(StageTest):
         kinds = self.call(200, "/kinds", station="demo")["kinds"]
         self.assertEqual({question["type"] for kind in kinds for question in kind["questions"]},
                          {"choice", "choices", "text", "number", "date", "halfdays", "place"})
-        for kind in kinds:
+        # The lamp comes last and is completed, because a neighbour's claim counts in no figure.
+        for kind in sorted(kinds, key=lambda kind: kind["id"] == A_LAMP["kind"]):
             number = self.call(201, "/requests", fill_in(kind, station))["request"]["number"]
             self.call(200, "/requests/{number}/personal", number=number)
         self.move(200, number, move="take", note=None, until=None)
