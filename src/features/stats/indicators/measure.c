@@ -239,8 +239,9 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
         "o.ordered_at") " AND " REQUEST_IS_COUNTED
 #define WITH_SYSTEMS                                                                               \
     REQUESTS(NEED_SYSTEM_SINCE)                                                                    \
-    " WHERE r.kiosk" KIOSKS " AND " NEED_IS_ONLY_WITH_SYSTEM " AND " REQUEST_IS_COUNTED WITHIN(    \
-        NEED_SYSTEM_SINCE)
+    " WHERE r.kiosk" KIOSKS " AND r.filed_at < ?3 AND " NEED_IS_ONLY_WITH_SYSTEM                   \
+    " AND " REQUEST_IS_COUNTED                                                                     \
+    WITHIN(NEED_SYSTEM_SINCE)
 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
 #define REFUSED(referred)                                                                          \
