@@ -57,7 +57,7 @@ class GuideTest(unittest.TestCase):
         own_links = (ROOT / "assets/demo/page/panels/links.js").read_text(encoding="utf-8")
         labels = [label for label in labels if '"%s"' % label not in own_links]
         self.assertEqual([label for label in labels if not re.search(
-            r'(msgstr|zh:|en:) "?%s[",}]' % re.escape(label), texts)], [])
+            r'(msgstr|zh:|en:) "?%s( \(\{1\}\))?[",}]' % re.escape(label), texts)], [])
 
 
 class PhoneTest(unittest.TestCase):

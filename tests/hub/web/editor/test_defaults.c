@@ -245,6 +245,8 @@ static void survey_row(struct survey *survey, const struct content_row *row)
     }
     json_t *object = json_loads(row->json, 0, NULL);
     survey->sheet = (struct sheet){.arena = &survey->scratch,
+                                   .store = home.world.hub.store,
+                                   .station = "demo",
                                    .lang = LANG_ZH,
                                    .kind = section->kind,
                                    .shape = section->shape,
