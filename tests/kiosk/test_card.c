@@ -425,7 +425,7 @@ static void test_a_restored_hub_takes_any_order(struct stage *s, const char *sam
         .person = {.json = "{\"phone\":\"13800000008\",\"name\":\"Li\"}", .phone = "13800000008"}};
     static struct intent errand;
     const struct app *app = &s->world.app;
-    struct test_kiosk third;
+    struct test_kiosk third = {0};
     char token[96], id[CARD_ID_SIZE];
     link_token(&s->hub, token);
     link_kiosk_start(&third, s->folder, "third.db", &s->clock, token);
