@@ -8,35 +8,6 @@
 #include "core/store/internal.h"
 #include "core/store/retired.h"
 
-/* Returns the working days that follow the contact, or 0 if none is awaited. A reopening or a
- * merged duplicate brings the promise back. */
-static int32_t find_days(struct store *store, const char *ticket)
-{
-    struct query *query =
-        db_query(store->db,
-                 "SELECT r.kind, r.urgency FROM request r WHERE r.ticket = ?1 AND r.due_at <> 0"
-                 " AND " REQUEST_IS_OPEN " AND coalesce((SELECT e.kind FROM ticket_event e"
-                 "  WHERE e.ticket = ?1 AND e.kind IN('contacted', 'reopen', 'merge')"
-                 "  ORDER BY e.turn DESC LIMIT 1), '') <> 'contacted'",
-                 "s", ticket);
-    if (!query_next(query)) {
-        return 0;
-    }
-    struct arena arena = {0};
-    const struct request_kind *kind = retired_find_request(store, query_text(query, 0), &arena);
-    const struct urgency *urgency =
-        kind != NULL ? request_find_urgency(kind, query_text(query, 1)) : NULL;
-    int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
-    query_end(query);
-    arena_fini(&arena);
-    return days;
-}
-
-bool follow_up_awaits_contact(struct store *store, const char *ticket)
-{
-    return find_days(store, ticket) > 0;
-}
-
 /* Returns the day for which the resident asked, such as that of a show, or 0. */
 static day_number find_chosen_day(struct store *store, const char *ticket)
 {
@@ -64,6 +35,37 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     json_decref(body);
     arena_fini(&arena);
     return day;
+}
+
+/* Returns the working days that follow the contact, or 0 if none is awaited. A reopening or a
+ * merged duplicate brings the promise back. */
+static int32_t find_days(struct store *store, const char *ticket)
+{
+    struct query *query = db_query(
+        store->db,
+        "SELECT r.kind, r.urgency, r.due_at FROM request r WHERE r.ticket = ?1"
+        " AND r.due_at <> 0 AND " REQUEST_IS_OPEN " AND coalesce((SELECT e.kind FROM ticket_event e"
+        "  WHERE e.ticket = ?1 AND e.kind IN('contacted', 'reopen', 'merge')"
+        "  ORDER BY e.turn DESC LIMIT 1), '') <> 'contacted'",
+        "s", ticket);
+    if (!query_next(query)) {
+        return 0;
+    }
+    struct arena arena = {0};
+    const struct request_kind *kind = retired_find_request(store, query_text(query, 0), &arena);
+    const struct urgency *urgency =
+        kind != NULL ? request_find_urgency(kind, query_text(query, 1)) : NULL;
+    int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
+    day_number due = day_of_instant(query_int(query, 2));
+    query_end(query);
+    arena_fini(&arena);
+    /* A promise that ends before the chosen day can only be for the contact. */
+    return days == 0 && find_chosen_day(store, ticket) > due ? 1 : days;
+}
+
+bool follow_up_awaits_contact(struct store *store, const char *ticket)
+{
+    return find_days(store, ticket) > 0;
 }
 
 static void judge_contact(struct application *a, const struct station *station)

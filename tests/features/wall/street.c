@@ -17,6 +17,8 @@
     "['wall','" id "',{'id':'" id "','station':'demo','page':'p','request':'wish'," more "," \
     "'steps':[{'id':'a','name':'A'},{'id':'b','name':'B'},{'id':'c','name':'C'}]}],"
 static const char content[] =
+    "['request','old',{'id':'old','station':'demo','name':'old','fields':[{'id':'day','kind':'date',"
+    "'label':'D'}],'urgencies':[{'id':'u','name':'U','within':{'unit':'hours','n':48}}]}],"
     FORM("wish", "") FORM("claim", "") FORM("need", "") FORM("barber", "")
     FORM("donate", "{'id':'n','kind':'number','class':'open','label':'N','min':1,'max':9}")
     FORM("show", "{'id':'day','kind':'date','class':'open','label':'D','min':1,'max':30}")

@@ -163,11 +163,25 @@ static void test_an_invitation(struct street *s)
     CHECK_INT(street_count(s, MEASURE_LATE, NULL), 2);
 }
 
+/* The forms of early releases have no days_after_contact. */
+static void test_an_invitation_on_an_old_form(struct street *s)
+{
+    const char *soon = street_file_taken(s, "old", ",'fields':{'day':'2026-11-25'}");
+    const char *late = street_file_taken(s, "old", ",'fields':{'day':'2026-12-19'}");
+    CHECK(!street_do(s, OP_FOLLOW_UP, TEXT("'ticket':'%s','note':'reached'", soon)));
+    CHECK(street_do(s, OP_FOLLOW_UP, TEXT("'ticket':'%s','note':'reached'", late)));
+    CHECK_INT(day_of_instant(read_due(s, late)) - day_of_instant(TEST_NOW), 27);
+    pass_days(s, 5);
+    CHECK_INT(street_count(s, MEASURE_LATE, NULL), 1);
+}
+
 int main(void)
 {
     void (*const tests[])(struct street *) = {
-        test_a_mistaken_delivery, test_the_public_sentence,           test_the_ops_of_a_release,
-        test_several_items,       test_a_giver_whom_a_release_closed, test_an_invitation};
+        test_a_mistaken_delivery,           test_the_public_sentence,
+        test_the_ops_of_a_release,          test_several_items,
+        test_a_giver_whom_a_release_closed, test_an_invitation,
+        test_an_invitation_on_an_old_form};
     static struct street street;
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         street_start(&street);
