@@ -8,6 +8,7 @@
 #include "core/staff/member.h"
 #include "core/store/open_envelope.h"
 #include "core/store/repair/examine.h"
+#include "features/contacts/contact.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"
 #include "features/riders/card.h"
@@ -203,6 +204,28 @@ static void test_a_repeat_states_the_price(struct stage *s, const char *card)
     go(s, "again.errand-shop field.when.morning");
     CHECK(shows(s, "3 yuan") && shows(s, "#submit"));
     world_publish(&s->world, "kiosk-config");
+}
+
+static void test_a_correction_says_that_the_card_stays(struct stage *s, const char *card)
+{
+    struct member manager = {0};
+    struct buf page = {0};
+    come(s, card);
+    go(s, RICE " submit");
+    CHECK(member_find(s->world.store, "li", &manager));
+    struct query *last = db_query(store_db(s->world.store),
+                                  "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
+    CHECK(query_next(last));
+    const char *path = arena_printf(&s->arena, CONTACT_PATH "%s", query_text(last, 0));
+    query_end(last);
+    struct ledger_asker asker = {s->world.store, &s->world.hub_keys, &manager, s->world.now,
+                                 LANG_ZH};
+    struct ledger_place *place = arena_alloc(&s->arena, sizeof *place);
+    CHECK(str_copy(place->path, sizeof place->path, path));
+    struct ledger_page made = ledger_make(&asker, place, &s->arena);
+    CHECK(ledger_page_put(&made, &page));
+    CHECK(strstr(page.data, "换一张卡") != NULL);
+    buf_fini(&page);
 }
 
 static void test_an_errand_can_be_for_another_door(struct stage *s, const char *card)
@@ -545,6 +568,7 @@ int main(void)
     test_a_scan_replaces_a_begun_number(&s, card);
     test_a_sharer_gives_his_own_name(&s, card);
     test_a_repeat_states_the_price(&s, card);
+    test_a_correction_says_that_the_card_stays(&s, card);
     test_a_card_that_ends_elsewhere_is_dropped(&s);
     test_an_errand_can_be_for_another_door(&s, make_full_card(&s, "13800000009"));
     test_a_confidential_request_never_meets_it(&s, make_full_card(&s, "13800000011"));

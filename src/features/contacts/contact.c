@@ -16,6 +16,8 @@
 
 /* The row of the first correction that has yet to be written into its ticket, or 0. */
 #define META_DUE "contacts_due_from"
+/* Kiosk: this and a ticket mean that the hub has the details of that walk-in. */
+#define META_ADDED "'contact_added:'"
 
 /* A hub that is restored from a backup needs the op's own envelope again. */
 enum { KEPT_FOR_RESTORE_S = 31 * DAY_S };
@@ -47,7 +49,8 @@ bool contact_is_missing(struct store *store, const char *ticket)
            (is_hub(store) ||
             db_int(store->db, 0,
                    "SELECT 1 FROM op WHERE n > (SELECT op FROM ticket WHERE number = ?1)"
-                   " AND ticket = ?1 AND kind = 'contact' AND code <> 'refused' LIMIT 1",
+                   " AND ticket = ?1 AND kind = 'contact' AND code <> 'refused'"
+                   " UNION ALL SELECT 1 FROM meta WHERE key = " META_ADDED " || ?1 LIMIT 1",
                    "s", ticket) == 0);
 }
 
@@ -116,13 +119,14 @@ static void replace_key(struct store *store, int64_t record, int64_t correction)
            "ii", record, correction);
 }
 
-/* The kiosk that took a request keeps a copy for staff, which has the wrong number. */
-static void recall_copy(struct store *store, int64_t record)
+/* The kiosk that took a request keeps a copy for staff, which has the wrong number. The one that
+ * admitted a walk-in must stop asking for her details. */
+static void tell_kiosk(struct store *store, int64_t record)
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT r.ticket, 'kiosk:' || o.kiosk FROM request r JOIN op o ON o.n = r.op"
-                 " WHERE r.op = ?1 AND o.kiosk <> 'hub'",
+                 "SELECT t.number, 'kiosk:' || o.kiosk FROM ticket t JOIN op o ON o.n = t.op"
+                 " WHERE t.op = ?1 AND o.kiosk <> 'hub'",
                  "i", record);
     while (query_next(query)) {
         feed_put(store, "corrected", query_text(query, 0), query_text(query, 1), "{}");
@@ -169,7 +173,9 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         store_person(store, record, correction, person);
         if (row_text(changes, "phone")[0] != '\0') {
             replace_key(store, record, correction);
-            recall_copy(store, record);
+        }
+        if (len == -1 || row_text(changes, "phone")[0] != '\0') {
+            tell_kiosk(store, record);
         }
         search_block_drop_texts(store, record);
         erasure_plan_to_empty_log(store);
@@ -216,24 +222,39 @@ void contact_catch_up(struct store *store, const struct hub_keys *keys)
     store_meta_int_set(store, META_DUE, still_due);
 }
 
-static void drop_copy(struct store *store, const char *ticket, const char *text, const json_t *body)
+static void note_correction(struct store *store, const char *ticket, const char *text,
+                            const json_t *body)
 {
     (void)text;
     (void)body;
     db_run(store->db, "DELETE FROM desk_copy WHERE op IN (SELECT op FROM ticket WHERE number = ?1)",
            "s", ticket);
+    db_run(store->db,
+           "INSERT INTO meta(key, value) SELECT " META_ADDED " || ticket, '1' FROM booking"
+           " WHERE ticket = ?1 ON CONFLICT(key) DO NOTHING",
+           "s", ticket);
+}
+
+static void forget_corrections(struct store *store, instant before)
+{
+    db_run(store->db,
+           "DELETE FROM meta WHERE key LIKE " META_ADDED " || '%' AND key NOT IN"
+           " (SELECT " META_ADDED " || ticket FROM booking WHERE ends_at >= ?1)",
+           "i", before);
 }
 
 static bool is_closed(struct store *store, const char *ticket, instant before)
 {
-    return db_int(store->db, 0, "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at < ?2", "si",
-                  ticket, before) != 0;
+    return db_int(store->db, 0,
+                  "SELECT 1 FROM request WHERE ticket = ?1 AND closed_at < ?2"
+                  " UNION ALL SELECT 1 FROM booking WHERE ticket = ?1 AND ends_at < ?2",
+                  "si", ticket, before) != 0;
 }
 
 static const struct op_row ops[] = {{OP_CONTACT, BY_STAFF, "ticket by", decide, apply}, {0}};
 static const struct typed_row typed[] = {{.kind = OP_CONTACT, .members = ""}, {0}};
 static const struct replica_row rows[] = {
-    {"corrected", PHASE_LAST, NULL, drop_copy, NULL, is_closed, NULL},
+    {"corrected", PHASE_LAST, NULL, note_correction, NULL, is_closed, forget_corrections},
     {0},
 };
 const struct mechanism mechanism_contact = {

@@ -16,7 +16,7 @@
 /* A surname serves to address the visitor, so only a visitor who can be reached must give one. */
 bool contact_needs_name(const struct contact_policy *policy, bool is_reachable);
 /* Whether the ticket is a walk-in's that still lacks details which its event requires. A kiosk
- * knows only of those that were added on it. */
+ * knows only of its own walk-ins. */
 bool contact_is_missing(struct store *store, const char *ticket);
 /* Whether a walk-in's booking of this session will lack them. */
 bool contact_is_required(struct store *store, const char *session);

@@ -93,15 +93,17 @@ static bool ask_phone(struct ledger_call *call, struct holder *holder, bool is_o
 {
     const char *stored = row_text(holder->person, "phone");
     size_t len = strlen(stored);
+    enum msg hint =
+        row_text(holder->person, "card")[0] != '\0' ? MSG_DETAILS_FROM_CARD : MSG_DETAILS_STORED;
     char *dialled = arena_alloc(call->arena, PHONE_SIZE);
-    const char *typed = ask(
-        call, holder,
-        (struct ledger_field){
-            .kind = LEDGER_FIELD_PHONE,
-            .name = "phone",
-            .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-            .hint = len > PHONE_END ? LF(call, MSG_DETAILS_STORED, stored + len - PHONE_END) : NULL,
-            .is_optional = is_optional});
+    const char *typed =
+        ask(call, holder,
+            (struct ledger_field){
+                .kind = LEDGER_FIELD_PHONE,
+                .name = "phone",
+                .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
+                .hint = len > PHONE_END ? LF(call, hint, stored + len - PHONE_END) : NULL,
+                .is_optional = is_optional});
     if (typed[0] == '\0') {
         return len > 0 || !is_optional;
     }

@@ -161,6 +161,20 @@ static void test_an_offline_walk_in(void)
     check_erased_in_time(slip.ticket);
 }
 
+static void test_details_that_were_added_elsewhere(void)
+{
+    const struct intent walk_in = {
+        .kind = OP_BOOK,
+        .helper = "li",
+        .book = {.session = "class.2026-11-24", .seats = 1, .is_there = true}};
+    struct intent_answer first = submit(0, &walk_in), second = submit(0, &walk_in);
+    CHECK_INT(settle(second), REASON_NONE);
+    (void)correct(1, first.ticket, RIGHT);
+    world_settle(&world);
+    CHECK(!contact_is_missing(world.kiosks[0].store, first.ticket));
+    CHECK(is_marked_offline(second.ticket));
+}
+
 static void test_a_request_and_a_restore(void)
 {
     struct intent_answer slip = submit(
@@ -185,6 +199,7 @@ static void test_a_request_and_a_restore(void)
 int main(void)
 {
     void (*const tests[])(void) = {test_every_date_follows, test_an_offline_walk_in,
+                                   test_details_that_were_added_elsewhere,
                                    test_a_request_and_a_restore};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         world_start_with(&world, 2, content);
