@@ -2,6 +2,7 @@
 
 #include "core/crypto/personal.h"
 #include "core/store/internal.h"
+#include "lib/db/rehearsal.h"
 
 json_t *envelope_open_box(const struct hub_keys *keys, const unsigned char *box, size_t box_len)
 {
@@ -26,7 +27,7 @@ json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t 
     if (query_next(query)) {
         size_t len = 0;
         const unsigned char *box = query_blob(query, 0, &len);
-        opened = envelope_open_box(keys, box, len);
+        opened = db_is_rehearsing(store->db) ? NULL : envelope_open_box(keys, box, len);
         found = opened != NULL ? SEALED_OPENED : len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
         query_end(query);
     }

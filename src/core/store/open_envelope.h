@@ -15,7 +15,8 @@ enum sealed_state {
     SEALED_UNREADABLE,
 };
 
-/* Returns NULL unless the state is SEALED_OPENED. `keys` and `state` may be NULL. */
+/* Returns NULL unless the state is SEALED_OPENED. `keys` and `state` may be NULL. A rehearsal
+ * (lib/db/rehearsal.h) decrypts nothing. */
 json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t op,
                       enum sealed_state *state);
 /* The same for a list that has already read the ciphertext with its rows. `box` may be NULL. */

@@ -23,6 +23,7 @@
 #define LOG_MODULE "store"
 #include "base/log.h"
 #include "core/store/retired_read.h"
+#include "lib/db/rehearsal.h"
 
 bool is_hub(const struct store *store)
 {
@@ -554,7 +555,7 @@ const struct mechanism *const *store_mechanisms(const struct store *store)
 const struct catalogue *store_catalogue(struct store *store)
 {
     /* Another connection, or the hub's feed, may have brought a newer revision. */
-    if (!store->is_in_batch) {
+    if (!store->is_in_batch && !db_is_rehearsing(store->db)) {
         forget_if_old(store);
     }
     return store_catalogue_locked(store);

@@ -38,6 +38,10 @@ struct db_engine {
     void (*await)(struct db *db); /* the results of the statements that were started */
     bool (*log_is_long)(struct db *db);
     bool (*empty_log)(struct db *db);
+    /* For lib/db/rehearsal.h. */
+    bool (*takes_sets)(const struct db *db);
+    bool (*run_sets)(struct db *db);
+    size_t (*seek)(struct query *query, int row); /* returns the number of rows */
 };
 
 enum { DB_BUCKETS = 512 };
@@ -48,6 +52,8 @@ struct db {
     enum status status;
     bool is_batch;
     bool is_reading_ahead; /* only in an engine that has `await` */
+    bool is_rehearsing;
+    bool has_missed; /* The rehearsed row has asked for a result that is not known yet. */
     int64_t failures, errors;
     struct query *buckets[DB_BUCKETS]; /* by the address of the text */
 };

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "lib/postgres/session.h"
+#include "lib/postgres/set.h"
 
 enum { PORTION_ROWS = 256 };
 /* The limits of what is remembered in case it is read again. */
@@ -15,6 +16,7 @@ enum { KEPT_RESULTS_MAX = 64, KEPT_BYTES_MAX = 16 * 1024 };
 struct statement {
     struct translation translation;
     struct prepared prepared;
+    struct set set;
     struct memo memo;
     int64_t memo_filled_by; /* the round trip that brings the last result that was read ahead */
     PGresult *result;       /* NULL: no rows */
@@ -102,6 +104,18 @@ static void read_ahead(struct postgres *self, struct statement *statement, struc
     }
 }
 
+/* Returns false if the statement has to be run by itself. */
+static bool read_from_set(struct postgres *self, struct statement *statement,
+                          const struct parameters *parameters)
+{
+    statement->result = set_find(&statement->set, libpq_of(&self->db), parameters);
+    if (statement->result == NULL && self->db.is_rehearsing && !self->db.has_missed) {
+        self->db.has_missed =
+            set_add(&self->sets, &statement->set, statement->translation.sql.data, parameters);
+    }
+    return statement->result != NULL || self->db.has_missed;
+}
+
 static void run_read(struct postgres *self, struct statement *statement, struct command command,
                      const struct parameters *parameters)
 {
@@ -113,6 +127,9 @@ static void run_read(struct postgres *self, struct statement *statement, struct 
     if (known != NULL && *known != NULL) {
         statement->result = *known;
         statement->is_result_memos = true;
+        return;
+    }
+    if (may_remember && read_from_set(self, statement, parameters)) {
         return;
     }
     pipeline_send(&self->pipeline, command, parameters);
@@ -157,6 +174,10 @@ static void run(struct postgres *self, struct statement *statement, struct prepa
                               .prepared = prepared,
                               .result = rows != DB_ROWS_NONE ? &statement->result : NULL};
     postgres_reconnect(self);
+    if (kind != SQL_READ) {
+        assert(!self->db.is_rehearsing);
+        sets_drop(&self->sets, libpq_of(&self->db));
+    }
     if (self->db.is_reading_ahead) {
         read_ahead(self, statement, command, parameters);
     } else if (kind == SQL_BEGIN_READ || kind == SQL_BEGIN_WRITE) {
@@ -196,6 +217,8 @@ static void finalize(struct query *query)
     postgres_await(postgres_of(query->db)); /* The pipeline may still point to it. */
     drop_result(postgres_of(query->db), statement);
     memo_empty(&statement->memo, libpq_of(query->db));
+    sets_drop(&postgres_of(query->db)->sets, libpq_of(query->db));
+    buf_fini(&statement->set.sql);
     buf_fini(&statement->translation.sql);
     free(statement);
 }
@@ -313,6 +336,27 @@ static void interrupt_on(struct db *db, atomic_bool *flag)
     postgres_of(db)->pipeline.connection.interrupt = flag;
 }
 
+static bool takes_sets(const struct db *db)
+{
+    return postgres_of(db)->transaction == TRANSACTION_READ && !db->is_reading_ahead;
+}
+
+static bool run_sets(struct db *db)
+{
+    struct postgres *self = postgres_of(db);
+    sets_send(self->sets, &self->pipeline);
+    bool has_run = postgres_await(self);
+    sets_receive(self->sets, libpq_of(db));
+    return has_run;
+}
+
+static size_t seek(struct query *query, int row)
+{
+    struct statement *statement = query->statement;
+    statement->row = row;
+    return (size_t)libpq_of(query->db)->ntuples(statement->result);
+}
+
 static void disconnect(struct db *db)
 {
     connection_close(&postgres_of(db)->pipeline.connection);
@@ -338,6 +382,9 @@ static const struct db_engine engine = {
     .interrupt_on = interrupt_on,
     .close = disconnect,
     .await = await,
+    .takes_sets = takes_sets,
+    .run_sets = run_sets,
+    .seek = seek,
 };
 
 enum status postgres_open(const struct postgres_options *options, struct db **out, char *why,

@@ -16,6 +16,7 @@ struct postgres {
     char *url;
     struct pipeline pipeline;
     struct memo_clock clock;
+    struct set *sets; /* those that hold rows of this transaction */
     enum transaction transaction;
     bool has_unchecked; /* a statement that may fail has been sent, and not yet been waited for */
     bool is_outage_logged;

@@ -7,8 +7,6 @@
 
 #include "base/utf8.h"
 
-enum { TYPE_BOOL = 16, TYPE_BYTEA = 17, TYPE_INT8 = 20, TYPE_INT4 = 23, TYPE_TEXT = 25 };
-
 static void put_text(struct buf *out, const char *text)
 {
     size_t len = strlen(text);

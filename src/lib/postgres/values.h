@@ -6,6 +6,8 @@
 #include "lib/db/db.h"
 #include "lib/postgres/connection.h"
 
+enum { TYPE_BOOL = 16, TYPE_BYTEA = 17, TYPE_INT8 = 20, TYPE_INT4 = 23, TYPE_TEXT = 25 };
+
 struct parameters {
     int n;
     Oid types[DB_VALUES_MAX];

@@ -5,6 +5,7 @@
 #include "base/buf.h"
 #include "core/store/location.h"
 #include "lib/db/read_ahead.h"
+#include "lib/db/rehearsal.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
@@ -185,6 +186,69 @@ static void test_reading_ahead(struct db *db)
     CHECK_INT(end(db), ERR_DB);
 }
 
+/* The second statement depends on the first. Some elements get no rows, and some have a NULL. */
+static void describe_sample(struct db *db, int64_t n, struct buf *out)
+{
+    int64_t half = db_int(db, 77, "SELECT n / 2 FROM sample WHERE n = ?1", "i", n);
+    struct query *query =
+        db_query(db,
+                 "SELECT n, ?2 || '$1', ?3 FROM sample WHERE n <= ?1"
+                 " ORDER BY n DESC LIMIT ?4",
+                 "isbi", half, n % 3 == 0 ? NULL : "站", "a\0b", (size_t)(n % 4), n % 5);
+    while (query_next(query)) {
+        size_t len = 0;
+        const void *bytes = query_blob(query, 2, &len);
+        buf_printf(out, "%s %s %d ", query_text(query, 0), query_text(query, 1),
+                   query_is_null(query, 1));
+        buf_put_json_hex(out, len > 0 ? bytes : "", len);
+    }
+}
+
+static void test_rehearsal(struct db *db)
+{
+    struct buf expected = {0}, found = {0};
+    for (int64_t n = 0; n < 60; n++) {
+        describe_sample(db, n, &expected);
+    }
+    db_run(db, "BEGIN", "");
+    struct query *tens = db_query(db, "SELECT 10 * (n - 1) FROM sample ORDER BY n LIMIT 6", "");
+    int64_t before = postgres_round_trips(db);
+    for (struct rehearsal outer = query_rehearse(tens); rehearsal_next(&outer);) {
+        for (struct rehearsal r = db_rehearse(db, 10); rehearsal_next(&r);) {
+            describe_sample(db, query_int(tens, 0) + (int64_t)r.i, &found);
+        }
+    }
+    buf_clear(&found);
+    while (query_next(tens)) {
+        for (int64_t n = 0; n < 10; n++) {
+            describe_sample(db, query_int(tens, 0) + n, &found);
+        }
+    }
+    CHECK_STR(found.data, expected.data);
+    CHECK_INT(postgres_round_trips(db) - before, 2);
+    db_run(db, "DELETE FROM sample", "");
+    buf_clear(&found);
+    describe_sample(db, 44, &found);
+    CHECK_STR(found.data, "");
+    db_run(db, "ROLLBACK", "");
+    buf_fini(&expected);
+    buf_fini(&found);
+}
+
+static void test_failed_rehearsal(struct db *db)
+{
+    static const char sql[] = "SELECT 1 / ?1";
+    db_run(db, "BEGIN", "");
+    for (struct rehearsal r = db_rehearse(db, 2); rehearsal_next(&r);) {
+        CHECK_INT(db_int(db, -1, sql, "i", (int64_t)r.i), -1);
+    }
+    CHECK_INT(db_status(db), ERR_DB);
+    CHECK_INT(db_int(db, -1, sql, "i", (int64_t)1), -1);
+    CHECK(db_status(db) != OK);
+    db_run(db, "ROLLBACK", "");
+    CHECK_INT(db_int(db, -1, sql, "i", (int64_t)1), 1);
+}
+
 /* The rest of a transaction must not run by itself on a new connection. */
 static void test_lost_connection(struct db *db, struct db *other)
 {
@@ -247,6 +311,8 @@ int main(void)
         if (is_server) {
             test_round_trips(db);
             test_reading_ahead(db);
+            test_rehearsal(db);
+            test_failed_rehearsal(db);
             test_lost_connection(db, other);
             test_lease(path, other);
         }

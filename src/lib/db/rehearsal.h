@@ -1,0 +1,36 @@
+/* A loop that runs a statement for each row is cheap on SQLite, and slow on a server. A rehearsal
+ * before that loop asks the server once for all rows, and the loop then gets the stored results:
+ *
+ *     for (struct rehearsal r = db_rehearse(db, n); rehearsal_next(&r);) {
+ *         …call the functions that read row r.i, and ignore their results…
+ *     }
+ *
+ * A query whose result is not known yet seems to have no rows. The first such query of each row is
+ * noted, each statement is run once for all its noted parameters, and those rows are rehearsed
+ * again. So the body must not write, remember anything or leave the loop. Rehearsals may be nested.
+ * On SQLite, and outside a transaction that only reads, the body does not run at all. */
+#ifndef LIB_DB_REHEARSAL_H
+#define LIB_DB_REHEARSAL_H
+
+#include "lib/db/db.h"
+
+struct rehearsal {
+    size_t i;
+    /* private */
+    struct db *db;
+    struct query *query;
+    size_t n;
+    bool *is_complete; /* of each row; NULL before the first */
+    int round;
+    bool is_nested, has_missed;
+};
+
+struct rehearsal db_rehearse(struct db *db, size_t n);
+/* The same for the rows of a db_query that has not been read yet. The body reads the row's columns
+ * from the query, which afterwards is before its first row again. */
+struct rehearsal query_rehearse(struct query *query);
+bool rehearsal_next(struct rehearsal *rehearsal);
+/* For code that must not draw conclusions from a missing row, or that can skip costly work. */
+bool db_is_rehearsing(const struct db *db);
+
+#endif
