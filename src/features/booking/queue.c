@@ -148,10 +148,12 @@ void queue_read(struct store *store, const char *queue, instant now, struct queu
         store->db, 0,
         "SELECT count(*) FROM queue_number WHERE queue = ?1 AND at >= ?2 AND called_at = 0", "si",
         queue, midnight);
-    read_numbers(db_query(store->db,
-                          COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at = 0"
-                                  " ORDER BY at, place LIMIT 1",
-                          "si", queue, midnight),
+    read_numbers(out->waiting == 0
+                     ? NULL
+                     : db_query(store->db,
+                                COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at = 0"
+                                        " ORDER BY at, place LIMIT 1",
+                                "si", queue, midnight),
                  &out->next, 1);
     read_numbers(db_query(store->db,
                           COLUMNS " WHERE queue = ?1 AND at >= ?2 AND called_at > 0"

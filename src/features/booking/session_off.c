@@ -12,6 +12,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/booking/places.h"
+#include "lib/db/rehearsal.h"
 
 /* ---- the ops ---- */
 
@@ -194,29 +195,55 @@ static void forget(struct store *store, instant before)
 
 /* ---- what may have to be called off ---- */
 
+struct guests {
+    const char *session;
+    int32_t seats, seats_phoned;
+    const struct guests *next;
+};
+
 struct list {
     struct store *store;
     const struct catalogue *catalogue;
     struct session_range range;
     struct coming_session *out;
     size_t n, room;
+    const struct guests *guests; /* of the sessions that are being added */
     struct arena *arena;
 };
 
-static void count_guests(struct store *store, struct coming_session *session)
+static struct query *select_guests(struct store *store, const char *first, const char *last)
 {
-    struct query *query = db_query(
+    return db_query(
         store->db,
-        "SELECT coalesce(sum(b.seats), 0),"
-        " coalesce(sum(CASE WHEN e.contact IS NOT NULL THEN b.seats ELSE 0 END), 0)"
-        " FROM booking b LEFT JOIN envelope e ON e.op = b.op WHERE b.session = ?1"
+        "SELECT b.session, sum(b.seats),"
+        " sum(CASE WHEN e.contact IS NOT NULL THEN b.seats ELSE 0 END)"
+        " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
+        " WHERE b.session >= ?1 AND b.session <= ?2"
         " AND (b.state IN('booked','waiting','provisional','checked_in') OR " BOOKING_IS_CALLED_OFF
-        ")",
-        "s", session->id);
-    if (query_next(query)) {
-        session->seats = (int32_t)query_int(query, 0);
-        session->seats_phoned = (int32_t)query_int(query, 1);
-        query_end(query);
+        ") GROUP BY b.session",
+        "ss", first, last);
+}
+
+/* Adds the guests of the sessions from one id to another. */
+static void read_guests(struct list *list, const char *first, const char *last)
+{
+    struct query *query = select_guests(list->store, first, last);
+    while (query_next(query)) {
+        struct guests *one = arena_alloc(list->arena, sizeof *one);
+        *one = (struct guests){arena_strdup(list->arena, query_text(query, 0)),
+                               (int32_t)query_int(query, 1), (int32_t)query_int(query, 2),
+                               list->guests};
+        list->guests = one;
+    }
+}
+
+static void count_guests(const struct list *list, struct coming_session *session)
+{
+    for (const struct guests *one = list->guests; one != NULL; one = one->next) {
+        if (str_equal(one->session, session->id)) {
+            session->seats = one->seats;
+            session->seats_phoned = one->seats_phoned;
+        }
     }
 }
 
@@ -252,7 +279,11 @@ static void add(struct list *list, const struct series *series, const struct ses
         session.zh = notice->title.zh;
         session.en = notice->title.en;
     }
-    count_guests(list->store, &session);
+    /* A session that was moved keeps the date in its id. */
+    if (ref->day < day_of_instant(list->range.from) - 1 || ref->day >= list->range.until) {
+        read_guests(list, session.id, session.id);
+    }
+    count_guests(list, &session);
     if (!series->is_room || session.seats > 0 || session.is_off) {
         if (list->n == list->room) {
             list->room *= 2;
@@ -266,9 +297,8 @@ static void add(struct list *list, const struct series *series, const struct ses
 /* A room's slot is listed only if it is booked or called off, and on most days none is. */
 static bool may_list_slots(const struct list *list, const struct series *room, day_number day)
 {
-    char first[CONTENT_ID_SIZE], next[CONTENT_ID_SIZE];
+    char first[CONTENT_ID_SIZE];
     session_id_make(room->id, day, -1, first);
-    session_id_make(room->id, day + 1, -1, next);
     for (size_t i = 0; i < list->catalogue->notices_len; i++) {
         const struct notice *notice = &list->catalogue->notices[i];
         for (size_t k = 0; k < notice->sessions_len; k++) {
@@ -277,9 +307,26 @@ static bool may_list_slots(const struct list *list, const struct series *room, d
             }
         }
     }
-    return db_int(list->store->db, 0,
-                  "SELECT 1 FROM booking WHERE session >= ?1 AND session < ?2 LIMIT 1", "ss", first,
-                  next) != 0;
+    const struct guests *one = list->guests;
+    while (one != NULL && !str_starts(one->session, first)) {
+        one = one->next;
+    }
+    return one != NULL;
+}
+
+/* Returns false for a programme that the list leaves out. */
+static bool begin_series(struct list *list, const char *station, const struct series *series)
+{
+    char first[CONTENT_ID_SIZE], last[CONTENT_ID_SIZE];
+    if ((station[0] != '\0' && !catalogue_is_for(series->station, station)) ||
+        (list->range.programme != NULL && !str_equal(list->range.programme, series->id))) {
+        return false;
+    }
+    session_id_make(series->id, day_of_instant(list->range.from) - 1, -1, first);
+    session_id_make(series->id, list->range.until, -1, last);
+    list->guests = NULL;
+    read_guests(list, first, last);
+    return true;
 }
 
 static void add_series(struct list *list, const struct series *series)
@@ -311,10 +358,16 @@ static struct list list_range(struct store *store, const char *station, struct s
                         .out = arena_array(arena, FIRST_ROOM, sizeof *list.out),
                         .room = FIRST_ROOM,
                         .arena = arena};
-    const struct series *series = NULL;
-    for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
-        if ((station[0] == '\0' || catalogue_is_for(series->station, station)) &&
-            (range.programme == NULL || str_equal(range.programme, series->id))) {
+    size_t n = 0;
+    while (timetable_programme_at(catalogue, n) != NULL) {
+        n++;
+    }
+    for (struct rehearsal r = db_rehearse(store->db, n); rehearsal_next(&r);) {
+        (void)begin_series(&list, station, timetable_programme_at(catalogue, r.i));
+    }
+    for (size_t i = 0; i < n; i++) {
+        const struct series *series = timetable_programme_at(catalogue, i);
+        if (begin_series(&list, station, series)) {
             add_series(&list, series);
         }
     }
@@ -370,6 +423,8 @@ size_t session_off_with_later(struct store *store, const char *station, instant 
             catalogue_find_session(list.catalogue, ids.data + at, &plan) &&
             plan.starts_at >= later &&
             (station[0] == '\0' || catalogue_is_for(plan.series->station, station))) {
+            list.guests = NULL;
+            read_guests(&list, ids.data + at, ids.data + at);
             add(&list, plan.series, &ref);
         }
     }

@@ -9,6 +9,7 @@
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 #include "features/care/standing.h"
+#include "lib/db/rehearsal.h"
 
 const char *const care_consents[CARE_CONSENTS] = {"self", "spouse", "child", "guardian"};
 
@@ -65,6 +66,9 @@ struct care_files care_files_of(struct store *store, const char *station, bool i
                                    " AND CASE WHEN " IS_OPEN " THEN 0 ELSE 1 END = ?2"
                                    " ORDER BY r.estate, r.building, r.number",
                                    "si", station, (int64_t)is_over);
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        (void)care_file_find(store, query_text(query, 0), &files.all[most]);
+    }
     while (files.n < most && query_next(query)) {
         files.n += care_file_find(store, query_text(query, 0), &files.all[files.n]);
     }

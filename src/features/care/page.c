@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"
+#include "lib/db/rehearsal.h"
 
 enum { LOOK_LASTS_S = 30 * MINUTE_S };
 
@@ -12,6 +13,9 @@ struct care_cases care_cases_of(struct ledger_call *call, bool is_over)
 {
     struct care_files files = care_files_of(call->store, call->station, is_over, call->arena);
     struct care_cases cases = {arena_array(call->arena, files.n + 1, sizeof *cases.all), files.n};
+    for (struct rehearsal r = db_rehearse(store_db(call->store), files.n); rehearsal_next(&r);) {
+        (void)care_case_of(call, &files.all[r.i]);
+    }
     for (size_t i = 0; i < files.n; i++) {
         cases.all[i] = care_case_of(call, &files.all[i]);
     }

@@ -125,6 +125,8 @@ void care_table_begin(struct ledger_call *call, enum msg first, enum msg fourth)
 /* Adds the row of an opened case. `first` and `fourth` are the values of those columns. */
 void care_table_add(struct ledger_call *call, const struct care_case *one, struct outline_part row,
                     struct outline_part first, const char *fourth);
+/* Makes the reads of such a row, within a rehearsal (lib/db/rehearsal.h). */
+void care_table_rehearse(struct ledger_call *call, const struct care_case *one);
 /* The same for somebody who is sought, or whose curtain nobody has looked at, with its buttons. */
 void care_table_add_sought(struct ledger_call *call, struct care_case *one);
 /* A button for each usual result of a curtain or a call, or else the one that opens the form. */

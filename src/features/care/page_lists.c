@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "lib/db/rehearsal.h"
 
 /* Patrols stand with visits. */
 static enum care_way list_of(enum care_way way)
@@ -322,12 +323,40 @@ static void put_task(struct ledger_call *call, struct care_case *one, enum care_
     }
 }
 
+static bool has_task(struct ledger_call *call, const struct care_case *one,
+                     const struct scope *scope, enum care_way way, int days)
+{
+    return days > 0 && is_in_scope(call, one, scope, way) &&
+           (due_within(call, one, way, days) != NULL ||
+            (days == 1 && !is_sought(one) && has_entry_today(call, one, way)));
+}
+
+static void rehearse_tasks(struct ledger_call *call, struct care_cases cases,
+                           const struct scope *scope, int days)
+{
+    for (struct rehearsal r = db_rehearse(call->store->db, cases.n * CARE_WAY_COUNT);
+         rehearsal_next(&r);) {
+        (void)has_task(call, &cases.all[r.i / CARE_WAY_COUNT], scope,
+                       (enum care_way)(r.i % CARE_WAY_COUNT), days);
+    }
+    for (struct rehearsal r = db_rehearse(call->store->db, cases.n); rehearsal_next(&r);) {
+        bool is_shown = is_sought(&cases.all[r.i]);
+        for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+            is_shown = is_shown || has_task(call, &cases.all[r.i], scope, way, days);
+        }
+        if (is_shown) {
+            care_table_rehearse(call, &cases.all[r.i]);
+        }
+    }
+}
+
 /* Those who are sought come first, whatever the filters say. The others stay in the order of their
  * buildings when they are done, so that a second click meets nobody else. Returns the rows. */
 static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
                         const struct scope *scope, int days)
 {
     size_t n = 0;
+    rehearse_tasks(call, cases, scope, days);
     for (int is_alert = 1; is_alert >= 0; is_alert--) {
         for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
             if (is_sought(one) && (one->standing.alert != CARE_CALM) == is_alert) {
@@ -341,8 +370,7 @@ static size_t put_tasks(struct ledger_call *call, struct care_cases cases,
     for (struct care_case *one = cases.all; days > 0 && one < cases.all + cases.n; one++) {
         for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
             const struct care_due *due = due_within(call, one, way, days);
-            if (!is_in_scope(call, one, scope, way) ||
-                (due == NULL && (days > 1 || is_sought(one) || !has_entry_today(call, one, way)))) {
+            if (!has_task(call, one, scope, way, days)) {
                 continue;
             }
             if (n++ == 0) {

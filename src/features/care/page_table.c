@@ -77,6 +77,15 @@ static const char *say_age(struct ledger_call *call, const struct care_case *one
     return age >= 0 ? LF(call, MSG_RESIDENT_AGE, LN(call, age)) : "";
 }
 
+void care_table_rehearse(struct ledger_call *call, const struct care_case *one)
+{
+    struct care_case copy = *one;
+    care_case_open(call, &copy);
+    if (one->may) {
+        (void)read_last(call, one);
+    }
+}
+
 void care_table_add(struct ledger_call *call, const struct care_case *one, struct outline_part row,
                     struct outline_part first, const char *fourth)
 {

@@ -13,6 +13,7 @@
 #include "features/emergency/pages.h"
 #include "features/emergency/response.h"
 #include "features/residents/people.h"
+#include "lib/db/rehearsal.h"
 
 /* Who was reached just before the switch went on, or before it was set right, need not be again. */
 enum { REACHED_BEFORE_S = 6 * HOUR_S };
@@ -79,6 +80,11 @@ static size_t list_wards(struct ledger_call *call, const struct ward **out)
     struct care_files files = care_files_of(call->store, call->station, false, call->arena);
     struct ward *wards = arena_array(call->arena, files.n, sizeof *wards);
     size_t n = 0;
+    for (struct rehearsal r = db_rehearse(store_db(call->store), files.n); rehearsal_next(&r);) {
+        if (may_see(call, &files.all[r.i].person)) {
+            (void)ward_of(call, &files.all[r.i].person);
+        }
+    }
     for (size_t i = 0; i < files.n; i++) {
         const struct person *person = &files.all[i].person;
         if (may_see(call, person)) {
@@ -303,6 +309,10 @@ static int64_t count_unchecked(struct ledger_call *call, const struct emergency 
 {
     int64_t n = 0;
     *is_begun = false;
+    for (struct rehearsal r = db_rehearse(store_db(call->store), emergency->stock_len);
+         rehearsal_next(&r);) {
+        (void)response_read(call->store, call->station, OP_INSPECT, emergency->stock[r.i].id);
+    }
     for (size_t i = 0; i < emergency->stock_len; i++) {
         struct response_word said =
             response_read(call->store, call->station, OP_INSPECT, emergency->stock[i].id);

@@ -15,6 +15,7 @@
 #include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
 #include "lib/db/db.h"
+#include "lib/db/rehearsal.h"
 
 enum { REACH_S = SHELF_DAYS * DAY_S };
 
@@ -69,6 +70,9 @@ static bool is_before(const struct shelf_row *a, const struct shelf_row *b)
 static void add_row(const struct look *look, struct shelf_row row, const char *thing)
 {
     struct gathered *shelf = look->shelf;
+    if (db_is_rehearsing(store_db(look->asker->store))) {
+        return;
+    }
     shelf->sums.out += shelf_kind_is_loan(row.kind) ? row.n : 0;
     shelf->sums.away += row.kind > SHELF_OUT ? row.n : 0;
     shelf->sums.late += row.kind == SHELF_LATE ? row.n : 0;
@@ -175,16 +179,22 @@ static void find_count(struct look *look)
     }
 }
 
-static void add_article(struct look *look)
+static void add_article(const struct ledger_asker *asker, const struct catalogue *catalogue,
+                        size_t i, struct gathered *shelf)
 {
-    const struct article *article = look->article;
+    const struct article *article = catalogue_article(catalogue, i);
+    if (!catalogue_is_for(asker->member->station, article->station)) {
+        return;
+    }
+    struct look *look =
+        &(struct look){.asker = asker, .catalogue = catalogue, .article = article, .shelf = shelf};
     const struct supply *supply = catalogue_supply_of(look->catalogue, article);
     find_count(look);
     add_wrongs(look);
     if (supply == NULL) {
         const struct lendable *lendable = catalogue_find_lendable(look->catalogue, article->id);
-        add_loans(look, lendable);
         add_stock(look, 1, lendable->lent == LENT_SCANNED);
+        add_loans(look, lendable);
     } else if (supply_is_in_season(&supply->terms, day_of_instant(look->asker->now))) {
         add_stock(look, supply->terms.each, false);
     }
@@ -245,12 +255,13 @@ static void add_away(const struct ledger_asker *asker, const struct away_item *i
 static void gather(const struct ledger_asker *asker, struct gathered *shelf)
 {
     const struct catalogue *catalogue = store_catalogue(asker->store);
-    const struct article *article;
-    for (size_t i = 0; (article = catalogue_article(catalogue, i)) != NULL; i++) {
-        if (catalogue_is_for(asker->member->station, article->station)) {
-            add_article(&(struct look){
-                .asker = asker, .catalogue = catalogue, .article = article, .shelf = shelf});
-        }
+    size_t n =
+        catalogue_len(catalogue, CONTENT_LENDABLE) + catalogue_len(catalogue, CONTENT_SUPPLY);
+    for (struct rehearsal r = db_rehearse(store_db(asker->store), n); rehearsal_next(&r);) {
+        add_article(asker, catalogue, r.i, shelf);
+    }
+    for (size_t i = 0; i < n; i++) {
+        add_article(asker, catalogue, i, shelf);
     }
     add_dropped(asker, catalogue, shelf);
     add_away(asker,

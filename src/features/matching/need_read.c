@@ -16,6 +16,7 @@
 #include "features/matching/content.h"
 #include "features/matching/measure_sql.h"
 #include "features/requests/agreed.h"
+#include "lib/db/rehearsal.h"
 
 /* One answer of a filed form, which may have several to a question. */
 struct answer {
@@ -186,6 +187,13 @@ static struct needs read_all(const struct need_reader *reader, struct query *que
 {
     size_t n = 0, room = 64;
     struct need *all = arena_array(reader->arena, room, sizeof *all);
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        bool is_offering = need_offering(reader, query_text(query, 1)) != NULL;
+        if (is_offering == (wanted == WANTED_HANDED_IN) && read_need(reader, query, all) &&
+            is_offering) {
+            (void)offer_may_enter(reader->store, all->ticket, all->status.state);
+        }
+    }
     while (query_next(query)) {
         if (n == room) {
             room *= 2;

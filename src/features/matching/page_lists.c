@@ -3,6 +3,7 @@
 #include "core/pages/older.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
+#include "lib/db/rehearsal.h"
 
 enum { KIND, GRID, TIME, FILTERS };
 struct view {
@@ -72,6 +73,9 @@ static size_t add_needs(struct ledger_call *call, const struct view *view)
     struct needs needs = need_list_open(&reader);
     struct offers offers = matching_offers(call, call->now);
     size_t n = 0;
+    for (struct rehearsal r = db_rehearse(store_db(call->store), needs.len); rehearsal_next(&r);) {
+        (void)matching_taker(call, &needs.all[r.i]);
+    }
     for (const struct need *need = needs.all; need < needs.all + needs.len; need++) {
         if (!passes(call, view, need->kinds, need->grids, need->times)) {
             continue;

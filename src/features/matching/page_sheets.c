@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/passed_words.h"
 #include "features/matching/pages.h"
+#include "lib/db/rehearsal.h"
 
 enum { SETTLED_DAYS = 30 };
 
@@ -184,6 +185,12 @@ bool matching_show_delivery(struct ledger_call *call)
                              : need_list_open(&reader);
     size_t n = 0;
     call->page.paper.foot = LT(call, MSG_MATCHING_FOR_STAFF);
+    for (struct rehearsal r = db_rehearse(store_db(call->store), needs.len); rehearsal_next(&r);) {
+        if ((int)progress_of(call, &needs.all[r.i]) == shown) {
+            (void)matching_measure(call, needs.all[r.i].ticket);
+            (void)matching_taker(call, &needs.all[r.i]);
+        }
+    }
     for (const struct need *need = needs.all; need < needs.all + needs.len; need++) {
         if ((int)progress_of(call, need) == shown) {
             add_delivered(call, need, ++n);

@@ -11,6 +11,7 @@
 #include "features/residents/details.h"
 #include "features/residents/import_log.h"
 #include "features/residents/pages.h"
+#include "lib/db/rehearsal.h"
 
 enum { EXPORT_ROWS_MOST = 10000, PHONE_TAIL = 4, MOBILE_HEAD = 3, MOBILE_DIGITS = 11 };
 
@@ -267,10 +268,31 @@ static struct table make_table(struct ledger_call *call)
                           .has_classes = classes > 0};
 }
 
+static void rehearse_resident(const struct table *table, uint32_t index)
+{
+    struct ledger_call *call = table->call;
+    const struct listing_row *row = &table->selection.listing.rows[index];
+    struct entry entry;
+    struct care_file file;
+    if (pick_by_number(call, row->number, &entry) && table->has_care &&
+        (row->flags & LISTING_HAS_FILE) != 0) {
+        (void)register_find_last_visit(call, entry.person->id);
+        if (care_file_find(call->store, entry.person->id, &file)) {
+            (void)ledger_member_name(call, file.steward);
+        }
+    }
+}
+
 static void add_rows(const struct table *table)
 {
     add_columns(table);
     struct ledger_window window = ledger_window(table->call, table->selection.n);
+    /* A whole export would not fit into memory several times. */
+    size_t shown = table->call->is_export ? 0 : window.until - window.from;
+    for (struct rehearsal r = db_rehearse(store_db(table->call->store), shown);
+         rehearsal_next(&r);) {
+        rehearse_resident(table, table->selection.found[window.from + r.i]);
+    }
     for (size_t i = window.from; i < window.until; i++) {
         add_resident(table, table->selection.found[i]);
     }

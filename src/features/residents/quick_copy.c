@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
+#include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
 enum { LOOKED_AT_MOST = 1000, OPENED_MOST = 100 };
@@ -95,7 +96,8 @@ bool quick_reader_open(const struct quick_reader *reader, int64_t op, struct are
     }
     size_t len = 0;
     const unsigned char *box = query_blob(query, 0, &len);
-    bool is_open = quick_reader_open_box(reader, op, box, len, arena, out);
+    bool is_open = !db_is_rehearsing(reader->store->db) &&
+                   quick_reader_open_box(reader, op, box, len, arena, out);
     query_end(query);
     return is_open;
 }

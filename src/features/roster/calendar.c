@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "features/roster/pages.h"
+#include "lib/db/rehearsal.h"
 
 /* So many days before its time runs out the desk reminds of a routine that has no date. */
 static const int32_t warning_days[ROUTINE_EVERY_COUNT] = {[ROUTINE_EVERY_WEEK] = 4,
@@ -146,6 +147,10 @@ bool roster_show_calendar(struct roster_view *view)
     bool has_tabs = false, has_heading = false;
     grid = grid != NULL ? grid : usual_grid(call);
     ledger_title(call, roster_text(view, view->roster->name), LT(call, MSG_ROSTER_CALENDAR_LINE));
+    for (struct rehearsal r = db_rehearse(store_db(call->store), routines.n); rehearsal_next(&r);) {
+        (void)turn_of(view, &routines.at[r.i],
+                      routines.at[r.i].is_of_grids && grid != NULL ? grid->id : "");
+    }
     for (size_t i = 0; grid != NULL && i < routines.n; i++) {
         if (routines.at[i].is_of_grids) {
             if (!has_tabs) {
@@ -190,6 +195,10 @@ void roster_remind(struct roster_view *view)
     const char **names = arena_array(call->arena, routines.n, sizeof *names);
     const char *grid = NULL;
     size_t n = 0;
+    for (struct rehearsal r = db_rehearse(store_db(call->store), routines.n); rehearsal_next(&r);) {
+        const char *unused = NULL;
+        (void)is_near_for_member(view, &routines.at[r.i], &unused);
+    }
     for (size_t i = 0; i < routines.n; i++) {
         if (is_near_for_member(view, &routines.at[i], &grid)) {
             names[n++] = roster_text(view, routines.at[i].name);

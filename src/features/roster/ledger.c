@@ -102,6 +102,7 @@ static bool show_team(struct roster_view *view)
     if (grid[0] != '\0') {
         put_short(view, grid);
     }
+    roster_rehearse_names(view);
     for (size_t i = 0; i < view->people.n; i++) {
         const struct roster_card *person = &view->people.at[i];
         if ((grid[0] == '\0' || str_equal(row_text(person->notes, "grid"), grid)) &&
@@ -129,6 +130,7 @@ static bool show_able(struct roster_view *view)
     const char *chosen =
         choose(view, "can", MSG_ROSTER_ABLE, roster_list_terms(view, view->roster->abilities),
                view->roster->abilities.n);
+    roster_rehearse_names(view);
     for (size_t i = 0; i < view->people.n; i++) {
         const json_t *abilities = json_object_get(view->people.at[i].notes, "abilities");
         if (chosen[0] != '\0' ? json_object_get(abilities, chosen) != NULL

@@ -37,6 +37,8 @@ struct roster_contact {
 struct roster_contact roster_open(const struct roster_view *view, int64_t op);
 /* Never empty. */
 const char *roster_name(const struct roster_view *view, const struct roster_card *person);
+/* Call it before listing many people (lib/db/rehearsal.h). */
+void roster_rehearse_names(const struct roster_view *view);
 /* Numbered; it leads to their page. */
 struct outline_part roster_row(struct roster_view *view, const struct roster_card *person);
 /* Adds such a row with its columns. `more` is the text of the column `head`. The heads come before

@@ -136,6 +136,7 @@ static void show_course(struct roster_view *view, const struct roster_term *cour
 {
     struct ledger_call *call = view->call;
     ledger_title(call, roster_text(view, course->name), holds_words(view, course));
+    roster_rehearse_names(view);
     for (size_t i = 0; i < view->people.n; i++) {
         if (lacks(view, &view->people.at[i], course)) {
             const struct roster_card *person = &view->people.at[i];
@@ -230,6 +231,7 @@ static void show_sheet(struct roster_view *view, const struct roster_term *cours
     roster_link(view, OUTLINE_TAB, "grid.all", LT(call, MSG_ROSTER_EVERYBODY), path,
                 grid[0] == '\0');
     roster_grid_tabs(view, path, grid);
+    roster_rehearse_names(view);
     for (size_t i = 0; i < view->people.n; i++) {
         const struct roster_card *person = &view->people.at[i];
         if (grid[0] != '\0' && !str_equal(row_text(person->notes, "grid"), grid)) {

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/store/body.h"
 #include "features/roster/pages.h"
+#include "lib/db/rehearsal.h"
 
 const char *roster_text(const struct roster_view *view, struct text text)
 {
@@ -66,6 +67,14 @@ const char *roster_name(const struct roster_view *view, const struct roster_card
            : member[0] != '\0' ? ledger_member_name(view->call, member)
                                : LT(view->call, view->call->keys != NULL ? MSG_ROSTER_NAMELESS
                                                                          : MSG_ROSTER_UNNAMED);
+}
+
+void roster_rehearse_names(const struct roster_view *view)
+{
+    for (struct rehearsal r = db_rehearse(store_db(view->call->store), view->people.n);
+         rehearsal_next(&r);) {
+        (void)roster_name(view, &view->people.at[r.i]);
+    }
 }
 
 struct outline_part roster_row(struct roster_view *view, const struct roster_card *person)

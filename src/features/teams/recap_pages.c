@@ -10,6 +10,7 @@
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
 #include "features/teams/unrecorded.h"
+#include "lib/db/rehearsal.h"
 
 enum { WAITS_DAYS = 7 };
 
@@ -57,8 +58,19 @@ static size_t list_waiting(struct ledger_call *call, instant since, struct waiti
     day_number today = day_of_instant(call->now);
     struct waiting *all = arena_array(
         call->arena, (catalogue->series_len + catalogue->absent_len) * WAITS_DAYS + 1, sizeof *all);
-    size_t n = 0;
+    size_t programmes = 0, n = 0;
     const struct series *series = NULL;
+    while (timetable_programme_at(catalogue, programmes) != NULL) {
+        programmes++;
+    }
+    for (struct rehearsal r = db_rehearse(call->store->db, programmes * WAITS_DAYS);
+         rehearsal_next(&r);) {
+        series = timetable_programme_at(catalogue, r.i / WAITS_DAYS);
+        if (catalogue_is_for(series->station, call->station) &&
+            plan_day(call, series, today - (day_number)(r.i % WAITS_DAYS), all)) {
+            (void)is_noted(call, all->event);
+        }
+    }
     for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
         size_t first = n;
         for (day_number day = today;

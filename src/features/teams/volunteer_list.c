@@ -9,6 +9,7 @@
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"
 #include "features/teams/volunteer.h"
+#include "lib/db/rehearsal.h"
 
 enum { FOUND_FROM = 8 };
 
@@ -98,6 +99,17 @@ struct list {
     const char *sought;        /* part of a name, or "" */
 };
 
+/* At the list's event, or in all. */
+static int64_t count_minutes(struct db *db, const struct list *list, const char *id)
+{
+    return list->event == NULL
+               ? db_int(db, 0, "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1", "s",
+                        id)
+               : db_int(db, 0,
+                        "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
+                        "ss", id, list->event->event);
+}
+
 static void put_row(struct ledger_call *call, const struct list *list, const struct volunteer *one,
                     size_t number)
 {
@@ -113,8 +125,7 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
                   list->event == NULL ? MSG_VOLUNTEER_SUM : MSG_VOLUNTEER_HOW_LONG);
     }
     if (list->event == NULL) {
-        int64_t sum = db_int(db, 0, "SELECT sum(minutes) FROM volunteer_hours WHERE volunteer = ?1",
-                             "s", one->id);
+        int64_t sum = count_minutes(db, list, one->id);
         row.tag = teams_hours(call, sum);
         row.go = LP(call, "volunteers/one/%s", one->id);
         ROW_ADD(call, row, kind);
@@ -126,9 +137,7 @@ static void put_row(struct ledger_call *call, const struct list *list, const str
         }
         return;
     }
-    int64_t minutes =
-        db_int(db, 0, "SELECT minutes FROM volunteer_hours WHERE volunteer = ?1 AND event = ?2",
-               "ss", one->id, list->event->event);
+    int64_t minutes = count_minutes(db, list, one->id);
     row.tag = minutes > 0 ? teams_hours(call, minutes) : LT(call, MSG_VOLUNTEER_ABSENT);
     row.tone = minutes > 0 ? OUTLINE_GOOD : OUTLINE_INFO;
     const char *other =
@@ -149,6 +158,10 @@ static void put_rows(struct ledger_call *call, const struct list *list)
     struct query *query =
         db_query(call->store->db, VOLUNTEER_COLUMNS VOLUNTEER_NAMED " ORDER BY v.op DESC", "s",
                  call->station);
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        (void)read_volunteer(call, query, &one);
+        (void)count_minutes(call->store->db, list, one.id);
+    }
     while (query_next(query)) {
         if (!read_volunteer(call, query, &one) || strstr(one.name, list->sought) == NULL) {
             continue;

@@ -12,6 +12,7 @@
 #include "features/requests/matter.h"
 #include "features/wall/content.h"
 #include "features/wall/course.h"
+#include "lib/db/rehearsal.h"
 
 /* Open requests of kind ?1 at station ?2 that are not on the wall. */
 #define WAITING_SQL                                                                                \
@@ -590,30 +591,38 @@ static void remind_of_tasks(struct ledger_call *call, const struct wall *wall)
 }
 
 /* What is proposed is a matter on the desk's list already. */
+static void remind_of_wall(struct ledger_call *call, const struct wall *wall)
+{
+    const struct page *page = page_of(call, wall);
+    if (page == NULL) {
+        return;
+    }
+    remind_of_tasks(call, wall);
+    int64_t n =
+        db_int(call->store->db, 0,
+               "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0 AND claim <> ''", "s",
+               wall->id);
+    if (n > 0) {
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = LP(call, "wall.%s", wall->id),
+                                               .icon = arena_strdup(call->arena, page->icon),
+                                               .label = LF(call, MSG_WALL_DESK_TO_DELIVER,
+                                                           words_in(call, page->name), LN(call, n)),
+                                               .go = LP(call, "walls/%s", wall->id)});
+    }
+}
+
 static void remind(struct ledger_call *call)
 {
-    for (size_t i = 0;
-         i < catalogue_len_ever(call->catalogue, CONTENT_WALL) && ledger_may(call, RIGHT_EDIT, "");
-         i++) {
-        const struct wall *wall = catalogue_wall_ever(call->catalogue, i);
-        const struct page *page = page_of(call, wall);
-        if (page == NULL) {
-            continue;
-        }
-        remind_of_tasks(call, wall);
-        int64_t n =
-            db_int(call->store->db, 0,
-                   "SELECT count(*) FROM posting WHERE wall = ?1 AND ended_at = 0 AND claim <> ''",
-                   "s", wall->id);
-        if (n > 0) {
-            ledger_add(call,
-                       (struct outline_part){.kind = OUTLINE_ROW,
-                                             .id = LP(call, "wall.%s", wall->id),
-                                             .icon = arena_strdup(call->arena, page->icon),
-                                             .label = LF(call, MSG_WALL_DESK_TO_DELIVER,
-                                                         words_in(call, page->name), LN(call, n)),
-                                             .go = LP(call, "walls/%s", wall->id)});
-        }
+    size_t n =
+        ledger_may(call, RIGHT_EDIT, "") ? catalogue_len_ever(call->catalogue, CONTENT_WALL) : 0;
+    size_t parts = call->page.outline.n;
+    for (struct rehearsal r = db_rehearse(call->store->db, n); rehearsal_next(&r);) {
+        remind_of_wall(call, catalogue_wall_ever(call->catalogue, r.i));
+        call->page.outline.n = parts;
+    }
+    for (size_t i = 0; i < n; i++) {
+        remind_of_wall(call, catalogue_wall_ever(call->catalogue, i));
     }
 }
 

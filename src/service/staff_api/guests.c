@@ -19,6 +19,7 @@
 #include "features/booking/guest.h"
 #include "features/booking/party.h"
 #include "features/contacts/contact.h"
+#include "lib/db/rehearsal.h"
 #include "service/staff_api/token.h"
 
 enum { SHOWN_MAX = 200, OTHERS_SHOWN_MAX = 20, PHONE_END = 4 };
@@ -189,11 +190,42 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
     keys_wipe(name, sizeof name);
 }
 
+/* Reads the rights for all rows, and the details of the first `shown`. */
+static void rehearse_guests(const struct desk *desk, const struct guest_row *rows, size_t n,
+                            size_t shown)
+{
+    struct buf scratch = {0};
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
+        (void)may_open(desk, &rows[r.i]);
+    }
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), n < shown ? n : shown);
+         rehearsal_next(&r);) {
+        const struct guest_row *row = &rows[r.i];
+        struct arena arena = {0};
+        struct named_row named[NAMED_MAX];
+        const unsigned char *box = NULL;
+        size_t len = 0;
+        const struct series *series =
+            catalogue_find_bookable(store_catalogue(desk->store), row->programme);
+        if (series != NULL && series->is_collected) {
+            put_extras(desk, &(struct guest){.row = row}, &scratch);
+            (void)collect_named(desk->store, row->ticket, &arena, named);
+            (void)query_envelope(desk->store, row->ticket, &arena, &box, &len);
+        }
+        if (row->box == NULL) {
+            (void)contact_is_missing(desk->store, row->ticket);
+        }
+        arena_fini(&arena);
+    }
+    buf_fini(&scratch);
+}
+
 /* Those who are meant, at most `max`; returns how many more there are. */
 static size_t put_guests(const struct desk *desk, const struct guest_row *rows, size_t n,
                          const char *text, size_t max, struct access_shown *shown, struct buf *out)
 {
     size_t found = 0;
+    rehearse_guests(desk, rows, n, text[0] == '\0' ? max : 0);
     buf_putc(out, '[');
     for (size_t i = 0; i < n; i++) {
         struct guest guest;

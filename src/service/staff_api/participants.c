@@ -9,6 +9,7 @@
 #include "core/store/open_envelope.h"
 #include "features/booking/collect.h"
 #include "features/booking/session_off.h"
+#include "lib/db/rehearsal.h"
 
 bool participants_may_read(const struct member *member, const struct series *series)
 {
@@ -52,28 +53,48 @@ bool participants_find_session(const struct desk *desk, const char *id, struct a
            participants_may_read(&desk->member, out->plan.series);
 }
 
+enum { ENOUGH_SESSIONS = 100 };
+
+/* Appends whole days until there are enough sessions, and returns the day after the last one. */
+static day_number add_days(const struct desk *desk, const char *station, struct session_range range,
+                           bool takes_begun, struct arena *arena, struct buf *found)
+{
+    struct arena scratch = {0};
+    struct coming_session *all = NULL;
+    struct listed_session one;
+    size_t n = session_off_between(desk->store, station, range, &scratch, &all);
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
+        (void)participants_find_session(desk, all[r.i].id, &scratch, &one);
+    }
+
+    day_number day = day_of_instant(range.from);
+    for (size_t i = 0; day < range.until && found->len < ENOUGH_SESSIONS * sizeof one; day++) {
+        for (; i < n && day_of_instant(all[i].starts_at) <= day; i++) {
+            if ((takes_begun || all[i].starts_at >= range.from) &&
+                participants_find_session(desk, all[i].id, arena, &one)) {
+                buf_append(found, &one, sizeof one);
+            }
+        }
+    }
+    arena_fini(&scratch);
+    return day;
+}
+
 struct session_list participants_list_sessions(const struct desk *desk, const char *station,
                                                instant from, const char *programme,
                                                struct arena *arena)
 {
-    enum { DAYS = 14, DAYS_OF_ONE = 366, ENOUGH = 100 };
+    enum { DAYS = 14, DAYS_OF_ONE = 366 };
     struct buf found = {0};
     day_number first = day_of_instant(from), day = first;
     day_number end = first + (programme != NULL ? DAYS_OF_ONE : DAYS);
-    for (; day < end && found.len < ENOUGH * sizeof(struct listed_session); day++) {
-        struct coming_session *all = NULL;
-        struct session_range range = {day > first ? instant_of_day(day, 0) : from, day + 1,
-                                      programme};
-        struct arena scratch = {0};
-        size_t n = session_off_between(desk->store, station, range, &scratch, &all);
-        for (size_t i = 0; i < n; i++) {
-            struct listed_session one;
-            if ((day == first || all[i].starts_at >= range.from) &&
-                participants_find_session(desk, all[i].id, arena, &one)) {
-                buf_append(&found, &one, sizeof one);
-            }
-        }
-        arena_fini(&scratch);
+    /* The days so far tell how many more are needed. */
+    for (size_t n = 0; day < end && n < ENOUGH_SESSIONS;
+         n = found.len / sizeof(struct listed_session)) {
+        day_number until = day + 2 + (day - first) * (ENOUGH_SESSIONS - (int)n) / ((int)n + 1);
+        struct session_range range = {day > first ? instant_of_day(day, 0) : from,
+                                      until < end ? until : end, programme};
+        day = add_days(desk, station, range, day == first, arena, &found);
     }
     struct session_list list = {.n = found.len / sizeof *list.all, .next = day};
     list.all = arena_array(arena, list.n + 1, sizeof *list.all);

@@ -8,6 +8,7 @@
 #include "core/store/body.h"
 #include "core/store/query.h"
 #include "features/booking/session_off.h"
+#include "lib/db/rehearsal.h"
 
 /* By the rule that will judge the op. */
 static struct booking_offer offer_of(const struct desk *desk, const struct series *series,
@@ -69,6 +70,9 @@ void there_put(const struct desk *desk, struct buf *out)
     struct coming_session *all = NULL;
     size_t n = session_off_coming(desk->store, desk->member.station, desk->now, &arena, &all);
     const char *separator = "";
+    for (struct rehearsal r = db_rehearse(store_db(desk->store), n); rehearsal_next(&r);) {
+        (void)query_session_counts(desk->store, all[r.i].id, 0);
+    }
     buf_puts(out, "{\"there\":[");
     for (size_t i = 0; i < n; i++) {
         separator = put_one(desk, &all[i], separator, out) ? "," : separator;

@@ -10,6 +10,7 @@
 #include "features/care/standing.h"
 #include "features/residents/quick_copy.h"
 #include "features/stats/indicators/measure.h"
+#include "lib/db/rehearsal.h"
 
 /* ---- what is sealed ---- */
 
@@ -99,6 +100,14 @@ static void remember(struct remembered *remembered, struct traits *all, size_t n
     }
 }
 
+static const struct traits *recall(const struct remembered *remembered, const struct counted *row)
+{
+    struct traits key = {.op = row->n};
+    const struct traits *known =
+        remembered->n > 0 ? bsearch(&key, remembered->all, remembered->n, sizeof key, by_op) : NULL;
+    return known != NULL && known->who == hash_text(HASH_BEGIN, row->ref) ? known : NULL;
+}
+
 /* Until then a row's amount is the op with its envelope. */
 static void add_traits(struct reading *reading)
 {
@@ -110,14 +119,17 @@ static void add_traits(struct reading *reading)
     size_t n = 0, opened = 0;
     struct quick_reader reader;
     quick_reader_init(&reader, count->store, count->keys);
+    for (struct rehearsal r = db_rehearse(count->store->db, reading->n); rehearsal_next(&r);) {
+        struct person_details details;
+        if (recall(remembered, &reading->rows[r.i]) == NULL) {
+            (void)quick_reader_open(&reader, reading->rows[r.i].n, &scratch, &details);
+        }
+    }
     for (struct counted *row = reading->rows; row != NULL && row < reading->rows + reading->n;
          row++) {
         struct traits traits = {.op = row->n, .who = hash_text(HASH_BEGIN, row->ref)};
-        const struct traits *known =
-            remembered->n > 0
-                ? bsearch(&traits, remembered->all, remembered->n, sizeof traits, by_op)
-                : NULL;
-        if (known != NULL && known->who == traits.who) {
+        const struct traits *known = recall(remembered, row);
+        if (known != NULL) {
             traits = *known;
             traits.classes =
                 known->classes[0] != '\0' ? arena_strdup(count->arena, known->classes) : "";

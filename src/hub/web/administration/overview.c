@@ -10,6 +10,7 @@
 #include "core/staff/member.h"
 #include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"
+#include "lib/db/rehearsal.h"
 #include "service/setup/station.h"
 
 static const char *account_link(const struct turn *turn, const char *page,
@@ -141,6 +142,13 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
     html_card_begin(html, (struct web_card){title, "colleagues", .beside = roles, .is_live = true});
     html_table_begin(html, (struct web_table){"stacks", title, columns,
                                               sizeof columns / sizeof columns[0], actions});
+    for (struct rehearsal r = db_rehearse(store_db(turn->store), n); rehearsal_next(&r);) {
+        struct linked_phone phones[LINKED_PHONES_MAX];
+        if (accounts[r.i].is_active) {
+            (void)audit_find_use(turn->store, accounts[r.i].id);
+            (void)linked_phone_list(turn->store, accounts[r.i].id, phones);
+        }
+    }
     /* The station's own staff come first, by role, and then those of all stations. */
     for (size_t group = 0; group < 2 * (size_t)MEMBER_STAFF_ROLES; group++) {
         for (size_t i = 0; i < n; i++) {

@@ -8,6 +8,7 @@
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 #include "hub/web/login/login.h"
+#include "lib/db/rehearsal.h"
 
 static const char *link_to(const struct turn *turn, const char *page, const struct member *account)
 {
@@ -60,6 +61,15 @@ void admin_put_wardens(const struct turn *turn, struct html *html, const char *s
     html_card_begin(html, (struct web_card){html_say(html, MSG_WARDEN_ADMIN_TITLE), "wardens",
                                             .is_live = true});
     html_write(html, "<ul class=\"rows wraps\">\n");
+    for (struct rehearsal r = db_rehearse(store_db(turn->store), n < room ? n : room);
+         rehearsal_next(&r);) {
+        struct warden_charge charge;
+        struct linked_phone phones[LINKED_PHONES_MAX];
+        if (all[r.i].is_active) {
+            (void)linked_phone_list(turn->store, all[r.i].id, phones);
+            warden_find_charge(turn->store, &all[r.i], &charge);
+        }
+    }
     for (; shown < n && shown < room && all[shown].is_active; shown++) {
         put_warden(turn, html, &all[shown]);
     }

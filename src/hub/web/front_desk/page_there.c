@@ -9,6 +9,7 @@
 #include "features/booking/queue.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/front_desk/matter.h"
+#include "lib/db/rehearsal.h"
 
 /* How many came, at most as many as there are places for in one party. */
 static void put_party(struct html *html, const json_t *session)
@@ -131,6 +132,14 @@ void page_queues(struct html *html, const char *station, bool is_on_today)
     html_write(html, "<div class=\"stack\" id=\"queues\" data-live>");
     size_t queues = 0, shown = 0;
     bool is_cut_off = false;
+    for (struct rehearsal r =
+             db_rehearse(store_db(html->store), catalogue != NULL ? catalogue->queues_len : 0);
+         rehearsal_next(&r);) {
+        struct queue_state state;
+        if (station[0] == '\0' || catalogue_is_for(catalogue->queues[r.i].station, station)) {
+            queue_read(html->store, catalogue->queues[r.i].id, html->now, &state);
+        }
+    }
     for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
         const struct queue *queue = &catalogue->queues[i];
         struct queue_state state;

@@ -8,6 +8,7 @@
 #include "features/lending/shelf_text.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
+#include "lib/db/rehearsal.h"
 
 enum { ROWS_FIRST = 25 };
 enum view { VIEW_OUT, VIEW_LATE, VIEW_BACK, VIEW_WRONG, VIEW_COUNT };
@@ -164,6 +165,9 @@ static void put_loans(struct lending_place *place, const struct lists *lists, si
                   "stacks", html_say(html, view_titles[lists->view]), columns, 4,
                   html_format(html, "<th scope=\"col\"><span class=\"unseen\">%s</span></th>",
                               html_say(html, MSG_LOAN_DESK_MOVES))});
+    for (struct rehearsal r = db_rehearse(store_db(html->store), n); rehearsal_next(&r);) {
+        (void)lending_describe_borrower(place, &lists->loans[r.i]);
+    }
     for (size_t i = 0; i < n; i++) {
         const struct loan_row *loan = &lists->loans[i];
         const char *since = day_of_instant(loan->lent_at) == day_of_instant(place->now)

@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"
+#include "lib/db/rehearsal.h"
 
 enum { PERCENT = 100, LONG_DAYS = 99 };
 
@@ -118,6 +119,16 @@ void lending_put_stock(struct lending_place *place, const struct shelf *shelf)
                     (struct web_card){
                         html_say(html, MSG_LOAN_DESK_STOCK), "stock", .is_live = true,
                         .beside = html_some(html, "<span class=\"small end\">%s</span>", counted)});
+    size_t articles = catalogue_len(place->catalogue, CONTENT_LENDABLE) +
+                      catalogue_len(place->catalogue, CONTENT_SUPPLY);
+    for (struct rehearsal r = db_rehearse(store_db(html->store), articles); rehearsal_next(&r);) {
+        const struct article *one = catalogue_article(place->catalogue, r.i);
+        const struct supply *supply = catalogue_supply_of(place->catalogue, one);
+        if (supply != NULL && str_equal(one->station, place->station->id)) {
+            (void)say_outlook(place, supply,
+                              stock_left(html->store, one->station, one->group, one->count));
+        }
+    }
     size_t n = put_levels(place, shelf, false);
     if (n + put_levels(place, shelf, true) == 0) {
         html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_LOAN_DESK_NO_STOCK));

@@ -357,6 +357,7 @@ static void put_results(const struct list_page *page)
         html_write(html, "<p class=\"nothing muted\">%s</p>", html_say(html, why));
     } else {
         put_table_head(html, choice->tab);
+        request_summary_rehearse(page->reader, page->list->tickets, page->list->n);
         for (size_t i = 0; i < page->list->n; i++) {
             struct request_summary summary;
             if (request_summary_read(page->reader, page->list->tickets[i], &summary)) {

@@ -48,7 +48,9 @@ static struct request_list list_open(const struct pressing *pressing, enum reque
                                      const char *handler)
 {
     struct request_filter filter = {.handler = handler, .skips_settled = true, .skips_calls = true};
-    return request_list_find(&pressing->reader, &filter, tab, 0, PRESSING_MAX);
+    struct request_list list = request_list_find(&pressing->reader, &filter, tab, 0, PRESSING_MAX);
+    request_summary_rehearse(&pressing->reader, list.tickets, list.n);
+    return list;
 }
 
 /* The jobs that have come back, the member's own first. */
@@ -89,6 +91,7 @@ size_t today_put_pressing(struct turn *turn, struct html *html)
     struct pressing pressing = {.reader = request_rows_begin(turn)};
     struct request_list open =
         request_list_find(&pressing.reader, &any, REQUEST_TAB_OPEN, 0, (size_t)3 * PRESSING_MAX);
+    request_summary_rehearse(&pressing.reader, open.tickets, open.n);
     struct request_list waiting = {.n = 0};
     if (open.counts[REQUEST_TAB_WAITING].n > 0) {
         waiting = list_open(&pressing, REQUEST_TAB_WAITING, NULL);

@@ -11,6 +11,7 @@
 #include "hub/web/health/findings.h"
 #include "hub/web/studio/editing.h"
 #include "hub/web/today/today.h"
+#include "lib/db/rehearsal.h"
 
 enum { SESSIONS_SHOWN_MAX = 6, KIOSKS_SHOWN_MAX = 4, TROUBLES_SHOWN_MAX = 12 };
 
@@ -133,8 +134,9 @@ static struct markup format_places(struct html *html, const struct coming_sessio
 void today_put_sessions(const struct turn *turn, struct html *html, bool has_bookings)
 {
     struct coming_session *all = NULL;
-    size_t n = session_off_coming(html->store, turn->member.station, html->now, html->arena, &all);
-    if (!has_bookings && (n == 0 || day_of_instant(all[0].starts_at) > day_of_instant(html->now))) {
+    struct session_range today = {.from = html->now, .until = day_of_instant(html->now) + 1};
+    size_t n = session_off_between(html->store, turn->member.station, today, html->arena, &all);
+    if (!has_bookings && n == 0) {
         html_write(html, "<div id=\"sessions\" data-live hidden></div>");
         return;
     }
@@ -143,8 +145,10 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
     html_card_begin(html, (struct web_card){html_say(html, MSG_WEB_SESSIONS), "sessions",
                                             .beside = link, .is_live = true});
     size_t rows = 0, mark = html_mark(html);
-    for (size_t i = 0; i < n && day_of_instant(all[i].starts_at) <= day_of_instant(html->now);
-         i++) {
+    for (struct rehearsal r = db_rehearse(store_db(html->store), n); rehearsal_next(&r);) {
+        (void)query_session_counts(html->store, all[r.i].id, 0);
+    }
+    for (size_t i = 0; i < n; i++) {
         const struct series *series =
             timetable_series_of(store_catalogue(html->store), NULL, all[i].id);
         if (series == NULL || rows++ >= SESSIONS_SHOWN_MAX) {

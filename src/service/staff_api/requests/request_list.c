@@ -13,6 +13,7 @@
 #include "features/requests/matter.h"
 #include "features/wall/content.h"
 #include "lib/db/db.h"
+#include "lib/db/rehearsal.h"
 
 _Static_assert(BAD_RATING_MAX == 2, "as the index request_to_call_back has it");
 
@@ -43,6 +44,7 @@ struct entry {
     int64_t op;
     int64_t rank, at; /* the order: by rank, then by `at`, then by op */
     unsigned tabs;    /* a set of enum request_tab */
+    instant filed_at; /* only of an open request */
 };
 
 struct entries {
@@ -236,7 +238,8 @@ static struct entries find_open(const struct search *search)
                 ? request_urgency_of_promise(search->catalogue, memo->station,
                                              due_at - query_int(query, 7)) == URGENCY_URGENT
                 : memo->is_urgent;
-        add_entry(reader->arena, &found, (struct entry){op, !is_urgent, due_at, tabs});
+        add_entry(reader->arena, &found,
+                  (struct entry){op, !is_urgent, due_at, tabs, query_int(query, 7)});
     }
     return found;
 }
@@ -246,57 +249,49 @@ static struct entries find_open(const struct search *search)
 /* The index is ordered by the time of closing, so these queries also bound that by the first day of
  * the filter. They allow a week for a kiosk whose clock was ahead. */
 
-/* The kinds that no resident is asked to confirm, each between two spaces. */
+/* The kinds that no resident is asked to confirm, as a JSON array. */
 static const char *list_unrated_kinds(const struct search *search)
 {
     const struct catalogue *catalogue = search->catalogue;
     struct buf ids = {0};
-    buf_putc(&ids, ' ');
+    buf_putc(&ids, '[');
     for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
         if (catalogue->requests[i].wording.is_unrated &&
             wording_of(catalogue, &catalogue->requests[i])->is_unrated) {
-            buf_printf(&ids, "%s ", catalogue->requests[i].id);
+            buf_puts(&ids, ids.len > 1 ? "," : "");
+            buf_put_json(&ids, catalogue->requests[i].id);
         }
     }
+    buf_putc(&ids, ']');
     const char *kept = arena_strdup(search->reader->arena, ids.data);
     buf_fini(&ids);
     return kept;
 }
-#define IS_UNRATED(ids) "instr(" ids ", ' ' || r.kind || ' ') > 0"
+#define IS_UNRATED(ids) "r.kind IN(SELECT value FROM json_each(" ids "))"
 
-/* The same as IS_UNRATED. SQLite's instr is too slow for thousands of rows and hundreds of kinds.
- */
-static bool has_id(const char *ids, const char *id)
+/* Counts no more than one beyond REQUEST_COUNT_MAX. */
+static void count_settled(const struct search *search, struct request_list *list)
 {
-    char spaced[CONTENT_ID_SIZE + 2];
-    (void)snprintf(spaced, sizeof spaced, " %s ", id);
-    return strstr(ids, spaced) != NULL;
-}
-
-/* In no order, and no more than one beyond what is counted. */
-static void find_some_settled(const struct search *search, bool is_done, struct entries *found)
-{
-    size_t most = found->n + REQUEST_COUNT_MAX + 1;
-    struct query *query = db_query(
-        search->db,
-        "SELECT r.op, r.closed_at, r.kind FROM request r INDEXED BY request_listed WHERE" OF_STATION
-        " AND r.state IN(?7, ?8, ?9) AND r.closed_at >= ?2 - 604800 AND " REQUEST_IS_WORK FILTERED,
-        FILTER_TYPES "sss", FILTER_VALUES(search), is_done ? "done" : "confirmed",
-        is_done ? "" : "refused", is_done ? "" : "withdrawn");
-    const char *unrated = is_done ? list_unrated_kinds(search) : "";
-    while (found->n < most && query_next(query)) {
-        bool is_unconfirmed = is_done && !has_id(unrated, query_text(query, 2));
-        unsigned tabs = TAB(SETTLED) | TAB(ALL) | (is_unconfirmed ? TAB(UNCONFIRMED) : 0);
-        most += is_done && !is_unconfirmed;
-        add_entry(search->reader->arena, found,
-                  (struct entry){query_int(query, 0), 2, -query_int(query, 1), tabs});
+#define COUNT(which)                                                                               \
+    "(SELECT count(*) FROM (SELECT 1 FROM request r INDEXED BY request_listed WHERE" OF_STATION    \
+    " AND " which " AND r.closed_at >= ?2 - 604800 AND " REQUEST_IS_WORK FILTERED                  \
+    " LIMIT ?7) AS counted)"
+#define COUNT_SETTLED COUNT("r.state IN('done', ?9, ?10, ?11)")
+#define COUNT_UNCONFIRMED COUNT("r.state = 'done' AND NOT " IS_UNRATED("?8"))
+    struct query *query =
+        db_query(search->db, "SELECT " COUNT_SETTLED ", " COUNT_UNCONFIRMED, FILTER_TYPES "issss",
+                 FILTER_VALUES(search), (int64_t)REQUEST_COUNT_MAX + 1, list_unrated_kinds(search),
+                 "confirmed", "refused", "withdrawn");
+    while (query_next(query)) {
+        list->counts[REQUEST_TAB_SETTLED].n = (size_t)query_int(query, 0);
+        list->counts[REQUEST_TAB_ALL].n = (size_t)query_int(query, 0);
+        list->counts[REQUEST_TAB_UNCONFIRMED].n = (size_t)query_int(query, 1);
     }
-    query_end(query);
 }
 
 /* The latest ones. SQLite leaves each kiosk's part of the index as soon as it is too old. */
 static void find_latest_settled(const struct search *search, bool is_done_only, size_t most,
-                                struct entries *found)
+                                bool is_part, struct entries *found)
 {
     struct query *query = db_query(
         search->db,
@@ -306,12 +301,13 @@ static void find_latest_settled(const struct search *search, bool is_done_only, 
         " AND NOT " IS_UNRATED("?11") " ORDER BY r.closed_at DESC LIMIT ?10",
         FILTER_TYPES "sssis", FILTER_VALUES(search), is_done_only ? "" : "confirmed",
         is_done_only ? "" : "refused", is_done_only ? "" : "withdrawn", (int64_t)most,
-        is_done_only ? list_unrated_kinds(search) : "");
-    /* Rows that were closed in the same second keep the order in which they come. */
+        is_done_only ? list_unrated_kinds(search) : "[]");
+    /* In a part of the list, rows that were closed in the same second keep the order in which they
+     * come. */
     for (int64_t place = 0; query_next(query); place++) {
         add_entry(search->reader->arena, found,
-                  (struct entry){query_int(query, 0), 2, place,
-                                 TAB(SETTLED) | TAB(ALL) | TAB(UNCONFIRMED)});
+                  (struct entry){query_int(query, 0), 2, is_part ? place : -query_int(query, 1),
+                                 .tabs = TAB(SETTLED) | TAB(ALL) | TAB(UNCONFIRMED)});
     }
 }
 
@@ -345,10 +341,14 @@ static void find_bad_ratings(const struct search *search, struct entries *found)
                  " AND r.rating <= 2 AND r.called_back = 0" FILTERED
                  " AND EXISTS (SELECT 1 FROM envelope e WHERE e.op = r.op AND e.box IS NOT NULL)",
                  FILTER_TYPES, FILTER_VALUES(search));
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        (void)may_ring(search, query_text(query, 1), query_text(query, 2));
+    }
     while (found->n < most && query_next(query)) {
         if (may_ring(search, query_text(query, 1), query_text(query, 2))) {
-            add_entry(search->reader->arena, found,
-                      (struct entry){query_int(query, 0), 0, query_int(query, 3), TAB(CALL)});
+            add_entry(
+                search->reader->arena, found,
+                (struct entry){query_int(query, 0), 0, query_int(query, 3), .tabs = TAB(CALL)});
         }
     }
     query_end(query);
@@ -366,6 +366,9 @@ static void find_follow_ups(const struct search *search, const struct request_ki
         " AND r.state = 'done' AND r.rings < 3 AND r.kind = ?7 AND r.closed_at > ?8"
         " AND r.closed_at <= ?9 AND r.rating IS NULL" FILTERED,
         FILTER_TYPES "sii", FILTER_VALUES(search), kind->id, until - TO_RING_LATE_S, until);
+    for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
+        (void)may_ring(search, query_text(query, 1), kind->id);
+    }
     while (query_next(query)) {
         size_t len = 0;
         const unsigned char *contact = query_blob(query, 5, &len);
@@ -373,8 +376,9 @@ static void find_follow_ups(const struct search *search, const struct request_ki
                                           (int32_t)query_int(query, 3), query_int(query, 4));
         if (at != 0 && at <= reader->now && matter_contact_is_phone(contact, len) &&
             may_ring(search, query_text(query, 1), kind->id)) {
-            add_entry(reader->arena, found,
-                      (struct entry){query_int(query, 0), 1, query_int(query, 2), TAB(CALL)});
+            add_entry(
+                reader->arena, found,
+                (struct entry){query_int(query, 0), 1, query_int(query, 2), .tabs = TAB(CALL)});
         }
     }
 }
@@ -382,6 +386,14 @@ static void find_follow_ups(const struct search *search, const struct request_ki
 static void find_calls(const struct search *search, struct entries *found)
 {
     find_bad_ratings(search, found);
+    struct entries unused = {.n = 0};
+    for (struct rehearsal r = db_rehearse(
+             search->db, search->catalogue != NULL ? search->catalogue->requests_len : 0);
+         rehearsal_next(&r);) {
+        if (search->catalogue->requests[r.i].follow_up_days > 0) {
+            find_follow_ups(search, &search->catalogue->requests[r.i], &unused);
+        }
+    }
     for (size_t i = 0; search->catalogue != NULL && i < search->catalogue->requests_len; i++) {
         if (search->catalogue->requests[i].follow_up_days > 0) {
             find_follow_ups(search, &search->catalogue->requests[i], found);
@@ -411,7 +423,7 @@ static void keep_tickets(const struct search *search, const struct request_filte
         int64_t op = query_int(query, 0);
         if (!query_is_null(query, 1)) {
             unsigned tabs = TAB(SETTLED) | TAB(ALL) | (query_int(query, 2) ? TAB(UNCONFIRMED) : 0);
-            add_entry(arena, &kept, (struct entry){op, 2, -query_int(query, 1), tabs});
+            add_entry(arena, &kept, (struct entry){op, 2, -query_int(query, 1), .tabs = tabs});
         }
         query_end(query);
         for (size_t k = 0; k < entries->n; k++) {
@@ -441,6 +453,11 @@ static void count_tabs(const struct entries *entries, struct request_list *list)
     }
 }
 
+static struct query *select_ticket(const struct search *search, const struct entry *entry)
+{
+    return db_query(search->db, "SELECT ticket FROM request WHERE op = ?1", "i", entry->op);
+}
+
 static void cut_page(const struct search *search, struct entries *entries, enum request_tab tab,
                      size_t offset, size_t limit, struct request_list *list)
 {
@@ -455,9 +472,13 @@ static void cut_page(const struct search *search, struct entries *entries, enum 
     }
     list->tickets = arena_array(search->reader->arena, n + 1, sizeof *list->tickets);
     list->has_next = n > offset + limit;
+    size_t rest = n > offset ? n - offset : 0;
+    for (struct rehearsal r = db_rehearse(search->db, rest < limit ? rest : limit);
+         rehearsal_next(&r);) {
+        query_end(select_ticket(search, &entries->items[offset + r.i]));
+    }
     for (size_t i = offset; i < n && list->n < limit; i++) {
-        struct query *query = db_query(search->db, "SELECT ticket FROM request WHERE op = ?1", "i",
-                                       entries->items[i].op);
+        struct query *query = select_ticket(search, &entries->items[i]);
         if (query_next(query)) {
             list->tickets[list->n++] = arena_strdup(search->reader->arena, query_text(query, 0));
             query_end(query);
@@ -472,10 +493,8 @@ struct request_list request_list_find(const struct request_reader *reader,
     struct request_list list = {.n = 0};
     struct search search = begin_search(reader, filter);
     struct entries entries = find_open(&search);
-    size_t open = entries.n;
     if (filter->tickets == NULL && !filter->skips_settled) {
-        find_some_settled(&search, true, &entries);
-        find_some_settled(&search, false, &entries);
+        count_settled(&search, &list);
     }
     if (!filter->skips_calls) {
         find_calls(&search, &entries);
@@ -487,9 +506,11 @@ struct request_list request_list_find(const struct request_reader *reader,
     if (limit == 0) {
         return list;
     }
-    if (filter->tickets == NULL && list.counts[tab].is_more && tab != REQUEST_TAB_CALL) {
-        entries.n = open; /* Those that were counted are not the latest. */
-        find_latest_settled(&search, tab == REQUEST_TAB_UNCONFIRMED, offset + limit + 1, &entries);
+    if (filter->tickets == NULL && !filter->skips_settled &&
+        ((TAB(SETTLED) | TAB(ALL) | TAB(UNCONFIRMED)) >> tab & 1U) != 0) {
+        bool is_part = list.counts[tab].is_more;
+        find_latest_settled(&search, tab == REQUEST_TAB_UNCONFIRMED,
+                            is_part ? offset + limit + 1 : REQUEST_COUNT_MAX, is_part, &entries);
     }
     cut_page(&search, &entries, tab, offset, limit, &list);
     return list;
@@ -503,8 +524,7 @@ struct request_overdue request_list_find_overdue(const struct request_reader *re
     struct request_overdue overdue = {0};
     for (size_t i = 0; i < open.n; i++) {
         if ((open.items[i].tabs & TAB(OVERDUE)) != 0) {
-            instant at = db_int(search.db, 0, "SELECT filed_at FROM request WHERE op = ?1", "i",
-                                open.items[i].op);
+            instant at = open.items[i].filed_at;
             overdue.first_filed =
                 overdue.n == 0 || at < overdue.first_filed ? at : overdue.first_filed;
             overdue.n++;

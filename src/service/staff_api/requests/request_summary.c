@@ -19,6 +19,7 @@
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
 #include "lib/db/db.h"
+#include "lib/db/rehearsal.h"
 
 /* In characters. An option as short as "灯" means little without its kind. */
 enum { FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24 };
@@ -393,4 +394,13 @@ bool request_summary_read(const struct request_reader *reader, const char *ticke
     }
     query_end(row);
     return true;
+}
+
+void request_summary_rehearse(const struct request_reader *reader, const char *const *tickets,
+                              size_t n)
+{
+    for (struct rehearsal r = db_rehearse(store_db(reader->store), n); rehearsal_next(&r);) {
+        struct request_summary summary;
+        (void)request_summary_read(reader, tickets[r.i], &summary);
+    }
 }

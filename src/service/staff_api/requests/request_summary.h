@@ -55,6 +55,9 @@ struct request_summary {
 /* False: there is no such request, or the member may not list it. */
 bool request_summary_read(const struct request_reader *reader, const char *ticket,
                           struct request_summary *out);
+/* Call it before reading several (lib/db/rehearsal.h). It decrypts and records nothing. */
+void request_summary_rehearse(const struct request_reader *reader, const char *const *tickets,
+                              size_t n);
 
 /* `kind` may be NULL, for one that the content has lost; such a request counts as discreet. */
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind);
