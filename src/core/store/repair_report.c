@@ -133,8 +133,8 @@ void repair_report_take(struct store *store, const char *kiosk, const json_t *re
 
 static bool was_reported(struct store *store, const char *kind, const char *kiosk, instant since)
 {
-    return db_int(store->db, 0, "SELECT 1 FROM staff_item WHERE kind = ?1 AND ref = ?2 AND at > ?3",
-                  "ssi", kind, kiosk, since) != 0;
+    return db_int(store->db, since, "SELECT max(at) FROM staff_item WHERE kind = ?1 AND ref = ?2",
+                  "ss", kind, kiosk) > since;
 }
 
 void repair_each_trouble(struct store *store, const char *kiosk, instant now,
@@ -142,10 +142,13 @@ void repair_each_trouble(struct store *store, const char *kiosk, instant now,
 {
     struct buf line = {0};
     struct query *query =
-        db_query(store->db,
-                 "SELECT detail FROM staff_item WHERE kind = 'lost_ticket' AND ref = ?1 AND at > ?2"
-                 " AND NOT EXISTS (SELECT 1 FROM ticket WHERE number = detail) ORDER BY detail",
-                 "si", kiosk, now - REPORTED_S);
+        !was_reported(store, "lost_ticket", kiosk, now - REPORTED_S)
+            ? NULL
+            : db_query(
+                  store->db,
+                  "SELECT detail FROM staff_item WHERE kind = 'lost_ticket' AND ref = ?1 AND at > ?2"
+                  " AND NOT EXISTS (SELECT 1 FROM ticket WHERE number = detail) ORDER BY detail",
+                  "si", kiosk, now - REPORTED_S);
     for (int n = 1; query_next(query); n++) {
         char shown[NUMBER_SHOWN_SIZE];
         number_show(query_text(query, 0), shown);

@@ -91,6 +91,8 @@ static void note_damage(void *ctx, const char *reason)
 static enum status open_db(struct store *store, const struct store_options *options, char *why,
                            size_t why_size)
 {
+    /* No alarm or call for help depends on a cache being right. The reports are views. */
+    static const char *const uncached[] = {"alarm", "call", "report_", NULL};
     char url[LOCATION_URL_SIZE];
     bool is_read_only = options->access == STORE_READ_ONLY;
     if (options->role == STORE_HUB && location_find_url(options->path, url)) {
@@ -98,7 +100,9 @@ static enum status open_db(struct store *store, const struct store_options *opti
                                           .is_read_only = is_read_only,
                                           .may_create = !is_read_only && !options->must_exist,
                                           .lease_token = lease_token(options->lease),
-                                          .lease_lost = lease_lost_flag(options->lease)};
+                                          .lease_lost = lease_lost_flag(options->lease),
+                                          .cache = lease_cache(options->lease),
+                                          .uncached = uncached};
         return postgres_open(&server, &store->db, why, why_size);
     }
     struct db_options file = {.path = options->path,

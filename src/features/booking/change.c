@@ -328,7 +328,7 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
         "  ELSE (b.state = 'booked' OR ?4 <> 0 AND b.state = 'missed')"
         "   AND NOT EXISTS (SELECT 1 FROM ticket_event y"
         "   WHERE y.ticket = b.ticket AND y.kind = 'accept') END ORDER BY b.starts_at, b.op",
-        "isii", since, kind, (int64_t)is_change, (int64_t)with_absent);
+        "isii", since - since % HOUR_S, kind, (int64_t)is_change, (int64_t)with_absent);
     while (n < max && query_next(query)) {
         struct change_row row = {.starts_at = query_int(query, 3),
                                  .ends_at = query_int(query, 10),
@@ -343,7 +343,7 @@ static size_t list_items(struct store *store, const char *kind, instant since, b
         str_copy(row.ticket, sizeof row.ticket, query_text(query, 0));
         str_copy(row.programme, sizeof row.programme, query_text(query, 1));
         str_copy(row.session, sizeof row.session, query_text(query, 9));
-        if (!is_change || minute_read(query_text(query, 2), &row.was_at)) {
+        if (row.ends_at > since && (!is_change || minute_read(query_text(query, 2), &row.was_at))) {
             out[n++] = row;
         }
     }

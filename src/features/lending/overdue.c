@@ -189,8 +189,13 @@ static bool show(struct ledger_call *call)
 
 static void offer(struct ledger_call *call)
 {
-    int64_t n = db_int(call->store->db, 0, "SELECT count(*) FROM loan" OVERDUE_AT_STATION, "si",
-                       call->station, call->now);
+    int64_t n = 0;
+    struct query *query = db_query(
+        call->store->db, "SELECT due_at, count(*) FROM loan" OVERDUE_AT_STATION " GROUP BY due_at",
+        "si", call->station, call->now - call->now % HOUR_S + HOUR_S);
+    while (query_next(query)) {
+        n += query_int(query, 0) < call->now ? query_int(query, 1) : 0;
+    }
     if (n > 0 && ledger_may(call, RIGHT_THINGS, "")) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.loans",

@@ -24,11 +24,13 @@ static void add_alike(struct store *store, struct untaken sort, instant since, s
                  " INDEXED BY request_listed ON r.kiosk = k.id CROSS JOIN op o ON o.n = r.op"
                  " WHERE k.station = ?1 AND r.state = 'filed' AND " REQUEST_IS_OPEN
                  " AND r.kind = ?2 AND r.urgency = ?3 AND o.arrived_at > ?4",
-                 "sssi", sort.station, sort.kind, sort.urgency, since);
+                 "sssi", sort.station, sort.kind, sort.urgency, since - since % HOUR_S);
     while (query_next(query)) {
         sort.ticket = arena_strdup(arena, query_text(query, 0));
         sort.arrived_at = query_int(query, 1);
-        buf_append(found, &sort, sizeof sort);
+        if (sort.arrived_at > since) {
+            buf_append(found, &sort, sizeof sort);
+        }
     }
 }
 

@@ -455,6 +455,20 @@ static void begin_change(struct caller *caller)
 
 /* ---- requests ---- */
 
+static enum counter_next ask(struct caller *caller, struct store *reader, struct arena *arena,
+                             struct counter_answer *answer)
+{
+    static const char nothing[] = "there is nothing here\n";
+    if (!caller->asked.is_for_all && !counter_is_in_content(reader, "")) {
+        *answer = (struct counter_answer){.status = 404,
+                                          .type = "text/plain; charset=utf-8",
+                                          .body = nothing,
+                                          .body_len = sizeof nothing - 1};
+        return COUNTER_ANSWERS;
+    }
+    return counter_ask(caller->door->counter, reader, arena, &caller->asked, &caller->work, answer);
+}
+
 static void run_ask(struct reader_job *step, struct store *reader)
 {
     struct caller *caller = caller_of(step);
@@ -462,8 +476,7 @@ static void run_ask(struct reader_job *step, struct store *reader)
     struct counter_answer answer;
     int64_t outages = store_outages(reader);
     store_hold(reader);
-    enum counter_next next =
-        counter_ask(caller->door->counter, reader, &arena, &caller->asked, &caller->work, &answer);
+    enum counter_next next = ask(caller, reader, &arena, &answer);
     store_let_go(reader);
     caller->must_repeat = store_outages(reader) != outages;
     if (caller->must_repeat && next != COUNTER_ANSWERS && next != COUNTER_WRITES) {
@@ -523,6 +536,12 @@ static bool choose_lane(struct caller *caller, const struct door_arrival *arriva
     }
     caller->lane = readers_lane("guest", "") + arrival->client;
     return true;
+}
+
+bool door_has_login(struct door *door, struct http_request *request)
+{
+    char member[CONTENT_ID_SIZE];
+    return counter_find_member(door->counter, http_header(request, "Cookie"), member);
 }
 
 void door_handle(struct door *door, struct http_request *request,

@@ -55,5 +55,7 @@ struct door_arrival {
 
 void door_handle(struct door *door, struct http_request *request,
                  const struct door_arrival *arrival);
+/* Whether the request has the cookie of a current login. It reads no database. */
+bool door_has_login(struct door *door, struct http_request *request);
 
 #endif

@@ -210,16 +210,18 @@ static void handle_metrics(struct routes *routes, struct http_request *request)
 
 /* ---- staff at the counter ---- */
 
-static bool has_counter(struct routes *routes)
+/* This thread also carries the kiosks' requests, so a reader asks the content for a login. */
+static bool has_counter(struct routes *routes, struct http_request *request)
 {
     return routes->door != NULL &&
-           (routes->is_door_for_all || counter_is_in_content(routes->reader, ""));
+           (routes->is_door_for_all || door_has_login(routes->door, request) ||
+            counter_is_in_content(routes->reader, ""));
 }
 
 static void handle_counter(struct routes *routes, struct http_request *request)
 {
     int64_t outages = store_outages(routes->reader);
-    bool is_served = has_counter(routes);
+    bool is_served = has_counter(routes, request);
     if (store_outages(routes->reader) != outages) {
         standby_ask_to_reload(request);
         return;

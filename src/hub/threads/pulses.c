@@ -92,8 +92,8 @@ static void look_at(struct pulses *pulses, struct look *look, struct held *held)
 
 static void look_at_all(struct pulses *pulses)
 {
-    int64_t version = store_data_version(pulses->store);
     store_hold(pulses->store);
+    int64_t version = store_data_version(pulses->store);
     struct look look = {.last = news_last(pulses->store),
                         .now_ms = pulses->env->mono_ms(pulses->env->ctx),
                         .is_changed = version != pulses->seen_version};

@@ -15,7 +15,9 @@ struct reader {
     struct readers *readers;
     pthread_t id;
     struct store *store;
+    pthread_cond_t called;
     bool is_busy; /* protected by the mutex, as is the rest */
+    bool has_ended;
     bool is_strangers, is_background;
     uint64_t lane;
 };
@@ -24,11 +26,9 @@ struct readers {
     struct store_options options;
     size_t background_max;
     pthread_mutex_t mutex; /* protects what follows */
-    pthread_cond_t changed;
     TAILQ_HEAD(, reader_job) queue;
     struct reader all[READERS_MAX];
     size_t started;
-    size_t available; /* threads that have no job, including those that are starting */
     bool is_stopping;
 };
 
@@ -85,20 +85,31 @@ static bool start_thread(struct readers *readers)
         return false;
     }
     readers->started++;
-    readers->available++;
     return true;
 }
 
-/* Finds a thread for the next job that could run now. The mutex is held. */
+/* Finds a thread for the next job that could run now. It prefers the first threads, whose
+ * connections have already loaded the content and planned their statements. The mutex is held. */
 static void dispatch(struct readers *readers)
 {
     if (find_ready(readers) == NULL) {
         return;
     }
-    if (readers->available > 0) {
-        pthread_cond_signal(&readers->changed);
-    } else if (readers->started < READERS_MAX && !readers->is_stopping && !start_thread(readers)) {
+    for (size_t i = 0; i < readers->started; i++) {
+        if (!readers->all[i].is_busy && !readers->all[i].has_ended) {
+            pthread_cond_signal(&readers->all[i].called);
+            return;
+        }
+    }
+    if (readers->started < READERS_MAX && !readers->is_stopping && !start_thread(readers)) {
         LOG_WARN("cannot start another thread for staff pages, so they wait for each other");
+    }
+}
+
+static void wake_all(struct readers *readers)
+{
+    for (size_t i = 0; i < readers->started; i++) {
+        pthread_cond_signal(&readers->all[i].called);
     }
 }
 
@@ -122,7 +133,7 @@ static void *run(void *ctx)
     while (is_open && !(readers->is_stopping && TAILQ_EMPTY(&readers->queue))) {
         struct reader_job *job = find_ready(readers);
         if (job == NULL) {
-            pthread_cond_wait(&readers->changed, &readers->mutex);
+            pthread_cond_wait(&reader->called, &readers->mutex);
             continue;
         }
         TAILQ_REMOVE(&readers->queue, job, queue);
@@ -130,16 +141,14 @@ static void *run(void *ctx)
         reader->lane = job->lane;
         reader->is_strangers = job->is_strangers;
         reader->is_background = job->is_background;
-        readers->available--;
         dispatch(readers);
         pthread_mutex_unlock(&readers->mutex);
         job->run(job, reader->store);
         pthread_mutex_lock(&readers->mutex);
         reader->is_busy = false;
-        readers->available++;
     }
-    readers->available--;
-    pthread_cond_broadcast(&readers->changed);
+    reader->has_ended = true;
+    wake_all(readers);
     pthread_mutex_unlock(&readers->mutex);
     return NULL;
 }
@@ -155,7 +164,9 @@ enum status readers_start(const struct store_options *options, struct readers **
                               : half > READERS_MAX / 2 ? READERS_MAX / 2
                                                        : (size_t)half;
     pthread_mutex_init(&readers->mutex, NULL);
-    pthread_cond_init(&readers->changed, NULL);
+    for (size_t i = 0; i < READERS_MAX; i++) {
+        pthread_cond_init(&readers->all[i].called, NULL);
+    }
     TAILQ_INIT(&readers->queue);
     enum status status = store_open(&readers->options, &readers->all[0].store, why, why_size);
     pthread_mutex_lock(&readers->mutex);
@@ -209,15 +220,15 @@ void readers_end(struct readers *readers)
     }
     pthread_mutex_lock(&readers->mutex);
     readers->is_stopping = true;
-    pthread_cond_broadcast(&readers->changed);
+    wake_all(readers);
     pthread_mutex_unlock(&readers->mutex);
     for (size_t i = 0; i < readers->started; i++) {
         pthread_join(readers->all[i].id, NULL);
     }
     for (size_t i = 0; i < READERS_MAX; i++) {
         store_close(readers->all[i].store);
+        pthread_cond_destroy(&readers->all[i].called);
     }
-    pthread_cond_destroy(&readers->changed);
     pthread_mutex_destroy(&readers->mutex);
     free(readers);
 }

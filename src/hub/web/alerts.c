@@ -166,7 +166,7 @@ static void put_calls(const struct watcher *watcher)
     struct bundle bundle = {0};
     size_t room = call_count_open(html->store);
     struct call_row *calls = arena_array(html->arena, room + 1, sizeof *calls);
-    size_t n = call_open(html->store, watcher->member->station, calls, room);
+    size_t n = room > 0 ? call_open(html->store, watcher->member->station, calls, room) : 0;
     for (size_t i = 0; i < n; i++) {
         char id[2 * OP_ID_SIZE + 1];
         hex_encode(calls[i].id.bytes, sizeof calls[i].id.bytes, id);

@@ -14,6 +14,7 @@
 #include "features/stats/key_figures/key_figures.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/usage.h"
+#include "lib/db/rehearsal.h"
 #include "service/staff_api/guests.h"
 
 const struct nav_label nav_labels[NAV_ENTRIES] = {
@@ -261,6 +262,15 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     }
 }
 
+static int64_t count_waiting(const struct desk *desk, const struct queue *queue)
+{
+    struct queue_state state = {0};
+    if (desk->member.station[0] == '\0' || catalogue_is_for(queue->station, desk->member.station)) {
+        queue_read(desk->store, queue->id, desk->now, &state);
+    }
+    return state.waiting;
+}
+
 static void count_work(struct navigation *navigation, const struct turn *turn)
 {
     const struct env *env = turn->counter->env;
@@ -278,12 +288,12 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
             kiosk_count_troubled(turn->store, navigation->station, desk.now, turn->arena);
     }
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    for (size_t i = 0; catalogue != NULL && i < catalogue->queues_len; i++) {
-        struct queue_state state;
-        if (station[0] == '\0' || catalogue_is_for(catalogue->queues[i].station, station)) {
-            queue_read(turn->store, catalogue->queues[i].id, desk.now, &state);
-            navigation->counts[NAV_ARRIVALS] += state.waiting;
-        }
+    size_t n = catalogue != NULL ? catalogue->queues_len : 0;
+    for (struct rehearsal r = db_rehearse(store_db(turn->store), n); n > 0 && rehearsal_next(&r);) {
+        (void)count_waiting(&desk, &catalogue->queues[r.i]);
+    }
+    for (size_t i = 0; i < n; i++) {
+        navigation->counts[NAV_ARRIVALS] += count_waiting(&desk, &catalogue->queues[i]);
     }
 }
 

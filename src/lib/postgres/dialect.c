@@ -124,6 +124,11 @@ static size_t token_len(const char *at)
     return len > 0 || at[0] == '\0' ? len : 1;
 }
 
+size_t dialect_token_len(const char *at)
+{
+    return token_len(at);
+}
+
 /* Returns the end of the pattern's tokens in the text, or NULL if others are there. */
 static const char *match(const char *at, const char *pattern)
 {

@@ -33,6 +33,9 @@ struct translation {
  * out->sql. */
 const char *dialect_translate(const char *sql, struct translation *out);
 
+/* A token is a word, a quoted text, or one sign. */
+size_t dialect_token_len(const char *at);
+
 /* Defines the functions in PostgreSQL's own SQL. The script can be run again. */
 extern const char dialect_functions[];
 

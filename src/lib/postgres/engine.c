@@ -21,6 +21,8 @@ struct statement {
     int64_t memo_filled_by; /* the round trip that brings the last result that was read ahead */
     PGresult *result;       /* NULL: no rows */
     bool is_result_memos;
+    struct footprint footprint;
+    struct cache_entry *cached; /* It owns the result, unless it is NULL. */
     int row;
     int64_t cursor; /* its number; 0: the statement has none */
     bool is_cursor_held;
@@ -41,7 +43,10 @@ static const struct libpq *libpq_of(const struct db *db)
 
 static void drop_result(struct postgres *self, struct statement *statement)
 {
-    if (!statement->is_result_memos) {
+    if (statement->cached != NULL) {
+        cache_release(self->options.cache, statement->cached);
+        statement->cached = NULL;
+    } else if (!statement->is_result_memos) {
         libpq_of(&self->db)->clear(statement->result);
     }
     statement->result = NULL;
@@ -148,6 +153,8 @@ static void run_write(struct postgres *self, struct statement *statement, struct
     if (self->transaction != TRANSACTION_WRITE && !postgres_begin(self, TRANSACTION_WRITE)) {
         return;
     }
+    footprint_add_tables(&self->written, &statement->footprint);
+    command.writes = &statement->footprint;
     command.counts_changes = statement->translation.kind == SQL_WRITE;
     pipeline_send(&self->pipeline, command, parameters);
     /* Only a lost connection fails a savepoint, and then the commit fails too. */
@@ -199,14 +206,30 @@ static void run(struct postgres *self, struct statement *statement, struct prepa
     }
 }
 
+static void run_cached(struct postgres *self, struct statement *statement,
+                       const struct parameters *parameters)
+{
+    struct cache_question question = {&statement->footprint, &parameters->bytes, self->commits};
+    statement->cached = cache_find(self->options.cache, question, &statement->result);
+    if (statement->cached == NULL) {
+        run(self, statement, &statement->prepared, parameters, DB_ROWS_ALL);
+        if (statement->result != NULL && self->db.status == OK) {
+            cache_add(self->options.cache, question, libpq_of(&self->db), statement->result);
+        }
+    } else if (self->db.is_reading_ahead) {
+        drop_result(self, statement);
+    }
+}
+
 /* ---- the engine's functions ---- */
 
 static void *prepare(struct db *db, const char *sql)
 {
-    (void)db;
     struct statement *statement = xalloc(sizeof *statement);
     const char *rest = dialect_translate(sql, &statement->translation);
     assert(rest[0] == '\0');
+    statement->footprint =
+        footprint_make(&statement->translation, postgres_of(db)->options.uncached);
     statement->row = -1;
     return statement;
 }
@@ -220,6 +243,7 @@ static void finalize(struct query *query)
     sets_drop(&postgres_of(query->db)->sets, libpq_of(query->db));
     buf_fini(&statement->set.sql);
     buf_fini(&statement->translation.sql);
+    footprint_fini(&statement->footprint);
     free(statement);
 }
 
@@ -228,7 +252,13 @@ static void start(struct query *query, const struct db_value *values, int n, enu
     struct statement *statement = query->statement;
     struct parameters parameters;
     parameters_encode(values, n, &parameters);
-    run(postgres_of(query->db), statement, &statement->prepared, &parameters, rows);
+    if (postgres_uses_cache(postgres_of(query->db)) && rows == DB_ROWS_ALL &&
+        statement->translation.kind == SQL_READ &&
+        !footprint_shares_table(&postgres_of(query->db)->written, &statement->footprint)) {
+        run_cached(postgres_of(query->db), statement, &parameters);
+    } else {
+        run(postgres_of(query->db), statement, &statement->prepared, &parameters, rows);
+    }
     buf_fini(&parameters.bytes);
 }
 
@@ -296,8 +326,10 @@ static void script(struct db *db, const char *sql)
     while (sql[0] != '\0' && db->status == OK) {
         struct statement statement = {0};
         sql = dialect_translate(sql, &statement.translation);
+        statement.footprint = footprint_make(&statement.translation, NULL);
         run(postgres_of(db), &statement, NULL, &none, DB_ROWS_NONE);
         postgres_await(postgres_of(db));
+        footprint_fini(&statement.footprint);
         buf_fini(&statement.translation.sql);
     }
 }
@@ -360,6 +392,7 @@ static size_t seek(struct query *query, int row)
 static void disconnect(struct db *db)
 {
     connection_close(&postgres_of(db)->pipeline.connection);
+    footprint_fini(&postgres_of(db)->written);
     free(postgres_of(db)->url);
     free(db);
 }

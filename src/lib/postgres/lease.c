@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/thread.h"
 #include "lib/db/db.h"
+#include "lib/postgres/cache.h"
 #include "lib/postgres/connection.h"
 
 #define LOG_MODULE "lease"
@@ -18,6 +19,7 @@ struct lease {
     struct thread thread;
     int64_t token; /* 0: not taken */
     atomic_bool is_lost;
+    struct cache *cache;
 };
 
 static const char take_sql[] =
@@ -61,6 +63,7 @@ struct lease *lease_create(const char *url)
     struct lease *lease = xalloc(sizeof *lease);
     lease->url = xstrdup(url);
     lease->connection.patience_ms = PATIENCE_MS;
+    lease->cache = cache_create();
     thread_init(&lease->thread);
     return lease;
 }
@@ -112,6 +115,11 @@ atomic_bool *lease_lost_flag(struct lease *lease)
     return lease != NULL ? &lease->is_lost : NULL;
 }
 
+struct cache *lease_cache(struct lease *lease)
+{
+    return lease != NULL ? lease->cache : NULL;
+}
+
 bool lease_destroy(struct lease *lease)
 {
     if (lease == NULL) {
@@ -122,6 +130,7 @@ bool lease_destroy(struct lease *lease)
     thread_fini(&lease->thread);
     connection_close(&lease->connection);
     bool was_lost = atomic_load(&lease->is_lost);
+    cache_destroy(lease->cache);
     free(lease->url);
     free(lease);
     return was_lost;

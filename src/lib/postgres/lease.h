@@ -21,6 +21,9 @@ enum status lease_take(struct lease *lease, char *why, size_t why_size) MUST_CHE
 int64_t lease_token(const struct lease *lease);
 /* The flag is set for good when the lease is lost, or must be given up. NULL gives NULL. */
 atomic_bool *lease_lost_flag(struct lease *lease);
+/* The results that the leader's connections share. They end with the lease, because the next one
+ * may be on a server with another history. NULL gives NULL. */
+struct cache *lease_cache(struct lease *lease);
 /* Gives it up, and returns whether it had been lost. Takes NULL. */
 bool lease_destroy(struct lease *lease);
 

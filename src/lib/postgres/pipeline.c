@@ -30,6 +30,10 @@ static void take_result(struct pipeline *self, const struct command *command)
             self->status == OK ? strtoll(connection->pq.cmdTuples(result), NULL, 10) : 0;
         self->total_changes += self->changes;
     }
+    if (self->cache != NULL && command->writes != NULL &&
+        (!command->counts_changes || self->changes > 0)) {
+        cache_note_write(self->cache, command->writes, self->next_commit);
+    }
     if (self->status == OK && command->result != NULL) {
         *command->result = result;
     } else {

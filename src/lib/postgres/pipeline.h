@@ -2,6 +2,7 @@
 #ifndef LIB_POSTGRES_PIPELINE_H
 #define LIB_POSTGRES_PIPELINE_H
 
+#include "lib/postgres/cache.h"
 #include "lib/postgres/connection.h"
 #include "lib/postgres/values.h"
 
@@ -15,8 +16,9 @@ struct prepared {
 /* What its members point to must last until pipeline_await. */
 struct command {
     const char *sql;
-    struct prepared *prepared; /* NULL: it is run only once */
-    PGresult **result;         /* NULL: it is dropped. It is not set after a failure. */
+    struct prepared *prepared;      /* NULL: it is run only once */
+    PGresult **result;              /* NULL: it is dropped. It is not set after a failure. */
+    const struct footprint *writes; /* NULL: it changes nothing */
     bool counts_changes;
     bool is_preparation; /* the pipeline's own */
 };
@@ -33,6 +35,8 @@ struct pipeline {
     const char *failed_sql;
     int64_t changes, total_changes; /* rows, of the last command that counts and of all */
     int64_t round_trips;
+    struct cache *cache; /* It learns what the commands change. May be NULL. */
+    int64_t next_commit; /* the number that their transaction will have */
 };
 
 /* Call it each time that the connection has been opened. */

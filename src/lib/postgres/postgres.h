@@ -19,6 +19,11 @@ struct postgres_options {
     /* The lease's flag, or NULL. Statements fail once it is set. A writer that loses its connection
      * sets it, because its process no longer knows what is stored. */
     atomic_bool *lease_lost;
+    /* The lease's cache (cache.h), or NULL. It is used only within transactions. */
+    struct cache *cache;
+    /* Tables whose names begin like this are always read from the server. The list must cover all
+     * views, and ends with NULL. */
+    const char *const *uncached;
 };
 
 /* `why` gets one sentence with the remedy. ERR_NOT_FOUND: the schema is not there. */

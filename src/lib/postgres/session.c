@@ -91,6 +91,10 @@ enum status postgres_connect(struct postgres *self)
     }
     pipeline_begin(&self->pipeline);
     self->commits = -1; /* Another server may have another history. */
+    self->pipeline.cache = self->options.cache;
+    if (self->options.cache != NULL && self->pipeline.session > 1) {
+        cache_empty(self->options.cache);
+    }
     self->is_outage_logged = false;
     return OK;
 }
@@ -176,9 +180,15 @@ static bool read_commits(struct postgres *self)
     return is_read;
 }
 
+bool postgres_uses_cache(const struct postgres *self)
+{
+    return self->options.cache != NULL && self->commits >= 0 &&
+           self->transaction == (self->options.is_read_only ? TRANSACTION_READ : TRANSACTION_WRITE);
+}
+
 int64_t postgres_data_version(struct postgres *self)
 {
-    if (self->transaction != TRANSACTION_WRITE) {
+    if (self->transaction != TRANSACTION_WRITE && !postgres_uses_cache(self)) {
         postgres_reconnect(self);
         read_commits(self);
     }
@@ -190,11 +200,18 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
     bool is_new = self->transaction == TRANSACTION_NONE;
     postgres_reconnect(self);
     memo_note_write(&self->clock, NULL);
+    footprint_fini(&self->written);
+    if (self->options.cache != NULL) {
+        cache_set_time(self->options.cache, now_ms());
+    }
     if (is_new) { /* A writer must see what was committed while it waited for the lock. */
         send_plain(self, kind == TRANSACTION_WRITE ? "BEGIN ISOLATION LEVEL READ COMMITTED"
                                                    : "BEGIN ISOLATION LEVEL REPEATABLE READ");
     }
     self->transaction = kind;
+    if (kind == TRANSACTION_READ && self->options.cache != NULL && self->options.is_read_only) {
+        return read_commits(self);
+    }
     if (kind == TRANSACTION_READ) {
         return true;
     }
@@ -203,6 +220,7 @@ bool postgres_begin(struct postgres *self, enum transaction kind)
                                    .prepared = &self->take_lock},
                   NULL);
     bool has_lock = read_commits(self);
+    self->pipeline.next_commit = self->commits + 1;
     if (!has_lock && is_new) {
         postgres_rollback(self);
     }
@@ -229,6 +247,9 @@ void postgres_commit(struct postgres *self)
     send_plain(self, "COMMIT");
     bool is_done = postgres_await(self);
     int64_t commits = take_number(self, result);
+    if (is_done && self->transaction == TRANSACTION_WRITE && self->options.cache != NULL) {
+        cache_note_commit(self->options.cache, self->commits, commits);
+    }
     if (is_done) {
         self->commits = self->transaction == TRANSACTION_WRITE ? commits : self->commits;
         self->transaction = TRANSACTION_NONE;

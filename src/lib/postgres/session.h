@@ -18,6 +18,7 @@ struct postgres {
     struct memo_clock clock;
     struct set *sets; /* those that hold rows of this transaction */
     enum transaction transaction;
+    struct footprint written; /* by this transaction, which cannot use the cache for it */
     bool has_unchecked; /* a statement that may fail has been sent, and not yet been waited for */
     bool is_outage_logged;
     int64_t retry_ms; /* no attempt to connect is made before this */
@@ -36,6 +37,8 @@ bool postgres_await(struct postgres *self);
 bool postgres_begin(struct postgres *self, enum transaction kind);
 void postgres_commit(struct postgres *self);
 void postgres_rollback(struct postgres *self);
+/* Whether the present transaction reads through options.cache. Its snapshot has `commits`. */
+bool postgres_uses_cache(const struct postgres *self);
 int64_t postgres_data_version(struct postgres *self);
 
 #endif
