@@ -4,8 +4,8 @@ file(MAKE_DIRECTORY ${generated})
 file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js web/*.webp web/*.html
   ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
 add_custom_command(OUTPUT ${generated}/files.c
-  COMMAND Python3::Interpreter web/files.py ${generated}/files.c ${files}
-  DEPENDS web/files.py ${files}
+  COMMAND Python3::Interpreter -B web/files.py ${generated}/files.c ${files}
+  DEPENDS web/files.py web/older_browsers.py ${files}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   VERBATIM)
 

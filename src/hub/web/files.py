@@ -8,6 +8,8 @@ import pathlib
 import re
 import sys
 
+from older_browsers import add_fallbacks
+
 TYPES = {".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8"}
 FIRST = ["web.css", "frame.css", "storage.js", "counter.js", "drafts.js", "alerts.js", "live.js"]
 
@@ -40,8 +42,10 @@ paths = sorted(map(pathlib.Path, names),
                key=lambda path: (FIRST.index(path.name) if path.name in FIRST else len(FIRST), path))
 icons = [icon_row(path) for path in paths if path.suffix == ".svg"]
 parts, rows = [], []
-files = [("web" + suffix, media_type, b"\n".join(path.read_bytes() for path in paths if path.suffix == suffix))
-         for suffix, media_type in TYPES.items()]
+joined = {suffix: "\n".join(path.read_text("utf-8") for path in paths if path.suffix == suffix) for suffix in TYPES}
+joined[".css"], conditions = add_fallbacks(joined[".css"])
+joined[".js"] = '"use strict";\nconst HAS_CONDITIONS = %s;\n%s' % (json.dumps(conditions), joined[".js"])
+files = [("web" + suffix, media_type, joined[suffix].encode()) for suffix, media_type in TYPES.items()]
 files += [("pictures/" + path.name, "image/webp", path.read_bytes()) for path in paths if path.suffix == ".webp"]
 for number, (name, media_type, data) in enumerate(files):
     parts.append("static const char file_%d[] = {%s};\n" % (number, as_characters(data)))

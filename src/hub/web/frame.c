@@ -13,6 +13,12 @@
 #define SEARCH_PAGE "/search"
 #define INTAKE_PAGE "/new"
 
+/* The stylesheet hides this from every browser that is new enough. */
+static void put_old_browser(struct html *html, enum msg advice)
+{
+    html_write(html, "<div class=\"old-browser\">%s</div>", html_say(html, advice));
+}
+
 static void put_head(const struct turn *turn, struct html *html, const char *title)
 {
     bool is_in = turn->found == SESSION_IN;
@@ -31,6 +37,7 @@ static void put_head(const struct turn *turn, struct html *html, const char *tit
                is_in ? turn->member.id : "", html_say(html, MSG_COUNTER_LOST),
                html_say(html, MSG_COUNTER_DRAFT_ELSEWHERE),
                html_say(html, MSG_COUNTER_OTHER_MEMBER));
+    put_old_browser(html, MSG_COUNTER_OLD_BROWSER);
 }
 
 static struct markup make_button(struct html *html, enum msg label, const char *icon,
@@ -328,6 +335,7 @@ static void put_warden_head(struct html *html)
                "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/web.css\"></head>\n"
                "<body class=\"warden\">",
                html->lang == LANG_ZH ? "zh-CN" : "en", html_say(html, MSG_WARDEN_HOME));
+    put_old_browser(html, MSG_PHONES_OLD_BROWSER);
 }
 
 static void init_page(const struct turn *turn, struct html *html)

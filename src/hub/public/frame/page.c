@@ -190,6 +190,7 @@ void public_frame_begin(struct html *html, const struct public_head *head,
                head->title, banner->name, markup_trust(public_frame_css), markup_trust(head->css),
                markup_trust(banner->colours),
                html_attribute(html, "class", head->is_docked ? "docked" : NULL));
+    html_write(html, "<div class=\"old-browser\">%s</div>", html_say(html, MSG_PHONES_OLD_BROWSER));
     html_write(html,
                "<header%a><div class=\"line\">%s<b class=\"grow\">%s</b>"
                "%s</div><h1>%s</h1>%s%s</header>\n"

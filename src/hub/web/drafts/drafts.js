@@ -20,7 +20,7 @@ function claimTab() {
   const main = document.querySelector("main"), name = own + "tab-" + id;
   return new Promise(claimed => {
     const hold = () => {
-      main.inert = false;
+      main.removeAttribute("inert");
       claimed();
       return new Promise(() => {});
     };
@@ -28,7 +28,7 @@ function claimTab() {
       if (lock) return hold();
       /* The previous page of this very tab may not have let go yet. */
       const control = new AbortController();
-      main.inert = true;
+      main.setAttribute("inert", "");
       setTimeout(() => control.abort(), CLAIM_MS);
       navigator.locks.request(name, {signal: control.signal}, hold).catch(startAfresh);
     });

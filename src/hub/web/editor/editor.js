@@ -25,7 +25,7 @@
     const chosen = picker.querySelector(":checked");
     if (!chosen) return;
     const parts = [...chosen.parentNode.children].filter(part => part !== chosen);
-    picker.querySelector(".icon-now").replaceChildren(...parts.map(part => part.cloneNode(true)));
+    setChildren(picker.querySelector(".icon-now"), parts.map(part => part.cloneNode(true)));
   }
 
   /* The hub checks the field again when the form is sent. */

@@ -14,7 +14,7 @@
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     if (number !== latest) return;
     for (const part of box.querySelectorAll("[data-redrawn]")) {
-      part.replaceChildren(...page.getElementById(part.id).childNodes);
+      setChildren(part, page.getElementById(part.id).childNodes);
     }
     /* A field gets no new error while it is being typed in. */
     for (const input of box.querySelectorAll("td input")) {

@@ -42,7 +42,7 @@
       });
       control.addEventListener("blur", () => isDue && resend(control, refresh));
     }
-    if (refresh) refresh.hidden = !form.querySelector("[data-refreshes]:not(select, .choice *)");
+    if (refresh) refresh.hidden = [...form.querySelectorAll("[data-refreshes]")].every(one => one.matches("select, .choice *"));
 
     for (const group of form.querySelectorAll("fieldset[data-optional]")) {
       /* A second click clears a choice, so the button for that is needed only with a keyboard. */

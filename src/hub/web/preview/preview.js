@@ -73,7 +73,7 @@
     const focused = card.contains(document.activeElement) && document.activeElement.id;
     const verdict = card.querySelector(".preview-verdict"), parts = [...fresh.children];
     const at = parts.findIndex(part => part.matches(".preview-verdict"));
-    if (verdict.innerHTML !== parts[at].innerHTML) verdict.replaceChildren(...parts[at].childNodes);
+    if (verdict.innerHTML !== parts[at].innerHTML) setChildren(verdict, parts[at].childNodes);
     for (const part of [...card.children]) if (part !== verdict) part.remove();
     verdict.before(...parts.slice(0, at));
     verdict.after(...parts.slice(at + 1));
@@ -88,7 +88,8 @@
     const fresh = page.getElementById("preview");
     if (!fresh) throw new Error("The answer has no preview.");
     for (const part of page.querySelectorAll("[id][data-follows]")) {
-      document.getElementById(part.id)?.replaceChildren(...part.childNodes);
+      const shown = document.getElementById(part.id);
+      if (shown) setChildren(shown, part.childNodes);
     }
     rememberChoices();
     applyChoices(fresh);

@@ -29,6 +29,12 @@ const isAnother = now => member && now && now !== member;
 const lang = document.documentElement.lang === "en" ? "en" : "zh";
 const parse = text => new DOMParser().parseFromString(text, "text/html");
 
+/* Older browsers have no replaceChildren. */
+function setChildren(element, nodes) {
+  element.textContent = "";
+  element.append(...nodes);
+}
+
 /* Fetches a text without keeping the login alive. Older browsers have no AbortSignal.timeout. */
 async function askHub(address, patienceMs = 8000) {
   const control = new AbortController();
@@ -74,7 +80,7 @@ document.addEventListener("submit", async event => {
 
 /* The same with a page that is asked for: what a browser says of itself then helps nobody on. */
 document.addEventListener("click", async event => {
-  const link = event.target.closest("a[href]:not([href^='#'], [href^='tel:'])");
+  const link = event.target.closest("a[href]:not([href^='#']):not([href^='tel:'])");
   if (!member || !link || event.button || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   try {

@@ -37,7 +37,7 @@ async function lock() {
 /* ---- replacing ---- */
 
 const isInUse = region => region.querySelector(
-  "form[data-changed], form[data-leaves], details[data-clicked][open], :is(input, select, textarea):focus, :is(a, button):active");
+  "form[data-changed], form[data-leaves], details[data-clicked][open], input:focus, select:focus, textarea:focus, a:active, button:active");
 document.addEventListener("input", event => event.target.form && (event.target.form.dataset.changed = ""));
 document.addEventListener("click", event => {
   const summary = event.target.closest("summary");

@@ -3,7 +3,7 @@
 
 const studio = document.querySelector(".studio");
 /* A ledger's forms have this class too, but nothing to count. */
-const writing = document.querySelector(".studio .write:has(.objection)");
+const writing = document.querySelector(".studio .write .objection")?.closest(".write");
 
 /* ---- one tile is dropped on another ---- */
 
