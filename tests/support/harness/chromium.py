@@ -25,7 +25,6 @@ class Chromium:
     close() fails if a script has had an uncaught error in any tab or worker."""
 
     def __init__(self, size, log, home=None, is_whole=False):
-        program = "chromium" if is_whole else "chromium-headless-shell"
         self._folder = tempfile.TemporaryDirectory(prefix="yz-chromium-",
                                                    ignore_cleanup_errors=True)
         their_read, our_write = os.pipe()
@@ -34,7 +33,7 @@ class Chromium:
             # The protocol's descriptors are 3, commands, and 4, answers.
             self._process = subprocess.Popen(
                 ["bash", "-c", 'in=$1 out=$2; shift 2; exec "$@" 3<&"$in" 4>&"$out"', "chromium",
-                 str(their_read), str(their_write), program, *OPTIONS,
+                 str(their_read), str(their_write), *self.command(is_whole),
                  "--window-size=%d,%d" % size, "--user-data-dir=" + self._folder.name, "about:blank"],
                 stdin=subprocess.DEVNULL, stdout=file, stderr=file,
                 env={**os.environ, "TMPDIR": self._folder.name, **({"HOME": home} if home else {})},
@@ -46,6 +45,9 @@ class Chromium:
         self._script_errors, self._answered = [], set()
         self.use_tab(self.tabs()[0])
         self.resize(size)
+
+    def command(self, is_whole):
+        return ["chromium" if is_whole else "chromium-headless-shell", *OPTIONS]
 
     def tabs(self):
         return [target["targetId"] for target in self.ask("Target.getTargets")["targetInfos"]

@@ -206,7 +206,7 @@ class PageTest(StageTest):
     def page(self):
         return "https://" + self.hub.counter
 
-    def open_browser(self, is_whole=False):
+    def open_browser(self, is_whole=False, kind=Browser):
         """One that has installed the file which yizhanctl names."""
         url, authority = re.findall(r"^    (\S+)$", self.hub.ctl("counter"), re.MULTILINE)
         self.assertEqual(url, self.page)
@@ -217,7 +217,7 @@ class PageTest(StageTest):
             for words in (["-N", "--empty-password"],
                           ["-A", "-t", "C,,", "-n", "counter", "-i", authority]):
                 subprocess.run(["certutil", "-d", certificates, *words], check=True)
-        browser = Browser(SIZES[0], os.path.join(self.stage.folder, "chromium.log"), home, is_whole)
+        browser = kind(SIZES[0], os.path.join(self.stage.folder, "chromium.log"), home, is_whole)
         self.addCleanup(browser.close)
         browser.open(url)
         return browser

@@ -1,0 +1,6 @@
+foreach(name IN ITEMS features core_87)
+  add_test(NAME browser_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
+endforeach()
+set_tests_properties(browser_core_87 PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(browser_features)
+yizhan_extra_tests(browser_core_87)
