@@ -33,8 +33,8 @@ foreach(part hub kiosk)
 endforeach()
 
 install_programs(hub yizhan-hub yizhanctl)
-# Only the hub runs the preview program, so it has no link in bin.
-install(TARGETS yizhan-preview DESTINATION lib/yizhan-hub COMPONENT hub)
+# Users do not run these helper programs, so they have no link in bin.
+install(TARGETS yizhan-preview yizhan-xls DESTINATION lib/yizhan-hub COMPONENT hub)
 install(FILES ${built}/icons.bin DESTINATION lib/yizhan-hub COMPONENT hub)
 install(DIRECTORY ${built}/examples DESTINATION lib/yizhan-hub COMPONENT hub)
 install(PROGRAMS ../examples/city_platform.py DESTINATION share/doc/yizhan-hub/examples COMPONENT hub)

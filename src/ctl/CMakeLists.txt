@@ -12,3 +12,4 @@ target_compile_definitions(ctl PRIVATE YIZHAN_FACES_DIR="${PROJECT_SOURCE_DIR}/f
 
 add_executable(yizhanctl main.c)
 target_link_libraries(yizhanctl PRIVATE flags ctl)
+add_dependencies(yizhanctl yizhan-xls)

@@ -31,9 +31,10 @@ static const struct program_option options[LEN] = {
 static const struct program program = {
     .name = "yizhanctl import",
     .translate = ctl_translate,
-    .purpose = "Imports a table (xlsx or CSV) of residents, buildings, past events or figures, and "
-               "shows what\n"
-               "changes. If any cell is invalid, nothing is imported.",
+    .purpose =
+        "Imports a table (Excel or CSV) of residents, buildings, past events or figures, and "
+        "shows what\n"
+        "changes. If any cell is invalid, nothing is imported.",
     .options = options,
     .options_len = LEN,
     .arguments = "[FILE]",

@@ -9,8 +9,8 @@ add_custom_command(OUTPUT ${generated}/files.c
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   VERBATIM)
 
-# Everything but main.c is a library, which the tests link too.
-yizhan_library(hub EXCEPT "^main.c$" SOURCES ${generated}/files.c
+# Everything but main.c and xls is a library, which the tests link too.
+yizhan_library(hub EXCEPT "^(main.c$|xls/)" SOURCES ${generated}/files.c
   LINKS service writers transport PkgConfig::MICROHTTPD PkgConfig::GNUTLS PkgConfig::ZLIB
   PkgConfig::QRENCODE)
 
@@ -18,6 +18,14 @@ add_executable(yizhan-hub main.c)
 target_link_libraries(yizhan-hub PRIVATE flags hub)
 # The hub does not link the screens. It runs this program, which it looks for beside itself.
 add_dependencies(yizhan-hub yizhan-preview)
+
+# Only this program loads libgsf and libxml2. The hub and yizhanctl run it to read an .xls file.
+pkg_check_modules(XLS REQUIRED IMPORTED_TARGET libgsf-1 libxml-2.0)
+file(GLOB xls_sources CONFIGURE_DEPENDS xls/*.c)
+add_executable(yizhan-xls ${xls_sources})
+target_link_libraries(yizhan-xls PRIVATE flags core PkgConfig::XLS)
+target_compile_definitions(yizhan-xls PRIVATE YIZHAN_IS_SANITIZED=$<BOOL:${YIZHAN_SANITIZE}>)
+add_dependencies(yizhan-hub yizhan-xls)
 
 # The API's description is compiled in too.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS api/openapi.json)

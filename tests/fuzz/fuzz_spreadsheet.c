@@ -5,13 +5,17 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/crypto/env_real.h"
 #include "core/spreadsheet/spreadsheet.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
     struct arena arena = {0};
     struct workbook book = {0};
-    (void)spreadsheet_read(data, len, &arena, &book);
+    struct env env = {0};
+    enum status status = env_real_init(&env);
+    assert(status == OK);
+    (void)spreadsheet_read(&env, data, len, &arena, &book);
     for (size_t s = 0; s < book.n; s++) {
         const struct sheet *sheet = &book.sheets[s];
         for (size_t i = 0; i < sheet->rows * sheet->columns; i++) {

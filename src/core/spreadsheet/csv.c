@@ -52,15 +52,6 @@ static const char *take_field(const char *at, const char *end, char separator, s
     return at;
 }
 
-/* A program that quotes its fields writes ="0123" as "=""0123""". */
-static const char *without_formula(const char *text, struct arena *arena)
-{
-    size_t len = strlen(text);
-    return text[0] == '=' && text[1] == '"' && strchr(text + 2, '"') == text + len - 1
-               ? arena_strndup(arena, text + 2, len - 3)
-               : text;
-}
-
 void csv_read(struct gather *gather, const char *text, size_t len, struct workbook *book)
 {
     const char *at = text, *end = text + len;
@@ -74,7 +65,7 @@ void csv_read(struct gather *gather, const char *text, size_t len, struct workbo
             gather_fail(gather, SPREADSHEET_DAMAGED);
             break;
         }
-        struct cell cell = {.text = without_formula(gather_text(gather, &field), gather->arena)};
+        struct cell cell = {.text = gather_unguard(gather, gather_text(gather, &field))};
         gather_cell(gather, row, column++, cell);
         if (at < end && *at != separator) {
             at += *at == '\r' && at + 1 < end && at[1] == '\n';

@@ -3,11 +3,12 @@
 #include <string.h>
 
 #include "core/parse/encoding.h"
-#include "core/spreadsheet/gather.h"
+#include "core/spreadsheet/helper.h"
 #include "core/spreadsheet/spreadsheet.h"
 
 /* Some systems hand out a web page under the name of a spreadsheet. */
-static void read_text(struct gather *gather, const char *bytes, size_t len, struct workbook *book)
+static void read_text(struct gather *gather, const struct env *env, const char *bytes, size_t len,
+                      struct workbook *book)
 {
     struct encoding_text text;
     enum encoding_result result = encoding_read(gather->arena, bytes, len, &text);
@@ -17,15 +18,15 @@ static void read_text(struct gather *gather, const char *bytes, size_t len, stru
         return;
     }
     size_t mark = text.len >= 3 && memcmp(text.text, ENCODING_BOM, 3) == 0 ? 3 : 0;
-    if (text.len > mark && text.text[mark] == '<') {
-        gather_fail(gather, SPREADSHEET_OTHER_FORMAT);
+    if (text.text[mark + strspn(text.text + mark, " \t\r\n")] == '<') {
+        helper_read(gather, env, text.text + mark, text.len - mark, book);
         return;
     }
     csv_read(gather, text.text + mark, text.len - mark, book);
 }
 
-enum spreadsheet_result spreadsheet_read(const void *bytes, size_t len, struct arena *arena,
-                                         struct workbook *out)
+enum spreadsheet_result spreadsheet_read(const struct env *env, const void *bytes, size_t len,
+                                         struct arena *arena, struct workbook *out)
 {
     struct gather gather = {.arena = arena};
     struct workbook book = {.sheets =
@@ -35,10 +36,12 @@ enum spreadsheet_result spreadsheet_read(const void *bytes, size_t len, struct a
     }
     if (len >= 4 && memcmp(bytes, "PK\3\4", 4) == 0) {
         xlsx_read(&gather, bytes, len, &book);
+    } else if (len >= 4 && memcmp(bytes, COMPOUND_FILE_MARK, 4) == 0) {
+        helper_read(&gather, env, bytes, len, &book);
     } else {
-        read_text(&gather, len > 0 ? arena_strndup(arena, bytes, len) : "", len, &book);
+        read_text(&gather, env, len > 0 ? arena_strndup(arena, bytes, len) : "", len, &book);
     }
-    buf_fini(&gather.cells);
+    gather_fini(&gather);
     if (gather.result == SPREADSHEET_READ) {
         *out = book;
     }

@@ -18,6 +18,12 @@ struct placed {
     struct cell cell;
 };
 
+void gather_fini(struct gather *gather)
+{
+    buf_fini(&gather->cells);
+    buf_fini(&gather->spans);
+}
+
 void gather_fail(struct gather *gather, enum spreadsheet_result result)
 {
     gather->result = gather->result == SPREADSHEET_READ ? result : gather->result;
@@ -65,14 +71,20 @@ static bool is_stray(const struct gather *gather, size_t row, size_t column)
 void gather_cell(struct gather *gather, size_t row, size_t column, struct cell cell)
 {
     struct placed placed = {row, column, cell};
-    if (cell.text[0] == '\0') {
+    if (cell.text[0] == '\0' || gather->is_too_wide) {
         return;
     }
     if (is_stray(gather, row, column)) {
         gather->strays++;
         return;
     }
-    if (row >= SPREADSHEET_ROWS_MAX || column >= SPREADSHEET_COLUMNS_MAX ||
+    if (column >= SPREADSHEET_COLUMNS_MAX) {
+        gather->is_too_wide = true;
+        gather->rows = gather->columns = 0;
+        buf_clear(&gather->cells);
+        return;
+    }
+    if (row >= SPREADSHEET_ROWS_MAX ||
         gather->laid + gather->cells.len / sizeof placed >= SPREADSHEET_CELLS_MAX) {
         gather_fail(gather, SPREADSHEET_TOO_LARGE);
         return;
@@ -80,6 +92,75 @@ void gather_cell(struct gather *gather, size_t row, size_t column, struct cell c
     gather->rows = row >= gather->rows ? row + 1 : gather->rows;
     gather->columns = column >= gather->columns ? column + 1 : gather->columns;
     buf_append(&gather->cells, &placed, sizeof placed);
+}
+
+const char *gather_unguard(struct gather *gather, const char *text)
+{
+    size_t len = strlen(text);
+    return text[0] == '=' && text[1] == '"' && strchr(text + 2, '"') == text + len - 1
+               ? arena_strndup(gather->arena, text + 2, len - 3)
+               : text + (text[0] == '\'' && strspn(text + 1, DIGITS) > 0);
+}
+
+void gather_merge(struct gather *gather, struct span span)
+{
+    buf_append(&gather->spans, &span, sizeof span);
+}
+
+void gather_strike(struct sheet *sheet, struct cell *cell, unsigned runs, bool is_font_struck)
+{
+    unsigned struck = RUN_STRUCK | (is_font_struck ? RUN_AS_CELL : 0);
+    cell->has_struck = cell->text[0] != '\0' && (runs & struck) != 0;
+    cell->is_struck = cell->has_struck && (runs & ~struck) == 0;
+    sheet->struck += cell->has_struck;
+}
+
+void gather_hide(struct sheet *sheet, struct cell *cell, bool *is_row_hidden)
+{
+    if (*is_row_hidden && cell->text[0] != '\0') {
+        cell->is_hidden = true;
+        sheet->hidden_rows++;
+        *is_row_hidden = false;
+    }
+}
+
+void gather_unsaved(struct gather *gather, struct sheet *sheet, size_t row, size_t column)
+{
+    enum { NAMED_MOST = 20 };
+    if (column >= SPREADSHEET_COLUMNS_MAX) {
+        gather->strays++;
+    } else if (sheet->unsaved++ <= NAMED_MOST) {
+        const char *name =
+            sheet->unsaved > NAMED_MOST ? "..." : sheet_cell_name(row, column, gather->arena);
+        sheet->unsaved_at = sheet->unsaved > 1
+                                ? arena_printf(gather->arena, "%s, %s", sheet->unsaved_at, name)
+                                : name;
+    }
+}
+
+void gather_comment(struct sheet *sheet, size_t row, size_t column)
+{
+    if (row < sheet->rows && column < sheet->columns) {
+        sheet->cells[row * sheet->columns + column].has_comment = true;
+    } else {
+        sheet->strays++;
+    }
+}
+
+static void fill_merged(struct gather *gather, struct sheet *sheet, struct span span)
+{
+    struct cell first = sheet_cell(sheet, span.top, span.left);
+    for (size_t row = span.top; row <= span.bottom && row < sheet->rows; row++) {
+        gather->covered++;
+        for (size_t at = span.left; at <= span.right && at < sheet->columns; at++) {
+            first.is_merged = first.is_merged || row != span.top || at != span.left;
+            sheet->cells[row * sheet->columns + at] = first;
+            gather->covered++;
+        }
+    }
+    if (gather->covered > 2 * (size_t)SPREADSHEET_CELLS_MAX) {
+        gather_fail(gather, SPREADSHEET_DAMAGED); /* they lie upon each other */
+    }
 }
 
 void gather_lay_out(struct gather *gather, struct sheet *sheet)
@@ -99,7 +180,16 @@ void gather_lay_out(struct gather *gather, struct sheet *sheet)
             sheet->cells[placed.row * sheet->columns + placed.column] = placed.cell;
         }
     }
+    for (size_t at = 0; at < gather->spans.len && gather->result == SPREADSHEET_READ;
+         at += sizeof(struct span)) {
+        struct span span = {0};
+        memcpy(&span, gather->spans.data + at, sizeof span);
+        fill_merged(gather, sheet, span);
+    }
+    buf_clear(&gather->spans);
     buf_clear(&gather->cells);
+    sheet->is_too_wide = gather->is_too_wide;
+    gather->is_too_wide = false;
     sheet->strays = gather->strays;
     gather->rows = gather->columns = gather->strays = 0;
 }

@@ -1,6 +1,6 @@
-/* Tables as offices keep them, xlsx or CSV, as rows of cells. What a file is, its bytes tell, not
- * its name. Formulas give what was saved as their result; times and percentages are text, as
- * in a CSV; dates stay numbers, for many have no format that tells. Any thread. */
+/* Tables as offices keep them, xlsx, xls, HTML or CSV, as rows of cells. What a file is, its bytes
+ * tell, not its name. Formulas give what was saved as their result; times and percentages are text,
+ * as in a CSV; dates stay numbers, for many have no format that tells. Any thread. */
 #ifndef CORE_SPREADSHEET_SPREADSHEET_H
 #define CORE_SPREADSHEET_SPREADSHEET_H
 
@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 #include "base/arena.h"
+#include "base/env.h"
 #include "core/domain/calendar.h"
 
 enum {
@@ -24,26 +25,28 @@ enum {
 
 struct cell {
     const char *text;     /* UTF-8 in one line, without blanks at its ends; never NULL */
-    bool is_number;       /* xlsx: it was saved as one, of which 15 digits are kept */
+    bool is_number;       /* it was saved as one, of which 15 digits are kept */
     bool is_date;         /* … and its format shows it as a day */
     bool is_merged;       /* it lies under another, whose text it has */
     bool has_two_places;  /* its format shows the number 1945.1 as 1945.10 */
-    bool is_struck : 1;   /* xlsx: all of its text is struck through */
-    bool has_struck : 1;  /* xlsx: all or part of its text is struck through */
-    bool has_comment : 1; /* xlsx: a comment is attached to it */
-    bool is_hidden : 1;   /* xlsx: it is the first text of a hidden row */
-    uint8_t colour; /* xlsx: a number for its fill and font colour; 0 is black without a fill */
+    bool is_struck : 1;   /* all of its text is struck through */
+    bool has_struck : 1;  /* all or part of its text is struck through */
+    bool has_comment : 1; /* a comment is attached to it */
+    bool is_hidden : 1;   /* it is the first text of a hidden row */
+    uint8_t colour;       /* a number for its fill and font colour; 0 is black without a fill */
 };
 
 struct sheet {
     const char *name; /* "" of a CSV */
     bool is_hidden;   /* then its cells are not read */
+    bool is_too_wide; /* likewise */
     size_t rows, columns;
     struct cell *cells;
-    size_t hidden_rows; /* that have something; they are read as the others */
-    size_t struck;      /* cells that have struck-through text */
-    size_t unsaved;     /* formulas whose result was not saved, which are empty */
-    size_t strays;      /* single cells far outside the table, which are left out */
+    size_t hidden_rows;     /* that have something; they are read as the others */
+    size_t struck;          /* cells that have struck-through text */
+    size_t unsaved;         /* formulas whose result was not saved, which are empty */
+    const char *unsaved_at; /* the first of their cells: C2, C3 */
+    size_t strays;          /* single cells far outside the table, which are left out */
     /* The cells that conditional formatting may strike through, such as A2:D9. It is "" if the
      * file does not say which, and NULL if there is no such rule. Rules are not evaluated. */
     const char *struck_by_rule;
@@ -59,14 +62,15 @@ struct workbook {
 
 enum spreadsheet_result {
     SPREADSHEET_READ,
-    SPREADSHEET_OTHER_FORMAT, /* .xls, .et, .ods, a document, or locked with a password */
+    SPREADSHEET_OTHER_FORMAT, /* .ods, Excel 95, a document, or locked with a password */
     SPREADSHEET_DAMAGED,
     SPREADSHEET_TOO_LARGE,
+    SPREADSHEET_NO_HELPER, /* yizhan-xls cannot be run */
 };
 
 /* All of it lies in the arena. */
-enum spreadsheet_result spreadsheet_read(const void *bytes, size_t len, struct arena *arena,
-                                         struct workbook *out);
+enum spreadsheet_result spreadsheet_read(const struct env *env, const void *bytes, size_t len,
+                                         struct arena *arena, struct workbook *out);
 
 /* From 0; an empty one outside the sheet. */
 struct cell sheet_cell(const struct sheet *sheet, size_t row, size_t column);

@@ -13,19 +13,11 @@
 
 enum { DEPTH_MAX = 64, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
 
-struct span {
-    size_t top, left, bottom, right;
-};
-
-/* A text can consist of runs. A run has a font of its own, or else that of its cell. */
-enum run { RUN_AS_CELL = 1, RUN_PLAIN = 2, RUN_STRUCK = 4 };
-
 struct xlsx {
     struct gather *gather;
     struct workbook *book;
     zip_t *zip;
-    size_t unpacked; /* bytes so far */
-    size_t covered;  /* cells under merged ones so far */
+    size_t unpacked;                                                         /* bytes so far */
     const char *ids[SPREADSHEET_SHEETS_MAX], *parts[SPREADSHEET_SHEETS_MAX]; /* of the sheets */
     const char *strings_part, *styles_part;
     uint8_t formats[FORMATS_MAX]; /* enum shown, by a format's id */
@@ -37,7 +29,6 @@ struct xlsx {
     bool is_in_formats, is_in_fonts, is_in_styles, is_in_rule_formats;
     struct buf string_runs; /* a byte for each shared string: the kinds of run it has */
     struct buf strings;     /* const char *: those that cells share */
-    struct buf spans;       /* struct span: the merged cells of the sheet being read */
     /* the part being read */
     void (*begin)(struct xlsx *x, const char *name, const char **attributes);
     void (*end)(struct xlsx *x, const char *name);
@@ -377,7 +368,7 @@ static void begin_in_sheet(struct xlsx *x, const char *name, const char **attrib
     } else if (str_equal(name, "mergeCell")) {
         const char *rest = take_place(attribute(attributes, "ref"), &span.top, &span.left);
         if (rest != NULL && *rest == ':' && take_place(rest + 1, &span.bottom, &span.right)) {
-            buf_append(&x->spans, &span, sizeof span);
+            gather_merge(x->gather, span);
         }
     } else {
         begin_in_rules(x, name, attributes);
@@ -403,37 +394,14 @@ static void end_in_sheet(struct xlsx *x, const char *name)
                sizeof cell.text);
         runs = (unsigned char)x->string_runs.data[index];
     }
-    bool is_hidden = x->is_hidden_row;
-    if (cell.text[0] != '\0') {
-        x->sheet->hidden_rows += x->is_hidden_row;
-        x->is_hidden_row = false;
-    } else {
-        x->sheet->unsaved += x->is_formula && cell.is_number;
+    if (cell.text[0] == '\0' && x->is_formula && cell.is_number) {
+        gather_unsaved(x->gather, x->sheet, x->row, x->column);
     }
-    unsigned struck = RUN_STRUCK | (x->is_struck_style ? RUN_AS_CELL : 0);
     cell = shown_cell(cell, x->shown, x->gather->arena);
-    cell.is_hidden = is_hidden;
     cell.colour = x->colour;
-    cell.has_struck = cell.text[0] != '\0' && (runs & struck) != 0;
-    cell.is_struck = cell.has_struck && (runs & ~struck) == 0;
-    x->sheet->struck += cell.has_struck;
+    gather_hide(x->sheet, &cell, &x->is_hidden_row);
+    gather_strike(x->sheet, &cell, runs, x->is_struck_style);
     gather_cell(x->gather, x->row, x->column++, cell);
-}
-
-static void fill_merged(struct xlsx *x, struct sheet *sheet, struct span span)
-{
-    struct cell first = sheet_cell(sheet, span.top, span.left);
-    for (size_t row = span.top; row <= span.bottom && row < sheet->rows; row++) {
-        x->covered++;
-        for (size_t at = span.left; at <= span.right && at < sheet->columns; at++) {
-            first.is_merged = row != span.top || at != span.left;
-            sheet->cells[row * sheet->columns + at] = first;
-            x->covered++;
-        }
-    }
-    if (x->covered > 2 * (size_t)SPREADSHEET_CELLS_MAX) {
-        gather_fail(x->gather, SPREADSHEET_DAMAGED); /* they lie upon each other */
-    }
 }
 
 static void begin_in_sheet_relations(struct xlsx *x, const char *name, const char **attributes)
@@ -448,16 +416,10 @@ static void begin_in_sheet_relations(struct xlsx *x, const char *name, const cha
 
 static void begin_in_comments(struct xlsx *x, const char *name, const char **attributes)
 {
-    struct sheet *sheet = x->sheet;
-    size_t row = 0, column = 0;
-    if (!str_equal(name, "comment")) {
-        return;
-    }
-    if (take_place(attribute(attributes, "ref"), &row, &column) && row < sheet->rows &&
-        column < sheet->columns) {
-        sheet->cells[row * sheet->columns + column].has_comment = true;
-    } else {
-        sheet->strays++;
+    size_t row = SIZE_MAX, column = SIZE_MAX;
+    if (str_equal(name, "comment")) {
+        take_place(attribute(attributes, "ref"), &row, &column);
+        gather_comment(x->sheet, row, column);
     }
 }
 
@@ -489,15 +451,8 @@ static void read_sheet(struct xlsx *x, const char *part, struct sheet *sheet)
     x->sheet = sheet;
     x->begin = begin_in_sheet;
     x->end = end_in_sheet;
-    buf_clear(&x->spans);
     read_part(x, part);
     gather_lay_out(x->gather, sheet);
-    for (size_t at = 0; at < x->spans.len && x->gather->result == SPREADSHEET_READ;
-         at += sizeof(struct span)) {
-        struct span span;
-        memcpy(&span, x->spans.data + at, sizeof span);
-        fill_merged(x, sheet, span);
-    }
     if (x->gather->result == SPREADSHEET_READ) {
         mark_comments(x, part);
     }
@@ -547,5 +502,4 @@ void xlsx_read(struct gather *gather, const void *bytes, size_t len, struct work
     buf_fini(&x.struck_fonts);
     buf_fini(&x.struck_styles);
     buf_fini(&x.struck_rules);
-    buf_fini(&x.spans);
 }

@@ -196,9 +196,18 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
     while (kind < kinds && !is_of_kind(import, sheet, rows[kind].kind, header)) {
         kind++;
     }
+    if (sheet->unsaved_at != NULL && !sheet->is_too_wide) {
+        import_tell(import, IMPORT_REMARK, sheet->name,
+                    IF(import, MSG_IMPORT_UNSAVED,
+                       text_number(import->arena, (int64_t)sheet->unsaved), sheet->unsaved_at));
+    }
     if (kind == kinds) {
         if (sheet->is_hidden) {
             import_tell(import, IMPORT_REMARK, sheet->name, IT(import, MSG_IMPORT_HIDDEN));
+        } else if (sheet->is_too_wide) {
+            import_tell(import, IMPORT_REMARK, sheet->name,
+                        IF(import, MSG_IMPORT_TOO_WIDE,
+                           text_number(import->arena, SPREADSHEET_COLUMNS_MAX)));
         } else if (sheet->rows > 0) {
             tell_no_header(import, sheet);
         }
@@ -217,7 +226,6 @@ static size_t gather_rows(struct import *import, const struct sheet *sheet, stru
     if (sheet->has_drawing) {
         import_tell(import, IMPORT_REMARK, sheet->name, IT(import, MSG_CELL_DRAWING));
     }
-    tell_count(import, sheet, MSG_IMPORT_UNSAVED, sheet->unsaved);
     tell_count(import, sheet, MSG_IMPORT_STRAYS, sheet->strays);
     if (rows[kind].kind->take != NULL) {
         rows[kind].n++;
@@ -251,9 +259,11 @@ static void plan_book(struct import *import)
     for (size_t i = 0; i < import->book.n; i++) {
         n += gather_rows(import, &import->book.sheets[i], rows, kinds);
     }
+    bool is_all_too_wide = import->book.n == 1 && import->book.sheets[0].is_too_wide;
     if (n == 0 || import->plan.is_too_large) {
-        import_tell(import, IMPORT_MISTAKE, "",
-                    IT(import, n == 0 ? MSG_IMPORT_NO_ROWS : MSG_IMPORT_TOO_LARGE));
+        import_tell(
+            import, IMPORT_MISTAKE, "",
+            IT(import, n == 0 && !is_all_too_wide ? MSG_IMPORT_NO_ROWS : MSG_IMPORT_TOO_LARGE));
         return;
     }
     for (size_t kind = 0; kind < kinds; kind++) {
@@ -269,7 +279,8 @@ struct import_plan import_plan(const struct import_request *request, struct aren
 {
     static const enum msg whys[] = {[SPREADSHEET_OTHER_FORMAT] = MSG_IMPORT_OTHER_FORMAT,
                                     [SPREADSHEET_DAMAGED] = MSG_IMPORT_DAMAGED,
-                                    [SPREADSHEET_TOO_LARGE] = MSG_IMPORT_TOO_LARGE};
+                                    [SPREADSHEET_TOO_LARGE] = MSG_IMPORT_TOO_LARGE,
+                                    [SPREADSHEET_NO_HELPER] = MSG_IMPORT_NO_HELPER};
     const struct env *env = request->store->env;
     struct import import = {.request = request,
                             .catalogue = store_catalogue(request->store),
@@ -280,7 +291,7 @@ struct import_plan import_plan(const struct import_request *request, struct aren
     int64_t failures = store_failures(request->store);
     import.plan.seen = db_int(request->store->db, 0, "SELECT max(n) FROM op", "");
     enum spreadsheet_result result =
-        spreadsheet_read(request->bytes, request->len, arena, &import.book);
+        spreadsheet_read(env, request->bytes, request->len, arena, &import.book);
     if (result != SPREADSHEET_READ) {
         import_tell(&import, IMPORT_MISTAKE, "", IT(&import, whys[result]));
     } else if (import.catalogue != NULL) {

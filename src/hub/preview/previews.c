@@ -155,7 +155,12 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
     if (!begin_run(previews)) {
         return PREVIEW_BUSY;
     }
-    enum preview_outcome outcome = preview_program_run(previews->env, words, input, &output);
+    enum status status =
+        child_run(previews->env,
+                  (struct child_task){words, input, strlen(input), PREVIEW_OUTPUT_MAX}, &output);
+    enum preview_outcome outcome = status == OK              ? PREVIEW_DONE
+                                   : status == ERR_NOT_FOUND ? PREVIEW_MISSING
+                                                             : PREVIEW_FAILED;
     end_run(previews);
     if (outcome == PREVIEW_DONE) {
         *out = copy_bytes(arena, output.data, output.len);

@@ -7,8 +7,18 @@
 #include <stdbool.h>
 
 #include "base/arena.h"
+#include "base/child.h"
 #include "base/lang.h"
-#include "hub/preview/program.h"
+
+enum { PREVIEW_OUTPUT_MAX = 16 << 20 };
+
+enum preview_outcome {
+    PREVIEW_DONE,
+    PREVIEW_MISSING, /* The program is not installed. */
+    PREVIEW_FAILED,  /* It failed or took too long, and the log says why. */
+    PREVIEW_BUSY,    /* Too many previews are being drawn. */
+    PREVIEW_UNKNOWN, /* The member has no such preview, or no longer has it. */
+};
 
 enum {
     PREVIEW_KEY_SIZE = 33,

@@ -147,6 +147,9 @@ class ImportTest(StageTest):
         self.assertNotIn("王秀英", self.send(greeter, table=sample("register.xlsx")))
         with self.assertRaisesRegex(urllib.error.HTTPError, "403"):
             self.send(head, token="old", table=sample("register.xlsx"))
+        self.assertIn("已损坏", self.send(head, table=b"\xd0\xcf\x11\xe0" + bytes(600)))
+        self.assertIn("钱桂香", self.send(
+            head, table="<table><tr><td>姓名<td>住址<tr><td>钱桂香<td>学府苑2栋</table>".encode("gbk")))
         page = self.send(head, table=sample("mistakes.xlsx"))
         self.assertIn("居民 H6", page)
         self.assertNotIn('name="plan"', page)

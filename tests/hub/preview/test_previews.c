@@ -97,7 +97,7 @@ static void test_a_program_that_closes_its_output_and_hangs_is_ended(void)
     struct stage stage;
     begin(&stage);
     install(&stage, "exec sleep 600 >&-");
-    stage.step_ms = PREVIEW_LIMIT_MS / 20;
+    stage.step_ms = CHILD_LIMIT_MS / 20;
     CHECK_INT(report(&stage, "a"), PREVIEW_FAILED);
     end(&stage);
 }
@@ -131,7 +131,7 @@ static void test_hanging_programs_hold_a_bounded_number_of_threads(void)
     for (int i = 0; i < PATIENCE_MS && stage.answered == 0; i++) {
         (void)poll(NULL, 0, 1);
     }
-    stage.step_ms = PREVIEW_LIMIT_MS;
+    stage.step_ms = CHILD_LIMIT_MS;
     for (int i = 0; i < CALLERS; i++) {
         pthread_join(callers[i].thread, NULL);
         busy += callers[i].outcome == PREVIEW_BUSY;

@@ -80,7 +80,7 @@ def spoil(table):
                        "\n".join(map(",".join, lines)))
 
 
-class RegistersTest(unittest.TestCase):
+class Importing(unittest.TestCase):
     maxDiff = None
 
     @classmethod
@@ -97,12 +97,14 @@ class RegistersTest(unittest.TestCase):
             file.write_text(table, "utf-8")
         return files
 
-    def read(self, files):
+    def read(self, files, program=BIN / "import_registers"):
         copy = shutil.copy(self.db, self.folder / "copy.db")  # Each run makes keys of its own.
-        blocks = run(BIN / "import_registers", copy, *files).split("file\t")[1:]
+        blocks = run(program, copy, *files).split("file\t")[1:]
         self.assertEqual(len(blocks), len(files))
         return blocks
 
+
+class RegistersTest(Importing):
     def test_an_unknown_word_is_named_wherever_it_is(self):
         for block in self.read(self.write(GOOD)):
             result = read_result(block.splitlines()[1:])

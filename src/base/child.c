@@ -1,6 +1,6 @@
 /* For memfd_create, pipe2 and posix_spawn_file_actions_addclosefrom_np. */
 #define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
-#include "hub/preview/program.h"
+#include "base/child.h"
 
 #include <errno.h>
 #include <string.h>
@@ -14,8 +14,9 @@
 #include <unistd.h>
 
 #include "base/log.h"
+#include "base/wipe.h"
 
-#define LOG_MODULE "preview"
+#define LOG_MODULE "child"
 
 enum { LOOK_EVERY_MS = 100, READ_BYTES = 64 * 1024 };
 
@@ -27,14 +28,14 @@ struct child {
 };
 
 /* Returns 0 or an errno. */
-static int open_files(struct child *child, const char *input)
+static int open_files(struct child *child, const char *input, size_t len)
 {
-    child->input = memfd_create("preview-input", MFD_CLOEXEC);
-    child->errors = memfd_create("preview-errors", MFD_CLOEXEC);
+    child->input = memfd_create("child-input", MFD_CLOEXEC);
+    child->errors = memfd_create("child-errors", MFD_CLOEXEC);
     if (child->input < 0 || child->errors < 0 || pipe2(child->output, O_CLOEXEC) != 0) {
         return errno;
     }
-    for (size_t at = 0, len = strlen(input); at < len;) {
+    for (size_t at = 0; at < len;) {
         ssize_t written = pwrite(child->input, input + at, len - at, (off_t)at);
         if (written < 0 && errno != EINTR) {
             return errno;
@@ -88,16 +89,17 @@ static void read_output(struct child *child, struct buf *out)
     ssize_t got = read(watched.fd, bytes, sizeof bytes);
     if (got > 0) {
         buf_append(out, bytes, (size_t)got);
+        wipe_memory(bytes, (size_t)got);
     } else if (got == 0 || errno != EINTR) {
         close_file(&child->output[0]);
     }
 }
 
 /* Waits for the child's end. Returns NULL, or the reason why the child was killed. */
-static const char *follow(struct child *child, const struct env *env, struct buf *out)
+static const char *follow(struct child *child, const struct env *env, size_t most, struct buf *out)
 {
-    int64_t until_ms = env->mono_ms(env->ctx) + PREVIEW_LIMIT_MS;
-    while (out->len <= PREVIEW_OUTPUT_MAX && env->mono_ms(env->ctx) < until_ms) {
+    int64_t until_ms = env->mono_ms(env->ctx) + CHILD_LIMIT_MS;
+    while (out->len <= most && env->mono_ms(env->ctx) < until_ms) {
         read_output(child, out);
         if (child->output[0] < 0 && waitpid(child->pid, &child->status, WNOHANG) != 0) {
             return NULL;
@@ -106,7 +108,7 @@ static const char *follow(struct child *child, const struct env *env, struct buf
     (void)kill(child->pid, SIGKILL);
     while (waitpid(child->pid, &child->status, 0) < 0 && errno == EINTR) {
     }
-    return out->len > PREVIEW_OUTPUT_MAX ? "its output is too long" : "it took too long";
+    return out->len > most ? "its output is too long" : "it took too long";
 }
 
 static void log_failure(const struct child *child, const char *path)
@@ -121,27 +123,27 @@ static void log_failure(const struct child *child, const char *path)
             has_exited ? WEXITSTATUS(child->status) : WTERMSIG(child->status), said);
 }
 
-enum preview_outcome preview_program_run(const struct env *env, const char *const *words,
-                                         const char *input, struct buf *out)
+enum status child_run(const struct env *env, struct child_task task, struct buf *out)
 {
+    const char *const *words = task.words;
     struct child child = {.input = -1, .errors = -1, .output = {-1, -1}, .status = -1};
-    enum preview_outcome outcome = PREVIEW_FAILED;
-    int error = open_files(&child, input);
+    enum status status = OK;
+    int error = open_files(&child, task.input, task.input_len);
     error = error != 0 ? error : start(&child, words);
-    const char *killed = error == 0 ? follow(&child, env, out) : NULL;
+    const char *killed = error == 0 ? follow(&child, env, task.output_max, out) : NULL;
     if (error != 0) {
         LOG_ERR("%s cannot be started: %s", words[0], strerror(error));
-        outcome = error == ENOENT ? PREVIEW_MISSING : PREVIEW_FAILED;
+        status = error == ENOENT ? ERR_NOT_FOUND : ERR_IO;
     } else if (killed != NULL) {
         LOG_ERR("%s was stopped, because %s", words[0], killed);
+        status = ERR_LIMIT;
     } else if (child.status != 0) {
         log_failure(&child, words[0]);
-    } else {
-        outcome = PREVIEW_DONE;
+        status = ERR_PARSE;
     }
     close_file(&child.input);
     close_file(&child.errors);
     close_file(&child.output[0]);
     close_file(&child.output[1]);
-    return outcome;
+    return status;
 }

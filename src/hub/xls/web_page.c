@@ -1,0 +1,283 @@
+/* Makes one sheet of a web page. Its tables follow each other, also the nested ones. A text outside
+ * the cells gets a row of its own, because a title can say who is listed below it. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <libxml/HTMLparser.h>
+
+#include "base/str.h"
+#include "hub/xls/readers.h"
+
+enum { TABLES_MAX = 16, DEPTH_MAX = 256, SPAN_MAX = 65534, STYLE_SIZE = 1024 };
+
+/* An element passes these on to the elements within it. */
+struct look {
+    bool is_struck, is_hidden, is_unread;
+    uint8_t colour;
+};
+
+struct table {
+    size_t row, column;
+    bool is_in_row, is_row_hidden;
+    struct tall_cell {
+        struct cell cell;
+        size_t width, rows_left; /* counting the current row */
+    } tall[SPREADSHEET_COLUMNS_MAX];
+};
+
+struct page {
+    struct gather *gather;
+    struct sheet *sheet;
+    struct look looks[DEPTH_MAX];
+    struct table tables[TABLES_MAX];
+    size_t depth, table, next_row;
+    bool has_cells, is_in_cell;
+    size_t width, height; /* of the cell being read */
+    struct buf text;
+    unsigned runs;
+    uint8_t colour;
+};
+
+static bool is_among(const char *name, const char *const *names)
+{
+    while (*names != NULL && !str_equal(*names, name)) {
+        names++;
+    }
+    return *names != NULL;
+}
+#define IS_AMONG(name, ...) is_among((name), (const char *const[]){__VA_ARGS__, NULL})
+
+static const char *attribute(const xmlChar **attributes, const char *name)
+{
+    for (; attributes != NULL && attributes[0] != NULL; attributes += 2) {
+        if (str_equal((const char *)attributes[0], name) && attributes[1] != NULL) {
+            return (const char *)attributes[1];
+        }
+    }
+    return "";
+}
+
+static size_t span_of(const xmlChar **attributes, const char *name)
+{
+    long n = strtol(attribute(attributes, name), NULL, 10);
+    return n < 1 ? 1 : n > SPAN_MAX ? SPAN_MAX : (size_t)n;
+}
+
+static void add_colour(struct look *look, const char *value)
+{
+    for (; value != NULL && *value != '\0' && *value != ';'; value++) {
+        look->colour = (uint8_t)(1 + (look->colour * 31 + (unsigned char)*value) % UINT8_MAX);
+    }
+}
+
+static struct look look_within(struct look look, const char *name, const xmlChar **attributes)
+{
+    char style[STYLE_SIZE] = ";";
+    size_t len = 1;
+    for (const char *at = attribute(attributes, "style"); *at && len + 1 < sizeof style; at++) {
+        if (!isspace((unsigned char)*at)) {
+            style[len++] = (char)tolower((unsigned char)*at);
+        }
+    }
+    look.is_struck |= IS_AMONG(name, "s", "strike", "del") || strstr(style, "line-through") != NULL;
+    look.is_hidden |= strstr(style, "display:none") != NULL;
+    look.is_unread |= IS_AMONG(name, "title", "xml", "rt");
+    add_colour(&look, attribute(attributes, "bgcolor"));
+    add_colour(&look, attribute(attributes, "color"));
+    add_colour(&look, strstr(style, "background"));
+    add_colour(&look, strstr(style, ";color:") != NULL ? strstr(style, ";color:") + 1 : NULL);
+    return look;
+}
+
+static struct look *look_now(struct page *page)
+{
+    return &page->looks[page->depth];
+}
+
+/* ---- rows and cells ---- */
+
+static void put_wide(struct page *page, size_t column, struct tall_cell wide)
+{
+    size_t row = page->tables[page->table].row;
+    gather_cell(page->gather, row, column, wide.cell);
+    if (wide.width > 1) {
+        gather_merge(page->gather, (struct span){row, column, row, column + wide.width - 1});
+    }
+}
+
+static void end_text(struct page *page)
+{
+    struct table *table = &page->tables[page->table];
+    struct cell cell = {.text =
+                            gather_unguard(page->gather, gather_text(page->gather, &page->text)),
+                        .colour = page->colour};
+    gather_strike(page->sheet, &cell, page->runs, false);
+    if (page->is_in_cell) {
+        struct tall_cell own = {cell, page->width, page->height};
+        if (table->column < SPREADSHEET_COLUMNS_MAX) {
+            table->tall[table->column] = own;
+        }
+        gather_hide(page->sheet, &own.cell, &table->is_row_hidden);
+        put_wide(page, table->column, own);
+        table->column += page->width;
+    } else if (cell.text[0] != '\0') {
+        gather_cell(page->gather, page->next_row++, 0, cell);
+    }
+    buf_clear(&page->text);
+    page->runs = 0;
+    page->is_in_cell = false;
+}
+
+static void begin_row(struct page *page)
+{
+    struct table *table = &page->tables[page->table];
+    table->row = page->next_row++;
+    table->column = 0;
+    table->is_in_row = true;
+    table->is_row_hidden = look_now(page)->is_hidden;
+    for (size_t i = 0; i < SPREADSHEET_COLUMNS_MAX; i++) {
+        if (table->tall[i].rows_left > 0 && --table->tall[i].rows_left > 0) {
+            table->tall[i].cell.is_merged = true;
+            put_wide(page, i, table->tall[i]);
+        }
+    }
+}
+
+static void begin_cell(struct page *page, const xmlChar **attributes)
+{
+    struct table *table = &page->tables[page->table];
+    if (!table->is_in_row) {
+        begin_row(page);
+    }
+    while (table->column < SPREADSHEET_COLUMNS_MAX && table->tall[table->column].rows_left > 0) {
+        table->column += table->tall[table->column].width;
+    }
+    page->has_cells = page->is_in_cell = true;
+    page->width = span_of(attributes, "colspan");
+    page->height = span_of(attributes, "rowspan");
+}
+
+/* ---- the parser's events ---- */
+
+static struct page *page_of(void *parser)
+{
+    return ((htmlParserCtxt *)parser)->_private;
+}
+
+static void break_text(struct page *page, const char *name)
+{
+    bool is_line = IS_AMONG(name, "br", "p", "div", "li", "caption", "h1", "h2", "h3", "h4");
+    if (is_line && page->is_in_cell) {
+        buf_putc(&page->text, ' ');
+    } else if (is_line || IS_AMONG(name, "td", "th", "tr", "table")) {
+        end_text(page);
+    }
+}
+
+static void on_begin(void *parser, const xmlChar *element, const xmlChar **attributes)
+{
+    struct page *page = page_of(parser);
+    const char *name = (const char *)element;
+    if (page->depth + 1 == DEPTH_MAX || page->table + 1 == TABLES_MAX) {
+        gather_fail(page->gather, SPREADSHEET_DAMAGED);
+        return;
+    }
+    break_text(page, name);
+    page->looks[page->depth + 1] = look_within(*look_now(page), name, attributes);
+    page->depth++;
+    if (IS_AMONG(name, "td", "th")) {
+        begin_cell(page, attributes);
+    } else if (str_equal(name, "tr")) {
+        begin_row(page);
+    } else if (str_equal(name, "table")) {
+        page->tables[++page->table] = (struct table){0};
+    } else if (IS_AMONG(name, "img", "input")) {
+        page->sheet->has_drawing |= !str_equal(attribute(attributes, "type"), "hidden");
+    }
+}
+
+static void on_end(void *parser, const xmlChar *element)
+{
+    struct page *page = page_of(parser);
+    const char *name = (const char *)element;
+    break_text(page, name);
+    page->depth -= page->depth > 0;
+    page->tables[page->table].is_in_row &= !str_equal(name, "tr");
+    page->table -= page->table > 0 && str_equal(name, "table");
+}
+
+static void on_text(void *parser, const xmlChar *text, int len)
+{
+    struct page *page = page_of(parser);
+    const struct look *look = look_now(page);
+    if (look->is_unread) {
+        return;
+    }
+    buf_append(&page->text, text, (size_t)len);
+    for (int i = 0; i < len; i++) {
+        if (text[i] == 0xC2 && i + 1 < len && text[i + 1] == 0xA0) { /* &nbsp; */
+            i++;
+        } else if (text[i] > ' ') {
+            page->runs |= look->is_struck ? RUN_STRUCK : RUN_PLAIN;
+            page->colour = look->colour;
+        }
+    }
+}
+
+/* Stylesheets are not evaluated, so the clerk is told if one may strike a name through. */
+static void on_style_or_script(void *parser, const xmlChar *text, int len)
+{
+    struct page *page = page_of(parser);
+    if (strstr(arena_strndup(page->gather->arena, (const char *)text, (size_t)len),
+               "line-through") != NULL) {
+        page->sheet->struck_by_rule = "";
+    }
+}
+
+/* The parser closes all open elements at the end, which would hide an interrupted download. */
+static bool is_cut_off(const char *text)
+{
+    bool is_open = false;
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at == '<') {
+            is_open = (is_open || strncasecmp(at, "<td", strlen("<td")) == 0) &&
+                      strncasecmp(at, "</table", strlen("</table")) != 0 &&
+                      strncasecmp(at, "</html", strlen("</html")) != 0;
+        }
+    }
+    return is_open;
+}
+
+void web_page_read(struct gather *gather, const char *text, size_t len, struct workbook *book)
+{
+    struct page *page = arena_alloc(gather->arena, sizeof *page);
+    htmlParserCtxt *parser = is_cut_off(text) ? NULL : htmlNewParserCtxt();
+    if (parser == NULL) {
+        gather_fail(gather, SPREADSHEET_DAMAGED);
+        return;
+    }
+    page->gather = gather;
+    page->sheet = &book->sheets[book->n++];
+    page->sheet->name = "";
+    parser->_private = page;
+    *parser->sax = (htmlSAXHandler){.startElement = on_begin,
+                                    .endElement = on_end,
+                                    .characters = on_text,
+                                    .ignorableWhitespace = on_text,
+                                    .cdataBlock = on_style_or_script};
+    xmlFreeDoc(htmlCtxtReadMemory(parser, text, (int)len, NULL, "UTF-8",
+                                  HTML_PARSE_RECOVER | HTML_PARSE_NONET | HTML_PARSE_IGNORE_ENC |
+                                      HTML_PARSE_NOERROR | HTML_PARSE_NOWARNING | XML_PARSE_HUGE));
+    if (parser->disableSAX != 0) { /* The parser gave up before the end. */
+        gather_fail(gather, SPREADSHEET_DAMAGED);
+    }
+    htmlFreeParserCtxt(parser);
+    end_text(page);
+    if (!page->has_cells) {
+        gather_fail(gather, SPREADSHEET_OTHER_FORMAT);
+    }
+    gather_lay_out(gather, page->sheet);
+    buf_fini(&page->text);
+}
